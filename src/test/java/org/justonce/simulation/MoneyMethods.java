@@ -10,13 +10,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A public method of a service of the orders moves money, unless it is declared harmless here. */
+/** Finds the methods that move money: all public service methods not declared harmless here. */
 final class MoneyMethods {
 
   /** Whole classes, or methods as {@code Class.method}. */
   static final Set<String> HARMLESS =
       Set.of(
-          // they only read, or lock
+          // These only read or lock.
           "ApprovalStore",
           "MoneyByDay",
           "OrderQueries",
@@ -44,7 +44,7 @@ final class MoneyMethods {
           "RefundService.ofOrder",
           "RefundService.plan",
           "UnappliedPayments.isRecorded",
-          // they change no amount, and no state of money
+          // These change no amount and no payment state.
           "MetadataBackfill",
           "MetadataErasure",
           "MetadataIndex",
@@ -57,9 +57,9 @@ final class MoneyMethods {
           "OrderService.noteDuplicate",
           "OrderService.noteReplay",
           "RefundOutcomeService.noteChecked",
-          // only the services call it, and these are actions
+          // Only services call this store, and the simulation covers those services.
           "AuthorizationStore",
-          // the same as place, in fewer round trips
+          // This does the same as place, in fewer round trips.
           "OrderService.placeLast");
 
   private static final List<String> SCOPES =
@@ -67,7 +67,7 @@ final class MoneyMethods {
 
   private MoneyMethods() {}
 
-  /** As {@code Class.method}, of the services in and below these packages. */
+  /** Lists the money-moving methods in and below these packages, as {@code Class.method}. */
   static Set<String> in(JavaClasses classes, String... packages) {
     return classes.stream()
         .filter(type -> isIn(type.getPackageName(), packages) && isService(type))
@@ -79,10 +79,10 @@ final class MoneyMethods {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Resources and listeners only translate. */
+  /** Excludes the api packages, whose resources and listeners only delegate to services. */
   private static boolean isIn(String name, String... packages) {
     return !name.endsWith(".api")
-        && Stream.of(packages).anyMatch(one -> (name + ".").startsWith(one + "."));
+        && Stream.of(packages).anyMatch(parent -> (name + ".").startsWith(parent + "."));
   }
 
   static String nameOf(JavaMethod method) {

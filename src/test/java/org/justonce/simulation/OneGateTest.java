@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.justonce.order.UnappliedPayments;
 import org.justonce.order.value.Decision;
 
-/** What serves operators moves money only through the gate. */
+/** Checks that code for operators moves money only through MoneyGate, which enforces approvals. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OneGateTest {
 
@@ -28,7 +28,7 @@ class OneGateTest {
               "org.justonce.inquiry",
               "org.justonce.order",
               "org.justonce.provider");
-  private final Set<String> moving = MoneyMethods.in(main, "org.justonce.order");
+  private final Set<String> moneyMethods = MoneyMethods.in(main, "org.justonce.order");
 
   private List<JavaAccess<?>> accesses(JavaClasses classes) {
     return classes.stream()
@@ -41,10 +41,11 @@ class OneGateTest {
         .toList();
   }
 
-  private List<String> besideTheGate(JavaClasses classes) {
+  private List<String> callsBypassingTheGate(JavaClasses classes) {
     return accesses(classes).stream()
         .filter(
-            call -> moving.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
+            call ->
+                moneyMethods.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
         .filter(call -> !call.getOrigin().getRawReturnType().getSimpleName().equals(ACTION))
         .map(JavaAccess::getDescription)
         .toList();
@@ -52,7 +53,7 @@ class OneGateTest {
 
   @Test
   void moneyMovesOnlyInsideAnAction() {
-    assertThat(besideTheGate(main))
+    assertThat(callsBypassingTheGate(main))
         .as("make it a MoneyAction, or declare the method harmless in MoneyMethods")
         .isEmpty();
   }
@@ -66,11 +67,12 @@ class OneGateTest {
   }
 
   @Test
-  void aCallBesideTheGateIsSeen() {
-    assertThat(besideTheGate(new ClassFileImporter().importClasses(Intruder.class))).hasSize(1);
+  void aCallThatBypassesTheGateIsDetected() {
+    assertThat(callsBypassingTheGate(new ClassFileImporter().importClasses(GateBypass.class)))
+        .hasSize(1);
   }
 
-  record Intruder(UnappliedPayments payments) {
+  record GateBypass(UnappliedPayments payments) {
     void refund(String paymentId, Decision decision) {
       payments.refund(paymentId, decision);
     }

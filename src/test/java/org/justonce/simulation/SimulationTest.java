@@ -18,22 +18,23 @@ import org.justonce.platform.SeededClasses;
 import org.justonce.platform.SeededMachine;
 import org.justonce.provider.reconcile.TestedShop;
 
-/** Money adds up, whoever acts and whatever is lost. */
+/** Runs many random simulations, and shrinks the history of a run that breaks an invariant. */
 @OnPostgres
 @ExtendWith(SeededClasses.class)
 class SimulationTest {
 
-  /** Enough to reach every method that moves money. */
-  private static final int USUAL_HISTORIES = 300;
+  /** Enough order histories to reach every method that moves money. */
+  private static final int DEFAULT_HISTORIES = 300;
 
-  private static final int HISTORIES = Integer.getInteger("simulation.histories", USUAL_HISTORIES);
+  private static final int HISTORIES =
+      Integer.getInteger("simulation.histories", DEFAULT_HISTORIES);
   private static final long FIRST_SEED = Long.getLong("simulation.seed", 1);
 
   /** A seed with both kinds of provider. */
   private static final long STRIPE_AND_GENERIC = 2;
 
-  /** How many runs may be spent on shortening a history that fails. */
-  private static final int SHORTENING = Integer.getInteger("simulation.shortening", 150);
+  /** How many runs may be spent on shrinking a failing history. */
+  private static final int MAX_SHRINK_RUNS = Integer.getInteger("simulation.shortening", 150);
 
   private static final List<String> TABLES =
       List.of("payment", "refund", "money_back", "approval", "payment_authorization");
@@ -50,35 +51,36 @@ class SimulationTest {
   private Simulation.Gates gates;
 
   @Test
-  void everyHistoryHoldsTheInvariants(DataSource empty) {
-    Map<String, Integer> seen = new TreeMap<>();
-    try (TestedShop wired = new TestedShop(SeededMachine.running(empty))) {
-      shop = wired;
+  void everyHistoryHoldsTheInvariants(DataSource emptyDatabase) {
+    Map<String, Integer> rowCounts = new TreeMap<>();
+    try (TestedShop testedShop = new TestedShop(SeededMachine.running(emptyDatabase))) {
+      shop = testedShop;
       gates = new Simulation.Gates(shop);
       for (int run = 0; run * Simulation.HISTORIES < HISTORIES; run++) {
         long seed = FIRST_SEED + run;
         Optional<Failure> failure = failureOf(seed, Simulation.allSteps());
         if (failure.isPresent()) {
-          Failure shortest = shortened(seed, failure.get());
+          Failure shortest = shrink(seed, failure.get());
           throw new AssertionError(
               "Repeat it with -Dsimulation.seed=" + seed + "\n" + shortest.history(),
               shortest.cause());
         }
         for (String table : TABLES) {
-          seen.merge(table, shop.books.strings("SELECT id FROM " + table).size(), Integer::sum);
+          rowCounts.merge(
+              table, shop.books.strings("SELECT id FROM " + table).size(), Integer::sum);
         }
       }
     }
-    System.out.println(HISTORIES + " histories: " + seen);
-    assertThat(HISTORIES < USUAL_HISTORIES ? Set.<String>of() : moneyMethods())
+    System.out.println(HISTORIES + " histories: " + rowCounts);
+    assertThat(HISTORIES < DEFAULT_HISTORIES ? Set.<String>of() : moneyMethods())
         .as("methods that move money: make each an action, or declare it harmless in MoneyMethods")
         .isSubsetOf(shop.books.transactions.called);
   }
 
   @Test
-  void aSeedGivesTheSameHistoryAndRowsAgain(DataSource empty) {
-    try (TestedShop wired = new TestedShop(SeededMachine.running(empty))) {
-      shop = wired;
+  void aSeedGivesTheSameHistoryAndRowsAgain(DataSource emptyDatabase) {
+    try (TestedShop testedShop = new TestedShop(SeededMachine.running(emptyDatabase))) {
+      shop = testedShop;
       gates = new Simulation.Gates(shop);
       List<String> first = traceOf(STRIPE_AND_GENERIC);
 
@@ -86,7 +88,7 @@ class SimulationTest {
     }
   }
 
-  /** What has happened, then the rows with their ids and times. */
+  /** Runs a simulation, and returns its history followed by the resulting rows. */
   private List<String> traceOf(long seed) {
     Simulation simulation = new Simulation(shop, gates, seed);
     simulation.run(Simulation.allSteps());
@@ -117,18 +119,18 @@ class SimulationTest {
     }
   }
 
-  /** Leaves out ever smaller runs of steps while it fails alike. */
-  private Failure shortened(long seed, Failure whole) {
+  /** Removes ever smaller ranges of steps, as long as the same invariant still breaks. */
+  private Failure shrink(long seed, Failure original) {
     List<Integer> steps = Simulation.allSteps();
-    Failure shortest = whole;
+    Failure shortest = original;
     int runs = 0;
     for (int size = steps.size() / 4; size > 0; size /= 2) {
-      for (int end = steps.size(); end > 0 && runs < SHORTENING; end -= size) {
+      for (int end = steps.size(); end > 0 && runs < MAX_SHRINK_RUNS; end -= size) {
         List<Integer> fewer = new ArrayList<>(steps);
         fewer.subList(Math.max(0, end - size), end).clear();
         runs++;
         Optional<Failure> failure =
-            failureOf(seed, fewer).filter(one -> one.kind().equals(whole.kind()));
+            failureOf(seed, fewer).filter(candidate -> candidate.kind().equals(original.kind()));
         if (failure.isPresent()) {
           steps = fewer;
           shortest = failure.get();

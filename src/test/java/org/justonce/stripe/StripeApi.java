@@ -1,7 +1,7 @@
 package org.justonce.stripe;
 
-import static org.justonce.stripe.StripeForms.below;
 import static org.justonce.stripe.StripeForms.form;
+import static org.justonce.stripe.StripeForms.nestedFields;
 
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Stripe's API on a {@link StripeLedger}, at its worst. Paths in the comments are pages of
- * docs.stripe.com.
+ * A stand-in for Stripe's API on a {@link StripeLedger}, which behaves as badly as Stripe's
+ * documentation allows. Paths in the comments are pages of docs.stripe.com.
  */
 public final class StripeApi {
 
@@ -30,43 +30,43 @@ public final class StripeApi {
 
   private static final String SESSIONS = "/v1/checkout/sessions";
   private static final String PRICE = "line_items[0][price_data]";
-  private static final long DAY = Duration.ofDays(1).toSeconds();
-  private static final long LATE = Duration.ofMinutes(10).toSeconds();
+  private static final long DAY_SECONDS = Duration.ofDays(1).toSeconds();
+  private static final long DELAY_SECONDS = Duration.ofMinutes(10).toSeconds();
 
-  /** Far fewer than asked for, so that every list has pages. /api/pagination */
-  private static final int PAGE = 7;
+  /** Far smaller than the requested size, so that clients must paginate. /api/pagination */
+  private static final int PAGE_SIZE = 7;
 
-  /** What befalls a request. /error-low-level */
+  /** A fault to inject into a request. /error-low-level */
   public enum Fault {
     NONE,
-    /** It is done, and the connection breaks before the response. */
+    /** The request takes effect, and the connection breaks before the response. */
     LOST,
-    /** It is not done, and its key keeps the 500. */
+    /** The request has no effect and gets 500, which is replayed for its key. */
     FAILED_BEFORE,
-    /** It is done, and its key keeps the 500. */
+    /** The request takes effect but gets 500, which is replayed for its key. */
     FAILED_AFTER,
-    /** Its key keeps the 500, and it is done ten minutes later. */
+    /** The request gets 500, which is replayed for its key, and takes effect ten minutes later. */
     FINISHED_LATE,
-    /** 429, before the key is looked at. */
+    /** The request gets 429 before its idempotency key is checked. */
     RATE_LIMITED,
-    /** 403, for a restricted key. */
+    /** The request gets 403, as with a restricted API key. */
     FORBIDDEN,
     /** A refund is accepted and stays pending. /refunds */
     SLOW
   }
 
-  /** Status 0 is a connection that breaks. */
+  /** An HTTP response. Status 0 stands for a broken connection. */
   public record Response(int status, String body, boolean isReplay) {}
 
-  private record Kept(String request, Response response, long at) {}
+  private record StoredResponse(String request, Response response, long at) {}
 
-  private record Late(long at, Supplier<Response> work) {}
+  private record DelayedWork(long at, Supplier<Response> work) {}
 
   private final StripeLedger ledger;
-  private final Map<String, Kept> keys = new HashMap<>();
+  private final Map<String, StoredResponse> keys = new HashMap<>();
   private final Map<String, StripeApi> connectedAccounts = new HashMap<>();
-  private final Queue<Late> late = new ArrayDeque<>();
-  private final Queue<Fault> next = new ArrayDeque<>();
+  private final Queue<DelayedWork> delayedWork = new ArrayDeque<>();
+  private final Queue<Fault> nextFaults = new ArrayDeque<>();
   private final List<String> calls = new ArrayList<>();
   private Function<String, Fault> faults = call -> Fault.NONE;
   private String account;
@@ -78,51 +78,51 @@ public final class StripeApi {
   }
 
   /** Chooses the fault of each call, such as {@code GET /v1/events}. */
-  public synchronized void behave(Function<String, Fault> chosen) {
-    faults = chosen;
+  public synchronized void behave(Function<String, Fault> faultSource) {
+    faults = faultSource;
   }
 
-  /** Makes the ledger that of a connected account, which no other has. /connect/authentication */
+  /** Requires this account's id in each request's Stripe-Account header. /connect/authentication */
   public synchronized void belongTo(String connected) {
     account = connected;
   }
 
   /** Adds a connected account with its own objects, idempotency keys and faults. */
-  public synchronized StripeApi connect(String id, StripeLedger own) {
-    StripeApi api = new StripeApi(own);
+  public synchronized StripeApi connect(String id, StripeLedger accountLedger) {
+    StripeApi api = new StripeApi(accountLedger);
     api.belongTo(id);
-    own.objects.belongTo(id);
+    accountLedger.objects.belongTo(id);
     connectedAccounts.put(id, api);
     return api;
   }
 
-  /** As in the dashboard of an account that sells in its own name. */
+  /** Turns off the account's default of Managed Payments, as its owner can in the dashboard. */
   public synchronized void turnManagedPaymentsOff() {
     hasManagedPayments = false;
   }
 
-  /** Of the next request that creates a session, a capture or a refund. */
+  /** Injects the fault into the next request that creates a session, a capture or a refund. */
   public synchronized void failNext(Fault fault) {
-    next.add(fault);
+    nextFaults.add(fault);
   }
 
-  /** All so far, as method and path. */
+  /** The method and path of each request so far. */
   public synchronized List<String> calls() {
     return List.copyOf(calls);
   }
 
-  /** Of the last request that creates something. */
+  /** The parameters of the last request that creates a session, a capture or a refund. */
   public synchronized Map<String, String> lastForm() {
     return lastForm;
   }
 
-  /** Does what time has made due. Keys are forgotten after 24 hours. /api/idempotent_requests */
+  /** Runs delayed work and expiries. Keys are forgotten after 24 hours. /api/idempotent_requests */
   public synchronized void catchUp() {
-    while (!late.isEmpty() && late.element().at() <= ledger.now()) {
-      Response unused = late.remove().work().get();
+    while (!delayedWork.isEmpty() && delayedWork.element().at() <= ledger.now()) {
+      Response unused = delayedWork.remove().work().get();
     }
     long now = ledger.now();
-    keys.values().removeIf(kept -> kept.at() + DAY <= now);
+    keys.values().removeIf(stored -> stored.at() + DAY_SECONDS <= now);
     ledger.expireOverdue();
   }
 
@@ -142,7 +142,8 @@ public final class StripeApi {
       return error(404, "resource_missing");
     }
     boolean creates = method.equals("POST") && !path.matches(".*/(expire|cancel)");
-    Fault fault = creates && !next.isEmpty() ? next.remove() : faults.apply(method + " " + path);
+    Fault fault =
+        creates && !nextFaults.isEmpty() ? nextFaults.remove() : faults.apply(method + " " + path);
     if (fault == Fault.RATE_LIMITED || fault == Fault.FORBIDDEN) {
       return fault == Fault.FORBIDDEN
           ? error(403, "more_permissions_required")
@@ -152,59 +153,59 @@ public final class StripeApi {
     lastForm = creates ? form : lastForm;
     Response response =
         method.equals("GET")
-            ? suffer(fault, () -> read(path, form))
-            : once(header.apply("Idempotency-Key"), path, form, fault);
+            ? runWithFault(fault, () -> read(path, form))
+            : executeOnce(header.apply("Idempotency-Key"), path, form, fault);
     return fault == Fault.LOST ? new Response(0, "", false) : response;
   }
 
-  /** A key repeats its first result, a 500 too, and only for the same request. /error-low-level */
-  private Response once(String key, String path, Map<String, String> form, Fault fault) {
-    Kept kept = keys.get(key);
-    if (kept != null) {
-      return kept.request().equals(path + form)
-          ? new Response(kept.response().status(), kept.response().body(), true)
+  /** Replays a key's first response, even a 500, if the request is the same. /error-low-level */
+  private Response executeOnce(String key, String path, Map<String, String> form, Fault fault) {
+    StoredResponse stored = keys.get(key);
+    if (stored != null) {
+      return stored.request().equals(path + form)
+          ? new Response(stored.response().status(), stored.response().body(), true)
           : new Response(400, "{\"error\":{\"type\":\"idempotency_error\"}}", false);
     }
     Response response =
-        suffer(
+        runWithFault(
             fault,
             () ->
                 switch (path) {
-                  case SESSIONS -> open(form);
+                  case SESSIONS -> createSession(form);
                   case "/v1/refunds" -> refund(form, fault == Fault.SLOW ? "pending" : "succeeded");
-                  default -> act(path.split("/", -1), form);
+                  default -> changeState(path.split("/", -1), form);
                 });
     if (key != null && response.status() / 100 != 4) {
-      keys.put(key, new Kept(path + form, response, ledger.now()));
+      keys.put(key, new StoredResponse(path + form, response, ledger.now()));
     }
     return response;
   }
 
-  private Response suffer(Fault fault, Supplier<Response> work) {
+  private Response runWithFault(Fault fault, Supplier<Response> work) {
     if (fault == Fault.FINISHED_LATE) {
-      late.add(new Late(ledger.now() + LATE, work));
+      delayedWork.add(new DelayedWork(ledger.now() + DELAY_SECONDS, work));
     } else if (fault != Fault.FAILED_BEFORE) {
-      Response done = work.get();
+      Response response = work.get();
       if (fault != Fault.FAILED_AFTER) {
-        return done;
+        return response;
       }
     }
     return new Response(500, "", false);
   }
 
-  /** It ends 30 minutes to 24 hours from now. /api/checkout/sessions/create, /currencies */
-  private Response open(Map<String, String> form) {
+  /** A session must expire in 30 minutes to 24 hours. /api/checkout/sessions/create, /currencies */
+  private Response createSession(Map<String, String> form) {
     long end = Long.parseLong(form.get("expires_at"));
     int amount = Integer.parseInt(form.get(PRICE + "[unit_amount]"));
     String currency = form.get(PRICE + "[currency]");
     if (!form.containsKey("success_url")) {
       return error(400, "parameter_missing");
     }
-    // an account can have Managed Payments on by default. /payments/managed-payments
+    // An account can have Managed Payments on by default. /payments/managed-payments
     if (hasManagedPayments && !"false".equals(form.get("managed_payments[enabled]"))) {
       return error(400, "tax_code_missing");
     }
-    if (end < ledger.now() + 30 * 60 || end > ledger.now() + DAY) {
+    if (end < ledger.now() + 30 * 60 || end > ledger.now() + DAY_SECONDS) {
       return error(400, "invalid_expires_at");
     }
     if (!Set.of("eur", "jpy", "kwd").contains(currency)
@@ -226,13 +227,13 @@ public final class StripeApi {
                 "expires_at",
                 end,
                 "metadata",
-                below(form, "metadata[")),
-            Json.createObjectBuilder(below(form, "payment_intent_data[metadata][")).build(),
+                nestedFields(form, "metadata[")),
+            Json.createObjectBuilder(nestedFields(form, "payment_intent_data[metadata][")).build(),
             "manual".equals(form.get("payment_intent_data[capture_method]"))));
   }
 
   /** Expires a session, or cancels or captures an intent. /api/payment_intents */
-  private Response act(String[] path, Map<String, String> form) {
+  private Response changeState(String[] path, Map<String, String> form) {
     String id = path[path.length - 2];
     if (ledger.get(id) == null) {
       return error(404, "resource_missing");
@@ -249,9 +250,10 @@ public final class StripeApi {
           ledger.holds.cancel(
               id, reason == null ? Map.of() : Map.of("cancellation_reason", reason)));
     }
-    int held = ledger.get(id).getInt("amount_capturable");
-    int amount = Integer.parseInt(form.getOrDefault("amount_to_capture", String.valueOf(held)));
-    return amount < 50 || amount > held
+    int capturable = ledger.get(id).getInt("amount_capturable");
+    int amount =
+        Integer.parseInt(form.getOrDefault("amount_to_capture", String.valueOf(capturable)));
+    return amount < 50 || amount > capturable
         ? error(400, amount < 50 ? "amount_too_small" : "amount_too_large")
         : ok(ledger.holds.capture(id, amount));
   }
@@ -263,11 +265,11 @@ public final class StripeApi {
       return error(404, "resource_missing");
     }
     if (ledger.holds.isHeld(intent)) {
-      return ok(ledger.holds.refund(intent, below(form, "metadata[")));
+      return ok(ledger.holds.refund(intent, nestedFields(form, "metadata[")));
     }
     return amount > ledger.refundable(intent)
         ? error(400, "amount_too_large")
-        : ok(ledger.get(ledger.refund(intent, amount, status, below(form, "metadata["))));
+        : ok(ledger.get(ledger.refund(intent, amount, status, nestedFields(form, "metadata["))));
   }
 
   private Response read(String path, Map<String, String> query) {
@@ -284,9 +286,10 @@ public final class StripeApi {
     return isList ? page(ledger.refunds(found.getString("id")), query) : ok(found);
   }
 
-  /** Only those of the last 30 days. /webhooks/process-undelivered-events */
+  /** Stripe lists only the events of the last 30 days. /webhooks/process-undelivered-events */
   private List<JsonObject> events(Map<String, String> query) {
-    long from = Math.max(Long.parseLong(query.get("created[gte]")), ledger.now() - 30 * DAY);
+    long from =
+        Math.max(Long.parseLong(query.get("created[gte]")), ledger.now() - 30 * DAY_SECONDS);
     long to = Long.parseLong(query.get("created[lte]"));
     List<String> types = List.of(query.get("types[]").split(",", -1));
     return ledger.all("event").stream()
@@ -296,17 +299,18 @@ public final class StripeApi {
         .toList();
   }
 
-  /** The newest first. /api/pagination */
+  /** Returns one page of a list, newest first. /api/pagination */
   private Response page(List<JsonObject> all, Map<String, String> query) {
     String after = query.get("starting_after");
     int end = after == null ? all.size() : all.indexOf(ledger.get(after));
     if (end < 0) {
       return error(400, "resource_missing");
     }
-    List<JsonObject> page = new ArrayList<>(all.subList(Math.max(0, end - PAGE), end));
+    List<JsonObject> page = new ArrayList<>(all.subList(Math.max(0, end - PAGE_SIZE), end));
     Collections.reverse(page);
     return ok(
-        Json.createObjectBuilder(Map.of("object", "list", "has_more", end > PAGE, "data", page))
+        Json.createObjectBuilder(
+                Map.of("object", "list", "has_more", end > PAGE_SIZE, "data", page))
             .build());
   }
 

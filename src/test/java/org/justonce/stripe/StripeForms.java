@@ -15,16 +15,16 @@ final class StripeForms {
   static Map<String, String> form(String text) {
     Map<String, String> form = new TreeMap<>();
     for (String pair : text.split("&", -1)) {
-      String[] both = pair.split("=", 2);
+      String[] nameAndValue = pair.split("=", 2);
       form.merge(
-          URLDecoder.decode(both[0], UTF_8),
-          both.length == 1 ? "" : URLDecoder.decode(both[1], UTF_8),
+          URLDecoder.decode(nameAndValue[0], UTF_8),
+          nameAndValue.length == 1 ? "" : URLDecoder.decode(nameAndValue[1], UTF_8),
           (one, other) -> one + "," + other);
     }
     return form;
   }
 
-  static Map<String, String> below(Map<String, String> form, String prefix) {
+  static Map<String, String> nestedFields(Map<String, String> form, String prefix) {
     return form.keySet().stream()
         .filter(name -> name.startsWith(prefix))
         .collect(

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The card payments of a {@link StripeLedger} that are authorised first and captured later.
- * /payments/place-a-hold-on-a-payment-method
+ * The card payments of a {@link StripeLedger} that are authorised first and captured later. Paths
+ * in the comments are pages of docs.stripe.com: /payments/place-a-hold-on-a-payment-method
  */
 public final class StripeHolds {
 
-  private static final long LIFETIME = Duration.ofDays(7).toSeconds();
+  private static final long LIFETIME_SECONDS = Duration.ofDays(7).toSeconds();
 
   private final StripeLedger ledger;
   private final StripeObjects objects;
@@ -31,13 +31,13 @@ public final class StripeHolds {
    * {@code cancellation_reason} {@code automatic} instead of {@code expired}.
    * /changelog/basil/2025-03-31/remove-refund-from-partial-capture-and-payment-cancellation-flow
    */
-  public void makeRefundObjects(boolean makes) {
-    makesRefundObjects = makes;
+  public void makeRefundObjects(boolean enabled) {
+    makesRefundObjects = enabled;
   }
 
-  /** Whether a capture turns its session {@code paid}, which is not documented. Off at first. */
-  public void turnSessionsPaid(boolean turns) {
-    turnsSessionsPaid = turns;
+  /** Sets whether a capture marks its session {@code paid}, which Stripe does not document. */
+  public void turnSessionsPaid(boolean enabled) {
+    turnsSessionsPaid = enabled;
   }
 
   public boolean isManual(String session) {
@@ -60,17 +60,19 @@ public final class StripeHolds {
     }
   }
 
-  /** Takes this much and releases the rest; returns the intent. /api/payment_intents/capture */
+  /**
+   * Captures the amount, releases the rest, and returns the intent. /api/payment_intents/capture
+   */
   public JsonObject capture(String intent, int amount) {
     synchronized (ledger) {
-      int rest = held(intent) - amount;
+      int rest = heldAmount(intent) - amount;
       if (amount <= 0 || rest < 0) {
         throw new IllegalArgumentException(amount + " cannot be captured of " + intent);
       }
       objects.change(
           chargeOf(intent), Map.of("captured", true, "amount_captured", amount), "charge.captured");
       if (rest > 0 && makesRefundObjects) {
-        // no documented field tells it from a refund in the dashboard
+        // No documented field distinguishes this release from a refund made in the dashboard.
         release(intent, rest, Map.of("balance_transaction", "txn_" + intent));
       }
       if (turnsSessionsPaid) {
@@ -90,19 +92,19 @@ public final class StripeHolds {
 
   JsonObject cancel(String intent, Map<String, Object> reason) {
     synchronized (ledger) {
-      int amount = held(intent);
+      int amount = heldAmount(intent);
       if (makesRefundObjects) {
         release(intent, amount, Map.of());
       }
-      return end(intent, reason);
+      return markCanceled(intent, reason);
     }
   }
 
   /** A refund of any amount releases the whole hold; returns the Refund object. */
   JsonObject refund(String intent, Map<String, String> metadata) {
     synchronized (ledger) {
-      String refund = release(intent, held(intent), Map.of("metadata", metadata));
-      end(intent, Map.of());
+      String refund = release(intent, heldAmount(intent), Map.of("metadata", metadata));
+      markCanceled(intent, Map.of());
       return objects.get(refund);
     }
   }
@@ -145,8 +147,8 @@ public final class StripeHolds {
   void lapseOverdue() {
     long now = ledger.now();
     objects.all("payment_intent", "status", "requires_capture").stream()
-        .filter(one -> deadline(one) <= now)
-        .forEach(one -> lapse(one.getString("id"), one.getInt("amount")));
+        .filter(intent -> deadline(intent) <= now)
+        .forEach(intent -> lapse(intent.getString("id"), intent.getInt("amount")));
   }
 
   private void lapse(String intent, int amount) {
@@ -154,10 +156,11 @@ public final class StripeHolds {
       release(intent, amount, Map.of("reason", "expired_uncaptured_charge"));
     }
     objects.change(chargeOf(intent), Map.of(), "charge.expired");
-    end(intent, Map.of("cancellation_reason", makesRefundObjects ? "automatic" : "expired"));
+    markCanceled(
+        intent, Map.of("cancellation_reason", makesRefundObjects ? "automatic" : "expired"));
   }
 
-  private JsonObject end(String intent, Map<String, Object> reason) {
+  private JsonObject markCanceled(String intent, Map<String, Object> reason) {
     objects.change(intent, reason);
     return objects.change(
         intent,
@@ -165,7 +168,7 @@ public final class StripeHolds {
         "payment_intent.canceled");
   }
 
-  /** Its events come before the intent's, which would explain them. */
+  /** Creates the Refund object of a release. Its events precede the intent's, which explain it. */
   private String release(String intent, int amount, Map<String, Object> fields) {
     String refund = ledger.addRefund(intent, amount, "succeeded", Map.of());
     releases.add(refund);
@@ -176,7 +179,7 @@ public final class StripeHolds {
     return refund;
   }
 
-  private int held(String intent) {
+  private int heldAmount(String intent) {
     if (!isHeld(intent)) {
       throw new IllegalStateException(intent + " is not held");
     }
@@ -188,6 +191,6 @@ public final class StripeHolds {
   }
 
   private static long deadline(JsonObject intent) {
-    return intent.getJsonNumber("created").longValue() + LIFETIME;
+    return intent.getJsonNumber("created").longValue() + LIFETIME_SECONDS;
   }
 }

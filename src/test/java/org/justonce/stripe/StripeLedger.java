@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * A stand-in for an account at Stripe: what has really happened there, and the events that tell of
- * it. It shares no code with the product. Paths in the comments are pages of docs.stripe.com.
+ * A stand-in for a Stripe account: its sessions, payments, refunds, disputes and events. It shares
+ * no code with the product. Paths in the comments are pages of docs.stripe.com.
  */
 public final class StripeLedger {
 
@@ -31,7 +31,7 @@ public final class StripeLedger {
     return clock.get().getEpochSecond();
   }
 
-  /** Null when there is none. */
+  /** The object with this id, or null. */
   public synchronized JsonObject get(String id) {
     return objects.get(id);
   }
@@ -41,7 +41,7 @@ public final class StripeLedger {
     return all(kind, "object", kind);
   }
 
-  /** Those of a kind with this value in a field. */
+  /** The objects of a kind that have this value in the field. */
   public synchronized List<JsonObject> all(String kind, String field, String value) {
     return objects.all(kind, field, value);
   }
@@ -50,12 +50,14 @@ public final class StripeLedger {
     return all("refund", "payment_intent", intent);
   }
 
-  /** The events since the last call, to be delivered, or not. /webhooks */
+  /**
+   * Returns the events since the last call. The caller decides whether to deliver them. /webhooks
+   */
   public synchronized List<JsonObject> takeWebhooks() {
     return objects.takeUnsent();
   }
 
-  /** /api/checkout/sessions/create */
+  /** Creates a checkout session. /api/checkout/sessions/create */
   synchronized JsonObject open(
       Map<String, Object> fields, JsonObject metadataOfIntent, boolean isManual) {
     String id = objects.add("cs_test", "checkout.session", fields);
@@ -83,8 +85,8 @@ public final class StripeLedger {
   synchronized void expireOverdue() {
     long now = now();
     all("checkout.session", "status", "open").stream()
-        .filter(one -> one.getJsonNumber("expires_at").longValue() <= now)
-        .forEach(one -> expire(one.getString("id")));
+        .filter(object -> object.getJsonNumber("expires_at").longValue() <= now)
+        .forEach(object -> expire(object.getString("id")));
     holds.lapseOverdue();
   }
 
@@ -92,7 +94,9 @@ public final class StripeLedger {
     return objects.change(session, Map.of("status", "expired"), "checkout.session.expired");
   }
 
-  /** The customer pays by card, which a manual session only holds; returns the intent. */
+  /**
+   * Pays by card, and returns the intent's id. A session with manual capture only holds the money.
+   */
   public synchronized String pay(String session) {
     String intent = complete(session, holds.isManual(session) ? "unpaid" : "paid");
     if (holds.isManual(session)) {
@@ -103,7 +107,7 @@ public final class StripeLedger {
     return intent;
   }
 
-  /** The customer gives a mandate: the session is complete and unpaid. /api/checkout/sessions */
+  /** Starts a direct debit, which leaves the session complete but unpaid. /api/checkout/sessions */
   public synchronized String debit(String session) {
     if (holds.isManual(session)) {
       throw new IllegalStateException(session + " offers no debit, since a debit cannot be held");
@@ -116,7 +120,7 @@ public final class StripeLedger {
       throw new IllegalStateException(id + " cannot be paid");
     }
     String intent =
-        intent(
+        createIntent(
             get(id).getInt("amount_total"),
             get(id).getString("currency"),
             metadataOfIntents.get(id));
@@ -147,12 +151,12 @@ public final class StripeLedger {
 
   /** Another application on the account takes money; returns the intent. */
   public synchronized String payElsewhere(int amount, Map<String, String> metadata) {
-    String intent = intent(amount, "eur", Json.createObjectBuilder(metadata).build());
+    String intent = createIntent(amount, "eur", Json.createObjectBuilder(metadata).build());
     succeed(intent);
     return intent;
   }
 
-  private String intent(int amount, String currency, JsonObject metadata) {
+  private String createIntent(int amount, String currency, JsonObject metadata) {
     return objects.add(
         "pi",
         "payment_intent",
@@ -172,13 +176,14 @@ public final class StripeLedger {
   }
 
   /**
-   * Pending refunds count, and an open dispute allows none. /refunds, /disputes/how-disputes-work
+   * The amount that can still be refunded. Pending refunds reduce it, and an open dispute makes it
+   * zero. /refunds, /disputes/how-disputes-work
    */
   public synchronized int refundable(String intent) {
-    boolean isHeld =
+    boolean hasOpenDispute =
         all("dispute", "payment_intent", intent).stream()
-            .anyMatch(one -> one.getString("status").equals("needs_response"));
-    return isHeld
+            .anyMatch(object -> object.getString("status").equals("needs_response"));
+    return hasOpenDispute
         ? 0
         : get(intent).getInt("amount_received", 0)
             - refunded(intent, "succeeded")
@@ -188,13 +193,13 @@ public final class StripeLedger {
 
   public int refunded(String intent, String status) {
     return refunds(intent).stream()
-        .filter(one -> one.getString("status").equals(status))
-        .filter(one -> !holds.isRelease(one.getString("id")))
-        .mapToInt(one -> one.getInt("amount"))
+        .filter(object -> object.getString("status").equals(status))
+        .filter(object -> !holds.isRelease(object.getString("id")))
+        .mapToInt(object -> object.getInt("amount"))
         .sum();
   }
 
-  /** By the API, or without metadata in the dashboard; returns the id. /refunds */
+  /** Creates a refund, and returns its id. A refund from the dashboard has no metadata. /refunds */
   public synchronized String refund(
       String intent, int amount, String status, Map<String, String> metadata) {
     String id = addRefund(intent, amount, status, metadata);
@@ -227,7 +232,7 @@ public final class StripeLedger {
     }
   }
 
-  /** The bank takes the whole payment, whatever was refunded. /disputes/how-disputes-work */
+  /** Opens a dispute over the whole payment, despite any refunds. /disputes/how-disputes-work */
   public synchronized String dispute(String intent) {
     String id =
         objects.add(
@@ -248,33 +253,36 @@ public final class StripeLedger {
         id,
         Map.of("status", "needs_response", "balance_transactions", List.of()),
         "charge.dispute.created");
-    objects.change(id, moved(id, 0), "charge.dispute.funds_withdrawn");
+    objects.change(id, balanceTransactions(id, 0), "charge.dispute.funds_withdrawn");
     return id;
   }
 
-  /** Money can return after the verdict, in part, and after a loss. /api/disputes/object */
+  /**
+   * Closes a dispute. Funds may be reinstated in part, and even after a loss. /api/disputes/object
+   */
   public synchronized void decide(String dispute, int reinstated) {
     objects.change(
         dispute,
         Map.of("status", reinstated == get(dispute).getInt("amount") ? "won" : "lost"),
         "charge.dispute.closed");
     if (reinstated > 0) {
-      objects.change(dispute, moved(dispute, reinstated), "charge.dispute.funds_reinstated");
+      objects.change(
+          dispute, balanceTransactions(dispute, reinstated), "charge.dispute.funds_reinstated");
     }
   }
 
-  /** It is resolved without a chargeback, and its money may be withdrawn. /api/disputes/object */
+  /** Closes a dispute without a chargeback. Funds may still be withdrawn. /api/disputes/object */
   public synchronized void prevent(String dispute, boolean withdraws) {
     objects.change(
         dispute,
         Map.of("status", "prevented", "balance_transactions", List.of()),
         "charge.dispute.closed");
     if (withdraws) {
-      objects.change(dispute, moved(dispute, 0), "charge.dispute.funds_withdrawn");
+      objects.change(dispute, balanceTransactions(dispute, 0), "charge.dispute.funds_withdrawn");
     }
   }
 
-  private Map<String, Object> moved(String id, int reinstated) {
+  private Map<String, Object> balanceTransactions(String id, int reinstated) {
     return Map.of(
         "balance_transactions",
         IntStream.of(-get(id).getInt("amount"), reinstated)
@@ -285,11 +293,11 @@ public final class StripeLedger {
             .toList());
   }
 
-  /** What disputes have taken from a payment and not returned. */
+  /** The amount that disputes have withdrawn from a payment and not reinstated. */
   public int disputed(String intent) {
     return all("dispute", "payment_intent", intent).stream()
-        .flatMap(one -> one.getJsonArray("balance_transactions").stream())
-        .mapToInt(moved -> -moved.asJsonObject().getInt("amount"))
+        .flatMap(object -> object.getJsonArray("balance_transactions").stream())
+        .mapToInt(transaction -> -transaction.asJsonObject().getInt("amount"))
         .sum();
   }
 }

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/** The objects of a {@link StripeLedger}, indexed by each string field. Its lock guards them. */
+/** The objects of a {@link StripeLedger}, indexed by each string field and guarded by its lock. */
 final class StripeObjects {
 
-  /** The static methods of {@link Json} search the class path on each call. */
+  /** Cached, because the methods of {@link Json} search the class path on each call. */
   private static final JsonBuilderFactory JSON = Json.createBuilderFactory(Map.of());
 
-  private record Match(String kind, String field, String value) {}
+  private record IndexKey(String kind, String field, String value) {}
 
   private final LongSupplier now;
   private final Map<String, JsonObject> objects = new HashMap<>();
-  private final Map<Match, Map<Integer, JsonObject>> index = new HashMap<>();
+  private final Map<IndexKey, Map<Integer, JsonObject>> index = new HashMap<>();
   private final List<JsonObject> unsent = new ArrayList<>();
   private String account = "";
 
@@ -29,8 +29,8 @@ final class StripeObjects {
   }
 
   /** Ids are unique across accounts, and events name their connected account. /connect/webhooks */
-  void belongTo(String connected) {
-    account = connected;
+  void belongTo(String accountId) {
+    account = accountId;
   }
 
   JsonObject get(String id) {
@@ -38,7 +38,7 @@ final class StripeObjects {
   }
 
   List<JsonObject> all(String kind, String field, String value) {
-    return List.copyOf(index.getOrDefault(new Match(kind, field, value), Map.of()).values());
+    return List.copyOf(index.getOrDefault(new IndexKey(kind, field, value), Map.of()).values());
   }
 
   List<JsonObject> takeUnsent() {
@@ -60,7 +60,7 @@ final class StripeObjects {
     return id;
   }
 
-  /** An event holds its object as it was, and one change can have several. /webhooks */
+  /** Updates an object, and emits events of these types with a snapshot of it. /webhooks */
   JsonObject change(String id, Map<String, Object> fields, String... events) {
     JsonObject changed =
         JSON.createObjectBuilder(get(id)).addAll(JSON.createObjectBuilder(fields)).build();
@@ -76,17 +76,17 @@ final class StripeObjects {
     Integer number = Integer.valueOf(id.substring(id.lastIndexOf('_') + 1));
     JsonObject before = objects.put(id, object);
     if (before != null) {
-      matches(before).forEach(match -> index.get(match).remove(number));
+      indexKeys(before).forEach(key -> index.get(key).remove(number));
     }
-    for (Match match : matches(object)) {
-      index.computeIfAbsent(match, first -> new TreeMap<>()).put(number, object);
+    for (IndexKey key : indexKeys(object)) {
+      index.computeIfAbsent(key, first -> new TreeMap<>()).put(number, object);
     }
   }
 
-  private static List<Match> matches(JsonObject object) {
+  private static List<IndexKey> indexKeys(JsonObject object) {
     return object.keySet().stream()
         .filter(field -> object.getString(field, null) != null)
-        .map(field -> new Match(object.getString("object"), field, object.getString(field)))
+        .map(field -> new IndexKey(object.getString("object"), field, object.getString(field)))
         .toList();
   }
 }

@@ -12,23 +12,23 @@ import jakarta.transaction.UserTransaction;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 
-/** Lets two calls of one transactional bean overlap, and then uses its own transaction. */
+/** A resource that nests two calls of one transactional bean, and then uses its UserTransaction. */
 @Path("/v1/test/reentry")
 @RequestScoped
 public class ReentryResource {
 
   @Resource private UserTransaction transaction;
-  @Inject private Shared shared;
+  @Inject private SharedBean sharedBean;
 
   @GET
   public JsonObject status() throws SystemException {
-    shared.run(() -> shared.run(() -> {}));
+    sharedBean.run(() -> sharedBean.run(() -> {}));
     return Json.createObjectBuilder().add("transaction", transaction.getStatus()).build();
   }
 
-  /** One for all threads, as the stores are. */
+  /** A bean whose single instance serves all threads, like the product's stores. */
   @ApplicationScoped
-  public static class Shared {
+  public static class SharedBean {
 
     @Transactional
     public void run(Runnable work) {

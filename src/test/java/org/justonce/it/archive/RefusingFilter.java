@@ -7,7 +7,7 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Provider;
 
-/** Answers 409 where a header says so: after the claim, and in place of the operation. */
+/** A filter that rejects a request with the header X-Test-Refuse after its key has been claimed. */
 @Provider
 @ApplicationScoped
 @Priority(Integer.MAX_VALUE)

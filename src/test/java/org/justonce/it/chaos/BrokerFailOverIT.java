@@ -21,7 +21,7 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.ZooKeeper;
 
-/** A short chaos test in which the primary of a replicated pair of brokers freezes, and dies. */
+/** A short chaos test in which the primary of a replicated broker pair is frozen, then killed. */
 @OwnServers
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)
@@ -59,23 +59,24 @@ class BrokerFailOverIT {
     await("healthy nodes").until(() -> sites.stream().allMatch(BrokerFailOverIT::isHealthy));
     long before = rows.count("SELECT count(*) FROM inbox");
     await("traffic").until(() -> rows.count("SELECT count(*) FROM inbox") > before + 5);
-    long lost = System.nanoTime();
+    long faultNanos = System.nanoTime();
     takeOver.run();
-    long takeover = System.nanoTime();
+    long takeoverNanos = System.nanoTime();
 
     String order = probe.place(0, CampaignProbe.newKey()).join();
     String message = probe.send(pair.backup.url(), Settlement.of(order));
-    String taken = "SELECT count(*) FROM inbox WHERE message_id = ?";
-    String unsent = "SELECT count(*) FROM outbox WHERE stream = ? AND sent_at IS NULL";
-    double paid = secondsUntil(takeover, () -> rows.count(taken, message) == 1);
-    double sent = secondsUntil(takeover, () -> rows.count(unsent, order) == 0);
-    double healthy =
-        secondsUntil(takeover, () -> sites.stream().allMatch(BrokerFailOverIT::isHealthy));
+    String inboxCountSql = "SELECT count(*) FROM inbox WHERE message_id = ?";
+    String unsentCountSql = "SELECT count(*) FROM outbox WHERE stream = ? AND sent_at IS NULL";
+    double paymentSeconds =
+        secondsUntil(takeoverNanos, () -> rows.count(inboxCountSql, message) == 1);
+    double eventSeconds = secondsUntil(takeoverNanos, () -> rows.count(unsentCountSql, order) == 0);
+    double healthSeconds =
+        secondsUntil(takeoverNanos, () -> sites.stream().allMatch(BrokerFailOverIT::isHealthy));
     System.out.printf(
         "Primary broker %s: takeover after %.1f s; then a JMS payment after %.1f s, its events after %.1f s, healthy nodes after %.1f s%n",
-        fault, (takeover - lost) / 1e9, paid, sent, healthy);
-    assertThat(paid).as("JMS payment, primary " + fault).isLessThan(PROMISED_SECONDS);
-    assertThat(sent).as("events, primary " + fault).isLessThan(PROMISED_SECONDS);
+        fault, (takeoverNanos - faultNanos) / 1e9, paymentSeconds, eventSeconds, healthSeconds);
+    assertThat(paymentSeconds).as("JMS payment, primary " + fault).isLessThan(PROMISED_SECONDS);
+    assertThat(eventSeconds).as("events, primary " + fault).isLessThan(PROMISED_SECONDS);
   }
 
   private static boolean isHealthy(Site site) {
@@ -83,8 +84,8 @@ class BrokerFailOverIT {
     return health.contains("\"degraded\":false") && !health.contains("consumers\":0");
   }
 
-  private static double secondsUntil(long takeover, Callable<Boolean> condition) {
+  private static double secondsUntil(long takeoverNanos, Callable<Boolean> condition) {
     await().pollInterval(Duration.ofMillis(500)).until(condition);
-    return (System.nanoTime() - takeover) / 1e9;
+    return (System.nanoTime() - takeoverNanos) / 1e9;
   }
 }

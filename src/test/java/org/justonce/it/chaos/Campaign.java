@@ -11,13 +11,16 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.ZooKeeper;
 
-/** The long forms of the campaign; see src/docs/contributing.md. */
+/**
+ * The long chaos tests ("campaigns"), which inject faults into the servers and into the database,
+ * broker and provider ("parts"). See src/docs/contributing.md.
+ */
 @ExtendWith(TestBedExtension.class)
 @Tag("chaos")
 class Campaign {
 
-  private static final int SERVER_BLOWS = Integer.getInteger("campaign.server-blows");
-  private static final int PART_BLOWS = Integer.getInteger("campaign.part-blows");
+  private static final int SERVER_FAULTS = Integer.getInteger("campaign.server-blows");
+  private static final int PART_FAULTS = Integer.getInteger("campaign.part-blows");
   private static final int CLIENTS = Integer.getInteger("campaign.clients");
   private static final long SEED = Long.getLong("campaign.seed", System.nanoTime());
 
@@ -33,8 +36,8 @@ class Campaign {
   void onTwoServersWithPostgresAndAStandAloneBroker() throws Exception {
     CampaignAudit audit =
         run.onTwoServers(
-            (schedule, parts) -> schedule.strikeServers(SERVER_BLOWS),
-            (schedule, parts) -> schedule.strikeParts(parts, PART_BLOWS));
+            (schedule, parts) -> schedule.strikeServers(SERVER_FAULTS),
+            (schedule, parts) -> schedule.strikeParts(parts, PART_FAULTS));
     assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
   }
 
@@ -44,8 +47,8 @@ class Campaign {
       CampaignAudit audit =
           run.onTwoServersWithStandby(
               cluster,
-              (schedule, parts) -> schedule.strikeServers(SERVER_BLOWS),
-              (schedule, parts) -> schedule.strikeParts(parts, PART_BLOWS));
+              (schedule, parts) -> schedule.strikeServers(SERVER_FAULTS),
+              (schedule, parts) -> schedule.strikeParts(parts, PART_FAULTS));
       assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
     }
   }
@@ -57,8 +60,8 @@ class Campaign {
       CampaignAudit audit =
           run.onTwoServersWithPair(
               pair,
-              (schedule, parts) -> schedule.strikeServers(SERVER_BLOWS),
-              (schedule, parts) -> schedule.strikeParts(parts, PART_BLOWS));
+              (schedule, parts) -> schedule.strikeServers(SERVER_FAULTS),
+              (schedule, parts) -> schedule.strikeParts(parts, PART_FAULTS));
       assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
     }
   }
@@ -67,17 +70,17 @@ class Campaign {
   void inTheMiddleOfRefunds() throws Exception {
     CampaignAudit audit =
         run.onTwoServers(
-            (schedule, parts) -> schedule.killServersInRefunds(SERVER_BLOWS),
-            (schedule, parts) -> schedule.strikeParts(parts, PART_BLOWS));
+            (schedule, parts) -> schedule.killServersInRefunds(SERVER_FAULTS),
+            (schedule, parts) -> schedule.strikeParts(parts, PART_FAULTS));
     assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
   }
 
   @Test
-  void onOneServerWithEverythingInside() throws Exception {
+  void onOneServerWithEmbeddedDatabaseAndBroker() throws Exception {
     CampaignAudit audit =
         run.onOneServer(
-            (schedule, parts) -> schedule.strikeServers(SERVER_BLOWS),
-            (schedule, parts) -> schedule.strikeParts(parts, PART_BLOWS));
+            (schedule, parts) -> schedule.strikeServers(SERVER_FAULTS),
+            (schedule, parts) -> schedule.strikeParts(parts, PART_FAULTS));
     assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
   }
 }

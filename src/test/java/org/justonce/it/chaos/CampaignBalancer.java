@@ -16,13 +16,13 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
-/** Picks the node anew for each try, as a load balancer does. */
+/** An HTTP client that picks a node for each attempt, as a load balancer does. */
 final class CampaignBalancer extends HttpClient {
 
   private final HttpClient http;
   private final Function<String, URI> route;
 
-  /** The route turns a path into its address on some node. */
+  /** The route function maps a request's path to a URI on one of the nodes. */
   CampaignBalancer(HttpClient http, Function<String, URI> route) {
     this.http = http;
     this.route = route;

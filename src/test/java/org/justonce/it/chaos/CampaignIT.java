@@ -12,15 +12,18 @@ import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** A short form of the campaign. Its clocks are right, since a wrong one needs a C compiler. */
+/**
+ * A short chaos test with faults in the servers and in the database, broker and provider ("parts").
+ * It does not skew clocks, because that needs a C compiler.
+ */
 @OwnServers
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)
 @Tag("not-per-server")
 class CampaignIT {
 
-  private static final int SERVER_BLOWS = 6;
-  private static final int PART_BLOWS = 14;
+  private static final int SERVER_FAULTS = 6;
+  private static final int PART_FAULTS = 14;
   private static final int CLIENTS = 4;
   private static final long FIXED_SEED = 1;
 
@@ -33,17 +36,17 @@ class CampaignIT {
   @Test
   @Tag("landing")
   void withAFixedSeedEverythingHappensOnce() throws Exception {
-    run("fixed-campaign", FIXED_SEED, SERVER_BLOWS / 2, PART_BLOWS / 2);
+    run("fixed-campaign", FIXED_SEED, SERVER_FAULTS / 2, PART_FAULTS / 2);
   }
 
   @Test
   @Tag("proof")
-  void whateverBreaksEverythingHappensOnce() throws Exception {
+  void withARandomSeedEverythingHappensOnce() throws Exception {
     run(
         "short-campaign",
         Long.getLong("campaign.seed", System.nanoTime()),
-        SERVER_BLOWS,
-        PART_BLOWS);
+        SERVER_FAULTS,
+        PART_FAULTS);
   }
 
   private void run(String name, long seed, int serverFaults, int partFaults) throws Exception {

@@ -19,26 +19,28 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 
 /**
- * A client that acts at a moment and on a node that the test chooses. Like the other clients, it
- * retries until a request is decided and enters it in the books, so that the audit judges it.
+ * A chaos test client that acts at a moment and on a node that the test chooses. Like the other
+ * clients, it retries until it has a final response, which it records for the audit.
  */
 final class CampaignProbe {
 
   static final String SKU = CampaignClients.SKUS.get(0);
 
-  private final CampaignGrounds grounds;
+  private final CampaignEnvironment environment;
   private final CampaignBooks books;
   private final CampaignSender sender;
 
-  CampaignProbe(CampaignGrounds grounds, CampaignBooks books) {
-    this.grounds = grounds;
+  CampaignProbe(CampaignEnvironment environment, CampaignBooks books) {
+    this.environment = environment;
     this.books = books;
     HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    this.sender = new CampaignSender(http, grounds.nodes(), books, new Random());
+    this.sender = new CampaignSender(http, environment.nodes(), books, new Random());
   }
 
   List<Site> sites() {
-    return grounds.nodes().stream().map(node -> new Site(node.server(), grounds.rows())).toList();
+    return environment.nodes().stream()
+        .map(node -> new Site(node.server(), environment.rows()))
+        .toList();
   }
 
   static String newKey() {
@@ -49,7 +51,7 @@ final class CampaignProbe {
   CompletableFuture<String> place(int node, String key) {
     return inThread(
         () -> {
-          CampaignBooks.Decided response = ask(node, key, Api.ORDERS, Api.orderBody(SKU, 1));
+          CampaignBooks.Decided response = post(node, key, Api.ORDERS, Api.orderBody(SKU, 1));
           assertThat(response.status()).as(new String(response.body(), UTF_8)).isEqualTo(201);
           try (JsonReader json = Json.createReader(new ByteArrayInputStream(response.body()))) {
             String id = json.readObject().getString("id");
@@ -60,39 +62,39 @@ final class CampaignProbe {
   }
 
   /** Reports a payment by HTTP, and completes with the status. */
-  CompletableFuture<Integer> pay(int node, String key, Settlement money) {
-    CampaignBooks.Fact fact = books.fact(money);
+  CompletableFuture<Integer> pay(int node, String key, Settlement payment) {
+    CampaignBooks.Fact fact = books.fact(payment);
     return inThread(
         () -> {
-          String path = Api.ORDERS + "/" + money.orderId() + "/payments";
-          int status = ask(node, key, path, money.asRequest()).status();
+          String path = Api.ORDERS + "/" + payment.orderId() + "/payments";
+          int status = post(node, key, path, payment.asRequest()).status();
           if (status == 201) {
             fact.applied = true;
-            books.paid.add(money.orderId());
+            books.paid.add(payment.orderId());
           }
           return status;
         });
   }
 
   /** Reports a payment by JMS, and returns the id of the message. */
-  String send(Settlement money) {
-    return send(grounds.broker(), money);
+  String send(Settlement payment) {
+    return send(environment.broker(), payment);
   }
 
-  /** The same at one broker of a pair. */
-  String send(String broker, Settlement money) {
+  /** Reports a payment by JMS to the broker at this URL, and returns the id of the message. */
+  String send(String broker, Settlement payment) {
     String id = newKey();
     try (PaymentQueue queue = PaymentQueue.at(broker)) {
-      queue.send(id, money.asEvent());
+      queue.send(id, payment.asEvent());
     }
     books.deliveries.add(id);
-    books.fact(money).kept = true;
+    books.fact(payment).kept = true;
     return id;
   }
 
-  private CampaignBooks.Decided ask(int node, String key, String path, String body)
+  private CampaignBooks.Decided post(int node, String key, String path, String body)
       throws InterruptedException {
-    return sender.ask(new CampaignBooks.Request(key, path, body), grounds.nodes().get(node));
+    return sender.ask(new CampaignBooks.Request(key, path, body), environment.nodes().get(node));
   }
 
   private static <T> CompletableFuture<T> inThread(Callable<T> work) {

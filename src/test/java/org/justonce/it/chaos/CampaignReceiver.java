@@ -23,98 +23,102 @@ import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
 
-/** The shop of a campaign. It dies, is slow, answers 500 and redirects, again and again. */
+/**
+ * The shop that receives outbound webhooks in a chaos test. In turn it responds with 500,
+ * redirects, is slow, and is down.
+ */
 final class CampaignReceiver implements AutoCloseable {
 
-  /** What servers are set to wait for an answer, and at most between two tries. */
-  static final Duration PATIENCE = Duration.ofSeconds(2);
+  /** The servers' webhook timeout, and also their longest backoff. */
+  static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  private static final String ELSEWHERE = "/elsewhere";
+  private static final String REDIRECT_PATH = "/elsewhere";
 
   private final Receiver receiver = new Receiver();
-  private final FutureTask<Void> moods;
+  private final FutureTask<Void> faultLoop;
 
-  /** No interrupt: a server that an interrupted thread stops may keep its port for a moment. */
-  private final CountDownLatch calm = new CountDownLatch(1);
+  /** Replaces an interrupt: an HTTP server stopped by an interrupted thread may keep its port. */
+  private final CountDownLatch stopSignal = new CountDownLatch(1);
 
-  /** Of each order: its steps as they were first taken. */
-  private final Map<String, List<String>> taken = new HashMap<>();
+  /** The accepted events by order id, in the order of their first acceptance. */
+  private final Map<String, List<String>> acceptedEvents = new HashMap<>();
 
-  /** Of each order and step: id and body of the first try. */
-  private final Map<String, String> firstTries = new HashMap<>();
+  /** The webhook id and body of each event's first attempt. */
+  private final Map<String, String> firstAttempts = new HashMap<>();
 
   private final List<String> breaches = new ArrayList<>();
-  private volatile Receiver.Manner mood = this::take;
+  private volatile Receiver.Manner behaviour = this::accept;
 
-  /** Subscribes to all events of the campaign's tenant. */
+  /** Subscribes to all events of the test's tenant, and starts injecting faults. */
   CampaignReceiver(Site site, long seed) {
     receiver.behave(
         (request, exchange) -> {
-          note(request);
-          mood.answer(request, exchange);
+          checkAttempt(request);
+          behaviour.answer(request, exchange);
         });
-    Answer made =
+    Answer response =
         site.acme().post(Subscriber.ENDPOINTS, "{\"url\":\"" + receiver.url() + "\"}").send();
-    assertThat(made.status()).as(made.text()).isEqualTo(201);
-    moods =
+    assertThat(response.status()).as(response.text()).isEqualTo(201);
+    faultLoop =
         new FutureTask<>(
             () -> {
-              misbehave(new Random(seed + 2));
+              injectFaults(new Random(seed + 2));
               return null;
             });
-    new Thread(moods).start();
+    new Thread(faultLoop).start();
   }
 
-  private void misbehave(Random random) throws InterruptedException {
+  private void injectFaults(Random random) throws InterruptedException {
     List<Receiver.Manner> faults =
         List.of(
             Receiver.answering(500, "broken"),
             (request, exchange) -> {
-              exchange.getResponseHeaders().add("Location", receiver.url() + ELSEWHERE);
+              exchange.getResponseHeaders().add("Location", receiver.url() + REDIRECT_PATH);
               exchange.sendResponseHeaders(307, -1);
             },
-            (request, exchange) -> Thread.sleep(PATIENCE.toMillis() * 2),
+            (request, exchange) -> Thread.sleep(TIMEOUT.toMillis() * 2),
             (request, exchange) -> {
-              Thread.sleep(PATIENCE.toMillis() / 2);
-              take(request, exchange);
+              Thread.sleep(TIMEOUT.toMillis() / 2);
+              accept(request, exchange);
             });
-    for (int turn = 0; !calmsDownWithin(pause(random).plus(pause(random))); turn++) {
+    for (int turn = 0; !awaitStop(pause(random).plus(pause(random))); turn++) {
       int fault = turn % (faults.size() + 1);
       if (fault == faults.size()) {
         receiver.die();
-        calmsDownWithin(pause(random));
+        awaitStop(pause(random));
         receiver.start();
       } else {
-        mood = faults.get(fault);
-        calmsDownWithin(pause(random));
-        mood = this::take;
+        behaviour = faults.get(fault);
+        awaitStop(pause(random));
+        behaviour = this::accept;
       }
     }
   }
 
-  private boolean calmsDownWithin(Duration pause) throws InterruptedException {
-    return calm.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+  private boolean awaitStop(Duration pause) throws InterruptedException {
+    return stopSignal.await(pause.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  private synchronized void note(Receiver.Request request) {
+  private synchronized void checkAttempt(Receiver.Request request) {
     String event = request.orderId() + " " + request.step();
-    String whole = request.id() + " " + request.body();
-    if (!firstTries.computeIfAbsent(event, any -> whole).equals(whole)
+    String idAndBody = request.id() + " " + request.body();
+    if (!firstAttempts.computeIfAbsent(event, any -> idAndBody).equals(idAndBody)
         || !request.id().equals(request.event().getString("id"))) {
       breaches.add(event + " came with another id or body");
     }
     if (request.event().getInt("sequence")
-        > taken.getOrDefault(request.orderId(), List.of()).size() + 1) {
+        > acceptedEvents.getOrDefault(request.orderId(), List.of()).size() + 1) {
       breaches.add(event + " came before the one before it was taken");
     }
-    if (request.path().endsWith(ELSEWHERE)) {
+    if (request.path().endsWith(REDIRECT_PATH)) {
       breaches.add(event + " followed a redirect");
     }
   }
 
-  private void take(Receiver.Request request, HttpExchange exchange) throws IOException {
+  private void accept(Receiver.Request request, HttpExchange exchange) throws IOException {
     synchronized (this) {
-      List<String> steps = taken.computeIfAbsent(request.orderId(), any -> new ArrayList<>());
+      List<String> steps =
+          acceptedEvents.computeIfAbsent(request.orderId(), any -> new ArrayList<>());
       if (!steps.contains(request.step())) {
         steps.add(request.step());
       }
@@ -123,40 +127,44 @@ final class CampaignReceiver implements AutoCloseable {
   }
 
   /**
-   * From now on it takes everything.
+   * Makes the receiver accept every webhook from now on.
    *
-   * @throws ExecutionException when it has not come back to life
+   * @throws ExecutionException if the receiver could not be restarted
    */
-  void calmDown() throws InterruptedException, ExecutionException {
-    calm.countDown();
-    moods.get();
+  void stopFaults() throws InterruptedException, ExecutionException {
+    stopSignal.countDown();
+    faultLoop.get();
   }
 
-  /** Adds its invariants: it must have taken the events that the topic's subscriber got. */
-  synchronized void audit(CampaignAudit audit, Map<String, List<String>> ofTheTopic) {
+  /** Adds the checks of webhooks: the receiver must have accepted the events of the JMS topic. */
+  synchronized void audit(CampaignAudit audit, Map<String, List<String>> topicEvents) {
     audit.also(
         "tries by HTTP keep id, body and order", receiver.requests().size(), List.copyOf(breaches));
     audit.also(
         "each event is taken by HTTP",
-        firstTries.size(),
-        Stream.concat(ofTheTopic.keySet().stream(), taken.keySet().stream())
+        firstAttempts.size(),
+        Stream.concat(topicEvents.keySet().stream(), acceptedEvents.keySet().stream())
             .distinct()
             .filter(
                 order ->
                     !Objects.equals(
-                        taken.get(order),
-                        ofTheTopic.getOrDefault(order, List.of()).stream().distinct().toList()))
+                        acceptedEvents.get(order),
+                        topicEvents.getOrDefault(order, List.of()).stream().distinct().toList()))
             .map(
                 order ->
-                    order + ": " + taken.get(order) + ", on the topic " + ofTheTopic.get(order))
+                    order
+                        + ": "
+                        + acceptedEvents.get(order)
+                        + ", on the topic "
+                        + topicEvents.get(order))
             .toList());
   }
 
   @Override
   public void close() {
-    calm.countDown();
+    stopSignal.countDown();
     try {
-      await().until(moods::isDone);
+      await().until(faultLoop::isDone);
     } finally {
       receiver.close();
     }

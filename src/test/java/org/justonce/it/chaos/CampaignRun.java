@@ -20,14 +20,14 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
 /**
- * Clients that never give up, on two servers with a PostgreSQL and a stand-alone broker, or on one
- * with everything inside, while whatever can break is broken; and an audit in the end.
+ * Starts the servers, database, broker and provider of a chaos test in one of several topologies,
+ * runs the test, and returns its audit.
  */
 final class CampaignRun {
 
-  private static final int ATTEMPTS = 15;
-  private static final long DISK = 400 * SmallDisk.MEGABYTE;
-  private static final long LOG_DISK = 100 * SmallDisk.MEGABYTE;
+  private static final int DELIVERY_ATTEMPTS = 15;
+  private static final long DISK_BYTES = 400 * SmallDisk.MEGABYTE;
+  private static final long LOG_DISK_BYTES = 100 * SmallDisk.MEGABYTE;
 
   private static final List<String> IN_DOUBT_ON_POSTGRES =
       List.of(
@@ -46,84 +46,90 @@ final class CampaignRun {
   private final String name;
   private final long seed;
   private final int clients;
-  private final boolean merciless;
-  private final Optional<Protection> without;
-  private final boolean givesMoneyBack;
+  private final boolean severeFaults;
+  private final Optional<Protection> disabledProtection;
+  private final boolean supportsRefunds;
   private final Path archive;
 
   /**
-   * @param name of its servers and its database, unlike that of any other
-   * @param seed what befalls what and when follows from it
-   * @param merciless whether clocks go wrong too, which needs a C compiler, and some pauses last
-   *     longer than anybody waits
-   * @param without what is taken out of the product
+   * Prepares a test of the current build.
+   *
+   * @param name a unique name for the servers and the database
+   * @param seed decides which faults are injected, and when
+   * @param severeFaults whether to add skewed clocks, which need a C compiler, and pauses that
+   *     exceed all timeouts
+   * @param disabledProtection the protection to remove from the product
    */
   CampaignRun(
       TestBed bed,
       String name,
       long seed,
       int clients,
-      boolean merciless,
-      Optional<Protection> without) {
+      boolean severeFaults,
+      Optional<Protection> disabledProtection) {
     this.bed = bed;
     this.name = name;
     this.seed = seed;
     this.clients = clients;
-    this.merciless = merciless;
-    this.without = without;
-    this.givesMoneyBack = true;
+    this.severeFaults = severeFaults;
+    this.disabledProtection = disabledProtection;
+    this.supportsRefunds = true;
     this.archive =
         TestArchive.writeForCampaign(
-            "justonce-for-" + name + ".war", without.map(Protection::classes).orElse(List.of()));
+            "justonce-for-" + name + ".war",
+            disabledProtection.map(Protection::classes).orElse(List.of()));
   }
 
-  /** Of the last release, which gives no money back; its clocks are right. */
+  /** Prepares a test of the last release's WAR, without refunds or severe faults. */
   CampaignRun(TestBed bed, String name, long seed, int clients, Path archive) {
     this.bed = bed;
     this.name = name;
     this.seed = seed;
     this.clients = clients;
-    this.merciless = false;
-    this.without = Optional.empty();
-    this.givesMoneyBack = false;
+    this.severeFaults = false;
+    this.disabledProtection = Optional.empty();
+    this.supportsRefunds = false;
     this.archive = archive;
   }
 
-  /** What befalls servers, and beside it database, broker and connections. */
+  /** Injects faults into the servers, or into the database, broker and provider ("parts"). */
   interface Blows {
     void strike(CampaignSchedule schedule, List<CampaignSchedule.Named> parts);
   }
 
   /**
-   * Two servers on a PostgreSQL and a stand-alone broker. Each of them has a small disk of its own,
-   * where those can be mounted.
+   * Runs on two servers with PostgreSQL and a stand-alone broker. Each process gets a small disk of
+   * its own if the machine can mount one.
    */
-  CampaignAudit onTwoServers(Blows serverBlows, Blows partBlows) throws Exception {
+  CampaignAudit onTwoServers(Blows serverFaults, Blows partFaults) throws Exception {
     try (PostgresProcess postgres =
-            bed.keep(PostgresProcess.start(bed.postgres(), name, SmallDisk.mountIfPossible(DISK)));
+            bed.keep(
+                PostgresProcess.start(
+                    bed.postgres(), name, SmallDisk.mountIfPossible(DISK_BYTES)));
         BrokerProcess broker =
-            bed.keep(BrokerProcess.start(ATTEMPTS, SmallDisk.mountIfPossible(DISK)))) {
+            bed.keep(
+                BrokerProcess.start(DELIVERY_ATTEMPTS, SmallDisk.mountIfPossible(DISK_BYTES)))) {
       return onTwoServers(
           postgres.create("campaign"),
           List.of(postgres.port()),
-          CampaignParts.ofDatabase(() -> postgres, merciless),
+          CampaignFaults.ofDatabase(() -> postgres, severeFaults),
           broker,
-          serverBlows,
-          partBlows);
+          serverFaults,
+          partFaults);
     }
   }
 
   /** As {@link #onTwoServers}, on a PostgreSQL with standbys that take over. */
   CampaignAudit onTwoServersWithStandby(
-      PatroniCluster databases, Blows serverBlows, Blows partBlows) throws Exception {
-    try (BrokerProcess broker = bed.keep(BrokerProcess.start(ATTEMPTS))) {
+      PatroniCluster databases, Blows serverFaults, Blows partFaults) throws Exception {
+    try (BrokerProcess broker = bed.keep(BrokerProcess.start(DELIVERY_ATTEMPTS))) {
       return onTwoServers(
           databases.create("campaign"),
           databases.ports(),
-          CampaignParts.ofCluster(databases),
+          CampaignFaults.ofCluster(databases),
           broker,
-          serverBlows,
-          partBlows);
+          serverFaults,
+          partFaults);
     }
   }
 
@@ -132,30 +138,31 @@ final class CampaignRun {
       List<Integer> databasePorts,
       List<CampaignSchedule.Named> databaseParts,
       BrokerProcess broker,
-      Blows serverBlows,
-      Blows partBlows)
+      Blows serverFaults,
+      Blows partFaults)
       throws Exception {
     ProviderServer provider = bed.keep(new ProviderServer(Ports.free()));
     List<CampaignNode> nodes = new ArrayList<>();
     for (String node : List.of(name + "-1", name + "-2")) {
-      List<TcpProxy> ways = new ArrayList<>();
-      databasePorts.forEach(port -> ways.add(bed.keep(TcpProxy.to(port))));
-      PostgresDatabase reached = database.through(ways.stream().map(TcpProxy::port).toList());
+      List<TcpProxy> proxies = new ArrayList<>();
+      databasePorts.forEach(port -> proxies.add(bed.keep(TcpProxy.to(port))));
+      PostgresDatabase proxiedDatabase =
+          database.through(proxies.stream().map(TcpProxy::port).toList());
       TcpProxy toBroker = bed.keep(TcpProxy.to(broker.port()));
-      ways.add(toBroker);
+      proxies.add(toBroker);
       ServerSetup setup =
-          ServerSetup.postgres(node, archive, reached)
+          ServerSetup.postgres(node, archive, proxiedDatabase)
               .withBroker("remote")
               .without("justonce.broker.acceptor")
               .with("justonce.broker.port", String.valueOf(toBroker.port()));
-      nodes.add(CampaignNode.launch(bed, common(setup, provider), ways));
+      nodes.add(CampaignNode.launch(bed, withCommonSettings(setup, provider), proxies));
     }
     nodes.forEach(node -> node.server().awaitReady());
     List<CampaignSchedule.Named> parts = new ArrayList<>(databaseParts);
-    parts.addAll(CampaignParts.ofBroker(broker, merciless));
-    parts.addAll(CampaignParts.ofProvider(provider));
-    CampaignGrounds grounds =
-        new CampaignGrounds(
+    parts.addAll(CampaignFaults.ofBroker(broker, severeFaults));
+    parts.addAll(CampaignFaults.ofProvider(provider));
+    CampaignEnvironment environment =
+        new CampaignEnvironment(
             nodes,
             parts,
             List.of(bed.keep(TcpProxy.to(broker.port()))),
@@ -164,12 +171,12 @@ final class CampaignRun {
             EventSubscription.open(broker.url(), name),
             provider,
             IN_DOUBT_ON_POSTGRES);
-    return new CampaignCourse(grounds, seed, clients, without, givesMoneyBack)
-        .run(serverBlows, partBlows);
+    return new CampaignSteps(environment, seed, clients, disabledProtection, supportsRefunds)
+        .run(serverFaults, partFaults);
   }
 
-  /** Two servers on a PostgreSQL and a replicated pair of brokers. */
-  CampaignAudit onTwoServersWithPair(BrokerPair pair, Blows serverBlows, Blows partBlows)
+  /** Runs on two servers with PostgreSQL and a replicated pair of brokers. */
+  CampaignAudit onTwoServersWithPair(BrokerPair pair, Blows serverFaults, Blows partFaults)
       throws Exception {
     try (PostgresProcess postgres =
         bed.keep(PostgresProcess.start(bed.postgres(), name, Optional.empty()))) {
@@ -178,14 +185,14 @@ final class CampaignRun {
       List<CampaignNode> nodes = new ArrayList<>();
       for (String node : List.of(name + "-1", name + "-2")) {
         ServerSetup setup = pair.brokerOf(ServerSetup.postgres(node, archive, database));
-        nodes.add(CampaignNode.launch(bed, common(setup, provider), List.of()));
+        nodes.add(CampaignNode.launch(bed, withCommonSettings(setup, provider), List.of()));
       }
       nodes.forEach(node -> node.server().awaitReady());
-      List<CampaignSchedule.Named> parts = new ArrayList<>(CampaignParts.ofPair(pair));
-      parts.addAll(CampaignParts.ofDatabase(() -> postgres, merciless));
-      parts.addAll(CampaignParts.ofProvider(provider));
-      CampaignGrounds grounds =
-          new CampaignGrounds(
+      List<CampaignSchedule.Named> parts = new ArrayList<>(CampaignFaults.ofPair(pair));
+      parts.addAll(CampaignFaults.ofDatabase(() -> postgres, severeFaults));
+      parts.addAll(CampaignFaults.ofProvider(provider));
+      CampaignEnvironment environment =
+          new CampaignEnvironment(
               nodes,
               parts,
               List.of(),
@@ -194,49 +201,49 @@ final class CampaignRun {
               EventSubscription.open(pair.url(), name),
               provider,
               IN_DOUBT_ON_POSTGRES);
-      return new CampaignCourse(grounds, seed, clients, without, givesMoneyBack)
-          .run(serverBlows, partBlows);
+      return new CampaignSteps(environment, seed, clients, disabledProtection, supportsRefunds)
+          .run(serverFaults, partFaults);
     }
   }
 
-  /** One server with everything inside. */
-  CampaignAudit onOneServer(Blows serverBlows, Blows partBlows) throws Exception {
+  /** Runs on one server with the embedded database and broker. */
+  CampaignAudit onOneServer(Blows serverFaults, Blows partFaults) throws Exception {
     ProviderServer provider = bed.keep(new ProviderServer(Ports.free()));
     ServerSetup setup =
-        common(ServerSetup.derby(name + "-derby", archive), provider)
-            .with("justonce.broker.max-delivery-attempts", String.valueOf(ATTEMPTS));
+        withCommonSettings(ServerSetup.derby(name + "-derby", archive), provider)
+            .with("justonce.broker.max-delivery-attempts", String.valueOf(DELIVERY_ATTEMPTS));
     CampaignNode node = CampaignNode.launch(bed, setup, List.of());
     node.server().awaitReady();
-    CampaignGrounds grounds =
-        new CampaignGrounds(
+    CampaignEnvironment environment =
+        new CampaignEnvironment(
             List.of(node),
-            CampaignParts.ofProvider(provider),
+            CampaignFaults.ofProvider(provider),
             List.of(),
             setup.brokerUrl(),
             Site.onDerby(node.server()).rows(),
             EventSubscription.openEmbedded(setup.brokerUrl(), name),
             provider,
             IN_DOUBT_ON_DERBY);
-    return new CampaignCourse(grounds, seed, clients, without, givesMoneyBack)
-        .run(serverBlows, partBlows);
+    return new CampaignSteps(environment, seed, clients, disabledProtection, supportsRefunds)
+        .run(serverFaults, partFaults);
   }
 
-  private ServerSetup common(ServerSetup setup, ProviderServer provider) {
+  private ServerSetup withCommonSettings(ServerSetup setup, ProviderServer provider) {
     ServerSetup common =
         setup
             .withProviders(provider.url())
             .with("justonce.idempotency.lease", "PT3S")
-            .with("justonce.endpoints.timeout", CampaignReceiver.PATIENCE.toString())
-            .with("justonce.endpoints.longest-pause", CampaignReceiver.PATIENCE.toString())
+            .with("justonce.endpoints.timeout", CampaignReceiver.TIMEOUT.toString())
+            .with("justonce.endpoints.longest-pause", CampaignReceiver.TIMEOUT.toString())
             .with("justonce.outbox.claim", "PT3S")
             .with("justonce.order.reservation", "PT1M");
-    for (var setting : without.map(Protection::settings).orElse(Map.of()).entrySet()) {
+    for (var setting : disabledProtection.map(Protection::settings).orElse(Map.of()).entrySet()) {
       common = common.with(setting.getKey(), setting.getValue());
     }
-    Optional<SmallDisk> disk = SmallDisk.mountIfPossible(LOG_DISK);
+    Optional<SmallDisk> disk = SmallDisk.mountIfPossible(LOG_DISK_BYTES);
     if (disk.isPresent()) {
       common = common.loggingOn(bed.keep(disk.get()));
     }
-    return merciless ? common.withClock(SkewedClock.of(setup.name())) : common;
+    return severeFaults ? common.withClock(SkewedClock.of(setup.name())) : common;
   }
 }

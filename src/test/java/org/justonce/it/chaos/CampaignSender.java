@@ -17,16 +17,16 @@ import org.justonce.client.Outcome;
 import org.justonce.it.rig.Api;
 
 /**
- * How one client of a campaign sends. Requests with a key go through the client library. The
- * campaign judges each answer too, and it is a breach if the library judges otherwise.
+ * Sends the requests of one chaos test client. Requests with a key go through the client library.
+ * This class also classifies each response itself, and records a breach if the library disagrees.
  */
 final class CampaignSender {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(15);
-  private static final Duration PATIENT = Duration.ofSeconds(30);
-  private static final Duration IMPATIENT = Duration.ofSeconds(1);
-  private static final Duration LONGEST = Duration.ofMinutes(10);
-  private static final List<Integer> NOT_DECIDED = List.of(408, 425, 429);
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration LONG_DEADLINE = Duration.ofSeconds(30);
+  private static final Duration SHORT_DEADLINE = Duration.ofSeconds(1);
+  private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(10);
+  private static final List<Integer> RETRYABLE_STATUSES = List.of(408, 425, 429);
 
   private final HttpClient http;
   private final List<CampaignNode> nodes;
@@ -41,42 +41,43 @@ final class CampaignSender {
   }
 
   /**
-   * Sends until the request is decided, over as many deadlines as that takes.
+   * Retries until the response is final, also beyond the library's deadline.
    *
-   * @param only the node to ask; null for any
+   * @param fixedNode the node to send to; null for random nodes
    */
-  CampaignBooks.Decided ask(CampaignBooks.Request request, CampaignNode only)
+  CampaignBooks.Decided ask(CampaignBooks.Request request, CampaignNode fixedNode)
       throws InterruptedException {
     books.requests.put(request.key(), request);
-    JustonceClient client = client(path -> nextNode(only).uri(path), PATIENT);
-    long begin = System.nanoTime();
+    JustonceClient client = client(path -> nextNode(fixedNode).uri(path), LONG_DEADLINE);
+    long startNanos = System.nanoTime();
     while (true) {
-      Outcome outcome = client.send(keyed(request), request.key());
-      Optional<CampaignBooks.Decided> answer = enter(request, outcome);
-      if (answer.isPresent()) {
-        return answer.get();
+      Outcome outcome = client.send(toHttpRequest(request), request.key());
+      Optional<CampaignBooks.Decided> result = recordIfFinal(request, outcome);
+      if (result.isPresent()) {
+        return result.get();
       }
       books.repeats.incrementAndGet();
-      rest(begin, outcome + " " + outcome.text());
+      backOff(startNanos, outcome + " " + outcome.text());
     }
   }
 
   /**
-   * Sends a new request with a short deadline, and believes the library if it says "not done".
-   * Every fourth stays with one server, without the proxy: only a server that is down refuses a
+   * Sends a new request with a short deadline, and drops it if the library reports "not done". One
+   * request in four bypasses the proxy, because only then does a stopped server refuse the
    * connection.
    *
-   * @return empty if the request was dropped; the audit checks that it has left nothing
+   * @return empty if the request was dropped; the audit checks that it had no effect
    */
   Optional<CampaignBooks.Decided> askOrDrop(CampaignBooks.Request request)
       throws InterruptedException {
     CampaignNode direct = random.nextInt(4) == 0 ? nodes.get(random.nextInt(nodes.size())) : null;
     Function<String, URI> route =
         path -> direct == null ? nextNode(null).uri(path) : nextNode(direct).server().uri(path);
-    Outcome outcome = client(route, IMPATIENT).sendFirst(keyed(request), request.key());
-    Optional<CampaignBooks.Decided> answer = enter(request, outcome);
-    if (answer.isPresent()) {
-      return answer;
+    Outcome outcome =
+        client(route, SHORT_DEADLINE).sendFirst(toHttpRequest(request), request.key());
+    Optional<CampaignBooks.Decided> result = recordIfFinal(request, outcome);
+    if (result.isPresent()) {
+      return result;
     }
     if (outcome.kind() == Outcome.Kind.NOT_DONE) {
       books.dropped.add(request.key());
@@ -90,24 +91,24 @@ final class CampaignSender {
     return JustonceClient.builder()
         .http(new CampaignBalancer(http, route))
         .deadline(deadline)
-        .tryTimeout(TIMEOUT)
+        .tryTimeout(ATTEMPT_TIMEOUT)
         .backoff(Duration.ofMillis(40), Duration.ofMillis(220))
         .onRetry(
-            soFar -> {
+            attempt -> {
               books.repeats.incrementAndGet();
-              if (soFar.response().filter(CampaignSender::isDecided).isPresent()) {
-                books.breaches.add("the client retried " + soFar + " " + soFar.text());
+              if (attempt.response().filter(CampaignSender::isFinal).isPresent()) {
+                books.breaches.add("the client retried " + attempt + " " + attempt.text());
               }
             })
         .build();
   }
 
-  private CampaignNode nextNode(CampaignNode only) {
+  private CampaignNode nextNode(CampaignNode fixedNode) {
     books.calls.incrementAndGet();
-    return only == null ? nodes.get(random.nextInt(nodes.size())) : only;
+    return fixedNode == null ? nodes.get(random.nextInt(nodes.size())) : fixedNode;
   }
 
-  private HttpRequest keyed(CampaignBooks.Request request) {
+  private HttpRequest toHttpRequest(CampaignBooks.Request request) {
     return request(nodes.get(0), request.path())
         .header("Authorization", "Bearer " + Api.ACME)
         .POST(
@@ -117,13 +118,13 @@ final class CampaignSender {
         .build();
   }
 
-  /** Enters the answer into the books, if it decides the request. */
-  private Optional<CampaignBooks.Decided> enter(CampaignBooks.Request request, Outcome outcome)
-      throws InterruptedException {
+  /** Records the response for the audit and returns it, if it is final. */
+  private Optional<CampaignBooks.Decided> recordIfFinal(
+      CampaignBooks.Request request, Outcome outcome) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException(outcome.toString());
     }
-    Optional<HttpResponse<byte[]>> response = outcome.response().filter(CampaignSender::isDecided);
+    Optional<HttpResponse<byte[]>> response = outcome.response().filter(CampaignSender::isFinal);
     List<Outcome.Kind> expected =
         response
             .map(it -> List.of(it.statusCode() < 300 ? Outcome.Kind.DONE : Outcome.Kind.REFUSED))
@@ -140,60 +141,60 @@ final class CampaignSender {
     if (outcome.replayed()) {
       books.replays.incrementAndGet();
     }
-    CampaignBooks.Decided answer =
+    CampaignBooks.Decided result =
         new CampaignBooks.Decided(response.get().statusCode(), response.get().body());
     books.requests.put(request.key(), request);
-    books.answered(request, answer);
-    return Optional.of(answer);
+    books.answered(request, result);
+    return Optional.of(result);
   }
 
-  /** Sends as a payment provider does: without the library, and signed anew for each try. */
-  HttpResponse<byte[]> deliver(Function<CampaignNode, HttpRequest> callback)
+  /** Sends a webhook as a provider does: without the library, and signed anew for each attempt. */
+  HttpResponse<byte[]> deliver(Function<CampaignNode, HttpRequest> webhook)
       throws InterruptedException {
-    long begin = System.nanoTime();
+    long startNanos = System.nanoTime();
     while (true) {
-      String last;
+      String lastFailure;
       try {
         HttpResponse<byte[]> response =
-            http.send(callback.apply(nextNode(null)), HttpResponse.BodyHandlers.ofByteArray());
-        if (isDecided(response)) {
+            http.send(webhook.apply(nextNode(null)), HttpResponse.BodyHandlers.ofByteArray());
+        if (isFinal(response)) {
           return response;
         }
-        last = response.statusCode() + " " + new String(response.body(), UTF_8);
+        lastFailure = response.statusCode() + " " + new String(response.body(), UTF_8);
       } catch (IOException e) {
-        last = e.toString();
+        lastFailure = e.toString();
       }
       books.repeats.incrementAndGet();
-      rest(begin, last);
+      backOff(startNanos, lastFailure);
     }
   }
 
   static HttpRequest.Builder request(CampaignNode node, String path) {
     return HttpRequest.newBuilder(node.uri(path))
-        .timeout(TIMEOUT)
+        .timeout(ATTEMPT_TIMEOUT)
         .header("Content-Type", "application/json");
   }
 
-  /** As clients do between two tries. */
-  void rest(long begin, String last) throws InterruptedException {
-    if (books.givenUp || System.nanoTime() - begin > LONGEST.toNanos()) {
+  /** Sleeps between two attempts, or gives up if the request has been retried for too long. */
+  void backOff(long startNanos, String lastFailure) throws InterruptedException {
+    if (books.givenUp || System.nanoTime() - startNanos > GIVE_UP_AFTER.toNanos()) {
       books.givenUp = true;
-      books.breaches.add("never answered: " + last);
-      throw new InterruptedException(last);
+      books.breaches.add("never answered: " + lastFailure);
+      throw new InterruptedException(lastFailure);
     }
     Thread.sleep(20 + random.nextInt(200));
   }
 
-  private static boolean isDecided(HttpResponse<byte[]> response) {
+  private static boolean isFinal(HttpResponse<byte[]> response) {
     return response.statusCode() < 500
-        && !NOT_DECIDED.contains(response.statusCode())
+        && !RETRYABLE_STATUSES.contains(response.statusCode())
         && !(response.statusCode() == 409
             && new String(response.body(), UTF_8).contains("idempotency-request-in-progress"))
-        && !(response.statusCode() == 404 && isNoProblem(response));
+        && !(response.statusCode() == 404 && lacksProblemBody(response));
   }
 
-  /** The server is up, and its application is not. */
-  private static boolean isNoProblem(HttpResponse<byte[]> response) {
+  /** A 404 without a problem body means that the server is up but the application is not. */
+  private static boolean lacksProblemBody(HttpResponse<byte[]> response) {
     return !response
         .headers()
         .firstValue("Content-Type")

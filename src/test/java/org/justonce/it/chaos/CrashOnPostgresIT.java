@@ -11,7 +11,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** The crash on PostgreSQL, which outlives the server. */
+/** Runs the crash tests on PostgreSQL, which keeps running when the server is killed. */
 @OwnServers
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)
@@ -24,7 +24,7 @@ class CrashOnPostgresIT extends CrashContract {
 
   private static Site site(TestBed bed) {
     PostgresDatabase database = bed.postgres().create("crash");
-    // a broker that outlives the server offers the message to each of its dying consumers
+    // With a stand-alone broker, each crash of a consumer uses up a delivery attempt.
     ServerSetup setup =
         ServerSetup.postgres("crash-postgres", bed.testArchive(), database)
             .without("justonce.broker.max-delivery-attempts");

@@ -29,7 +29,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** A short chaos test in which Patroni replaces the primary three times, with nobody acting. */
+/** A short chaos test in which Patroni replaces the primary three times; nodes need no operator. */
 @OwnServers
 @Order(RunOrder.LONG)
 @ExtendWith(TestBedExtension.class)
@@ -39,16 +39,18 @@ class FailOverIT {
 
   private static final int CLIENTS = 2;
   private static final long SEED = Long.getLong("campaign.seed", System.nanoTime());
-  private static final Duration PROMISED = Duration.ofSeconds(30);
+  private static final Duration MAX_RESUME_TIME = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofMillis(500);
 
-  /** Counts the transactions that hold a key and do nothing. */
-  private static final String IDLE =
+  /**
+   * Counts the transactions that have written and are now idle, as those of paused requests are.
+   */
+  private static final String IDLE_WRITERS_SQL =
       """
       SELECT count(*) FROM pg_stat_activity WHERE state = 'idle in transaction'
         AND backend_xid IS NOT NULL AND state_change < now() - interval '3 seconds'""";
 
-  /** Enough for consumers of both nodes to get some. */
+  /** Enough messages to reach the consumers of both nodes. */
   private static final int MESSAGES = 12;
 
   private final TestBed bed;
@@ -76,10 +78,10 @@ class FailOverIT {
   /** The freeze comes first, while the primary is the host that the nodes try first. */
   private void failOver(CampaignProbe client) {
     probe = client;
-    freeze(cluster.awaitWhole());
-    killInsideARace(cluster.awaitWhole());
-    switchOver(cluster.awaitWhole());
-    cluster.awaitWhole();
+    freeze(cluster.awaitHealthy());
+    killInsideARace(cluster.awaitHealthy());
+    switchOver(cluster.awaitHealthy());
+    cluster.awaitHealthy();
     probe.sites().forEach(FailOverIT::assertNeedsNoOperator);
   }
 
@@ -92,36 +94,39 @@ class FailOverIT {
   }
 
   private void freeze(PatroniMember primary) {
-    List<Settlement> payments = unpaid();
+    List<Settlement> payments = paymentsForNewOrders();
     primary.freeze();
-    PatroniMember next;
+    PatroniMember newPrimary;
     try {
-      next = awaitResumption("frozen", primary, payments);
+      newPrimary = awaitResumption("frozen", primary, payments);
       String order = probe.place(0, newKey()).join();
       primary.continuePostgres();
       assertThat(primary.isPrimary()).as("two primaries").isTrue();
       for (Site site : probe.sites()) {
-        assertNoStaleRead(site, order, next);
+        assertNoStaleRead(site, order, newPrimary);
       }
     } finally {
       primary.thaw();
     }
-    assertThat(cluster.awaitWhole().name()).as("the primary after the thaw").isEqualTo(next.name());
+    assertThat(cluster.awaitHealthy().name())
+        .as("the primary after the thaw")
+        .isEqualTo(newPrimary.name());
   }
 
   /**
-   * Makes the node reconnect until it meets the former primary, which lacks the order. If that
-   * server confirmed anything to the clients meanwhile, the audit would miss it.
+   * Makes the node reconnect until it reaches the former primary, which lacks the order. A write
+   * that this server confirmed meanwhile would show up in the audit as lost.
    */
-  private static void assertNoStaleRead(Site site, String order, PatroniMember next) {
+  private static void assertNoStaleRead(Site site, String order, PatroniMember newPrimary) {
     Call read = site.acme().get(Api.ORDERS + "/" + order);
     await("the node meets the former primary")
         .pollInterval(Duration.ofSeconds(10))
-        .atMost(PatroniCluster.PATIENCE)
+        .atMost(PatroniCluster.CLUSTER_TIMEOUT)
         .until(
             () -> {
               assertThat(read.send().summary()).isIn("200", "503 store-unavailable");
-              next.rows()
+              newPrimary
+                  .rows()
                   .run(
                       "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ?",
                       PostgresDatabase.USER);
@@ -134,7 +139,7 @@ class FailOverIT {
    * the other node gets the same key and another payment for the same order.
    */
   private void killInsideARace(PatroniMember primary) {
-    List<Settlement> payments = unpaid();
+    List<Settlement> payments = paymentsForNewOrders();
     Settlement first = Settlement.of(probe.place(0, newKey()).join());
     Site site = probe.sites().get(0);
     site.rows()
@@ -152,18 +157,21 @@ class FailOverIT {
                   site.acme().pay(first).key(paymentKey))
               .map(call -> call.pausing("after-effect", gate.file()).sendWhileBusyAsync())
               .toList();
-      await("both are held").pollInterval(POLL).until(() -> primary.rows().count(IDLE) >= 2);
+      await("both are held")
+          .pollInterval(POLL)
+          .until(() -> primary.rows().count(IDLE_WRITERS_SQL) >= 2);
       List<CompletableFuture<String>> orders =
           List.of(probe.place(0, orderKey), probe.place(1, orderKey));
       List<CompletableFuture<Integer>> paid =
           List.of(
               probe.pay(0, paymentKey, first),
               probe.pay(1, newKey(), Settlement.of(first.orderId())));
-      await("concurrent requests wait").until(() -> waiting(primary, "transactionid") >= 2);
+      await("concurrent requests wait")
+          .until(() -> sessionsWaitingFor(primary, "transactionid") >= 2);
       standbys.forEach(Signal.STOP::send);
       try {
         gate.open();
-        await("commits wait").until(() -> waiting(primary, "SyncRep") >= 2);
+        await("commits wait").until(() -> sessionsWaitingFor(primary, "SyncRep") >= 2);
         primary.kill();
       } finally {
         standbys.forEach(Signal.CONT::send);
@@ -176,54 +184,56 @@ class FailOverIT {
     }
   }
 
-  private static long waiting(PatroniMember member, String event) {
+  private static long sessionsWaitingFor(PatroniMember member, String event) {
     return member.rows().count("SELECT count(*) FROM pg_stat_activity WHERE wait_event = ?", event);
   }
 
   private void switchOver(PatroniMember primary) {
-    List<Settlement> payments = unpaid();
+    List<Settlement> payments = paymentsForNewOrders();
     CompletableFuture<Void> command = CompletableFuture.runAsync(cluster::switchOver);
     await("the primary steps down").pollInterval(POLL).until(() -> !primary.isPrimary());
     awaitResumption("switched over", primary, payments);
     command.join();
   }
 
-  private List<Settlement> unpaid() {
+  private List<Settlement> paymentsForNewOrders() {
     return IntStream.range(0, MESSAGES)
         .mapToObj(i -> Settlement.of(probe.place(i % 2, newKey()).join()))
         .toList();
   }
 
   /**
-   * Orders on both nodes and pays by JMS while there is no primary, and checks how long after the
-   * takeover the last of each is done.
+   * Places orders on both nodes and pays by JMS while there is no primary, and checks how soon
+   * after the takeover all of these requests complete.
    *
    * @return the new primary
    */
   private PatroniMember awaitResumption(
       String fault, PatroniMember former, List<Settlement> payments) {
-    long lost = System.nanoTime();
+    long faultNanos = System.nanoTime();
     List<CompletableFuture<Long>> orders =
         Stream.of(0, 1)
             .map(node -> probe.place(node, newKey()).thenApply(id -> System.nanoTime()))
             .toList();
     String messages = String.join(",", payments.stream().map(probe::send).toList());
-    PatroniMember next = cluster.awaitTakeover(former);
+    PatroniMember newPrimary = cluster.awaitTakeover(former);
     long takeover = System.nanoTime();
-    Rows rows = new JdbcRows(PatroniCluster.superuser(List.of(next.port()), "campaign", "any"));
-    String taken = "SELECT count(*) FROM inbox WHERE message_id = ANY (string_to_array(?, ','))";
+    Rows rows =
+        new JdbcRows(PatroniCluster.superuser(List.of(newPrimary.port()), "campaign", "any"));
+    String inboxCountSql =
+        "SELECT count(*) FROM inbox WHERE message_id = ANY (string_to_array(?, ','))";
     await("the payments")
-        .atMost(PatroniCluster.PATIENCE)
+        .atMost(PatroniCluster.CLUSTER_TIMEOUT)
         .pollInterval(POLL)
-        .until(() -> rows.count(taken, messages) == MESSAGES);
+        .until(() -> rows.count(inboxCountSql, messages) == MESSAGES);
     Duration paid = Duration.ofNanos(System.nanoTime() - takeover);
     Duration ordered =
         Duration.ofNanos(Math.max(orders.get(0).join(), orders.get(1).join()) - takeover);
     System.out.printf(
         "Primary %s: takeover after %.1f s; then orders after %.1f s, JMS payments after %.1f s%n",
-        fault, (takeover - lost) / 1e9, ordered.toMillis() / 1e3, paid.toMillis() / 1e3);
-    assertThat(ordered).as("orders, primary " + fault).isLessThan(PROMISED);
-    assertThat(paid).as("JMS payments, primary " + fault).isLessThan(PROMISED);
-    return next;
+        fault, (takeover - faultNanos) / 1e9, ordered.toMillis() / 1e3, paid.toMillis() / 1e3);
+    assertThat(ordered).as("orders, primary " + fault).isLessThan(MAX_RESUME_TIME);
+    assertThat(paid).as("JMS payments, primary " + fault).isLessThan(MAX_RESUME_TIME);
+    return newPrimary;
   }
 }

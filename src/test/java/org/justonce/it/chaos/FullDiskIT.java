@@ -32,8 +32,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * A server whose disk, with its embedded broker and its log, is full and then has room again. Its
- * database is elsewhere. Nobody restarts it.
+ * Tests that a server recovers without a restart after the disk of its embedded broker and its log
+ * was full. The database is on another disk.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -44,28 +44,28 @@ import org.justonce.it.rig.TestBedExtension;
 class FullDiskIT {
 
   /**
-   * Senders wait when 2 % are left, 5 MiB. The log and the broker's smaller files must not bring
-   * the disk there before the journal needs its next file.
+   * The broker blocks senders when 2 % (5 MiB) are free. The log and the broker's smaller files
+   * must not fill the disk to that limit before the journal needs its next file.
    */
-  private static final long SIZE = 250 * SmallDisk.MEGABYTE;
+  private static final long DISK_BYTES = 250 * SmallDisk.MEGABYTE;
 
-  /** The broker still takes messages, but has no room for another file of its journal. */
+  /** With this much free space, the broker accepts messages but cannot add a journal file. */
   private static final long TOO_LITTLE_FOR_A_JOURNAL = 9 * SmallDisk.MEGABYTE;
 
-  /** The broker lets its senders wait. */
+  /** With this much free space, the broker blocks its senders. */
   private static final long TOO_LITTLE_FOR_SENDERS = 4 * SmallDisk.MEGABYTE;
 
   private static final int ORDERS = 20;
 
-  /** Larger than what a sender may send before it asks the broker for room. */
-  private static final String LARGE = "x".repeat(40_000);
+  /** Larger than a sender's flow control window, so the sender must ask the broker for space. */
+  private static final String LARGE_BODY = "x".repeat(40_000);
 
   private final SmallDisk disk;
   private final Site site;
   private final String brokerUrl;
 
   FullDiskIT(TestBed bed) {
-    this.disk = bed.keep(SmallDisk.mount(SIZE));
+    this.disk = bed.keep(SmallDisk.mount(DISK_BYTES));
     PostgresDatabase database = bed.postgres().create("full_disk");
     ServerSetup setup =
         ServerSetup.postgres("full-disk", bed.testArchive(), database).givingUpSoon().on(disk);
@@ -85,7 +85,7 @@ class FullDiskIT {
   }
 
   @Test
-  void ordersGoOnWhileItIsFullAndEventsAndPaymentsWhenThereIsRoomAgain() {
+  void ordersContinueOnAFullDiskAndMessagingResumesWhenSpaceIsFreed() {
     EventSubscription events = EventSubscription.openEmbedded(brokerUrl, "full-disk");
     List<String> orders = new ArrayList<>(placeOrders());
     InsistentSender sender = new InsistentSender(brokerUrl);
@@ -108,9 +108,9 @@ class FullDiskIT {
         .until(() -> orders.stream().allMatch(id -> site.acme().statusOf(id).equals("PAID")));
     await("all events are sent")
         .until(() -> site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
-    Map<String, List<String>> arrived = events.takeByOrder();
-    assertThat(arrived).containsOnlyKeys(orders);
-    assertThat(arrived.values()).allMatch(List.of("1 order.placed", "2 order.paid")::equals);
+    Map<String, List<String>> eventsByOrder = events.takeByOrder();
+    assertThat(eventsByOrder).containsOnlyKeys(orders);
+    assertThat(eventsByOrder.values()).allMatch(List.of("1 order.placed", "2 order.paid")::equals);
     assertThat(orders).allMatch(id -> site.rows().payments(id) == 1);
     assertThat(site.server().console()).containsOnlyOnce("Embedded broker failed; retrying");
   }
@@ -125,7 +125,7 @@ class FullDiskIT {
         .toList();
   }
 
-  /** To where nobody takes the messages, since their room would be used again. */
+  /** Sends to a queue without consumers, since the space of consumed messages would be reused. */
   private void writeUntilTheBrokerStops() {
     await("the broker has stopped")
         .until(
@@ -133,7 +133,7 @@ class FullDiskIT {
               try (PaymentQueue dead = PaymentQueue.at(brokerUrl, PaymentQueue.DEAD)) {
                 for (int i = 0; i < 100; i++) {
                   dead.send(
-                      jms -> jms.createTextMessage(LARGE),
+                      jms -> jms.createTextMessage(LARGE_BODY),
                       producer -> producer.setProperty("_AMQ_ORIG_QUEUE", "of-others"));
                 }
                 return false;
@@ -147,44 +147,47 @@ class FullDiskIT {
   void aDeadLetterStaysWhileTheBrokerHasNoRoomAndTheOperatorIsToldSo() {
     String id = UUID.randomUUID().toString();
     try (PaymentQueue queue = PaymentQueue.at(brokerUrl)) {
-      queue.send(id, LARGE);
+      queue.send(id, LARGE_BODY);
     }
     disk.fill(TOO_LITTLE_FOR_SENDERS);
-    Answer refused =
+    Answer rejection =
         await("refused")
             .until(
                 () -> {
-                  await("dead").until(() -> letter(id).isPresent());
-                  // a broker that has crashed lets go of its deleted journal file at any time
+                  await("dead").until(() -> deadLetter(id).isPresent());
+                  // A crashed broker may free its deleted journal file at any time, so fill again.
                   disk.fill(TOO_LITTLE_FOR_SENDERS);
                   return redrive(id);
                 },
-                answer -> answer.status() != 200);
-    assertThat(refused.summary()).isEqualTo("503 broker-unavailable");
-    assertThat(refused.json().getString("detail")).contains("still a dead letter", "Make room");
-    assertThat(refused.header("Retry-After")).isPresent();
-    JsonObject letter = letter(id).orElseThrow();
+                response -> response.status() != 200);
+    assertThat(rejection.summary()).isEqualTo("503 broker-unavailable");
+    assertThat(rejection.json().getString("detail")).contains("still a dead letter", "Make room");
+    assertThat(rejection.header("Retry-After")).isPresent();
+    JsonObject letter = deadLetter(id).orElseThrow();
     Answer all = site.as(Api.OPERATOR).post(Api.DEAD_LETTERS + "/redrive").send();
     assertThat(all.summary()).isEqualTo("503 broker-unavailable");
-    assertThat(letter(id)).contains(letter);
+    assertThat(deadLetter(id)).contains(letter);
 
     disk.free();
     await("sent again").until(() -> redrive(id).status() == 200);
-    await("dead again").until(() -> letter(id).filter(now -> !now.equals(letter)).isPresent());
-    assertThat(letters(id)).hasSize(1);
+    await("dead again").until(() -> deadLetter(id).filter(now -> !now.equals(letter)).isPresent());
+    assertThat(deadLetters(id)).hasSize(1);
   }
 
   private Answer redrive(String messageId) {
-    return site.as(Api.OPERATOR).redrive(letter(messageId).orElseThrow().getString("id")).send();
+    return site.as(Api.OPERATOR)
+        .redrive(deadLetter(messageId).orElseThrow().getString("id"))
+        .send();
   }
 
-  private Optional<JsonObject> letter(String messageId) {
-    return letters(messageId).stream().findFirst();
+  private Optional<JsonObject> deadLetter(String messageId) {
+    return deadLetters(messageId).stream().findFirst();
   }
 
-  private List<JsonObject> letters(String messageId) {
-    Answer answer = site.as(Api.OPERATOR).get(Api.DEAD_LETTERS + "?messageId=" + messageId).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json().getJsonArray("items").getValuesAs(JsonObject.class);
+  private List<JsonObject> deadLetters(String messageId) {
+    Answer response =
+        site.as(Api.OPERATOR).get(Api.DEAD_LETTERS + "?messageId=" + messageId).send();
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    return response.json().getJsonArray("items").getValuesAs(JsonObject.class);
   }
 }

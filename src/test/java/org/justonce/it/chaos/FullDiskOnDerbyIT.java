@@ -20,7 +20,7 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** A server whose disk, with its embedded database, is full and then has room again. */
+/** Tests that a server recovers after the disk of its embedded database was full. */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
@@ -28,15 +28,15 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("disk")
 class FullDiskOnDerbyIT {
 
-  private static final long SIZE = 400 * SmallDisk.MEGABYTE;
+  private static final long DISK_BYTES = 400 * SmallDisk.MEGABYTE;
 
   private final String id = UUID.randomUUID().toString();
-  private final List<String> answered = new ArrayList<>();
+  private final List<String> confirmedOrders = new ArrayList<>();
   private final SmallDisk disk;
   private final Site site;
 
   FullDiskOnDerbyIT(TestBed bed) {
-    this.disk = bed.keep(SmallDisk.mount(SIZE));
+    this.disk = bed.keep(SmallDisk.mount(DISK_BYTES));
     this.site =
         Site.onDerby(
             bed.start(
@@ -45,27 +45,29 @@ class FullDiskOnDerbyIT {
 
   @Test
   void ordersGoOnWithoutARestartWhenThereIsRoomAgainAndNoneIsLost() {
-    assertThat(order()).isEqualTo(201);
+    assertThat(placeOrder()).isEqualTo(201);
     disk.fill(0);
-    await("no more orders").pollInterval(Duration.ofMillis(1)).until(() -> order() == 503);
+    await("no more orders").pollInterval(Duration.ofMillis(1)).until(() -> placeOrder() == 503);
     await("what was ordered can be read, and no more")
-        .until(() -> statusOf(answered.get(0)) == 200 && order() == 503);
+        .until(() -> statusOf(confirmedOrders.get(0)) == 200 && placeOrder() == 503);
 
     disk.free();
-    await("orders").until(() -> order() == 201);
-    assertThat(answered).allMatch(order -> statusOf(order) == 200);
-    assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order")).isEqualTo(answered.size());
+    await("orders").until(() -> placeOrder() == 201);
+    assertThat(confirmedOrders).allMatch(order -> statusOf(order) == 200);
+    assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order"))
+        .isEqualTo(confirmedOrders.size());
     site.server().close();
     disk.close();
   }
 
-  /** Places one, and keeps in mind what was promised. */
-  private int order() {
-    Answer answer = site.acme().order(TestArchive.sku(0), 1).key(id + "-" + answered.size()).send();
-    if (answer.status() == 201) {
-      answered.add(answer.orderId());
+  /** Places an order, remembers its id if it was confirmed, and returns the HTTP status. */
+  private int placeOrder() {
+    Answer response =
+        site.acme().order(TestArchive.sku(0), 1).key(id + "-" + confirmedOrders.size()).send();
+    if (response.status() == 201) {
+      confirmedOrders.add(response.orderId());
     }
-    return answer.status();
+    return response.status();
   }
 
   private int statusOf(String order) {

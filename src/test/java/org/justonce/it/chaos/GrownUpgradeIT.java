@@ -38,8 +38,9 @@ import org.justonce.it.rig.TestBedExtension;
 import org.justonce.platform.Rivals;
 
 /**
- * A new node migrates a database of {@code -Dupgrade.orders=} paid orders, while a node of {@code
- * -Dupgrade.from=}, or of this build, takes orders and payments from clients that never retry.
+ * Tests a rolling upgrade of a large database. A new node migrates {@code -Dupgrade.orders=} paid
+ * orders, while an old node serves clients that never retry. The old node runs the WAR {@code
+ * -Dupgrade.from=}, or else this build.
  */
 @OwnServers
 @Order(RunOrder.LONG)
@@ -53,7 +54,7 @@ class GrownUpgradeIT {
   private static final String SKU = "espresso-beans-1kg";
   private static final long PRICE = 1290;
 
-  /** They follow those of this build, so that there is something to migrate from any build. */
+  /** Extra migrations after those of this build, so that there is always something to migrate. */
   private static final Map<String, String> NEXT_MIGRATIONS =
       Map.of(
           "V1000__column.sql",
@@ -63,7 +64,7 @@ class GrownUpgradeIT {
 
   private final List<AppServer> nodes = new CopyOnWriteArrayList<>();
   private final Queue<String> rejections = new ConcurrentLinkedQueue<>();
-  private final AtomicInteger paid = new AtomicInteger();
+  private final AtomicInteger paidOrders = new AtomicInteger();
   private final AtomicLong slowestNanos = new AtomicLong();
   private volatile boolean isOver;
 
@@ -71,33 +72,33 @@ class GrownUpgradeIT {
   void anUpgradeRejectsNoOrderAndNoPayment(TestBed bed) throws Exception {
     PostgresDatabase database = bed.postgres().create("grown_upgrade");
     Rows rows = database.rows();
-    Path from = Path.of(System.getProperty("upgrade.from", TestArchive.product().toString()));
-    Path to = TestArchive.writeWithMigrations("justonce-next.war", NEXT_MIGRATIONS);
-    try (AppServer old = bed.start(ServerSetup.postgres("grown-old", from, database));
+    Path oldWar = Path.of(System.getProperty("upgrade.from", TestArchive.product().toString()));
+    Path newWar = TestArchive.writeWithMigrations("justonce-next.war", NEXT_MIGRATIONS);
+    try (AppServer old = bed.start(ServerSetup.postgres("grown-old", oldWar, database));
         Rivals threads = new Rivals();
         Connection report = database.dataSource().getConnection();
         Statement statement = report.createStatement()) {
       new GrownShop(database, 10_000).growTo(ORDERS);
       nodes.add(old);
       List<Future<Boolean>> clients =
-          Stream.generate(() -> threads.start(this::shop)).limit(CLIENTS).toList();
+          Stream.generate(() -> threads.start(this::placeAndPayOrders)).limit(CLIENTS).toList();
       awaitMoreOrders();
       slowestNanos.set(0);
-      // its snapshot keeps the first build from ending, however small the table is
+      // This open snapshot keeps the first index build from finishing, however small the table is.
       statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
 
-      try (AppServer next = bed.launch(ServerSetup.postgres("grown-new", to, database))) {
+      try (AppServer next = bed.launch(ServerSetup.postgres("grown-new", newWar, database))) {
         await("an index build")
             .atMost(AppServer.START)
             .failFast(next::requireAlive)
-            .until(() -> isBuildWaiting(rows));
+            .until(() -> isIndexBuildWaiting(rows));
         awaitMoreOrders();
         statement.execute("COMMIT");
         next.awaitReady();
         System.out.printf(
             "Upgraded %d orders beside %d new ones; slowest response %d ms; migrations, in ms: %s%n",
             ORDERS,
-            paid.get(),
+            paidOrders.get(),
             TimeUnit.NANOSECONDS.toMillis(slowestNanos.get()),
             rows.run(
                 "SELECT version || '=' || execution_time FROM schema_history WHERE version::int > 39 ORDER BY installed_rank"));
@@ -112,32 +113,32 @@ class GrownUpgradeIT {
 
     assertThat(rejections).isEmpty();
     assertThat(rows.count("SELECT count(*) FROM customer_order WHERE status = 'PAID'"))
-        .isEqualTo(ORDERS + paid.get());
+        .isEqualTo(ORDERS + paidOrders.get());
     assertThat(rows.count("SELECT count(*) FROM pg_index WHERE NOT indisvalid")).isZero();
   }
 
-  private static boolean isBuildWaiting(Rows rows) {
+  private static boolean isIndexBuildWaiting(Rows rows) {
     return !rows.run(
             "SELECT pid FROM pg_stat_progress_create_index WHERE datname = current_database() AND phase = 'waiting for old snapshots'")
         .isEmpty();
   }
 
   private void awaitMoreOrders() {
-    int wanted = paid.get() + 50;
+    int target = paidOrders.get() + 50;
     await("more paid orders")
         .atMost(AppServer.START)
         .failFast(() -> assertThat(rejections).isEmpty())
-        .until(() -> paid.get() >= wanted);
+        .until(() -> paidOrders.get() >= target);
   }
 
   /** With two nodes, an order is placed on one and paid on the other. */
-  private boolean shop() {
+  private boolean placeAndPayOrders() {
     for (int turn = 0; !isOver; turn++) {
       Answer placed = send(api(turn).order(SKU, 1));
       if (placed.status() == 201) {
         Settlement payment = Settlement.of(placed.orderId()).withAmount(PRICE);
         if (send(api(turn + 1).pay(payment)).status() < 300) {
-          paid.incrementAndGet();
+          paidOrders.incrementAndGet();
         }
       }
     }

@@ -34,7 +34,7 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** A standby that lacks two payments takes over. The payment provider repeats one of them. */
+/** Tests a failover to a standby that lacks two payments, of which the provider repeats one. */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @Tag("proof")
@@ -78,25 +78,27 @@ class LostCommitsIT {
   }
 
   @Test
-  void itIsNoticedNothingExpiresAndEachOrderIsShippedOnce() {
+  void theFailoverIsDetectedExpiryWaitsAndARepeatedEventKeepsItsId() {
     EventSubscription topic =
         EventSubscription.openEmbedded(server.setup().brokerUrl(), "shipping");
     Subscriber shop = new Subscriber(site);
     shop.subscribe(receiver);
-    Settlement repeated = Settlement.of(shop.api.newOrder());
-    Settlement lost = Settlement.of(shop.api.newOrder());
+    Settlement repeatedPayment = Settlement.of(shop.api.newOrder());
+    Settlement lostPayment = Settlement.of(shop.api.newOrder());
     await("a heartbeat").until(() -> site.rows().count("SELECT beat FROM heartbeat") > 0);
-    String written = primary.rows().run("SELECT pg_current_wal_lsn()").get(0);
+    String walPosition = primary.rows().run("SELECT pg_current_wal_lsn()").get(0);
     await("the standby has the orders")
         .until(
             () ->
-                standby.rows().count("SELECT (pg_last_wal_replay_lsn() >= ?::pg_lsn)::int", written)
+                standby
+                        .rows()
+                        .count("SELECT (pg_last_wal_replay_lsn() >= ?::pg_lsn)::int", walPosition)
                     == 1);
     standby.stop();
-    assertThat(shop.api.pay(repeated).send().status()).isEqualTo(201);
-    assertThat(shop.api.pay(lost).send().status()).isEqualTo(201);
-    await().until(() -> receiver.steps(repeated.orderId()).contains(PAID));
-    awaitSent();
+    assertThat(shop.api.pay(repeatedPayment).send().status()).isEqualTo(201);
+    assertThat(shop.api.pay(lostPayment).send().status()).isEqualTo(201);
+    await().until(() -> receiver.steps(repeatedPayment.orderId()).contains(PAID));
+    awaitOutboxSent();
     assertThat(recoveries()).isEmpty();
 
     server.pause();
@@ -108,17 +110,17 @@ class LostCommitsIT {
 
     await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(() -> recoveries().size() == 1);
     awaitAnExpiry(shop);
-    assertThat(shop.api.statusOf(lost.orderId())).isEqualTo("INVENTORY_RESERVED");
-    assertThat(shop.api.pay(repeated).send().status()).isEqualTo(201);
-    await().until(() -> Collections.frequency(receiver.steps(repeated.orderId()), PAID) > 1);
-    awaitSent();
+    assertThat(shop.api.statusOf(lostPayment.orderId())).isEqualTo("INVENTORY_RESERVED");
+    assertThat(shop.api.pay(repeatedPayment).send().status()).isEqualTo(201);
+    await().until(() -> Collections.frequency(receiver.steps(repeatedPayment.orderId()), PAID) > 1);
+    awaitOutboxSent();
     assertThat(
             Stream.concat(
                     topic.take().stream()
-                        .filter(event -> isPayment(event.toString(), repeated))
+                        .filter(event -> isPayment(event.toString(), repeatedPayment))
                         .map(event -> event.getString("id")),
                     receiver.requests().stream()
-                        .filter(request -> isPayment(request.body(), repeated))
+                        .filter(request -> isPayment(request.body(), repeatedPayment))
                         .map(Receiver.Request::id))
                 .toList())
         .hasSizeGreaterThanOrEqualTo(3)
@@ -128,19 +130,19 @@ class LostCommitsIT {
                 .toArray(String[]::new));
 
     checkAsAnOperator();
-    await().until(() -> shop.api.statusOf(lost.orderId()).equals("EXPIRED"));
+    await().until(() -> shop.api.statusOf(lostPayment.orderId()).equals("EXPIRED"));
   }
 
   private static boolean isPayment(String event, Settlement settlement) {
     return event.contains("order.paid") && event.contains(settlement.orderId());
   }
 
-  private void awaitSent() {
+  private void awaitOutboxSent() {
     await()
         .until(() -> site.rows().count("SELECT count(*) FROM outbox WHERE sent_at IS NULL") == 0);
   }
 
-  /** An order from after the failover is not held. */
+  /** Shows that the expiry job runs: an order placed after the failover still expires. */
   private void awaitAnExpiry(Subscriber shop) {
     String order = await().ignoreExceptions().until(shop.api::newOrder, Objects::nonNull);
     site.rows().run("UPDATE customer_order SET expires_at = now() WHERE id = ?", order);

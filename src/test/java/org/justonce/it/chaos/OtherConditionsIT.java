@@ -34,8 +34,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * A server on a database of its own, whose statements are logged and whose clock can be set. It
- * takes callbacks by other settings than the default ones, and has no memory of answers.
+ * Tests that need a specially configured server. Its database logs statements and has a settable
+ * clock, its webhook settings differ from the defaults, and its response cache is off.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -46,8 +46,8 @@ class OtherConditionsIT {
   private static final int SECONDS_OF_AN_HOUR = 3600;
   private static final Duration AHEAD = Duration.ofHours(1);
 
-  /** The product is locked; then all is written together. */
-  private static final int OF_AN_ORDER = 2;
+  /** One round trip locks the product, and one sends all writes. */
+  private static final int ROUND_TRIPS_PER_ORDER = 2;
 
   private static final String OPERATIONS_THAT_WAIT =
       """
@@ -81,17 +81,17 @@ class OtherConditionsIT {
     site.server().close();
   }
 
-  /** Each line but BEGIN is a round trip to the database. */
+  /** Each logged statement except BEGIN is a round trip to the database. */
   @Test
   void aKeyAddsOneRoundTripToAnOrderAndAReplayIsOne() {
     site.acme().order(TestArchive.sku(0), 1).key(id + "-first").send();
-    int before = orders().size();
+    int before = orderTransactions().size();
     site.acme().newOrder();
     Call order = site.acme().order(TestArchive.sku(0), 1).key(id);
     assertThat(order.send().isReplay()).isFalse();
     assertThat(order.send().isReplay()).isTrue();
 
-    List<List<String>> orders = orders().subList(before, before + 2);
+    List<List<String>> orders = orderTransactions().subList(before, before + 2);
     List<String> unkeyed = print("an order without a key", orders.get(0));
     List<String> first = print("the first execution under a key", orders.get(1));
     List<String> replay =
@@ -100,7 +100,7 @@ class OtherConditionsIT {
             log.transactionsWith("CURRENT_TIMESTAMP FROM idempotency_record").stream()
                 .reduce((one, later) -> later)
                 .orElseThrow());
-    assertThat(unkeyed).hasSize(1 + OF_AN_ORDER + 1);
+    assertThat(unkeyed).hasSize(1 + ROUND_TRIPS_PER_ORDER + 1);
     assertThat(first).hasSize(unkeyed.size() + 1);
     assertThat(first.get(1))
         .contains("; INSERT INTO idempotency_record", "lock_timeout")
@@ -121,15 +121,15 @@ class OtherConditionsIT {
 
     assertThat(log.transactionsWith("INSERT INTO order_reference"))
         .singleElement()
-        .satisfies(sent -> assertThat(sent).hasSize(1 + OF_AN_ORDER + 1 + 1));
+        .satisfies(sent -> assertThat(sent).hasSize(1 + ROUND_TRIPS_PER_ORDER + 1 + 1));
   }
 
-  /** A claim that waited for the product would give up as if a twin held its key. */
+  /** A claim that waited for the product would time out as if a concurrent request held its key. */
   @Test
   void anOrderForALockedProductClaimsItsKeyOnce() throws SQLException {
     String sku = TestArchive.sku(0);
     site.acme().order(sku, 1).key(id + "-warm").send();
-    int before = claims().size();
+    int before = claimTransactions().size();
     CompletableFuture<Answer> placed;
     try (Connection holder = database.dataSource().getConnection();
         Statement lock = holder.createStatement()) {
@@ -141,12 +141,12 @@ class OtherConditionsIT {
     }
     assertThat(placed.join().status()).isEqualTo(201);
 
-    List<List<String>> claims = claims();
+    List<List<String>> claims = claimTransactions();
     assertThat(claims).hasSize(before + 1);
-    assertThat(claims.get(before)).hasSize(1 + 1 + OF_AN_ORDER + 1);
+    assertThat(claims.get(before)).hasSize(1 + 1 + ROUND_TRIPS_PER_ORDER + 1);
   }
 
-  private List<List<String>> claims() {
+  private List<List<String>> claimTransactions() {
     return log.transactionsWith("INSERT INTO idempotency_record");
   }
 
@@ -172,18 +172,18 @@ class OtherConditionsIT {
     assertThat(sessions.run("SHOW idle_in_transaction_session_timeout")).containsExactly("2min");
   }
 
-  private List<List<String>> orders() {
+  private List<List<String>> orderTransactions() {
     return log.transactionsWith("INSERT INTO customer_order");
   }
 
-  private static List<String> print(String what, List<String> statements) {
-    System.out.printf("%d statements of %s:%n", statements.size(), what);
+  private static List<String> print(String title, List<String> statements) {
+    System.out.printf("%d statements of %s:%n", statements.size(), title);
     statements.forEach(each -> System.out.println("  " + each));
     return statements;
   }
 
   @Test
-  void aCallbackMayBeAsOldAsTheToleranceThatIsSet() {
+  void aWebhookMayBeAsOldAsTheConfiguredTolerance() {
     String body = Settlement.of(site.acme().newOrder()).asCallback();
     assertThat(deliverLate(SECONDS_OF_AN_HOUR + 60, body).summary())
         .isEqualTo("401 signature-invalid");
@@ -196,7 +196,7 @@ class OtherConditionsIT {
   }
 
   @Test
-  void oneCallbackMoreThanMayTakeEffectAtOnceIsBusyAndOthersAreServed() {
+  void aWebhookAboveTheConcurrencyLimitGetsBusyWhileOtherRequestsAreServed() {
     Settlement held = Settlement.of(site.acme().newOrder());
     String other = Settlement.of(site.acme().newOrder()).asCallback();
     String payment = "payment-" + id;
@@ -226,29 +226,29 @@ class OtherConditionsIT {
     assertThat(site.webhooks().deliver(id + "-2", other).send().text()).contains("\"APPLIED\"");
   }
 
-  /** Orders live for half an hour: by the node's own clock they would be over when they begin. */
+  /** Orders expire after half an hour, so by the node's clock they would be overdue at once. */
   @Test
-  void ordersLiveByTheClockOfTheDatabase() {
-    setAhead();
+  void orderTimesComeFromTheDatabaseClock() {
+    advanceDatabaseClock();
     try {
       await("the clocks are compared")
-          .until(() -> says("This node's clock differs from the database's"));
+          .until(() -> logContains("This node's clock differs from the database's"));
       Instant before = Instant.now().plus(AHEAD);
       Answer order = site.acme().order(TestArchive.sku(1), 1).send();
       assertThat(Instant.parse(order.json().getString("createdAt")))
           .isBetween(before.minusSeconds(2), Instant.now().plus(AHEAD).plusSeconds(2));
     } finally {
-      setRight();
+      resetDatabaseClock();
     }
-    await("the clocks agree again").until(() -> says("correcting stored times by PT0S"));
+    await("the clocks agree again").until(() -> logContains("correcting stored times by PT0S"));
   }
 
-  private boolean says(String text) {
+  private boolean logContains(String text) {
     return site.server().log().contains(text);
   }
 
-  /** For all that the product asks of the clock on the wall, over new connections. */
-  private void setAhead() {
+  /** Shadows clock_timestamp() with a function that is ahead, and makes the server reconnect. */
+  private void advanceDatabaseClock() {
     site.rows().run("CREATE SCHEMA ahead AUTHORIZATION " + PostgresDatabase.USER);
     site.rows()
         .run(
@@ -261,7 +261,7 @@ class OtherConditionsIT {
     endConnections();
   }
 
-  private void setRight() {
+  private void resetDatabaseClock() {
     site.rows().run("ALTER DATABASE " + database.name() + " RESET search_path");
     endConnections();
   }

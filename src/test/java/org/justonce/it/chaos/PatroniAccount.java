@@ -15,8 +15,9 @@ import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.ServerFolder;
 
 /**
- * Runs the programs of a {@link PatroniCluster} in a temporary folder. PostgreSQL does not run as
- * root, so root runs them as {@code postgres}, who may not be able to enter the project's folder.
+ * The operating system account that runs the programs of a {@link PatroniCluster}. PostgreSQL does
+ * not run as root, so root runs them as {@code postgres}. They use a temporary folder, because that
+ * user may have no access to the project's folder.
  */
 final class PatroniAccount implements AutoCloseable {
 
@@ -41,7 +42,7 @@ final class PatroniAccount implements AutoCloseable {
     return folder;
   }
 
-  /** Gives a file to the account. */
+  /** Makes the account the owner of the file. */
   Path own(Path file) throws IOException {
     return IS_ROOT
         ? Files.setOwner(
@@ -54,14 +55,14 @@ final class PatroniAccount implements AutoCloseable {
     return start(log, Map.of(), command);
   }
 
-  /** Nothing of the caller's environment may lead the program to another cluster. */
+  /** Clears the inherited environment, which could point the program at another cluster. */
   private Process start(String log, Map<String, String> variables, String... command) {
-    List<String> all = new ArrayList<>();
+    List<String> commandLine = new ArrayList<>();
     if (IS_ROOT) {
-      all.addAll(List.of("setpriv", "--reuid=" + USER, "--regid=" + USER, "--init-groups"));
+      commandLine.addAll(List.of("setpriv", "--reuid=" + USER, "--regid=" + USER, "--init-groups"));
     }
-    all.addAll(List.of(command));
-    ProcessBuilder program = new ProcessBuilder(all).directory(folder.toFile());
+    commandLine.addAll(List.of(command));
+    ProcessBuilder program = new ProcessBuilder(commandLine).directory(folder.toFile());
     program.environment().clear();
     program.environment().put("PATH", PROGRAMS + ":" + System.getenv("PATH"));
     program.environment().put("HOME", folder.toString());
@@ -77,11 +78,11 @@ final class PatroniAccount implements AutoCloseable {
     }
   }
 
-  /** Runs shell commands, which must succeed, and types the input to them. */
+  /** Runs shell commands with the given standard input, and asserts that they succeed. */
   void run(String commands, Map<String, String> variables, String input) {
     Process shell = start("commands", variables, "timeout", "300", "sh", "-ec", commands);
-    try (OutputStream keyboard = shell.getOutputStream()) {
-      keyboard.write(input.getBytes(UTF_8));
+    try (OutputStream stdin = shell.getOutputStream()) {
+      stdin.write(input.getBytes(UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -26,13 +26,13 @@ import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.TestBed;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Three PostgreSQL under Patroni with src/docs/examples/patroni.yml, and one etcd. */
+/** Three PostgreSQL servers under Patroni with src/docs/examples/patroni.yml, and one etcd. */
 final class PatroniCluster implements AutoCloseable {
 
-  /** The superuser's, as the example has it. */
+  /** The superuser's password in the example configuration. */
   static final String PASSWORD = "POSTGRES_PASSWORD";
 
-  static final Duration PATIENCE = Duration.ofMinutes(5);
+  static final Duration CLUSTER_TIMEOUT = Duration.ofMinutes(5);
 
   private static final Duration POLL = Duration.ofMillis(500);
   private static final int TIMEOUT_MS = 5000;
@@ -62,7 +62,7 @@ final class PatroniCluster implements AutoCloseable {
             "--initial-cluster=etcd=" + peers);
   }
 
-  /** Starts an empty one. Its first member is the primary. */
+  /** Starts an empty cluster whose first member is the primary. */
   static PatroniCluster start(TestBed bed, String name) throws IOException {
     PatroniCluster cluster = bed.keep(new PatroniCluster(new PatroniAccount(name)));
     cluster.startMembers();
@@ -74,9 +74,9 @@ final class PatroniCluster implements AutoCloseable {
   void startMembers() {
     PatroniMember first = members.get(0);
     first.start();
-    await("the first primary").atMost(PATIENCE).pollInterval(POLL).until(first::isPrimary);
+    await("the first primary").atMost(CLUSTER_TIMEOUT).pollInterval(POLL).until(first::isPrimary);
     members.stream().skip(1).forEach(PatroniMember::start);
-    awaitWhole();
+    awaitHealthy();
   }
 
   List<PatroniMember> members() {
@@ -106,25 +106,25 @@ final class PatroniCluster implements AutoCloseable {
   }
 
   /** Waits for a primary with two standbys that can take over, and returns it. */
-  PatroniMember awaitWhole() {
+  PatroniMember awaitHealthy() {
     return await("a primary with two standbys")
-        .atMost(PATIENCE)
+        .atMost(CLUSTER_TIMEOUT)
         .pollInterval(POLL.multipliedBy(4))
         .ignoreExceptions()
-        .until(this::primaryOfWhole, Optional::isPresent)
+        .until(this::primaryIfHealthy, Optional::isPresent)
         .orElseThrow();
   }
 
-  private Optional<PatroniMember> primaryOfWhole() throws IOException {
+  private Optional<PatroniMember> primaryIfHealthy() throws IOException {
     String synchronous = "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'sync'";
-    return synchronousInEtcd() == 2
+    return synchronousStandbysInEtcd() == 2
         ? members.stream()
             .filter(member -> member.isPrimary() && member.rows().count(synchronous) == 2)
             .findAny()
         : Optional.empty();
   }
 
-  private long synchronousInEtcd() throws IOException {
+  private long synchronousStandbysInEtcd() throws IOException {
     URLConnection api =
         URI.create("http://127.0.0.1:" + members.get(0).apiPort() + "/cluster")
             .toURL()
@@ -144,7 +144,7 @@ final class PatroniCluster implements AutoCloseable {
   /** Waits until another member takes writes, and returns it. */
   PatroniMember awaitTakeover(PatroniMember former) {
     return await("a takeover from " + former.name())
-        .atMost(PATIENCE)
+        .atMost(CLUSTER_TIMEOUT)
         .pollInterval(POLL)
         .until(
             () -> allBut(former).stream().filter(PatroniMember::isPrimary).findAny(),
@@ -152,21 +152,20 @@ final class PatroniCluster implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Moves the primary, with the manual's command. */
+  /** Makes another member the primary, with the command from the manual. */
   void switchOver() {
     run("high-availability.md", "patronictl switchover", Map.of(), "");
   }
 
   /**
-   * Runs a block of commands from the manual.
+   * Runs the first shell block of a manual page that contains the command.
    *
-   * @param command stands in that block, and in no block before it
-   * @param input what the operator types
+   * @param input the standard input of the commands
    */
   void run(String page, String command, Map<String, String> variables, String input) {
-    Map<String, String> all = new HashMap<>(variables);
-    all.put("PATRONICTL_CONFIG_FILE", members.get(0).configuration().toString());
-    account.run(block(page, command), all, input);
+    Map<String, String> environment = new HashMap<>(variables);
+    environment.put("PATRONICTL_CONFIG_FILE", members.get(0).configuration().toString());
+    account.run(block(page, command), environment, input);
   }
 
   private static String block(String page, String command) {

@@ -23,7 +23,9 @@ final class PatroniMember {
   private final int apiPort = Ports.free();
   private Process patroni;
 
-  /** Patroni reads the files of a folder by their names, so the overrides follow the example. */
+  /**
+   * Patroni reads a folder's files in alphabetical order, so overrides.yml wins over example.yml.
+   */
   PatroniMember(PatroniAccount account, String name, int etcdPort) {
     this.account = account;
     this.name = name;
@@ -38,7 +40,7 @@ final class PatroniMember {
     }
   }
 
-  /** Without the watchdog, which would reset the machine that runs the tests. */
+  /** The overrides turn off the watchdog, which would reset the machine that runs the tests. */
   private String overrides(int etcdPort) {
     return """
         name: %1$s
@@ -76,7 +78,7 @@ final class PatroniMember {
     return account.folder().resolve(name);
   }
 
-  /** As the superuser sees this server. */
+  /** SQL access to this member as the superuser. */
   Rows rows() {
     return new JdbcRows(PatroniCluster.superuser(List.of(port), "postgres", "any"));
   }
@@ -100,7 +102,9 @@ final class PatroniMember {
     ProcessEnd.await(patroni);
   }
 
-  /** Ends all its processes with SIGKILL. None sees the end of another. */
+  /**
+   * Kills Patroni and PostgreSQL. They are frozen first, so that none reacts to another's death.
+   */
   void kill() {
     if (patroni != null) {
       freeze();
@@ -141,7 +145,10 @@ final class PatroniMember {
         .flatMap(postmaster -> Stream.concat(postmaster.children(), Stream.of(postmaster)));
   }
 
-  /** Patroni detaches it. A file that a kill has left may name somebody else's process by now. */
+  /**
+   * Finds PostgreSQL's main process by its pid file, because Patroni detaches it. After a kill the
+   * file is stale and may name an unrelated process, so the command line is checked.
+   */
   private Optional<ProcessHandle> postmaster() {
     try {
       return Files.readString(data().resolve("postmaster.pid"))

@@ -27,16 +27,16 @@ import org.justonce.it.rig.SmallDisk;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * A PostgreSQL that can be killed, stopped, paused and started again, and whose disk can be full.
- * It is durable, as it is by its own defaults, and comes back with its data, on its port.
+ * A PostgreSQL server that tests can kill, stop, pause and restart, and whose disk they can fill.
+ * Its commits are durable, and it keeps its data and its port across restarts.
  */
 final class PostgresProcess implements AutoCloseable {
 
   private static final String LOOPBACK = "127.0.0.1";
-  private static final Duration LONGEST_START = Duration.ofMinutes(1);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
-  /** The superuser's own settings, which PostgreSQL reads last. */
-  private static final String SETTINGS = "postgresql.auto.conf";
+  /** The file that ALTER SYSTEM writes, which PostgreSQL reads last. */
+  private static final String SETTINGS_FILE = "postgresql.auto.conf";
 
   private final Path programs;
   private final Path log;
@@ -55,22 +55,22 @@ final class PostgresProcess implements AutoCloseable {
   }
 
   /**
-   * Starts one without any data.
+   * Starts an empty server.
    *
-   * @param installed whose programs it takes
-   * @param disk of its own, which it takes away in the end
+   * @param installation supplies the PostgreSQL binaries
+   * @param disk the disk for the data, which is closed with the server
    */
-  static PostgresProcess start(Postgres installed, String name, Optional<SmallDisk> disk) {
-    PostgresProcess postgres = new PostgresProcess(installed.programs(), name, disk);
+  static PostgresProcess start(Postgres installation, String name, Optional<SmallDisk> disk) {
+    PostgresProcess postgres = new PostgresProcess(installation.programs(), name, disk);
     postgres.initialize();
     postgres.restart();
     PostgresDatabase.createUser(postgres.dataSource("postgres"));
     return postgres;
   }
 
-  /** One that has no data yet and does not run. */
-  static PostgresProcess prepare(Postgres installed, String name) {
-    return new PostgresProcess(installed.programs(), name, Optional.empty());
+  /** Returns a stopped server without data, to be filled by {@link #copy}. */
+  static PostgresProcess prepare(Postgres installation, String name) {
+    return new PostgresProcess(installation.programs(), name, Optional.empty());
   }
 
   private void initialize() {
@@ -99,7 +99,7 @@ final class PostgresProcess implements AutoCloseable {
   private Process run(String program, String... arguments) {
     List<String> command = new ArrayList<>(disk.map(SmallDisk::command).orElse(List.of()));
     if (disk.isPresent() || isRoot()) {
-      // it refuses to run for root; in a namespace in which nobody has a name it is not
+      // PostgreSQL refuses to run as root. In a user namespace without mappings, nobody is root.
       command.addAll(List.of("unshare", "--user"));
     }
     command.add(programs.resolve(program).toString());
@@ -126,12 +126,11 @@ final class PostgresProcess implements AutoCloseable {
     return port;
   }
 
-  /** On which it is alone, if it has one. */
   Optional<SmallDisk> disk() {
     return disk;
   }
 
-  /** Ends all its processes with SIGKILL, the first one before it can begin others. */
+  /** Kills all processes with SIGKILL. The postmaster is frozen first, so it starts no new ones. */
   void kill() {
     Signal.STOP.send(process.toHandle());
     List<ProcessHandle> all = processes();
@@ -140,13 +139,13 @@ final class PostgresProcess implements AutoCloseable {
     ProcessEnd.await(process);
   }
 
-  /** Ends it as an operator does who does not wait for clients; what is committed is on disk. */
+  /** Performs a fast shutdown, which does not wait for clients and keeps all commits. */
   void stop() {
     Signal.INT.send(process.toHandle());
     ProcessEnd.await(process);
   }
 
-  /** Stands still with SIGSTOP, all its processes: connections stay open, nothing is answered. */
+  /** Freezes all processes with SIGSTOP: connections stay open, but nothing responds. */
   void pause() {
     processes().forEach(Signal.STOP::send);
   }
@@ -155,7 +154,7 @@ final class PostgresProcess implements AutoCloseable {
     processes().forEach(Signal.CONT::send);
   }
 
-  /** The one that begins the others comes first. */
+  /** The postmaster, followed by its children. */
   private List<ProcessHandle> processes() {
     return Stream.concat(Stream.of(process.toHandle()), process.children()).toList();
   }
@@ -164,12 +163,12 @@ final class PostgresProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Starts it unless it runs, as often as it ends again, and waits until it answers. */
+  /** Starts the server unless it is running, retrying until it accepts connections. */
   void restart() {
-    await("PostgreSQL, see " + log).atMost(LONGEST_START).until(this::isStarted);
+    await("PostgreSQL, see " + log).atMost(START_TIMEOUT).until(this::tryStart);
   }
 
-  private boolean isStarted() {
+  private boolean tryStart() {
     if (process == null || !process.isAlive()) {
       process =
           run(
@@ -194,7 +193,7 @@ final class PostgresProcess implements AutoCloseable {
     }
   }
 
-  /** Takes over all data of another one; neither may run. */
+  /** Replaces the data with a copy of the other server's data. Both servers must be stopped. */
   void copy(PostgresProcess other) {
     ServerFolder.delete(data);
     try (Stream<Path> paths = Files.walk(other.data)) {
@@ -207,11 +206,11 @@ final class PostgresProcess implements AutoCloseable {
     }
   }
 
-  /** From its next start on it follows another one. */
+  /** Makes this server a standby of the primary from its next start on. */
   void follow(PostgresProcess primary, String name) {
     try {
       Files.writeString(
-          data.resolve(SETTINGS),
+          data.resolve(SETTINGS_FILE),
           "primary_conninfo = 'host=%s port=%d user=postgres application_name=%s'\n"
               .formatted(LOOPBACK, primary.port, name));
       Files.createFile(data.resolve("standby.signal"));
@@ -220,12 +219,11 @@ final class PostgresProcess implements AutoCloseable {
     }
   }
 
-  /** Creates a database. */
   PostgresDatabase create(String name) {
     return PostgresDatabase.create(this::dataSource, port, name);
   }
 
-  /** As the superuser sees it. */
+  /** SQL access as the superuser. */
   Rows rows() {
     return new JdbcRows(dataSource("postgres"));
   }

@@ -28,7 +28,7 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("not-per-server")
 class RestoreIT {
 
-  private static final String PAGE = "backup.md";
+  private static final String MANUAL_PAGE = "backup.md";
 
   private final TestBed bed;
 
@@ -37,7 +37,7 @@ class RestoreIT {
   }
 
   @Test
-  void whatWasConfirmedBeforeTheBackupIsBackAndTheClusterGoesOn() throws Exception {
+  void aRestoredClusterHasTheOrdersFromBeforeTheBackupAndAcceptsNewOnes() throws Exception {
     try (PatroniCluster cluster = PatroniCluster.start(bed, "restore")) {
       PostgresDatabase database = cluster.create("restored").through(cluster.ports());
       try (AppServer server =
@@ -49,24 +49,24 @@ class RestoreIT {
         standby.rows().run("SELECT pg_wal_replay_pause()");
         Answer placed = shop.order(TestArchive.sku(0), 1).key("before").send();
         assertThat(shop.pay(Settlement.of(placed.orderId())).send().status()).isEqualTo(201);
-        backUpWhileItLags(cluster, standby);
-        String lost = shop.newOrder();
+        backUpFromLaggingStandby(cluster, standby);
+        String lostOrder = shop.newOrder();
 
         server.stop();
         restore(cluster);
         server.restart();
 
-        assertRestored(site, placed, lost);
+        assertRestored(site, placed, lostOrder);
       }
     }
   }
 
-  private static void assertRestored(Site site, Answer placed, String lost) {
+  private static void assertRestored(Site site, Answer placed, String lostOrder) {
     Api shop = site.acme();
     assertThat(shop.statusOf(placed.orderId())).isEqualTo("PAID");
     assertThat(shop.order(TestArchive.sku(0), 1).key("before").send().body())
         .isEqualTo(placed.body());
-    assertThat(shop.get(Api.ORDERS + "/" + lost).send().status()).isEqualTo(404);
+    assertThat(shop.get(Api.ORDERS + "/" + lostOrder).send().status()).isEqualTo(404);
     assertThat(shop.statusOf(shop.newOrder())).isEqualTo("INVENTORY_RESERVED");
     assertThat(site.server().readiness()).contains("\"replication\":\"synchronous\"");
     await("the restore is noticed")
@@ -74,19 +74,19 @@ class RestoreIT {
     assertThat(site.rows().run("SELECT cause FROM recovery")).containsExactly("RESTORE");
   }
 
-  /** The standby catches up only once the commands have asked it something twice. */
-  private static void backUpWhileItLags(PatroniCluster cluster, PatroniMember standby) {
+  /** Lets the lagging standby catch up only after the backup commands have queried it twice. */
+  private static void backUpFromLaggingStandby(PatroniCluster cluster, PatroniMember standby) {
     String ports = cluster.ports().stream().map(String::valueOf).collect(Collectors.joining(","));
     Map<String, String> variables =
         Map.of(
             "PGPASSWORD", PatroniCluster.PASSWORD,
             "ALL", "host=127.0.0.1,127.0.0.1,127.0.0.1 user=postgres port=" + ports,
             "STANDBY", "host=127.0.0.1 user=postgres dbname=template1 port=" + standby.port());
-    String asked = "SELECT sessions FROM pg_stat_database WHERE datname = 'template1'";
-    long before = standby.rows().count(asked);
+    String sessionCountSql = "SELECT sessions FROM pg_stat_database WHERE datname = 'template1'";
+    long before = standby.rows().count(sessionCountSql);
     CompletableFuture<Void> backup =
-        CompletableFuture.runAsync(() -> cluster.run(PAGE, "pg_basebackup", variables, ""));
-    await().until(() -> backup.isDone() || standby.rows().count(asked) >= before + 2);
+        CompletableFuture.runAsync(() -> cluster.run(MANUAL_PAGE, "pg_basebackup", variables, ""));
+    await().until(() -> backup.isDone() || standby.rows().count(sessionCountSql) >= before + 2);
     standby.rows().run("SELECT pg_wal_replay_resume()");
     backup.join();
   }
@@ -95,9 +95,9 @@ class RestoreIT {
     for (int i = cluster.members().size() - 1; i >= 0; i--) {
       cluster.members().get(i).stop();
     }
-    cluster.run(PAGE, "patronictl remove", Map.of(), "justonce\nYes I am aware\n");
-    cluster.members().forEach(member -> cluster.run(PAGE, "mv ", dataOf(member), ""));
-    cluster.run(PAGE, "cp -a", dataOf(cluster.members().get(0)), "");
+    cluster.run(MANUAL_PAGE, "patronictl remove", Map.of(), "justonce\nYes I am aware\n");
+    cluster.members().forEach(member -> cluster.run(MANUAL_PAGE, "mv ", dataOf(member), ""));
+    cluster.run(MANUAL_PAGE, "cp -a", dataOf(cluster.members().get(0)), "");
     cluster.startMembers();
   }
 

@@ -24,7 +24,7 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** A node on a primary and a standby that were set up by hand, and wrongly. */
+/** Tests how a node detects misconfigured replication between a primary and a standby. */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -61,8 +61,8 @@ class StandbyIT {
     primary.restart();
     standby.restart();
     standby.rows().run("SELECT pg_wal_replay_resume()");
-    set("synchronous_standby_names", "");
-    set("synchronous_commit", "on");
+    setOnPrimary("synchronous_standby_names", "");
+    setOnPrimary("synchronous_commit", "on");
     awaitHealth(200, "asynchronous");
     await("orders").until(() -> site.acme().order(TestArchive.sku(1), 1).send().status() == 201);
   }
@@ -80,11 +80,11 @@ class StandbyIT {
     assertThat(Metrics.of(site).value(ASYNCHRONOUS)).isOne();
     assertThat(site.server().log()).contains("standbys are asynchronous");
 
-    set("synchronous_standby_names", STANDBY);
+    setOnPrimary("synchronous_standby_names", STANDBY);
     assertThat(awaitHealth(200, "synchronous")).doesNotContain("\"degraded\":true");
     assertThat(Metrics.of(site).value(ASYNCHRONOUS)).isZero();
 
-    set("synchronous_commit", "local");
+    setOnPrimary("synchronous_commit", "local");
     awaitHealth(200, "asynchronous");
 
     standby.stop();
@@ -101,7 +101,8 @@ class StandbyIT {
       assertThat(read.send().summary()).isEqualTo("503 store-unavailable");
     }
     primary.restart();
-    assertThat(await().until(read::send, answer -> answer.status() != 503).status()).isEqualTo(200);
+    assertThat(await().until(read::send, response -> response.status() != 503).status())
+        .isEqualTo(200);
   }
 
   private String currentPosition() {
@@ -115,23 +116,23 @@ class StandbyIT {
 
   @Test
   void commitsThatWaitForAStandbyOfAnotherNameAreReported() {
-    set("synchronous_standby_names", "gone");
+    setOnPrimary("synchronous_standby_names", "gone");
     await("the setting")
         .until(() -> primary.rows().run("SHOW synchronous_standby_names").contains("gone"));
     CompletableFuture<Answer> order = site.acme().order(TestArchive.sku(0), 1).sendAsync();
     awaitHealth(503, "waiting-for-standby");
     assertThat(Metrics.of(site).value(WAITING)).isOne();
 
-    set("synchronous_standby_names", STANDBY);
+    setOnPrimary("synchronous_standby_names", STANDBY);
     awaitHealth(200, "synchronous");
     assertThat(order.join().summary()).isIn("201", "503 outcome-unknown");
   }
 
-  /** It cannot be told from a primary that its standby has replaced. */
+  /** Such a primary looks the same as a former primary whose standby has taken over. */
   @Test
   void aPrimaryWithoutItsSynchronousStandbyIsReportedAndNotRead() {
     Call read = site.acme().get(Api.ORDERS + "/" + site.acme().newOrder());
-    set("synchronous_standby_names", STANDBY);
+    setOnPrimary("synchronous_standby_names", STANDBY);
     standby.stop();
     awaitHealth(503, "waiting-for-standby");
     for (int i = 0; i < READS; i++) {
@@ -152,7 +153,7 @@ class StandbyIT {
     awaitHealth(200, "synchronous");
   }
 
-  private void set(String setting, String value) {
+  private void setOnPrimary(String setting, String value) {
     primary.rows().run("ALTER SYSTEM SET %s = '%s'".formatted(setting, value));
     primary.rows().run("SELECT pg_reload_conf()");
   }

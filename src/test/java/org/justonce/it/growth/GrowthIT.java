@@ -44,8 +44,9 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * Nothing grows with the age of the shop. Costs are pages that PostgreSQL reads, not time. All
- * figures are left in {@code target/growth.txt}.
+ * Checks that no request, page or job costs more in an old shop with many orders than in a young
+ * shop. The cost is the number of pages that PostgreSQL reads. All figures are written to {@code
+ * target/growth.txt}.
  */
 @Tag("proof")
 @Tag("not-per-server")
@@ -54,40 +55,42 @@ import org.justonce.it.rig.TestBedExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GrowthIT {
 
-  private static final int YOUNG = Integer.getInteger("growth.young", 100_000);
-  private static final int OLD = Integer.getInteger("growth.old", 1_000_000);
+  private static final int YOUNG_ORDERS = Integer.getInteger("growth.young", 100_000);
+  private static final int OLD_ORDERS = Integer.getInteger("growth.old", 1_000_000);
 
   /** Longer than any retention, so that the young shop's purged tables are full already. */
-  private static final int DAYS_OF_THE_YOUNG = 100;
+  private static final int YOUNG_AGE_DAYS = 100;
 
-  /** Beside twice the cost: room for deeper indexes, and for tables of a few pages. */
+  /** A cost may double and grow by this much more, for deeper indexes and very small tables. */
   private static final int SPARE_PAGES = 100;
 
   private static final int SPARE_CALLS = 200;
 
   /**
-   * A known limit: a payment mostly has no tenant, so these read all payments with the status until
-   * they have a page of the tenant's, and in this shop it has none.
+   * A known limit: most payments have no tenant, so these requests scan all payments with the
+   * status until they have a page for the tenant, which has no such payments in this shop.
    */
-  private static final Pattern WITHOUT_AN_INDEX =
+  private static final Pattern UNINDEXED_REQUEST =
       Pattern.compile("GET /api/v1/admin/payments\\?status=(REFUNDED|UNAPPLIED) +by acme-viewer");
 
-  /** Its date range is all time. */
-  private static final Pattern OF_ALL_TIME = Pattern.compile("GET /api/v1/admin/money/check( .*)?");
+  /** This request covers the whole history by design. */
+  private static final Pattern ALL_TIME_REQUEST =
+      Pattern.compile("GET /api/v1/admin/money/check( .*)?");
 
   /**
-   * The movements of one day. In a small shop the planner may hash a table that it probes for each
-   * movement in a large one, so they are held to the day's size instead.
+   * The statement that lists a day's movements. The planner may choose a hash join in a small shop
+   * and index lookups in a large one, so the limit depends on the size of a day instead.
    */
-  private static final Pattern OF_A_DAY = Pattern.compile("SELECT m\\..* p\\.recorded_at >= .*");
+  private static final Pattern DAY_STATEMENT =
+      Pattern.compile("SELECT m\\..* p\\.recorded_at >= .*");
 
-  private static final int PAGES_OF_A_DAY = 10 * YOUNG / DAYS_OF_THE_YOUNG;
+  private static final int PAGES_OF_A_DAY = 10 * YOUNG_ORDERS / YOUNG_AGE_DAYS;
 
   /**
-   * The same for the refunds of the tenant that has one order in 11: a page of 26 probes 11 orders
-   * for each, at up to 6 pages.
+   * The refunds of the tenant with one order in 11 have a fixed limit too: each of 26 listed rows
+   * looks up 11 orders, at up to 6 pages each.
    */
-  private static final Pattern OF_A_SMALL_TENANT =
+  private static final Pattern SMALL_TENANT_REQUEST =
       Pattern.compile("GET /admin/refunds.xhtml\\?tenant=initech .*");
 
   private static final int PAGES_OF_A_SMALL_TENANT = 26 * 11 * 6;
@@ -113,14 +116,14 @@ class GrowthIT {
             .with("justonce.endpoints.allowed-networks", "127.0.0.1")
             .with("justonce.order.searchable-metadata", "customer");
     site = new Site(bed.start(setup), rows);
-    shop = new GrownShop(database, YOUNG / DAYS_OF_THE_YOUNG);
-    growTo(YOUNG);
+    shop = new GrownShop(database, YOUNG_ORDERS / YOUNG_AGE_DAYS);
+    growTo(YOUNG_ORDERS);
     pages = new PagesRead(rows);
     tour = new Tour(site, pages);
   }
 
   /**
-   * The server does not look for orders that are inserted behind its index, so this indexes them.
+   * Also fills the metadata index, because the server does not notice old orders inserted by SQL.
    */
   private void growTo(int orders) {
     shop.growTo(orders);
@@ -138,7 +141,7 @@ class GrowthIT {
     postgres.close();
   }
 
-  /** First, since the others add rows that a shop of this size would not have. */
+  /** Runs first, because the other tests add rows that a shop of this size would not have. */
   @Test
   @Order(1)
   void eachRequestPageAndJobReadsAsMuchInAnOldShopAsInAYoungOne() throws IOException {
@@ -147,32 +150,33 @@ class GrowthIT {
         rows.run(
             "SELECT relname FROM pg_class WHERE relkind = 'r' AND reltuples < "
                 + Search.NEWEST_ROWS);
-    growTo(OLD);
+    growTo(OLD_ORDERS);
     Map<String, Map<String, Cost>> old = measureAll();
 
     List<String> steady = new ArrayList<>();
     List<String> grown = new ArrayList<>();
-    Map<String, Cost> dearest = dearest(young);
+    Map<String, Cost> highestCosts = highestCosts(young);
     for (String request : young.keySet()) {
       for (var statement : old.getOrDefault(request, Map.of()).entrySet()) {
         String id = statement.getKey();
         Cost after = statement.getValue();
-        // what runs in the background falls beside another request each time
+        // A background statement coincides with a different request in each run.
         Cost before = young.get(JOBS).containsKey(id) ? null : young.get(request).get(id);
-        before = before == null ? dearest.getOrDefault(id, new Cost("", 0, 0)) : before;
+        before = before == null ? highestCosts.getOrDefault(id, new Cost("", 0, 0)) : before;
         Matcher search = PARTIAL_SEARCH.matcher(after.sql());
-        boolean isExcused =
-            WITHOUT_AN_INDEX.matcher(request).matches()
-                || OF_ALL_TIME.matcher(request).matches()
-                || (OF_A_DAY.matcher(after.sql()).matches() && after.perCall() <= PAGES_OF_A_DAY)
-                || (OF_A_SMALL_TENANT.matcher(request).matches()
+        boolean isExempt =
+            UNINDEXED_REQUEST.matcher(request).matches()
+                || ALL_TIME_REQUEST.matcher(request).matches()
+                || (DAY_STATEMENT.matcher(after.sql()).matches()
+                    && after.perCall() <= PAGES_OF_A_DAY)
+                || (SMALL_TENANT_REQUEST.matcher(request).matches()
                     && after.perCall() <= PAGES_OF_A_SMALL_TENANT)
                 || (search.matches() && belowTheSearchLimit.contains(search.group(1)));
         boolean hasGrown =
             after.perCall() > 2 * before.perCall() + SPARE_PAGES
                 || (!young.get(JOBS).containsKey(id)
                     && after.calls() > 2 * before.calls() + SPARE_CALLS);
-        (hasGrown && !isExcused ? grown : steady)
+        (hasGrown && !isExempt ? grown : steady)
             .add(
                 "%d x %d -> %d x %d pages: %s: %s"
                     .formatted(
@@ -194,7 +198,7 @@ class GrowthIT {
         .isEmpty();
   }
 
-  private static Map<String, Cost> dearest(Map<String, Map<String, Cost>> requests) {
+  private static Map<String, Cost> highestCosts(Map<String, Map<String, Cost>> requests) {
     return requests.values().stream()
         .flatMap(statements -> statements.entrySet().stream())
         .collect(
@@ -212,8 +216,8 @@ class GrowthIT {
   }
 
   private void runJobs() {
-    String ran = site.as(Api.OPERATOR).post("/api/v1/test/periodic-jobs").send().text();
-    assertThat(ran).as("number of jobs").matches("[1-9]\\d+");
+    String jobCount = site.as(Api.OPERATOR).post("/api/v1/test/periodic-jobs").send().text();
+    assertThat(jobCount).as("number of jobs").matches("[1-9]\\d+");
   }
 
   private void orderAndPayByMessage() {
@@ -231,8 +235,9 @@ class GrowthIT {
 
   @Test
   void anOldOrderIsFoundByItsMetadata() {
-    assertThat(ConsolePages.of(site, Api.OPERATOR).read("orders.xhtml?metadata=C" + (OLD - 1)))
-        .contains("S-" + (OLD - 1));
+    assertThat(
+            ConsolePages.of(site, Api.OPERATOR).read("orders.xhtml?metadata=C" + (OLD_ORDERS - 1)))
+        .contains("S-" + (OLD_ORDERS - 1));
   }
 
   @Test
@@ -261,7 +266,7 @@ class GrowthIT {
   }
 
   @Test
-  void theSearchFindsANewRefundAmongMoreThanItReads() {
+  void theSearchFindsANewRefundInATableAboveItsRowLimit() {
     rows.run(
         """
         INSERT INTO refund (id, reference, provider, provider_ref, amount_minor, currency, status, back_ref, key_number, asked_at)
@@ -278,8 +283,9 @@ class GrowthIT {
   }
 
   @Test
-  void autovacuumRemovesWhatOrdersLeaveInTheIndexOfUnpaidOnes() {
-    // in one transaction, so that none expires; 20,400 dead rows are too few for the defaults
+  void autovacuumRemovesDeadEntriesFromTheIndexOfUnpaidOrders() {
+    // One transaction keeps the orders from expiring. PostgreSQL's default thresholds would not
+    // vacuum these 20,400 dead rows.
     rows.run(
         """
         CREATE TEMPORARY TABLE again AS SELECT id FROM customer_order WHERE status = 'PAID' ORDER BY created_at LIMIT 10200;
@@ -289,7 +295,7 @@ class GrowthIT {
     rows.run("ALTER SYSTEM SET autovacuum_vacuum_cost_delay = 0");
     rows.run("SELECT pg_reload_conf()");
 
-    // the expiry leaves out the looks that follow a slow one
+    // The expiry job skips some runs after a slow query, so its statement may be missing.
     await()
         .ignoreException(NoSuchElementException.class)
         .atMost(Duration.ofMinutes(3))
@@ -297,7 +303,7 @@ class GrowthIT {
         .until(() -> pagesOf(this::runJobs, "held_until"), found -> found > 0 && found < 20);
   }
 
-  /** The most that one call of a statement with this text reads. */
+  /** The most pages per call among the action's statements that contain the text. */
   private long pagesOf(Runnable action, String text) {
     return pages.during(action).values().stream()
         .filter(cost -> cost.sql().contains(text))

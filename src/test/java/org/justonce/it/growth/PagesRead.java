@@ -10,7 +10,7 @@ final class PagesRead {
 
   private final Rows rows;
 
-  /** What all calls of one statement have cost. */
+  /** The total cost of all calls of one statement. */
   record Cost(String sql, long calls, long pages) {
 
     long perCall() {
@@ -23,9 +23,7 @@ final class PagesRead {
     rows.run("CREATE EXTENSION pg_stat_statements");
   }
 
-  /**
-   * The costs while the action runs, by the id of their statement. Background work is among them.
-   */
+  /** The costs by statement id while the action runs, including those of background work. */
   Map<String, Cost> during(Runnable action) {
     rows.run("SELECT pg_stat_statements_reset()");
     action.run();

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.it.rig.Rows;
 
-/** Reads {@code growth.txt}, whose head explains its lines. */
+/** The requests of the growth test, read from {@code growth.txt}, which explains its own format. */
 final class Script {
 
   static final Path FILE = Path.of("src/test/resources/growth.txt");
@@ -75,14 +75,14 @@ final class Script {
     return requests;
   }
 
-  /** The values to try in a query parameter; empty if it has no line. */
+  /** The values to try for a query parameter; empty if the file defines none. */
   List<String> valuesOf(String parameter) {
     return Stream.ofNullable(definitions.get("?" + parameter))
         .flatMap(values -> Stream.of(values.split(" ", -1)))
         .toList();
   }
 
-  /** The text with the present value of each variable. */
+  /** Replaces each variable in the text with the current result of its SQL query. */
   String resolve(String text) {
     return VARIABLE.matcher(text).replaceAll(name -> valueOf(name.group()));
   }

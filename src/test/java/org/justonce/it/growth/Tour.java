@@ -36,7 +36,7 @@ import org.justonce.it.rig.Site;
  */
 final class Tour {
 
-  static final String SHOP = "acme-shop";
+  static final String SHOP_KEY = "acme-shop";
 
   private static final String CONSOLE = "/admin/";
   private static final Pattern FILTER = Pattern.compile("(?s)<form[^>]* method=\"get\".*?</form>");
@@ -82,14 +82,14 @@ final class Tour {
     }
   }
 
-  /** A read that needs no id needs no line in the script. */
+  /** Returns the script's requests for an operation. Adds one for a GET without path parameters. */
   private List<Request> cover(String method, String path) {
     if (method.equals("GET")
         && !path.contains("{")
-        && requests.stream().noneMatch(one -> one.isFor(method, path))) {
+        && requests.stream().noneMatch(entry -> entry.isFor(method, path))) {
       requests.add(Request.get(path));
     }
-    List<Request> found = requests.stream().filter(one -> one.isFor(method, path)).toList();
+    List<Request> found = requests.stream().filter(entry -> entry.isFor(method, path)).toList();
     if (found.isEmpty()) {
       failures.add("no line for " + method + " " + path);
     }
@@ -100,7 +100,9 @@ final class Tour {
     return operation.getOrDefault("parameters", JsonValue.EMPTY_JSON_ARRAY).asJsonArray().stream()
         .map(JsonValue::asJsonObject)
         .filter(parameter -> parameter.getString("in").equals("query"))
-        .flatMap(one -> pairs(one.getString("name"), choices(one.getJsonObject("schema"))))
+        .flatMap(
+            entry ->
+                queryParameters(entry.getString("name"), choices(entry.getJsonObject("schema"))))
         .toList();
   }
 
@@ -118,7 +120,7 @@ final class Tour {
         .matcher(page.substring(Math.max(0, page.indexOf("<main"))))
         .results()
         .flatMap(form -> FIELD.matcher(form.group()).results())
-        .flatMap(field -> pairs(field.group(2), groups(OPTION, field.group())))
+        .flatMap(field -> queryParameters(field.group(2), groups(OPTION, field.group())))
         .toList();
   }
 
@@ -126,7 +128,7 @@ final class Tour {
     return pattern.matcher(text).results().map(found -> found.group(1)).toList();
   }
 
-  private Stream<String> pairs(String name, List<String> choices) {
+  private Stream<String> queryParameters(String name, List<String> choices) {
     List<String> values = choices.isEmpty() ? script.valuesOf(name) : choices;
     if (values.isEmpty()) {
       failures.add("no values for ?" + name);
@@ -139,7 +141,7 @@ final class Tour {
     costs.clear();
     for (Request request : requests) {
       boolean isAdmin = request.address().contains("/admin/");
-      visit(isAdmin ? Api.OPERATOR : SHOP, request, true);
+      visit(isAdmin ? Api.OPERATOR : SHOP_KEY, request, true);
       if (request.method().equals("GET")) {
         (isAdmin ? List.of("acme-viewer", "newcomer-viewer") : List.of("newcomer-shop"))
             .forEach(caller -> visit(caller, request, false));
@@ -148,30 +150,32 @@ final class Tour {
     return new LinkedHashMap<>(costs);
   }
 
-  /** What was not measured: the script lacks it, or its request did not succeed. */
+  /**
+   * Describes the requests that were not measured, because they failed or the script lacks them.
+   */
   Set<String> failures() {
     return failures;
   }
 
   private void visit(String caller, Request request, boolean mustSucceed) {
-    Answer answer = measure(caller, request, "", mustSucceed);
-    if (answer.status() != 200 || !request.method().equals("GET")) {
+    Answer response = measure(caller, request, "", mustSucceed);
+    if (response.status() != 200 || !request.method().equals("GET")) {
       return;
     }
     boolean isPage = request.address().startsWith(CONSOLE);
-    for (String filter : filters.computeIfAbsent(request, page -> filtersOf(answer.text()))) {
+    for (String filter : filters.computeIfAbsent(request, page -> filtersOf(response.text()))) {
       if (!request.address().contains(filter.substring(0, filter.indexOf('=') + 1))) {
         measure(caller, request.with(filter), "", mustSucceed);
       }
     }
-    groups(NEXT, isPage ? answer.text() : answer.header("Link").orElse("")).stream()
+    groups(NEXT, isPage ? response.text() : response.header("Link").orElse("")).stream()
         .findFirst()
         .ifPresent(next -> measure(caller, request, next, mustSucceed));
   }
 
   private Answer measure(String caller, Request request, String cursor, boolean mustSucceed) {
     Supplier<Answer> call = prepare(caller, cursor.isEmpty() ? request : request.with(cursor));
-    AtomicReference<Answer> response = new AtomicReference<>();
+    AtomicReference<Answer> result = new AtomicReference<>();
     String name =
         "%s %s %s by %s%s"
             .formatted(
@@ -180,14 +184,14 @@ final class Tour {
                 request.body(),
                 caller,
                 cursor.isEmpty() ? "" : ", second page");
-    costs.put(name, pages.during(() -> response.set(call.get())));
-    Answer answer = response.get();
-    String wanted = request.status() == null ? "[23].." : request.status();
-    if (!String.valueOf(answer.status()).matches(mustSucceed ? wanted : "[234]..")
-        || answer.header("Location").orElse("").contains("login.xhtml")) {
-      failures.add(name + ": " + answer.status() + answer.text().replaceAll("(?s)<.*", ""));
+    costs.put(name, pages.during(() -> result.set(call.get())));
+    Answer response = result.get();
+    String expectedStatus = request.status() == null ? "[23].." : request.status();
+    if (!String.valueOf(response.status()).matches(mustSucceed ? expectedStatus : "[234]..")
+        || response.header("Location").orElse("").contains("login.xhtml")) {
+      failures.add(name + ": " + response.status() + response.text().replaceAll("(?s)<.*", ""));
     }
-    return answer;
+    return response;
   }
 
   private Supplier<Answer> prepare(String caller, Request request) {

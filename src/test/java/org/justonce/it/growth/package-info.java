@@ -1,2 +1,2 @@
-/** What requests, pages and jobs cost in an old shop. */
+/** Tests that the cost of requests, pages and jobs does not grow with the number of orders. */
 package org.justonce.it.growth;

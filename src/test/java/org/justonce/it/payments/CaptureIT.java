@@ -19,9 +19,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/**
- * Captures, releases and invoices through each channel. Their rules are tested without a server.
- */
+/** Tests captures, releases and invoices through each channel. Unit tests cover their rules. */
 @ExtendWith(TestBedExtension.class)
 class CaptureIT {
 
@@ -188,7 +186,7 @@ class CaptureIT {
   }
 
   @Test
-  void aTenantsFinanceFindsMoneyThatItsOwnProviderHasReportedForNoOrder() {
+  void onlyTheProvidersOwnTenantFindsAPaymentWithoutAnOrder() {
     String reference = UUID.randomUUID().toString();
     String event =
         "{\"type\":\"payment.settled\",\"data\":{\"orderId\":\"INV-1\",\"providerRef\":\"%s\",\"amountMinor\":700,\"currency\":\"EUR\"}}";

@@ -20,15 +20,15 @@ import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 
-/** The money of each day is the money of the orders, on every database. */
+/** Tests on each database that the daily reconciliation report agrees with the orders. */
 abstract class MoneyByDayContract {
 
   private static final String MONEY = Api.ADMIN + "/money";
 
-  /** No other test has it, so all money in it is known here. */
+  /** No other test uses this currency, so this test knows all of its payments. */
   private static final String CURRENCY = "NOK";
 
-  private static final String OTHER = "other-pay";
+  private static final String OTHER_PROVIDER = "other-pay";
 
   private final String id = UUID.randomUUID().toString();
   private final List<String> orders = new ArrayList<>();
@@ -43,8 +43,8 @@ abstract class MoneyByDayContract {
     this.operator = site.as(Api.OPERATOR);
   }
 
-  /** Costs 100, and can be paid in parts. */
-  private String order() {
+  /** Places an order of 100 minor units that allows partial payments. */
+  private String placeOrder() {
     String order =
         shop.post(
                 Api.ORDERS,
@@ -57,43 +57,44 @@ abstract class MoneyByDayContract {
     return order;
   }
 
-  private Settlement money(String order, String reference, long amount) {
+  private Settlement payment(String order, String reference, long amount) {
     return new Settlement(Settlement.PROVIDER, reference + "-" + id, order, amount, CURRENCY);
   }
 
-  private void tell(Settlement what) {
-    tell("payment.settled", "", what);
+  private void sendWebhook(Settlement payment) {
+    sendWebhook("payment.settled", "", payment);
   }
 
-  private void tell(String type, String member, Settlement what) {
+  private void sendWebhook(String type, String field, Settlement payment) {
     deliveries++;
     String event =
-        what.asCallback()
+        payment
+            .asCallback()
             .replace("payment.settled", type)
-            .replace("\"orderId\"", member + "\"orderId\"");
-    Answer answer =
-        site.webhooks().as(what.provider()).deliver(id + "-" + deliveries, event).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+            .replace("\"orderId\"", field + "\"orderId\"");
+    Answer response =
+        site.webhooks().as(payment.provider()).deliver(id + "-" + deliveries, event).send();
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
   }
 
-  private void refund(String type, String reference, Settlement what) {
-    tell(type, "\"refundRef\":\"%s-%s\",".formatted(reference, id), what);
+  private void refund(String type, String reference, Settlement payment) {
+    sendWebhook(type, "\"refundRef\":\"%s-%s\",".formatted(reference, id), payment);
   }
 
-  private void dispute(String type, String reference, Settlement what) {
-    tell(type, "\"disputeRef\":\"%s-%s\",".formatted(reference, id), what);
+  private void dispute(String type, String reference, Settlement payment) {
+    sendWebhook(type, "\"disputeRef\":\"%s-%s\",".formatted(reference, id), payment);
   }
 
   private void resolve(Settlement payment, String decision) {
-    String found =
+    String paymentId =
         site.rows()
             .run(
                 "SELECT id FROM payment WHERE provider_ref = ? AND provider = ?",
                 payment.providerRef(),
                 payment.provider())
             .get(0);
-    Answer answer = operator.resolve(found, decision).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+    Answer response = operator.resolve(paymentId, decision).send();
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
   }
 
   private void makeProduct() {
@@ -113,39 +114,39 @@ abstract class MoneyByDayContract {
         .send();
   }
 
-  private void trade() {
+  private void createPaymentsRefundsAndDisputes() {
     makeProduct();
-    String whole = order();
-    tell(money(whole, "whole", 100));
-    refund("payment.refunded", "re-1", money(whole, "whole", 30));
-    refund("payment.refund-failed", "re-2", money(whole, "whole", 11));
+    String whole = placeOrder();
+    sendWebhook(payment(whole, "whole", 100));
+    refund("payment.refunded", "re-1", payment(whole, "whole", 30));
+    refund("payment.refund-failed", "re-2", payment(whole, "whole", 11));
 
-    String inParts = order();
-    tell(money(inParts, "same", 40));
-    Settlement sameName = money(inParts, "same", 25).withProvider(OTHER);
-    tell(sameName);
-    resolve(sameName, Api.applyTo(inParts));
-    refund("payment.refunded", "re-3", sameName.withAmount(5));
+    String inParts = placeOrder();
+    sendWebhook(payment(inParts, "same", 40));
+    Settlement sameReference = payment(inParts, "same", 25).withProvider(OTHER_PROVIDER);
+    sendWebhook(sameReference);
+    resolve(sameReference, Api.applyTo(inParts));
+    refund("payment.refunded", "re-3", sameReference.withAmount(5));
 
-    String givenUp = order();
-    Settlement movedOn = money(givenUp, "moved", 50);
-    Settlement sentBack = money(givenUp, "sent-back", 20);
-    tell(movedOn);
-    tell(sentBack);
-    shop.cancel(givenUp).send();
-    resolve(movedOn, Api.applyTo(order()));
-    resolve(sentBack, Api.refund());
+    String cancelledOrder = placeOrder();
+    Settlement reappliedPart = payment(cancelledOrder, "moved", 50);
+    Settlement refundedPart = payment(cancelledOrder, "sent-back", 20);
+    sendWebhook(reappliedPart);
+    sendWebhook(refundedPart);
+    shop.cancel(cancelledOrder).send();
+    resolve(reappliedPart, Api.applyTo(placeOrder()));
+    resolve(refundedPart, Api.refund());
 
-    String disputed = order();
-    tell(money(disputed, "disputed", 100));
-    dispute("payment.disputed", "dp-1", money(disputed, "disputed", 60));
-    dispute("payment.dispute-won", "dp-2", money(disputed, "disputed", 7));
-    tell(money("nothing", "stray", 70));
+    String disputed = placeOrder();
+    sendWebhook(payment(disputed, "disputed", 100));
+    dispute("payment.disputed", "dp-1", payment(disputed, "disputed", 60));
+    dispute("payment.dispute-won", "dp-2", payment(disputed, "disputed", 7));
+    sendWebhook(payment("nothing", "stray", 70));
   }
 
   @Test
   void theSumsOfTheDaysAreThoseOfTheOrders() {
-    trade();
+    createPaymentsRefundsAndDisputes();
     Map<String, Long> list = sums(items(MONEY));
     assertThat(list)
         .isEqualTo(
@@ -156,64 +157,64 @@ abstract class MoneyByDayContract {
                 "returnedMinor", 20L,
                 "givenBackMinor", 55L,
                 "disputedMinor", 60L));
-    assertThat(ofOrders("paidMinor")).isEqualTo(list.get("appliedMinor"));
-    assertThat(ofOrders("refundedMinor")).isEqualTo(list.get("givenBackMinor") - 20);
-    assertThat(ofOrders("disputedMinor")).isEqualTo(list.get("disputedMinor"));
+    assertThat(sumOverOrders("paidMinor")).isEqualTo(list.get("appliedMinor"));
+    assertThat(sumOverOrders("refundedMinor")).isEqualTo(list.get("givenBackMinor") - 20);
+    assertThat(sumOverOrders("disputedMinor")).isEqualTo(list.get("disputedMinor"));
     assertThat(items(MONEY + "/check"))
         .extracting(
-            one ->
+            item ->
                 "%s %s of it %s without, orders %s, difference %s"
                     .formatted(
-                        one.getString("figure"),
-                        one.get("listedMinor"),
-                        one.get("withoutOrderMinor"),
-                        one.get("ordersMinor"),
-                        one.get("differenceMinor")))
+                        item.getString("figure"),
+                        item.get("listedMinor"),
+                        item.get("withoutOrderMinor"),
+                        item.get("ordersMinor"),
+                        item.get("differenceMinor")))
         .containsExactly(
             "applied 315 of it 0 without, orders 315, difference 0",
             "givenBack 55 of it 20 without, orders 35, difference 0",
             "disputed 60 of it 0 without, orders 60, difference 0");
-    assertThat(movements()).isEqualTo(list);
-    assertThat(file()).isEqualTo(list);
+    assertThat(movementSums()).isEqualTo(list);
+    assertThat(csvSums()).isEqualTo(list);
   }
 
   private List<JsonObject> items(String path) {
-    Answer answer = operator.get(path).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json().getJsonArray("items").getValuesAs(JsonObject.class).stream()
-        .filter(one -> !one.isNull("currency") && one.getString("currency").equals(CURRENCY))
+    Answer response = operator.get(path).send();
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    return response.json().getJsonArray("items").getValuesAs(JsonObject.class).stream()
+        .filter(item -> !item.isNull("currency") && item.getString("currency").equals(CURRENCY))
         .toList();
   }
 
   private static Map<String, Long> sums(List<JsonObject> items) {
     Map<String, Long> sums = new TreeMap<>();
-    for (JsonObject one : items) {
-      one.keySet().stream()
-          .filter(member -> member.endsWith("Minor"))
+    for (JsonObject item : items) {
+      item.keySet().stream()
+          .filter(field -> field.endsWith("Minor"))
           .forEach(
-              member -> sums.merge(member, one.getJsonNumber(member).longValueExact(), Long::sum));
+              field -> sums.merge(field, item.getJsonNumber(field).longValueExact(), Long::sum));
     }
     return sums;
   }
 
-  private long ofOrders(String member) {
+  private long sumOverOrders(String field) {
     return orders.stream()
         .map(order -> shop.get(Api.ORDERS + "/" + order).send().json())
-        .mapToLong(order -> order.getJsonNumber(member).longValueExact())
+        .mapToLong(order -> order.getJsonNumber(field).longValueExact())
         .sum();
   }
 
-  /** What the movements of all days add up to, in small pages. */
-  private Map<String, Long> movements() {
+  /** Sums the movements of all days, reading them in small pages. */
+  private Map<String, Long> movementSums() {
     Map<String, Long> sums = new TreeMap<>();
     for (String day :
-        items(MONEY).stream().map(one -> one.getString("day")).collect(Collectors.toSet())) {
+        items(MONEY).stream().map(item -> item.getString("day")).collect(Collectors.toSet())) {
       String next = MONEY + "/" + day + "?currency=" + CURRENCY + "&limit=3";
       while (next != null) {
         Answer page = operator.get(next).send();
-        for (JsonObject one : page.json().getJsonArray("items").getValuesAs(JsonObject.class)) {
-          if (one.get("countsAs") != JsonValue.NULL) {
-            count(sums, one.getString("countsAs"), one.getJsonNumber("amountMinor").longValue());
+        for (JsonObject item : page.json().getJsonArray("items").getValuesAs(JsonObject.class)) {
+          if (item.get("countsAs") != JsonValue.NULL) {
+            count(sums, item.getString("countsAs"), item.getJsonNumber("amountMinor").longValue());
           }
         }
         next = page.header("Link").map(link -> link.substring(1, link.indexOf('>'))).orElse(null);
@@ -229,11 +230,11 @@ abstract class MoneyByDayContract {
     }
   }
 
-  /** The same from the file, whose amounts have a decimal mark. */
-  private Map<String, Long> file() {
-    Answer answer = operator.get(MONEY).header("Accept", "text/csv").send();
-    assertThat(answer.header("Content-Type")).hasValue("text/csv;charset=UTF-8");
-    List<String> lines = answer.text().substring(1).lines().toList();
+  /** Sums the CSV report, whose amounts are decimal numbers. */
+  private Map<String, Long> csvSums() {
+    Answer response = operator.get(MONEY).header("Accept", "text/csv").send();
+    assertThat(response.header("Content-Type")).hasValue("text/csv;charset=UTF-8");
+    List<String> lines = response.text().substring(1).lines().toList();
     List<String> titles = List.of(lines.get(0).split(",", -1));
     Map<String, Long> sums = new TreeMap<>();
     for (String line : lines) {
@@ -259,31 +260,31 @@ abstract class MoneyByDayContract {
         "/9999-12-31 | 'day' must be a day such as 2030-12-31.",
         "/2026-03-01?after=x | 'after' must come from the Link header of this list."
       })
-  void aWrongDayIsRefused(String question, String why) {
-    for (String accepted : List.of("application/json", "text/csv")) {
-      if (question.contains("after=") && accepted.equals("text/csv")) {
+  void anInvalidDayIsRejected(String query, String detail) {
+    for (String mediaType : List.of("application/json", "text/csv")) {
+      if (query.contains("after=") && mediaType.equals("text/csv")) {
         continue;
       }
-      Answer answer = operator.get(MONEY + question).header("Accept", accepted).send();
-      assertThat(answer.summary()).as(accepted).isEqualTo("400 invalid-parameter");
-      assertThat(answer.json().getString("detail")).startsWith(why);
+      Answer response = operator.get(MONEY + query).header("Accept", mediaType).send();
+      assertThat(response.summary()).as(mediaType).isEqualTo("400 invalid-parameter");
+      assertThat(response.json().getString("detail")).startsWith(detail);
     }
   }
 
   @Test
-  void aYearCanBeAskedForAndWhoTakesAnythingGetsJson() {
-    Answer answer =
+  void aWholeYearCanBeRequestedAndJsonIsTheDefaultFormat() {
+    Answer response =
         operator.get(MONEY + "?from=2024-01-01&to=2024-12-31").header("Accept", "*/*").send();
-    assertThat(answer.json().toString())
+    assertThat(response.json().toString())
         .isEqualTo(
             "{\"from\":\"2024-01-01\",\"to\":\"2024-12-31\",\"timeZone\":\"UTC\",\"items\":[]}");
   }
 
-  /** Spreadsheets would calculate it. */
+  /** A spreadsheet would otherwise evaluate the reference. */
   @Test
   void aReferenceThatLooksLikeAFormulaStaysText() {
     Settlement money = Settlement.of("nothing").withReference("=1+1-" + id);
-    tell(money);
+    sendWebhook(money);
     String day =
         site.rows()
             .run(

@@ -6,7 +6,7 @@ import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** One node with everything embedded. */
+/** Runs the tests of the reconciliation report with the embedded database and broker. */
 @ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("Derby")
 @Tag("proof")

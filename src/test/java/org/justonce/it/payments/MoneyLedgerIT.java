@@ -24,7 +24,7 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("proof")
 class MoneyLedgerIT {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final TestBed bed;
   private final Rows rows;
@@ -41,15 +41,15 @@ class MoneyLedgerIT {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void moneyInIsMoneyAppliedWaitingAndGivenBack(long seed) throws Exception {
+  void allReceivedMoneyIsAppliedUnappliedOrRefunded(long seed) throws Exception {
     MoneyScenario scenario = new MoneyScenario(List.of(bed.onPostgres(), bed.secondNode()));
     scenario.run(seed);
     await("all refunds have ended")
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> count(scenario, "SELECT COUNT(*) FROM refund r WHERE status = 'PENDING'") == 0);
     assertNothingIsLost(scenario);
-    scenario.orders().forEach(this::assertOrderTellsTheTruth);
+    scenario.orders().forEach(this::assertOrderSumsMatchRows);
   }
 
   private long count(MoneyScenario scenario, String sql) {
@@ -57,7 +57,7 @@ class MoneyLedgerIT {
         sql + " AND r.order_id IN ('" + String.join("', '", scenario.orders()) + "')");
   }
 
-  /** Money that was booked under another name counts where it stands now. */
+  /** A payment that was rebooked under another reference counts only in its new row. */
   private void assertNothingIsLost(MoneyScenario scenario) {
     String sql =
         """
@@ -68,30 +68,32 @@ class MoneyLedgerIT {
         .isEqualTo(scenario.acknowledgedMinor());
   }
 
-  private void assertOrderTellsTheTruth(String order) {
-    JsonObject shown =
+  private void assertOrderSumsMatchRows(String order) {
+    JsonObject view =
         bed.secondNode().as(Api.OPERATOR).get(Api.ADMIN_ORDERS + "/" + order).send().json();
-    assertThat(shown.getInt("paidMinor"))
+    assertThat(view.getInt("paidMinor"))
         .as("paid of " + order)
         .isEqualTo((int) sum("payment WHERE status = 'APPLIED' AND order_id = ?", order));
-    int refunded = shown.getInt("refundedMinor");
+    int refunded = view.getInt("refundedMinor");
     assertThat(refunded)
         .as("refunded of " + order)
         .isEqualTo(
             (int)
                 sum("money_back WHERE kind = 'REFUND' AND state = 'DONE' AND order_id = ?", order));
-    assertThat(shown.getInt("disputedMinor"))
+    assertThat(view.getInt("disputedMinor"))
         .as("disputed of " + order)
         .isEqualTo(
             (int)
                 sum(
                     "money_back WHERE kind = 'DISPUTE' AND state <> 'WON' AND order_id = ?",
                     order));
-    long asked = sum("refund WHERE status = 'DONE' AND order_id = ?", order);
-    assertThat(bed.provider().refundedMinor(order)).as("given back of " + order).isEqualTo(asked);
-    assertThat(asked)
+    long requestedMinor = sum("refund WHERE status = 'DONE' AND order_id = ?", order);
+    assertThat(bed.provider().refundedMinor(order))
+        .as("given back of " + order)
+        .isEqualTo(requestedMinor);
+    assertThat(requestedMinor)
         .as("asked for of " + order)
-        .isLessThanOrEqualTo(Math.min(refunded, shown.getInt("paidMinor")));
+        .isLessThanOrEqualTo(Math.min(refunded, view.getInt("paidMinor")));
   }
 
   private long sum(String from, String order) {

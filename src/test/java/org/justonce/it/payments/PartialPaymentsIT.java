@@ -18,7 +18,7 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Money that comes in parts, or in another amount than the order costs. */
+/** Tests partial payments, and payments whose amount differs from the order's total. */
 @ExtendWith(TestBedExtension.class)
 class PartialPaymentsIT {
 
@@ -37,7 +37,7 @@ class PartialPaymentsIT {
     this.operator = site.as(Api.OPERATOR);
   }
 
-  private String order(boolean inParts) {
+  private String placeOrder(boolean inParts) {
     String body = Api.orderBody(TestArchive.sku(45), 10).strip();
     Answer placed =
         shop.post(
@@ -58,35 +58,37 @@ class PartialPaymentsIT {
         .formatted(json.getString("status"), json.get("paidMinor"), json.get("dueMinor"));
   }
 
-  private List<String> reasons(String order) {
+  private List<String> unappliedReasons(String order) {
     return site.rows()
         .run(
             "SELECT reason FROM payment WHERE claimed_order_id = ? AND status = 'UNAPPLIED'",
             order);
   }
 
-  /** Who accepts that some of a part is gone has not accepted it for the whole order. */
+  /**
+   * The operator accepts only the refunded difference, not that the part settles the whole order.
+   */
   @Test
-  void aPartOfWhichSomeWentBackIsStillAPart() {
+  void applyingAPartlyRefundedPartLeavesTheRestDue() {
     Settlement part = part("nothing", 400);
     site.webhooks().deliver(id, part.asCallback()).send();
-    String back =
+    String refundEvent =
         part.withAmount(20)
             .asCallback()
             .replace("payment.settled", "payment.refunded")
             .replace("\"orderId\"", "\"refundRef\":\"re-" + id + "\",\"orderId\"");
-    site.webhooks().deliver(id + "-2", back).send();
+    site.webhooks().deliver(id + "-2", refundEvent).send();
     String payment =
         site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", part.providerRef()).get(0);
-    String order = order(true);
-    String accepted = Api.applyTo(order).replaceFirst("\\{", "{\"acceptDifference\":true,");
-    assertThat(operator.resolve(payment, accepted).send().status()).isEqualTo(200);
+    String order = placeOrder(true);
+    String acceptingBody = Api.applyTo(order).replaceFirst("\\{", "{\"acceptDifference\":true,");
+    assertThat(operator.resolve(payment, acceptingBody).send().status()).isEqualTo(200);
     assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 400 due 600");
   }
 
   @Test
   void partsAddUpUntilNothingIsDue() {
-    String order = order(true);
+    String order = placeOrder(true);
     assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 0 due 1000");
     assertThat(shop.pay(part(order, 400)).send().status()).isEqualTo(201);
     assertThat(shop.pay(part(order, 400)).send().status()).as("the same part").isEqualTo(200);
@@ -99,27 +101,27 @@ class PartialPaymentsIT {
     assertThat(balance(order)).isEqualTo("PAID paid 1000 due 0");
     assertThat(shop.pay(part(order, 1)).send().summary()).isEqualTo("409 order-state-conflict");
     assertThat(site.rows().events(order, "order.paid")).isOne();
-    assertThat(reasons(order)).containsExactly("amount-mismatch");
+    assertThat(unappliedReasons(order)).containsExactly("amount-mismatch");
     assertThat(shop.get(Api.ORDERS + "?limit=200").send().status()).isEqualTo(200);
     assertThat(shop.get(Api.ORDERS + "/" + order + "/history").send().text()).contains("part-paid");
   }
 
   @Test
-  void withoutThatOnePaymentPaysAll() {
-    String order = order(false);
+  void anOrderWithoutPartialPaymentsNeedsTheFullAmount() {
+    String order = placeOrder(false);
     assertThat(shop.pay(part(order, 400)).send().summary()).isEqualTo("422 amount-mismatch");
     assertThat(shop.pay(part(order, TOTAL)).send().status()).isEqualTo(201);
   }
 
   @Test
-  void partsOfACancelledOrderAreMoneyToBeGivenBack() {
-    String order = order(true);
+  void partsOfACancelledOrderBecomeUnapplied() {
+    String order = placeOrder(true);
     shop.pay(part(order, 400)).send();
     shop.pay(part(order, 100)).send();
     assertThat(shop.cancel(order).send().status()).isEqualTo(200);
     assertThat(balance(order)).isEqualTo("CANCELLED paid 0 due 0");
-    assertThat(reasons(order)).containsExactly("order-cancelled", "order-cancelled");
-    String other = order(true);
+    assertThat(unappliedReasons(order)).containsExactly("order-cancelled", "order-cancelled");
+    String other = placeOrder(true);
     String payment =
         site.rows()
             .run("SELECT id FROM payment WHERE claimed_order_id = ? AND amount_minor = 400", order)
@@ -130,15 +132,15 @@ class PartialPaymentsIT {
 
   @Test
   void anOperatorAcceptsAnotherAmount() {
-    String order = order(false);
+    String order = placeOrder(false);
     site.webhooks().deliver(id, part(order, 995).asCallback()).send();
     String payment =
         site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
     String apply = Api.applyTo(order);
     assertThat(operator.resolve(payment, apply).send().summary()).isEqualTo("422 amount-mismatch");
-    String accepted = apply.replace("}", ",\"acceptDifference\":true}");
-    assertThat(operator.resolve(payment, accepted).send().status()).isEqualTo(200);
-    assertThat(operator.resolve(payment, accepted).send().json().getBoolean("alreadyResolved"))
+    String acceptingBody = apply.replace("}", ",\"acceptDifference\":true}");
+    assertThat(operator.resolve(payment, acceptingBody).send().status()).isEqualTo(200);
+    assertThat(operator.resolve(payment, acceptingBody).send().json().getBoolean("alreadyResolved"))
         .isTrue();
     assertThat(balance(order)).isEqualTo("PAID paid 995 due 0");
     assertThat(shop.get(Api.ORDERS + "/" + order + "/history").send().text())
@@ -147,37 +149,38 @@ class PartialPaymentsIT {
 
   @Test
   void anOperatorAcceptsThatAPartPaysAll() {
-    String order = order(true);
+    String order = placeOrder(true);
     shop.pay(part(order, 400)).send();
     site.webhooks().deliver(id, part("lost-" + id, 500).asCallback()).send();
     String payment =
         site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", "lost-" + id).get(0);
-    String accepted = Api.applyTo(order).replace("}", ",\"acceptDifference\":true}");
-    assertThat(operator.resolve(payment, accepted).send().status()).isEqualTo(200);
+    String acceptingBody = Api.applyTo(order).replace("}", ",\"acceptDifference\":true}");
+    assertThat(operator.resolve(payment, acceptingBody).send().status()).isEqualTo(200);
     assertThat(balance(order)).isEqualTo("PAID paid 900 due 0");
   }
 
   @Test
-  void anOperatorAcceptsMoneyThatHeHasFound() {
-    String order = order(false);
+  void anOperatorCompletesAnUnreadablePaymentAndAcceptsTheDifference() {
+    String order = placeOrder(false);
     String unreadable = part(order, 990).asCallback().replace("amountMinor", "amount");
     site.webhooks().deliver(id, unreadable).send();
     String payment =
         site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
     String data = ",\"providerRef\":\"%s\",\"amountMinor\":990,\"currency\":\"EUR\"}".formatted(id);
-    String found = Api.applyTo(order).replace("}", data);
-    assertThat(operator.resolve(payment, found).send().summary()).isEqualTo("422 amount-mismatch");
-    String accepted = found.replace("}", ",\"acceptDifference\":true}");
-    assertThat(operator.resolve(payment, accepted).send().status()).isEqualTo(200);
-    assertThat(operator.resolve(payment, accepted).send().json().getBoolean("alreadyResolved"))
+    String correction = Api.applyTo(order).replace("}", data);
+    assertThat(operator.resolve(payment, correction).send().summary())
+        .isEqualTo("422 amount-mismatch");
+    String acceptingBody = correction.replace("}", ",\"acceptDifference\":true}");
+    assertThat(operator.resolve(payment, acceptingBody).send().status()).isEqualTo(200);
+    assertThat(operator.resolve(payment, acceptingBody).send().json().getBoolean("alreadyResolved"))
         .isTrue();
     assertThat(balance(order)).isEqualTo("PAID paid 990 due 0");
   }
 
-  /** The link of before asks for more than is due. */
+  /** The earlier payment page asks for more than is now due. */
   @Test
-  void aPartMakesANewPaymentForTheRest() {
-    String order = order(true);
+  void afterAPartialPaymentANewPageAsksForTheRest() {
+    String order = placeOrder(true);
     Answer whole = shop.requestPayment(order, "test-pay").send();
     assertThat(whole.status()).isEqualTo(202);
     shop.pay(part(order, 400)).send();
@@ -188,10 +191,10 @@ class PartialPaymentsIT {
     assertThat(shop.requestPayment(order, "test-pay").send().json()).isEqualTo(rest.json());
   }
 
-  /** Both call it the same, and both are money. */
+  /** Two providers use the same reference for two different payments. */
   @Test
   void anOperatorBooksThePaymentOfASecondProvider() {
-    String order = order(true);
+    String order = placeOrder(true);
     shop.pay(part(order, 400).withReference(id)).send();
     Settlement second = part(order, 600).withReference(id).withProvider("test-pay");
     assertThat(site.webhooks().as("test-pay").deliver(id, second.asCallback()).send().text())
@@ -212,47 +215,48 @@ class PartialPaymentsIT {
   }
 
   @Test
-  void partsOfAnExpiredOrderAreMoneyToBeGivenBack() {
-    String order = order(true);
+  void partsOfAnExpiredOrderBecomeUnapplied() {
+    String order = placeOrder(true);
     shop.pay(part(order, 400)).send();
     site.rows().run("UPDATE customer_order SET expires_at = created_at WHERE id = ?", order);
     await("its end").until(() -> shop.statusOf(order).equals("EXPIRED"));
     assertThat(balance(order)).isEqualTo("EXPIRED paid 0 due 0");
-    assertThat(reasons(order)).containsExactly("order-expired");
+    assertThat(unappliedReasons(order)).containsExactly("order-expired");
   }
 
   @Test
   void anOperatorAcceptsNoOtherCurrency() {
-    String order = order(false);
+    String order = placeOrder(false);
     Settlement dollars = new Settlement(Settlement.PROVIDER, id, order, 995, "USD");
     site.webhooks().deliver(id, dollars.asCallback()).send();
     String payment =
         site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
-    String accepted = Api.applyTo(order).replace("}", ",\"acceptDifference\":true}");
-    assertThat(operator.resolve(payment, accepted).send().summary())
+    String acceptingBody = Api.applyTo(order).replace("}", ",\"acceptDifference\":true}");
+    assertThat(operator.resolve(payment, acceptingBody).send().summary())
         .isEqualTo("422 amount-mismatch");
     assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 0 due 1000");
   }
 
   @Test
-  void moneyThatHasPaidAnOrderIsNotFoundForAnother() {
-    shop.pay(part(order(false), TOTAL).withReference(id)).send();
-    String order = order(false);
+  void anUnreadablePaymentCannotTakeTheReferenceOfAnAppliedOne() {
+    shop.pay(part(placeOrder(false), TOTAL).withReference(id)).send();
+    String order = placeOrder(false);
     String unreadable = part(order, 990).asCallback().replace("amountMinor", "amount");
     site.webhooks().deliver(id, unreadable).send();
     String payment =
         site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
-    String found =
+    String correction =
         ",\"providerRef\":\"%s\",\"amountMinor\":990,\"currency\":\"EUR\",\"acceptDifference\":true}"
             .formatted(id);
-    assertThat(operator.resolve(payment, Api.applyTo(order).replace("}", found)).send().summary())
+    assertThat(
+            operator.resolve(payment, Api.applyTo(order).replace("}", correction)).send().summary())
         .isEqualTo("409 payment-reference-used");
     assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 0 due 1000");
   }
 
   @Test
-  void aPaymentIsNotGivenWhenLessIsDueMeanwhile() {
-    String order = order(true);
+  void aPaymentPageIsDiscardedIfAPartIsPaidWhileItOpens() {
+    String order = placeOrder(true);
     provider.hold(order);
     CompletableFuture<Answer> whole = shop.requestPayment(order, "test-pay").sendAsync();
     await("the question").until(() -> provider.waiting(order) == 1);

@@ -16,7 +16,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 
-/** Refunds and disputes that a provider tells, on every database. */
+/** Tests on each database the refunds and disputes that a provider reports. */
 abstract class PaymentReversalContract {
 
   private static final String NOTED = "NOTED";
@@ -33,7 +33,7 @@ abstract class PaymentReversalContract {
   }
 
   @BeforeEach
-  void sell() {
+  void placePaidOrder() {
     order = shop.newOrder();
     assertThat(shop.pay(payment()).send().status()).isEqualTo(201);
   }
@@ -42,20 +42,19 @@ abstract class PaymentReversalContract {
     return Settlement.of(order).withReference(id);
   }
 
-  /** Each time as another delivery. */
-  private String tell(String type, String reference, Settlement about) {
-    String member = type.startsWith("payment.refund") ? "refundRef" : "disputeRef";
+  /** Sends a webhook under a new delivery id, and returns its outcome. */
+  private String report(String type, String reference, Settlement payment) {
+    String field = type.startsWith("payment.refund") ? "refundRef" : "disputeRef";
     String event =
-        about
+        payment
             .asCallback()
             .replace("payment.settled", type)
-            .replace(
-                "\"orderId\"", "\"%s\":\"%s-%s\",\"orderId\"".formatted(member, reference, id));
+            .replace("\"orderId\"", "\"%s\":\"%s-%s\",\"orderId\"".formatted(field, reference, id));
     deliveries++;
-    Answer answer =
-        site.webhooks().as(about.provider()).deliver(id + "-" + deliveries, event).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json().getString("outcome");
+    Answer response =
+        site.webhooks().as(payment.provider()).deliver(id + "-" + deliveries, event).send();
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    return response.json().getString("outcome");
   }
 
   private String orderInParts() {
@@ -79,9 +78,9 @@ abstract class PaymentReversalContract {
   void refundsAddUpOnceEach() {
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
     for (int again = 0; again < 2; again++) {
-      assertThat(tell("payment.refunded", "re-1", payment().withAmount(50))).isEqualTo(NOTED);
+      assertThat(report("payment.refunded", "re-1", payment().withAmount(50))).isEqualTo(NOTED);
     }
-    assertThat(tell("payment.refunded", "re-2", payment().withAmount(20))).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-2", payment().withAmount(20))).isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 70 disputed 0");
     assertThat(site.rows().events(order, "order.refunded")).isEqualTo(2);
     assertThat(
@@ -96,10 +95,10 @@ abstract class PaymentReversalContract {
         .contains("\"type\":\"refunded\"", "\"amountMinor\":50");
   }
 
-  /** In either form of Unicode, also that of a row which an earlier release has stored. */
+  /** An earlier release may have stored the reference in either form. */
   @ParameterizedTest
   @CsvSource({"caf\u00e9, cafe\u0301, caf\u00e9", "cafe\u0301, caf\u00e9, cafe\u0301"})
-  void aReferenceIsTheSameHoweverItsLettersAreWritten(String sent, String other, String stored) {
+  void referencesMatchAcrossUnicodeNormalizationForms(String sent, String other, String stored) {
     order = shop.newOrder();
     String reference = "-" + id;
     assertThat(shop.pay(payment().withReference(sent + reference)).send().status()).isEqualTo(201);
@@ -117,73 +116,73 @@ abstract class PaymentReversalContract {
                 .send()
                 .text())
         .contains("payment-reference-used");
-    assertThat(tell("payment.refunded", "re-" + sent, again.withAmount(30))).isEqualTo(NOTED);
-    assertThat(tell("payment.refunded", "re-" + other, again.withAmount(30))).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-" + sent, again.withAmount(30))).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-" + other, again.withAmount(30))).isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 30 disputed 0");
-    assertThat(tell("payment.disputed", "dp-" + sent, again.withAmount(10))).isEqualTo(NOTED);
-    assertThat(tell("payment.dispute-won", "dp-" + other, again.withAmount(10))).isEqualTo(NOTED);
+    assertThat(report("payment.disputed", "dp-" + sent, again.withAmount(10))).isEqualTo(NOTED);
+    assertThat(report("payment.dispute-won", "dp-" + other, again.withAmount(10))).isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 30 disputed 0");
     assertThat(site.rows().payments(order)).isOne();
   }
 
   @Test
   void aDisputeIsOpenUntilItIsDecided() {
-    assertThat(tell("payment.disputed", "dp-1", payment())).isEqualTo(NOTED);
+    assertThat(report("payment.disputed", "dp-1", payment())).isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed " + Api.PRICE);
-    assertThat(tell("payment.dispute-won", "dp-1", payment())).isEqualTo(NOTED);
+    assertThat(report("payment.dispute-won", "dp-1", payment())).isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
-    assertThat(tell("payment.dispute-lost", "dp-2", payment())).isEqualTo(NOTED);
-    assertThat(tell("payment.disputed", "dp-2", payment())).as("it came late").isEqualTo(NOTED);
+    assertThat(report("payment.dispute-lost", "dp-2", payment())).isEqualTo(NOTED);
+    assertThat(report("payment.disputed", "dp-2", payment())).as("it came late").isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed " + Api.PRICE);
     assertThat(site.rows().events(order, "order.disputed")).isOne();
     assertThat(site.rows().events(order, "order.dispute-won")).isOne();
     assertThat(site.rows().events(order, "order.dispute-lost")).isOne();
   }
 
-  /** The customer has paid a cancelled order, and somebody gives it back at the provider. */
+  /** The customer has paid twice, and staff refund the second payment at the provider. */
   @Test
   void aRefundResolvesAPaymentThatFitsNoOrder() {
     Settlement second = payment().withReference(id + "-2");
     site.webhooks().deliver(id, second.asCallback()).send();
-    String status = "SELECT status FROM payment WHERE provider_ref = ?";
-    assertThat(site.rows().run(status, id + "-2")).containsExactly("UNAPPLIED");
-    assertThat(tell("payment.refunded", "re-1", second.withAmount(1))).isEqualTo("IGNORED");
-    assertThat(site.rows().run(status, id + "-2")).containsExactly("UNAPPLIED");
-    assertThat(tell("payment.refunded", "re-2", second)).isEqualTo(NOTED);
-    assertThat(tell("payment.refunded", "re-2", second)).isEqualTo(NOTED);
-    assertThat(site.rows().run(status, id + "-2")).containsExactly("REFUNDED");
+    String statusSql = "SELECT status FROM payment WHERE provider_ref = ?";
+    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("UNAPPLIED");
+    assertThat(report("payment.refunded", "re-1", second.withAmount(1))).isEqualTo("IGNORED");
+    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("UNAPPLIED");
+    assertThat(report("payment.refunded", "re-2", second)).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-2", second)).isEqualTo(NOTED);
+    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("REFUNDED");
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
   }
 
-  /** The customer would never get the money. */
+  /** If the payment stayed REFUNDED, the customer would never get the money. */
   @Test
-  void aPaymentWhoseRefundHasFailedWaitsAgain() {
+  void aPaymentWhoseRefundHasFailedIsUnappliedAgain() {
     Settlement second = payment().withReference(id + "-2");
     site.webhooks().deliver(id, second.asCallback()).send();
-    String status = "SELECT status FROM payment WHERE provider_ref = ?";
-    assertThat(tell("payment.refunded", "re-1", second)).isEqualTo(NOTED);
+    String statusSql = "SELECT status FROM payment WHERE provider_ref = ?";
+    assertThat(report("payment.refunded", "re-1", second)).isEqualTo(NOTED);
 
-    assertThat(tell("payment.refund-failed", "re-1", second)).isEqualTo(NOTED);
-    tell("payment.refunded", "re-1", second);
-    assertThat(site.rows().run(status, id + "-2")).containsExactly("UNAPPLIED");
+    assertThat(report("payment.refund-failed", "re-1", second)).isEqualTo(NOTED);
+    report("payment.refunded", "re-1", second);
+    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("UNAPPLIED");
 
-    assertThat(tell("payment.refunded", "re-2", second)).isEqualTo(NOTED);
-    tell("payment.refund-failed", "re-1", second);
-    assertThat(site.rows().run(status, id + "-2")).containsExactly("REFUNDED");
+    assertThat(report("payment.refunded", "re-2", second)).isEqualTo(NOTED);
+    report("payment.refund-failed", "re-1", second);
+    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("REFUNDED");
   }
 
-  /** As after an operator has mistyped the reference of the payment. */
+  /** The references differ when, for example, an operator has mistyped the payment's reference. */
   @Test
-  void whatWentBackUnderAnotherReferenceIsNotGivenBackAgain() {
-    Settlement otherName = payment().withReference(id + "-2").withAmount(30);
-    assertThat(tell("payment.refunded", "re-1", otherName)).isEqualTo(NOTED);
-    assertThat(tell("payment.refunded", "re-2", payment().withAmount(20))).isEqualTo(NOTED);
+  void aRefundUnderAnotherPaymentReferenceReducesTheRefundableAmount() {
+    Settlement otherReference = payment().withReference(id + "-2").withAmount(30);
+    assertThat(report("payment.refunded", "re-1", otherReference)).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-2", payment().withAmount(20))).isEqualTo(NOTED);
 
     assertThat(refund(Api.PRICE - 49).summary()).isEqualTo("422 refund-too-high");
     assertThat(refund(Api.PRICE - 50).status()).isEqualTo(201);
   }
 
-  /** Shops read it by statements of its own, lists by JPA. */
+  /** A single order and a list of orders are read by different code. */
   @Test
   void anOrderIsTheSameByItselfAndInAList() {
     order =
@@ -199,8 +198,8 @@ abstract class PaymentReversalContract {
     for (long part : List.of(3L * Api.PRICE, 7L)) {
       Settlement paid = payment().withReference(id + "-" + part).withAmount(part);
       assertThat(shop.pay(paid).send().status()).isEqualTo(201);
-      tell("payment.refunded", "re-" + part, paid.withAmount(2));
-      tell("payment.disputed", "dp-" + part, paid.withAmount(3));
+      report("payment.refunded", "re-" + part, paid.withAmount(2));
+      report("payment.disputed", "dp-" + part, paid.withAmount(3));
 
       assertThat(shop.get(Api.ORDERS + "?reference=" + id).send().json().getJsonArray("items"))
           .containsExactly(shop.get(Api.ORDERS + "/" + order).send().json());
@@ -209,18 +208,18 @@ abstract class PaymentReversalContract {
   }
 
   @Test
-  void whatWentBackUnderAnotherReferenceIsTakenFromItsOwnProvider() {
+  void aRefundUnderAnotherPaymentReferenceCountsAgainstItsOwnProvider() {
     order = orderInParts();
     Settlement other = payment().withProvider("other-pay").withAmount(50);
     shop.pay(payment().withReference(id + "-first").withAmount(50)).send();
     shop.pay(other).send();
-    assertThat(tell("payment.refunded", "re-1", other.withReference(id + "-2"))).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-1", other.withReference(id + "-2"))).isEqualTo(NOTED);
 
     assertThat(refund(50).text()).contains(id + "-first");
   }
 
   @Test
-  void eachPartByCallbackChangesTheOrderAndItsTag() {
+  void eachPartByWebhookChangesTheOrderAndItsEtag() {
     order = orderInParts();
     for (int due : List.of(50, 0)) {
       String tag = shop.get(Api.ORDERS + "/" + order).send().header("ETag").orElseThrow();
@@ -243,19 +242,19 @@ abstract class PaymentReversalContract {
     assertThat(refund(60).text()).contains(id + "-large");
   }
 
-  /** Somebody would give it back once more. */
+  /** If the part became unapplied, an operator would refund it a second time. */
   @Test
-  void aPartThatWasRefundedIsNotReleasedToBeRefunded() {
+  void aRefundedPartOfACancelledOrderDoesNotBecomeUnapplied() {
     order = orderInParts();
     shop.pay(payment().withReference(id + "-3").withAmount(40)).send();
     shop.pay(payment().withReference(id + "-4").withAmount(30)).send();
     Settlement part = payment().withReference(id + "-3");
-    assertThat(tell("payment.refunded", "re-1", part.withAmount(40))).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-1", part.withAmount(40))).isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("INVENTORY_RESERVED refunded 40 disputed 0");
     shop.cancel(order).send();
-    String status = "SELECT status FROM payment WHERE provider_ref = ?";
-    assertThat(site.rows().run(status, id + "-3")).containsExactly("REFUNDED");
-    assertThat(site.rows().run(status, id + "-4")).containsExactly("UNAPPLIED");
+    String statusSql = "SELECT status FROM payment WHERE provider_ref = ?";
+    assertThat(site.rows().run(statusSql, id + "-3")).containsExactly("REFUNDED");
+    assertThat(site.rows().run(statusSql, id + "-4")).containsExactly("UNAPPLIED");
     assertThat(balance()).isEqualTo("CANCELLED refunded 0 disputed 0");
   }
 
@@ -264,26 +263,26 @@ abstract class PaymentReversalContract {
     order = shop.newOrder();
     shop.cancel(order).send();
     Settlement late = payment().withReference(id + "-5");
-    assertThat(tell("payment.refunded", "re-1", late)).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-1", late)).isEqualTo(NOTED);
     assertThat(site.webhooks().deliver(id + "-late", late.asCallback()).send().text())
         .contains("UNAPPLIED");
     assertThat(site.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-5"))
         .containsExactly("REFUNDED");
-    assertThat(tell("payment.dispute-lost", "dp-1", late)).as("lost twice").isEqualTo("IGNORED");
+    assertThat(report("payment.dispute-lost", "dp-1", late)).as("lost twice").isEqualTo("IGNORED");
     Settlement stray = payment().withReference(id + "-6").withOrder("nothing");
-    assertThat(tell("payment.refunded", "re-2", stray)).isEqualTo("IGNORED");
+    assertThat(report("payment.refunded", "re-2", stray)).isEqualTo("IGNORED");
     site.webhooks().deliver(id + "-stray", stray.asCallback()).send();
     assertThat(site.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-6"))
         .containsExactly("REFUNDED");
   }
 
-  /** Also when an earlier release has stored the refund's payment in the other form of Unicode. */
+  /** An earlier release may have stored the payment's reference in the other Unicode form. */
   @ParameterizedTest
   @CsvSource({"cafe, cafe", "caf\u00e9, caf\u00e9", "caf\u00e9, cafe\u0301"})
   void aRefundThatNamesNoOrderCountsWhenItsPaymentPaysOne(String sent, String stored) {
     order = shop.newOrder();
     Settlement late = payment().withReference(sent + id);
-    assertThat(tell("payment.refunded", "re-1", late.withOrder("nothing").withAmount(30)))
+    assertThat(report("payment.refunded", "re-1", late.withOrder("nothing").withAmount(30)))
         .isEqualTo("IGNORED");
     site.rows()
         .run(
@@ -293,46 +292,46 @@ abstract class PaymentReversalContract {
     assertThat(balance()).isEqualTo("PAID refunded 30 disputed 0");
   }
 
-  /** An operator has given the money to another order than the provider names. */
+  /** An operator has applied the payment to another order than the provider names. */
   @Test
-  void theOrderThatWasPaidCounts() {
+  void aRefundCountsForTheOrderThatItsPaymentWasAppliedTo() {
     Settlement second = payment().withReference(id + "-2");
     site.webhooks().deliver(id, second.asCallback()).send();
     String payment =
         site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", id + "-2").get(0);
     String other = shop.newOrder();
-    assertThat(tell("payment.refunded", "re-0", second.withAmount(20))).isEqualTo("IGNORED");
+    assertThat(report("payment.refunded", "re-0", second.withAmount(20))).isEqualTo("IGNORED");
     Api operator = site.as(Api.OPERATOR);
-    Answer refusal = operator.resolve(payment, Api.applyTo(other)).send();
-    assertThat(refusal.summary()).isEqualTo("409 payment-state-conflict");
-    assertThat(refusal.text()).contains("20 EUR were refunded or are disputed");
+    Answer rejection = operator.resolve(payment, Api.applyTo(other)).send();
+    assertThat(rejection.summary()).isEqualTo("409 payment-state-conflict");
+    assertThat(rejection.text()).contains("20 EUR were refunded or are disputed");
     String accepted = Api.applyTo(other).replaceFirst("\\{", "{\"acceptDifference\":true,");
     assertThat(operator.resolve(payment, accepted).send().status()).isEqualTo(200);
     assertThat(shop.get(Api.ORDERS + "/" + other + "/history").send().text())
         .contains("\"type\":\"refunded\"", "\"amountMinor\":20");
-    assertThat(tell("payment.refunded", "re-1", second.withAmount(30))).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-1", second.withAmount(30))).isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
     order = other;
     assertThat(balance()).isEqualTo("PAID refunded 50 disputed 0");
   }
 
   @Test
-  void whatFitsNoOrderIsKept() {
+  void aRefundThatMatchesNoOrderIsStoredAsAnIgnoredEvent() {
     assertThat(
-            tell(
+            report(
                 "payment.refunded",
                 "re-1",
                 payment().withOrder("nothing").withReference(id + "-9")))
         .isEqualTo("IGNORED");
-    String kept = "SELECT reason FROM provider_event WHERE delivery_id = ?";
-    assertThat(site.rows().run(kept, id + "-1")).containsExactly("unknown-subject");
+    String reasonSql = "SELECT reason FROM provider_event WHERE delivery_id = ?";
+    assertThat(site.rows().run(reasonSql, id + "-1")).containsExactly("unknown-subject");
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
   }
 
   @Test
-  void moreThanWasPaidIsCountedAndLookedAt() {
-    assertThat(tell("payment.refunded", "re-1", payment().withAmount(50))).isEqualTo(NOTED);
-    assertThat(tell("payment.refunded", "re-2", payment())).isEqualTo("IGNORED");
+  void refundsAboveThePaidAmountAreCountedAndFlagged() {
+    assertThat(report("payment.refunded", "re-1", payment().withAmount(50))).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-2", payment())).isEqualTo("IGNORED");
     assertThat(balance()).isEqualTo("PAID refunded " + (50 + Api.PRICE) + " disputed 0");
     assertThat(
             site.rows().run("SELECT reason FROM provider_event WHERE delivery_id = ?", id + "-2"))
@@ -342,13 +341,13 @@ abstract class PaymentReversalContract {
   @Test
   void moneyInAnotherCurrencyIsNotCounted() {
     Settlement dollars = new Settlement(Settlement.PROVIDER, id, order, Api.PRICE, "USD");
-    assertThat(tell("payment.refunded", "re-1", dollars)).isEqualTo("IGNORED");
+    assertThat(report("payment.refunded", "re-1", dollars)).isEqualTo("IGNORED");
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
     Settlement stray = payment().withReference(id + "-2").withOrder("nothing");
-    assertThat(tell("payment.refunded", "re-2", dollars.withReference(id + "-2")))
+    assertThat(report("payment.refunded", "re-2", dollars.withReference(id + "-2")))
         .isEqualTo("IGNORED");
     site.webhooks().deliver(id, stray.asCallback()).send();
-    assertThat(tell("payment.refunded", "re-3", dollars.withReference(id + "-2")))
+    assertThat(report("payment.refunded", "re-3", dollars.withReference(id + "-2")))
         .isEqualTo("IGNORED");
     assertThat(site.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-2"))
         .containsExactly("UNAPPLIED");
@@ -358,30 +357,28 @@ abstract class PaymentReversalContract {
   void onlyRefundsOfTheWholeAmountResolveAPaymentThatFitsNoOrder() {
     Settlement second = payment().withReference(id + "-2");
     site.webhooks().deliver(id, second.asCallback()).send();
-    assertThat(tell("payment.disputed", "dp-1", second)).isEqualTo("IGNORED");
-    assertThat(tell("payment.refunded", "re-1", second.withAmount(60))).isEqualTo("IGNORED");
-    String status = "SELECT status FROM payment WHERE provider_ref = ?";
-    assertThat(site.rows().run(status, id + "-2")).containsExactly("UNAPPLIED");
-    assertThat(tell("payment.refunded", "re-2", second.withAmount(40))).isEqualTo(NOTED);
-    assertThat(site.rows().run(status, id + "-2")).containsExactly("REFUNDED");
+    assertThat(report("payment.disputed", "dp-1", second)).isEqualTo("IGNORED");
+    assertThat(report("payment.refunded", "re-1", second.withAmount(60))).isEqualTo("IGNORED");
+    String statusSql = "SELECT status FROM payment WHERE provider_ref = ?";
+    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("UNAPPLIED");
+    assertThat(report("payment.refunded", "re-2", second.withAmount(40))).isEqualTo(NOTED);
+    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("REFUNDED");
   }
 
   @Test
-  void refundsOfTwoProvidersCanBeCalledTheSame() {
+  void refundsOfTwoProvidersCanShareAReference() {
     String first = order;
     order = shop.newOrder();
     Settlement other = payment().withProvider("other-pay");
     assertThat(shop.pay(other).send().status()).isEqualTo(201);
-    assertThat(tell("payment.refunded", "re-1", other.withAmount(30))).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-1", other.withAmount(30))).isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 30 disputed 0");
     order = first;
-    assertThat(tell("payment.refunded", "re-1", payment().withAmount(20))).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-1", payment().withAmount(20))).isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 20 disputed 0");
   }
 
-  /**
-   * Two providers call their payments the same, and the order has the second under another name.
-   */
+  /** Two providers use one reference, so the second payment is rebooked under another reference. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aRefundFindsThePaymentThatAnOperatorHasBookedAnew(boolean isCancelled) {
@@ -396,7 +393,7 @@ abstract class PaymentReversalContract {
     if (isCancelled) {
       shop.cancel(order).send();
     }
-    assertThat(tell("payment.refunded", "re-1", second)).isEqualTo(NOTED);
+    assertThat(report("payment.refunded", "re-1", second)).isEqualTo(NOTED);
     assertThat(balance())
         .isEqualTo(
             isCancelled

@@ -24,10 +24,10 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/** Refunds that are asked for here, on every database. */
+/** Tests on each database the refunds that are requested through the API. */
 abstract class RefundsContract {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String PROVIDER = "test-pay";
   private static final String REFUNDS = "/refunds";
 
@@ -47,11 +47,11 @@ abstract class RefundsContract {
   }
 
   @BeforeEach
-  void sell() {
-    order = paidBy(PROVIDER);
+  void placePaidOrder() {
+    order = orderPaidBy(PROVIDER);
   }
 
-  private String paidBy(String someProvider) {
+  private String orderPaidBy(String someProvider) {
     String placed = shop.post(Api.ORDERS, Api.orderBody(sku, 2)).send().orderId();
     Settlement payment =
         Settlement.of(placed)
@@ -70,7 +70,7 @@ abstract class RefundsContract {
     return caller.post(Api.ORDERS + "/" + order + REFUNDS, body);
   }
 
-  private JsonObject first() {
+  private JsonObject firstRefund() {
     return shop.get(Api.ORDERS + "/" + order + REFUNDS)
         .send()
         .json()
@@ -78,19 +78,21 @@ abstract class RefundsContract {
         .getJsonObject(0);
   }
 
-  private void awaitFirst(String status) {
-    await("the refund").atMost(PATIENCE).until(() -> first().getString("status").equals(status));
+  private void awaitFirstRefund(String status) {
+    await("the refund")
+        .atMost(TIMEOUT)
+        .until(() -> firstRefund().getString("status").equals(status));
   }
 
-  private int refunded() {
+  private int refundedMinor() {
     return shop.get(Api.ORDERS + "/" + order).send().json().getInt("refundedMinor");
   }
 
-  /** Each time as another delivery. */
-  private String tell(String type, String members) {
+  /** Sends a webhook under a new delivery id, and returns its outcome. */
+  private String report(String type, String fields) {
     String event =
         "{\"type\":\"%s\",\"data\":{\"providerRef\":\"%s\",\"currency\":\"EUR\",%s}}"
-            .formatted(type, id + order, members);
+            .formatted(type, id + order, fields);
     return site.webhooks()
         .as(PROVIDER)
         .deliver(UUID.randomUUID().toString(), event)
@@ -108,8 +110,8 @@ abstract class RefundsContract {
     assertThat(replay.isReplay()).isTrue();
     assertThat(replay.text()).isEqualTo(first.text());
     assertThat(first.json().getString("status")).isEqualTo("PENDING");
-    awaitFirst("DONE");
-    assertThat(refunded()).isEqualTo(30);
+    awaitFirstRefund("DONE");
+    assertThat(refundedMinor()).isEqualTo(30);
     assertThat(provider.requestCount(refundsOf(order))).isOne();
     assertThat(provider.lastRequest(refundsOf(order)).body())
         .isEqualTo(
@@ -118,13 +120,14 @@ abstract class RefundsContract {
     assertThat(site.rows().events(order, "order.refunded")).isOne();
     assertThat(shop.get(Api.ORDERS + "/" + order + "/history").send().text())
         .contains("\"type\":\"refund-requested\"", "\"type\":\"refunded\"");
-    String told = "\"amountMinor\":30,\"refundRef\":\"" + first().getString("refundRef") + "\"";
-    assertThat(tell("payment.refunded", told)).isEqualTo("NOTED");
-    assertThat(refunded()).as("the provider tells what it has answered").isEqualTo(30);
+    String webhookJson =
+        "\"amountMinor\":30,\"refundRef\":\"" + firstRefund().getString("refundRef") + "\"";
+    assertThat(report("payment.refunded", webhookJson)).isEqualTo("NOTED");
+    assertThat(refundedMinor()).as("the provider tells what it has answered").isEqualTo(30);
   }
 
   @Test
-  void aReferenceTellsOneRefundFromAnother() {
+  void aRepeatedReferenceDoesNotCreateASecondRefund() {
     String body = "{\"amountMinor\":30,\"reference\":\"R-1\"}";
     Answer first = refund(shop, body).key(id).send();
     Answer again = refund(shop, body).key(id + "-2").send();
@@ -132,12 +135,12 @@ abstract class RefundsContract {
     assertThat(again.json().getString("id")).isEqualTo(first.json().getString("id"));
     assertThat(refund(shop, body.replace("30", "31")).send().summary())
         .isEqualTo("409 refund-reference-used");
-    awaitFirst("DONE");
-    assertThat(refunded()).isEqualTo(30);
+    awaitFirstRefund("DONE");
+    assertThat(refundedMinor()).isEqualTo(30);
   }
 
   @Test
-  void neverIsMoreGivenBackThanWasPaid() {
+  void concurrentRefundsNeverExceedThePaidAmount() {
     long part = 2 * Api.PRICE / 5;
     List<CompletableFuture<Answer>> calls = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
@@ -148,13 +151,13 @@ abstract class RefundsContract {
         .containsOnly("201", "422 refund-too-high")
         .filteredOn("201"::equals)
         .hasSize(5);
-    await("all").atMost(PATIENCE).until(() -> refunded() == 2 * Api.PRICE);
+    await("all").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
     assertThat(provider.refundedMinor(order)).isEqualTo(2 * Api.PRICE);
     assertThat(refund(shop, amount(1)).send().json().getString("detail")).contains("At most 0 EUR");
   }
 
   @Test
-  void whatCameBackIsInStockOnce() {
+  void returnedUnitsAreRestockedOnce() {
     long before = site.rows().pieces(sku);
     String body =
         "{\"amountMinor\":30,\"returnLines\":[{\"sku\":\"%s\",\"quantity\":1}]}".formatted(sku);
@@ -166,108 +169,109 @@ abstract class RefundsContract {
     assertThat(refund(shop, body.replace(sku, "another")).send().summary())
         .isEqualTo("422 return-too-high");
     assertThat(site.rows().pieces(sku)).isEqualTo(before + 1);
-    awaitFirst("DONE");
+    awaitFirstRefund("DONE");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"disconnect", "break", "500", "401", "garbage"})
-  void aProviderThatFailsIsAskedAgainWithTheSameKey(String how) {
-    String about = refundsOf(order);
-    switch (how) {
-      case "500", "401" -> provider.respond(about, Integer.parseInt(how), "");
-      case "garbage" -> provider.respond(about, 200, "{\"id\":\"re-1\",\"status\":\"perhaps\"}");
-      default -> provider.fail(about, how);
+  void aProviderThatFailsIsAskedAgainWithTheSameKey(String fault) {
+    String subject = refundsOf(order);
+    switch (fault) {
+      case "500", "401" -> provider.respond(subject, Integer.parseInt(fault), "");
+      case "garbage" -> provider.respond(subject, 200, "{\"id\":\"re-1\",\"status\":\"perhaps\"}");
+      default -> provider.fail(subject, fault);
     }
     refund(shop, amount(30)).send();
-    awaitFirst("DONE");
+    awaitFirstRefund("DONE");
     assertThat(provider.requestCount(refundsOf(order))).isGreaterThan(1);
     assertThat(provider.keys(refundsOf(order))).isOne();
-    assertThat(refunded()).isEqualTo(30);
+    assertThat(refundedMinor()).isEqualTo(30);
   }
 
   @Test
-  void aRefundThatTheProviderRefusesHasFailed() {
+  void aRefundThatTheProviderRejectsFails() {
     provider.respond(refundsOf(order), 422, "");
     refund(shop, amount(2 * Api.PRICE)).send();
-    awaitFirst("FAILED");
-    assertThat(first().getString("failure")).isEqualTo("http-422");
-    assertThat(refunded()).isZero();
+    awaitFirstRefund("FAILED");
+    assertThat(firstRefund().getString("failure")).isEqualTo("http-422");
+    assertThat(refundedMinor()).isZero();
     assertThat(site.rows().events(order, "order.refund-failed")).isOne();
     assertThat(refund(shop, amount(2 * Api.PRICE)).send().status()).as("it is left").isEqualTo(201);
-    await("the second").atMost(PATIENCE).until(() -> refunded() == 2 * Api.PRICE);
+    await("the second").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"payment.refunded", "payment.refund-failed"})
-  void aRefundThatTakesItsTimeEndsByTheProvidersWord(String type) {
+  void aWebhookEndsAPendingRefund(String type) {
     provider.respond(
         refundsOf(order), 201, "{\"id\":\"re-%s\",\"status\":\"pending\"}".formatted(id));
     refund(shop, amount(30)).send();
-    await("the answer").atMost(PATIENCE).until(() -> !first().isNull("refundRef"));
-    assertThat(first().getString("status")).isEqualTo("PENDING");
-    assertThat(first().getBoolean("needsOperator")).isFalse();
+    await("the answer").atMost(TIMEOUT).until(() -> !firstRefund().isNull("refundRef"));
+    assertThat(firstRefund().getString("status")).isEqualTo("PENDING");
+    assertThat(firstRefund().getBoolean("needsOperator")).isFalse();
     assertThat(refund(shop, amount(2 * Api.PRICE)).send().summary())
         .as("it counts")
         .isEqualTo("422 refund-too-high");
-    assertThat(tell(type, "\"amountMinor\":30,\"refundRef\":\"re-" + id + "\"")).isEqualTo("NOTED");
+    assertThat(report(type, "\"amountMinor\":30,\"refundRef\":\"re-" + id + "\""))
+        .isEqualTo("NOTED");
     boolean isMade = type.equals("payment.refunded");
-    assertThat(first().getString("status")).isEqualTo(isMade ? "DONE" : "FAILED");
-    assertThat(refunded()).isEqualTo(isMade ? 30 : 0);
+    assertThat(firstRefund().getString("status")).isEqualTo(isMade ? "DONE" : "FAILED");
+    assertThat(refundedMinor()).isEqualTo(isMade ? 30 : 0);
     assertThat(provider.requestCount(refundsOf(order))).isOne();
   }
 
-  /** What it tells of one refund says nothing about another. */
+  /** A response with another refund's reference does not prove that this refund was made. */
   @Test
-  void aRefundThatTheProviderCallsAsAnotherOneWaitsForAnOperator() {
+  void aRefundThatGetsAnotherRefundsReferenceWaitsForAnOperator() {
     refund(shop, amount(30)).send();
-    awaitFirst("DONE");
-    String name = first().getString("refundRef");
-    order = paidBy(PROVIDER);
-    provider.respond(refundsOf(order), 200, "{\"id\":\"%s\",\"status\":\"done\"}".formatted(name));
+    awaitFirstRefund("DONE");
+    String refundRef = firstRefund().getString("refundRef");
+    order = orderPaidBy(PROVIDER);
+    provider.respond(
+        refundsOf(order), 200, "{\"id\":\"%s\",\"status\":\"done\"}".formatted(refundRef));
     refund(shop, amount(2 * Api.PRICE)).send();
-    await("an operator").atMost(PATIENCE).until(() -> first().getBoolean("needsOperator"));
-    assertThat(refunded()).isZero();
+    await("an operator").atMost(TIMEOUT).until(() -> firstRefund().getBoolean("needsOperator"));
+    assertThat(refundedMinor()).isZero();
     assertThat(refund(shop, amount(1)).send().summary())
         .as("the customer may have it")
         .isEqualTo("422 refund-too-high");
   }
 
   @Test
-  void aRefundHasOneAmountWhateverTheProviderTells() {
+  void aWebhookWithAnotherAmountDoesNotChangeARefund() {
     provider.respond(
         refundsOf(order), 201, "{\"id\":\"re-%s\",\"status\":\"pending\"}".formatted(id));
     refund(shop, amount(30)).send();
-    await("the answer").atMost(PATIENCE).until(() -> !first().isNull("refundRef"));
-    String told = "\"amountMinor\":%d,\"refundRef\":\"re-" + id + "\"";
-    assertThat(tell("payment.refunded", told.formatted(20))).isEqualTo("IGNORED");
-    assertThat(first().getString("status")).isEqualTo("PENDING");
-    assertThat(tell("payment.refunded", told.formatted(30))).isEqualTo("NOTED");
-    assertThat(tell("payment.refunded", told.formatted(40))).isEqualTo("IGNORED");
-    assertThat(refunded()).isEqualTo(30);
+    await("the answer").atMost(TIMEOUT).until(() -> !firstRefund().isNull("refundRef"));
+    String webhookJson = "\"amountMinor\":%d,\"refundRef\":\"re-" + id + "\"";
+    assertThat(report("payment.refunded", webhookJson.formatted(20))).isEqualTo("IGNORED");
+    assertThat(firstRefund().getString("status")).isEqualTo("PENDING");
+    assertThat(report("payment.refunded", webhookJson.formatted(30))).isEqualTo("NOTED");
+    assertThat(report("payment.refunded", webhookJson.formatted(40))).isEqualTo("IGNORED");
+    assertThat(refundedMinor()).isEqualTo(30);
   }
 
-  /** Its event overtakes its answer. */
   @Test
-  void theProvidersWordEndsARefundWhoseAnswerIsOnTheWay() {
+  void aWebhookThatOvertakesTheProvidersResponseEndsTheRefund() {
     provider.hold(refundsOf(order));
     String refund = refund(shop, amount(30)).send().json().getString("id");
-    await("the question").atMost(PATIENCE).until(() -> provider.waiting(refundsOf(order)) == 1);
-    String told =
+    await("the question").atMost(TIMEOUT).until(() -> provider.waiting(refundsOf(order)) == 1);
+    String webhookJson =
         "\"amountMinor\":30,\"refundRef\":\"re-%s\",\"refundId\":\"%s\"".formatted(id, refund);
-    assertThat(tell("payment.refunded", told)).isEqualTo("NOTED");
-    assertThat(first().getString("status")).isEqualTo("DONE");
+    assertThat(report("payment.refunded", webhookJson)).isEqualTo("NOTED");
+    assertThat(firstRefund().getString("status")).isEqualTo("DONE");
     provider.release(refundsOf(order));
-    assertThat(refunded()).isEqualTo(30);
+    assertThat(refundedMinor()).isEqualTo(30);
     assertThat(refund(shop, amount(2 * Api.PRICE - 30)).send().status()).isEqualTo(201);
-    await("the rest").atMost(PATIENCE).until(() -> refunded() == 2 * Api.PRICE);
+    await("the rest").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
   }
 
-  /** Its provider takes no orders from here: somebody makes the refund by hand. */
+  /** The provider has no API, so somebody makes the refund by hand. */
   @Test
   void anOperatorEndsARefundThatNoProviderMakes() {
-    order = paidBy("by-transfer");
+    order = orderPaidBy("by-transfer");
     String refund = refund(shop, amount(30)).send().json().getString("id");
-    await("an operator").atMost(PATIENCE).until(() -> first().getBoolean("needsOperator"));
+    await("an operator").atMost(TIMEOUT).until(() -> firstRefund().getBoolean("needsOperator"));
     Api operator = site.as(Api.OPERATOR);
     String path = "/api/v1/admin/refunds/" + refund + "/resolution";
     String done = "{\"outcome\":\"done\",\"note\":\"transferred\"}";
@@ -275,18 +279,18 @@ abstract class RefundsContract {
     assertThat(operator.post(path, done).send().status()).as("again").isEqualTo(200);
     assertThat(operator.post(path, done.replace("done", "failed")).send().summary())
         .isEqualTo("409 refund-state-conflict");
-    assertThat(refunded()).isEqualTo(30);
+    assertThat(refundedMinor()).isEqualTo(30);
     assertThat(site.rows().events(order, "order.refunded")).isOne();
   }
 
   @Test
-  void twoRefundsOfOneAmountThatAreMadeByHandAreTwo() {
-    order = paidBy("by-transfer");
+  void twoManualRefundsOfTheSameAmountBothCount() {
+    order = orderPaidBy("by-transfer");
     for (int i = 0; i < 2; i++) {
       String refund = refund(shop, amount(30)).send().json().getString("id");
       String waiting = "SELECT id FROM refund WHERE due_at IS NULL AND order_id = ?";
       await("an operator")
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> site.rows().run(waiting, order).contains(refund));
       Answer ended =
           site.as(Api.OPERATOR)
@@ -296,19 +300,19 @@ abstract class RefundsContract {
               .send();
       assertThat(ended.json().getString("status")).isEqualTo("DONE");
     }
-    assertThat(refunded()).isEqualTo(60);
+    assertThat(refundedMinor()).isEqualTo(60);
   }
 
   @Test
-  void theProvidersNameOfARefundBelongsToOne() {
-    order = paidBy("by-transfer");
+  void anOperatorCannotGiveTwoRefundsTheSameProviderReference() {
+    order = orderPaidBy("by-transfer");
     Api operator = site.as(Api.OPERATOR);
     String done = "{\"outcome\":\"done\",\"refundRef\":\"re-%s\",\"note\":\"sent\"}".formatted(id);
     List<String> outcomes = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
       String refund = refund(shop, amount(30)).send().json().getString("id");
       await("an operator")
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(
               () ->
                   site.rows()
@@ -318,7 +322,7 @@ abstract class RefundsContract {
           operator.post("/api/v1/admin/refunds/" + refund + "/resolution", done).send().summary());
     }
     assertThat(outcomes).containsExactly("200", "409 refund-state-conflict");
-    assertThat(refunded()).isEqualTo(30);
+    assertThat(refundedMinor()).isEqualTo(30);
     JsonObject second =
         operator
             .get(Api.ADMIN_ORDERS + "/" + order + REFUNDS)
@@ -334,32 +338,33 @@ abstract class RefundsContract {
   /** The money is counted once, whether the operator or the provider is first. */
   @ParameterizedTest
   @CsvSource({"true, true", "true, false", "false, true", "false, false"})
-  void whatAnOperatorEndsAndTheProviderTellsIsOneRefund(boolean isToldFirst, boolean isNamed) {
-    order = paidBy("acme-pay");
+  void aRefundThatBothAnOperatorAndAWebhookConfirmCountsOnce(
+      boolean isWebhookFirst, boolean hasRefundRef) {
+    order = orderPaidBy("acme-pay");
     String refund = refund(shop, amount(30)).send().json().getString("id");
-    await("an operator").atMost(PATIENCE).until(() -> first().getBoolean("needsOperator"));
-    String name = "re-" + id;
-    String told =
+    await("an operator").atMost(TIMEOUT).until(() -> firstRefund().getBoolean("needsOperator"));
+    String refundRef = "re-" + id;
+    String webhookJson =
         "{\"type\":\"payment.refunded\",\"data\":{\"providerRef\":\"%s\",\"currency\":\"EUR\",\"amountMinor\":30,\"refundRef\":\"%s\"}}"
-            .formatted(id + order, name);
+            .formatted(id + order, refundRef);
     String done =
         "{\"outcome\":\"done\",%s\"note\":\"sent there\"}"
-            .formatted(isNamed ? "\"refundRef\":\"" + name + "\"," : "");
-    Call callback = site.webhooks().as("acme-pay").deliver(id, told);
+            .formatted(hasRefundRef ? "\"refundRef\":\"" + refundRef + "\"," : "");
+    Call webhook = site.webhooks().as("acme-pay").deliver(id, webhookJson);
     Call decision =
         site.as(Api.OPERATOR).post("/api/v1/admin/refunds/" + refund + "/resolution", done);
-    assertThat(List.of(isToldFirst ? callback : decision, isToldFirst ? decision : callback))
+    assertThat(List.of(isWebhookFirst ? webhook : decision, isWebhookFirst ? decision : webhook))
         .extracting(call -> call.send().status())
         .containsOnly(200);
-    assertThat(first().getString("status")).isEqualTo("DONE");
-    assertThat(first().getString("refundRef")).isEqualTo(name);
-    assertThat(refunded()).isEqualTo(30);
+    assertThat(firstRefund().getString("status")).isEqualTo("DONE");
+    assertThat(firstRefund().getString("refundRef")).isEqualTo(refundRef);
+    assertThat(refundedMinor()).isEqualTo(30);
     assertThat(site.rows().events(order, "order.refunded")).isOne();
     assertThat(refund(shop, amount(2 * Api.PRICE - 30)).send().status()).isEqualTo(201);
   }
 
   @Test
-  void onlyAPaidOrderOfTheCallerGivesMoneyBack() {
+  void onlyAPaidOrderOfTheCallerCanBeRefunded() {
     assertThat(refund(site.globex(), amount(1)).send().summary()).isEqualTo("404 order-not-found");
     order = shop.newOrder();
     assertThat(refund(shop, amount(1)).send().summary()).isEqualTo("409 order-state-conflict");
@@ -367,13 +372,13 @@ abstract class RefundsContract {
   }
 
   @Test
-  void anOperatorGivesMoneyBackAndSaysWhy() {
+  void anOperatorsRefundNeedsAReason() {
     Api operator = site.as(Api.OPERATOR);
     String path = Api.ADMIN_ORDERS + "/" + order + REFUNDS;
     assertThat(operator.post(path, amount(30)).send().summary()).isEqualTo("422 validation-failed");
     String body = "{\"amountMinor\":30,\"reason\":\"the customer has called\"}";
     assertThat(operator.post(path, body).key(id).send().status()).isEqualTo(201);
-    awaitFirst("DONE");
+    awaitFirstRefund("DONE");
     assertThat(operator.get(path).send().json().getJsonArray("items")).hasSize(1);
     assertThat(operator.get("/api/v1/admin/refunds?status=DONE&limit=200").send().text())
         .contains("\"items\"");

@@ -6,7 +6,7 @@ import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** With everything embedded. */
+/** Runs the refund tests on one node with the embedded database and broker. */
 @ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("Derby")
 @Tag("proof")

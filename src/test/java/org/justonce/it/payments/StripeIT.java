@@ -37,7 +37,7 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 import org.justonce.stripe.StripeApi;
 
-/** Orders that are paid and refunded at Stripe. */
+/** Tests payments, refunds and disputes against a stand-in for Stripe. */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -64,7 +64,7 @@ class StripeIT {
     stripe.close();
   }
 
-  private Answer request(String order) {
+  private Answer requestPayment(String order) {
     return shop.post(
             Api.ORDERS + "/" + order + "/payment-requests",
             """
@@ -72,10 +72,10 @@ class StripeIT {
         .send();
   }
 
-  private String open(String order) {
-    Answer answer = request(order);
-    assertThat(answer.status()).as(answer.text()).isEqualTo(202);
-    return answer.json().getString("providerPaymentId");
+  private String openSession(String order) {
+    Answer response = requestPayment(order);
+    assertThat(response.status()).as(response.text()).isEqualTo(202);
+    return response.json().getString("providerPaymentId");
   }
 
   private static String event(String type, JsonObject subject) {
@@ -90,13 +90,13 @@ class StripeIT {
 
   private String deliver(String event) {
     String time = String.valueOf(Instant.now().getEpochSecond());
-    Answer answer =
+    Answer response =
         site.as(null)
             .post("/api/v1/webhooks/stripe", event)
             .header("Stripe-Signature", "t=" + time + ",v1=" + sign(time + "." + event))
             .send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.text();
+    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    return response.text();
   }
 
   private static String sign(String text) {
@@ -110,19 +110,19 @@ class StripeIT {
     }
   }
 
-  /** The payment intent of a new order that is paid. */
-  private JsonObject paid(String order) {
-    JsonObject intent = stripe.pay(open(order));
+  /** Pays the order at Stripe, delivers the webhook, and returns the payment intent. */
+  private JsonObject pay(String order) {
+    JsonObject intent = stripe.pay(openSession(order));
     assertThat(deliver(event("payment_intent.succeeded", intent))).isEqualTo(APPLIED);
     return intent;
   }
 
   private JsonObject refund(String order, long amountMinor) {
-    Answer answer =
+    Answer response =
         shop.post(Api.ORDERS + "/" + order + "/refunds", "{\"amountMinor\":" + amountMinor + "}")
             .send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(201);
-    return answer.json();
+    assertThat(response.status()).as(response.text()).isEqualTo(201);
+    return response.json();
   }
 
   private void awaitRefund(String order, String status) {
@@ -158,7 +158,7 @@ class StripeIT {
         """
         {"currency":"EUR","reference":"%s","lines":[{"name":"Tea","quantity":1,"unitPriceMinor":100}]}""";
 
-    open(shop.post(Api.ORDERS, body.formatted(reference)).send().orderId());
+    openSession(shop.post(Api.ORDERS, body.formatted(reference)).send().orderId());
 
     assertThat(stripe.api.lastForm())
         .containsEntry("payment_intent_data[description]", "Order " + reference);
@@ -167,7 +167,7 @@ class StripeIT {
   @Test
   void anOrderIsPaidOnceThoughItsEventComesInSeveralVersions() {
     String order = shop.newOrder();
-    String session = open(order);
+    String session = openSession(order);
     assertThat(stripe.api.lastForm())
         .containsEntry("client_reference_id", order)
         .containsEntry("success_url", "https://shop.example/thanks?session={CHECKOUT_SESSION_ID}")
@@ -188,26 +188,26 @@ class StripeIT {
         .doesNotContain("charge.succeeded");
   }
 
-  /** A customer should not pay what has expired. */
+  /** A customer should not be able to pay an order that has expired. */
   @ParameterizedTest
   @CsvSource({"PT1M, PT35M", "PT2H, PT2H", "P3D, PT23H"})
-  void theCustomerSeesTheShopsNumberAndPaysAsLongAsTheOrderWaits(Duration order, Duration session) {
+  void aSessionShowsTheOrdersReferenceAndExpiresWithTheOrder(Duration order, Duration session) {
     Instant now = Instant.now();
     String reference = "W-" + UUID.randomUUID();
     String body = Api.orderBody(TestArchive.sku(0), 1).strip();
-    String numbered =
+    String bodyWithReference =
         "%s,\"reference\":\"%s\",\"expiresAt\":\"%s\"}"
             .formatted(body.substring(0, body.length() - 1), reference, now.plus(order));
-    open(shop.post(Api.ORDERS, numbered).send().orderId());
+    openSession(shop.post(Api.ORDERS, bodyWithReference).send().orderId());
     assertThat(stripe.api.lastForm())
         .containsEntry("line_items[0][price_data][product_data][name]", "Order " + reference);
     assertThat(Instant.ofEpochSecond(Long.parseLong(stripe.api.lastForm().get("expires_at"))))
         .isBetween(now.plus(session).minusSeconds(1), now.plus(session).plusSeconds(60));
   }
 
-  /** Somebody has paid an invoice of the same account. */
+  /** The payment belongs to another application on the same Stripe account. */
   @Test
-  void moneyForNoOrderIsKeptApart() {
+  void aPaymentWithoutAnOrderIsStoredAsUnapplied() {
     JsonObject intent =
         Json.createObjectBuilder()
             .add("id", "pi_" + UUID.randomUUID())
@@ -228,79 +228,79 @@ class StripeIT {
   @Test
   void anExpiredSessionMakesRoomForAnother() {
     String order = shop.newOrder();
-    String session = open(order);
+    String session = openSession(order);
     assertThat(deliver(event("checkout.session.expired", stripe.ledger.get(session))))
         .isEqualTo(NOTED);
-    assertThat(open(order)).isNotEqualTo(session);
+    assertThat(openSession(order)).isNotEqualTo(session);
   }
 
   @Test
   void aPaymentRequestMustSayWhereTheCustomerReturns() {
-    Answer answer = shop.requestPayment(shop.newOrder(), "stripe").send();
-    assertThat(answer.status()).isEqualTo(422);
-    assertThat(answer.text()).contains("returnUrl", "is required by this provider");
+    Answer response = shop.requestPayment(shop.newOrder(), "stripe").send();
+    assertThat(response.status()).isEqualTo(422);
+    assertThat(response.text()).contains("returnUrl", "is required by this provider");
   }
 
   @Test
-  void aLostAnswerIsAskedForAgainAndOpensNothingTwice() {
+  void aRetryAfterALostResponseOpensNoSecondSession() {
     String order = shop.newOrder();
     stripe.api.failNext(StripeApi.Fault.LOST);
-    open(order);
+    openSession(order);
     assertThat(stripe.sessions(order)).hasSize(1);
   }
 
-  /** Stripe would repeat it for a day. */
+  /** Stripe would replay the failure for a day if the retry used the same key. */
   @ParameterizedTest
   @EnumSource(
       value = StripeApi.Fault.class,
       names = {"FAILED_BEFORE", "FAILED_AFTER"})
-  void aFailureDoesNotKeepAnOrderFromBeingPaid(StripeApi.Fault ending) {
+  void aFailureDoesNotKeepAnOrderFromBeingPaid(StripeApi.Fault fault) {
     String order = shop.newOrder();
-    stripe.api.failNext(ending);
-    assertThat(request(order).summary()).isEqualTo("502 provider-failed");
-    JsonObject intent = stripe.pay(open(order));
+    stripe.api.failNext(fault);
+    assertThat(requestPayment(order).summary()).isEqualTo("502 provider-failed");
+    JsonObject intent = stripe.pay(openSession(order));
     assertThat(deliver(event("payment_intent.succeeded", intent))).isEqualTo(APPLIED);
   }
 
-  /** Nobody could pay it, and no operator needs to know. */
+  /** No customer got the session's URL, so no operator needs to know. */
   @Test
-  void theSessionOfAFailureExpiresWithoutAWord() {
+  void theSessionOfAFailedRequestExpiresWithoutEffect() {
     String order = shop.newOrder();
     stripe.api.failNext(StripeApi.Fault.FAILED_AFTER);
-    request(order);
-    String second = open(order);
+    requestPayment(order);
+    String second = openSession(order);
     JsonObject lost = stripe.sessions(order).get(0);
     assertThat(deliver(event("checkout.session.expired", lost))).isEqualTo(NOTED);
-    assertThat(open(order)).as("the second one stays").isEqualTo(second);
+    assertThat(openSession(order)).as("the second one stays").isEqualTo(second);
   }
 
   @Test
-  void aPartIsRefundedOnceThoughStripeTellsItToo() {
+  void aPartialRefundCountsOnceThoughWebhooksReportItToo() {
     String order = shop.newOrder();
-    String intent = paid(order).getString("id");
+    String intent = pay(order).getString("id");
     String id = refund(order, 30).getString("id");
     awaitRefund(order, "DONE");
     assertThat(stripe.ledger.refunds(intent)).hasSize(1);
-    JsonObject made = stripe.ledger.refunds(intent).get(0);
-    assertThat(made.getJsonObject("metadata").getString("refundId")).isEqualTo(id);
-    assertThat(deliver(event("refund.created", made))).isEqualTo(NOTED);
-    assertThat(deliver(event("charge.refund.updated", made))).isEqualTo(NOTED);
+    JsonObject stripeRefund = stripe.ledger.refunds(intent).get(0);
+    assertThat(stripeRefund.getJsonObject("metadata").getString("refundId")).isEqualTo(id);
+    assertThat(deliver(event("refund.created", stripeRefund))).isEqualTo(NOTED);
+    assertThat(deliver(event("charge.refund.updated", stripeRefund))).isEqualTo(NOTED);
     assertThat(balance(order)).isEqualTo("PAID refunded 30 disputed 0");
   }
 
   @ParameterizedTest
   @EnumSource(names = {"LOST", "FAILED_AFTER", "RATE_LIMITED"})
-  void aRefundWhoseAnswerIsNotKnownIsMadeOnce(StripeApi.Fault ending) {
+  void aRefundWithAnUnknownOutcomeIsMadeOnce(StripeApi.Fault fault) {
     String order = shop.newOrder();
-    String intent = paid(order).getString("id");
-    stripe.api.failNext(ending);
+    String intent = pay(order).getString("id");
+    stripe.api.failNext(fault);
     refund(order, 30);
     awaitRefund(order, "DONE");
     assertThat(stripe.ledger.refunds(intent)).hasSize(1);
     assertThat(balance(order)).isEqualTo("PAID refunded 30 disputed 0");
   }
 
-  /** Somebody has given the money back at Stripe. */
+  /** Stripe rejects the refund, because the account has no such payment intent. */
   @Test
   void aRefundThatStripeDoesNotMakeFails() {
     String order = shop.newOrder();
@@ -312,9 +312,9 @@ class StripeIT {
   }
 
   @Test
-  void aRefundMayBeToldBeforeItsPayment() {
+  void aRefundMayBeReportedBeforeItsPayment() {
     String order = shop.newOrder();
-    JsonObject intent = stripe.pay(open(order));
+    JsonObject intent = stripe.pay(openSession(order));
     JsonObject refund =
         Json.createObjectBuilder()
             .add("id", "re_" + UUID.randomUUID())
@@ -332,7 +332,7 @@ class StripeIT {
   @Test
   void aDisputeIsOpenUntilItIsDecided() {
     String order = shop.newOrder();
-    JsonObject intent = paid(order);
+    JsonObject intent = pay(order);
     assertThat(deliver(event("charge.dispute.created", dispute(intent, "needs_response"))))
         .isEqualTo(NOTED);
     assertThat(balance(order)).isEqualTo("PAID refunded 0 disputed " + Api.PRICE);
@@ -343,14 +343,14 @@ class StripeIT {
   private String orderIn(String currency, long priceMinor) {
     String sku = currency + "-" + UUID.randomUUID();
     String product = "/api/v1/products/" + sku;
-    Api shelves = site.as(Api.OPERATOR);
+    Api operator = site.as(Api.OPERATOR);
     String body =
         "{\"name\":\"Tea\",\"currency\":\"%s\",\"priceMinor\":%d}".formatted(currency, priceMinor);
-    shelves
+    operator
         .call("PUT", product, body.getBytes(StandardCharsets.UTF_8))
         .header("Content-Type", "application/json")
         .send();
-    shelves.post(product + "/stock-movements", "{\"quantity\":1,\"reference\":\"first\"}").send();
+    operator.post(product + "/stock-movements", "{\"quantity\":1,\"reference\":\"first\"}").send();
     return shop.post(Api.ORDERS, Api.orderBody(sku, 1).replace("EUR", currency)).send().orderId();
   }
 
@@ -358,17 +358,18 @@ class StripeIT {
   @CsvSource({"JPY, 1200", "KWD, 5120"})
   void otherCurrenciesArePaidExactly(String currency, long priceMinor) {
     String order = orderIn(currency, priceMinor);
-    JsonObject intent = paid(order);
+    JsonObject intent = pay(order);
     assertThat(intent.getInt("amount")).isEqualTo((int) priceMinor);
     assertThat(balance(order)).isEqualTo("PAID refunded 0 disputed 0");
   }
 
   @Test
-  void anAmountThatStripeDoesNotTakeIsRefusedWithTheReason() {
-    Answer answer = request(orderIn("KWD", 5124));
-    assertThat(answer.summary()).isEqualTo("502 provider-failed");
-    assertThat(answer.json().getBoolean("retryable")).isFalse();
-    assertThat(answer.text()).contains("Stripe takes KWD with at most 2 decimal places, not 5.124");
+  void anAmountThatStripeDoesNotAcceptIsRejectedWithTheReason() {
+    Answer response = requestPayment(orderIn("KWD", 5124));
+    assertThat(response.summary()).isEqualTo("502 provider-failed");
+    assertThat(response.json().getBoolean("retryable")).isFalse();
+    assertThat(response.text())
+        .contains("Stripe takes KWD with at most 2 decimal places, not 5.124");
   }
 
   @ParameterizedTest
@@ -380,11 +381,11 @@ class StripeIT {
       {"provider":"stripe","providerRef":"%s","amountMinor":%d,"currency":"EUR","reason":"seen there"}"""
             .formatted(reference, Api.PRICE);
 
-    Answer answer =
+    Answer response =
         site.as(Api.OPERATOR).post("/api/v1/admin/orders/" + order + "/payments", body).send();
 
-    assertThat(answer.summary()).isEqualTo("422 validation-failed");
-    assertThat(answer.text()).contains("begins with pi_");
+    assertThat(response.summary()).isEqualTo("422 validation-failed");
+    assertThat(response.text()).contains("begins with pi_");
     assertThat(balance(order)).startsWith("INVENTORY_RESERVED");
   }
 

@@ -22,26 +22,26 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A service behind the gateway, below {@code /api}. It notes each request, and does what the header
- * {@code X-Do} says. Its login check {@code /me} knows the tokens {@code <user>.<anything>}.
+ * A stub of a service behind the gateway, at {@code /api}. It records each request, and follows the
+ * instruction in the header {@code X-Do}. Its login check {@code /me} accepts tokens of the form
+ * {@code <user>.<anything>}.
  */
 public final class BackService implements AutoCloseable {
 
-  /** A request as it arrived. */
   public record Seen(String method, String target, Headers headers, String body) {
     public String header(String name) {
       return headers.getFirst(name);
     }
   }
 
-  /** A char for each byte. */
+  /** A non-ASCII user name, with one char for each of its UTF-8 bytes. */
   public static final String NAME_IN_UTF_8 = "\u00e6\u009d\u008e";
 
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final Queue<Seen> seen = new ConcurrentLinkedQueue<>();
+  private final Queue<Seen> requests = new ConcurrentLinkedQueue<>();
   private final Queue<Seen> checks = new ConcurrentLinkedQueue<>();
-  private final AtomicInteger numbers = new AtomicInteger();
+  private final AtomicInteger bookingCounter = new AtomicInteger();
   private final Map<String, CompletableFuture<Void>> gates = new ConcurrentHashMap<>();
 
   public BackService() {
@@ -53,7 +53,7 @@ public final class BackService implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     server.createContext("/api", this::serve);
-    server.createContext("/me", this::check);
+    server.createContext("/me", this::checkLogin);
     server.setExecutor(threads);
     server.start();
   }
@@ -64,15 +64,17 @@ public final class BackService implements AutoCloseable {
 
   /** The requests with this text in their path. */
   public List<Seen> seen(String id) {
-    return seen.stream().filter(one -> one.target().contains(id)).toList();
+    return requests.stream().filter(request -> request.target().contains(id)).toList();
   }
 
-  /** The login checks for them. */
+  /** The login checks for the requests with this text in their path. */
   public List<Seen> checks(String id) {
-    return checks.stream().filter(one -> one.header("X-Original-URI").contains(id)).toList();
+    return checks.stream()
+        .filter(request -> request.header("X-Original-URI").contains(id))
+        .toList();
   }
 
-  /** Lets the requests go on that were told {@code wait <id>}. */
+  /** Releases the requests that are held by an instruction such as {@code wait <id>}. */
   public void release(String id) {
     gate(id).complete(null);
   }
@@ -91,9 +93,10 @@ public final class BackService implements AutoCloseable {
 
   private void serve(HttpExchange exchange) throws IOException {
     Seen request = read(exchange);
-    seen.add(request);
-    String[] order = Objects.requireNonNullElse(request.header("X-Do"), "status 201").split(" ", 2);
-    int number = numbers.incrementAndGet();
+    requests.add(request);
+    String[] instruction =
+        Objects.requireNonNullElse(request.header("X-Do"), "status 201").split(" ", 2);
+    int number = bookingCounter.incrementAndGet();
     Headers headers = exchange.getResponseHeaders();
     headers.add("Content-Type", "application/x-booking");
     headers.add("Location", url("/api/bookings/" + number));
@@ -105,14 +108,14 @@ public final class BackService implements AutoCloseable {
     headers.add("Not A Name", "which no server sends on");
     headers.add("Keep-Alive", "timeout=77");
     byte[] body = {(byte) 0xff, 0, (byte) number, (byte) (number >> 8)};
-    switch (order[0]) {
+    switch (instruction[0]) {
       case "wait" -> {
-        gate(order[1]).join();
-        answer(exchange, 201, body);
+        gate(instruction[1]).join();
+        respond(exchange, 201, body);
       }
       case "stream" -> {
         exchange.sendResponseHeaders(201, 0);
-        exchange.getResponseBody().write(new byte[Integer.parseInt(order[1])]);
+        exchange.getResponseBody().write(new byte[Integer.parseInt(instruction[1])]);
         exchange.close();
       }
       case "cut" -> {
@@ -122,26 +125,27 @@ public final class BackService implements AutoCloseable {
         throw new IOException("closes the connection");
       }
       case "events", "broken-events", "json", "broken-json", "sized", "broken-sized", "late" -> {
-        boolean isLate = order[0].equals("late");
+        boolean isLate = instruction[0].equals("late");
         byte[] first = "data: 1\n\n".getBytes(UTF_8);
         headers.set(
-            "Content-Type", order[0].endsWith("events") ? "text/event-stream" : "application/json");
-        exchange.sendResponseHeaders(200, order[0].endsWith("sized") ? 2L * first.length : 0);
+            "Content-Type",
+            instruction[0].endsWith("events") ? "text/event-stream" : "application/json");
+        exchange.sendResponseHeaders(200, instruction[0].endsWith("sized") ? 2L * first.length : 0);
         exchange.getResponseBody().write(isLate ? new byte[0] : first);
         exchange.getResponseBody().flush();
-        gate(order[1]).join();
-        if (order[0].startsWith("broken")) {
+        gate(instruction[1]).join();
+        if (instruction[0].startsWith("broken")) {
           throw new IOException("closes the connection");
         }
         exchange.getResponseBody().write("data: 2\n\n".getBytes(UTF_8));
         exchange.close();
       }
       case "drop" -> throw new IOException("closes the connection");
-      default -> answer(exchange, Integer.parseInt(order[1]), body);
+      default -> respond(exchange, Integer.parseInt(instruction[1]), body);
     }
   }
 
-  private void check(HttpExchange exchange) throws IOException {
+  private void checkLogin(HttpExchange exchange) throws IOException {
     Seen request = read(exchange);
     checks.add(request);
     String user =
@@ -160,10 +164,10 @@ public final class BackService implements AutoCloseable {
           case "elsewhere" -> 302;
           default -> 401;
         };
-    answer(exchange, status, "of the login check".getBytes(UTF_8));
+    respond(exchange, status, "of the login check".getBytes(UTF_8));
   }
 
-  private static void answer(HttpExchange exchange, int status, byte[] body) throws IOException {
+  private static void respond(HttpExchange exchange, int status, byte[] body) throws IOException {
     if (exchange.getRequestMethod().equals("HEAD") || status == 204) {
       exchange.sendResponseHeaders(status, -1);
     } else {

@@ -7,10 +7,10 @@ import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Orders of 100.00 EUR without stock that are paid later: invoices, and those with a hold. */
+/** Creates orders of 100.00 EUR that are paid later: invoices, and orders with a card hold. */
 public record Billed(Site site, Api shop) {
 
-  /** The id of a new one with these further fields. */
+  /** Places an order without stock and with these extra JSON fields, and returns its id. */
   public String place(String fields) {
     String body =
         """
@@ -23,7 +23,7 @@ public record Billed(Site site, Api shop) {
     return place("\"dueAt\":\"2020-01-01T00:00:00Z\"");
   }
 
-  /** The id of a new one whose money the provider holds, under that id, for another hour. */
+  /** Returns the id of a new order whose hold lapses in an hour. The id is also the providerRef. */
   public String held() {
     String order = place("\"capture\":\"manual\"");
     String event =
@@ -39,7 +39,7 @@ public record Billed(Site site, Api shop) {
     return shop.get(Api.ORDERS + "/" + order).send().json();
   }
 
-  /** Waits until its authorization has this status, and returns the order. */
+  /** Waits until the order's authorization has this status, and returns the order. */
   public JsonObject awaitAuthorization(String order, String status) {
     return await(status)
         .until(

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** A primary and its backup as the manual configures them, with static connectors and TLS. */
+/** A primary broker and its backup as the manual configures them, with connectors and TLS. */
 public final class BrokerPair implements AutoCloseable {
 
-  /** What a backup logs when it can take over. */
+  /** The code that a backup logs when it is ready to take over. */
   public static final String ANNOUNCED = "AMQ221031";
 
-  private static final Duration TAKEOVER = Duration.ofMinutes(3);
+  private static final Duration TAKEOVER_TIMEOUT = Duration.ofMinutes(3);
 
   /** Each failback copies all files, which takes minutes on a busy machine at their usual size. */
   private static final String SMALL_JOURNAL = "<journal-file-size>1048576</journal-file-size>";
@@ -29,7 +29,9 @@ public final class BrokerPair implements AutoCloseable {
   public final BrokerProcess primary;
   public final BrokerProcess backup;
 
-  /** With a shared store, and a change of the documented {@code broker.xml}. */
+  /**
+   * Starts a pair with a shared store, applying the change to the documented {@code broker.xml}.
+   */
   public BrokerPair(UnaryOperator<String> change) throws IOException {
     this(true, role -> change.apply(configuration(sharedStore(role))));
   }
@@ -43,12 +45,14 @@ public final class BrokerPair implements AutoCloseable {
     awaitReplica();
   }
 
-  /** Each with a store of its own. Returns when they are in sync. */
+  /** Starts a pair in which each broker has its own store, and waits until they are in sync. */
   public static BrokerPair replicated(ZooKeeper quorum) throws IOException {
     return new BrokerPair(false, role -> configuration(SMALL_JOURNAL + quorum.policy(role)));
   }
 
-  /** Replicated against the manual's advice, so that both can be active. */
+  /**
+   * Starts a replicated pair against the manual's advice, so that both brokers can become active.
+   */
   public static BrokerPair withoutQuorum() throws IOException {
     return new BrokerPair(
         false,
@@ -83,9 +87,10 @@ public final class BrokerPair implements AutoCloseable {
     }
   }
 
-  private BrokerProcess start(String role, UnaryOperator<String> configuration, int port, int other)
+  private BrokerProcess start(
+      String role, UnaryOperator<String> configuration, int port, int otherPort)
       throws IOException {
-    List<String> options = new ArrayList<>(options(port, other, "?sslEnabled=true"));
+    List<String> options = new ArrayList<>(options(port, otherPort, "?sslEnabled=true"));
     options.addAll(
         List.of(
             "-D" + BrokerMain.ATTEMPTS + "=" + (sharesStore ? 10 : 15),
@@ -93,7 +98,7 @@ public final class BrokerPair implements AutoCloseable {
             "-Djustonce.broker.ssl=true",
             "-Djustonce.broker.keystore=" + certificate.keystore(),
             "-Djustonce.broker.keystore.password=" + TestCertificate.PASSWORD,
-            // what they announce to clients is of no use without their own trust store
+            // The connectors that brokers announce name no trust store, so set the JVM's.
             "-Djavax.net.ssl.trustStore=" + certificate.keystore(),
             "-Djavax.net.ssl.trustStorePassword=" + TestCertificate.PASSWORD));
     return BrokerProcess.start(
@@ -105,14 +110,14 @@ public final class BrokerPair implements AutoCloseable {
   }
 
   /** The variables of {@code broker-pair.xml}. */
-  public static List<String> options(int port, int other, String parameters) {
+  public static List<String> options(int port, int otherPort, String parameters) {
     return List.of(
         "-Dpair.self=tcp://127.0.0.1:" + port + parameters,
-        "-Dpair.other=tcp://127.0.0.1:" + other + parameters,
+        "-Dpair.other=tcp://127.0.0.1:" + otherPort + parameters,
         "-Dpair.password=" + ServerSetup.BROKER_PASSWORD);
   }
 
-  /** The setup with this as its broker. */
+  /** Returns the setup with this pair as its broker. */
   public ServerSetup brokerOf(ServerSetup setup) {
     return setup
         .withBroker("remote")
@@ -123,18 +128,18 @@ public final class BrokerPair implements AutoCloseable {
         .with("justonce.broker.connection-parameters", certificate.ofBrokerClients());
   }
 
-  /** For a client that takes whichever is active. */
+  /** The URL with which a client connects to whichever broker is active. */
   public String url() {
     return "(%s,%s)?callTimeout=5000".formatted(primary.url(), backup.url());
   }
 
-  /** Returns when the backup serves. */
+  /** Kills the primary, and waits until the backup is active. */
   public void killPrimary() {
     primary.kill();
     awaitActive(backup.url());
   }
 
-  /** With SIGSTOP; returns when the backup serves. With a shared store it never would. */
+  /** Freezes the primary, and waits until the backup is active. Needs a replicated pair. */
   public void freezePrimary() {
     primary.pause();
     awaitActive(backup.url());
@@ -153,7 +158,7 @@ public final class BrokerPair implements AutoCloseable {
     primary.restart();
     awaitActive(primary.url());
     if (!sharesStore) {
-      // its JVM may end while the broker restarts inside it; a service manager would do this
+      // The backup's JVM may exit during a failback. A service manager would restart it too.
       backup.kill();
       backup.restart();
     }
@@ -162,14 +167,13 @@ public final class BrokerPair implements AutoCloseable {
 
   private void awaitReplica() {
     if (!sharesStore) {
-      await("a replica").atMost(TAKEOVER).until(() -> backup.log().contains(ANNOUNCED));
+      await("a replica").atMost(TAKEOVER_TIMEOUT).until(() -> backup.log().contains(ANNOUNCED));
     }
   }
 
-  /** Returns when the broker at this URL serves. */
   public static void awaitActive(String url) {
     await("an active broker")
-        .atMost(TAKEOVER)
+        .atMost(TAKEOVER_TIMEOUT)
         .pollInterval(Duration.ofMillis(500))
         .ignoreExceptions()
         .untilAsserted(() -> BrokerWatch.at(url).close());

@@ -17,17 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.broker.EmbeddedBrokerMain;
 
-/**
- * A stand-alone broker in a process of its own, configured by the {@code broker.xml} that the
- * src/docs/installation.md tells operators to take.
- */
+/** A stand-alone broker in its own process, configured by the manual's {@code broker.xml}. */
 public final class BrokerProcess implements AutoCloseable {
 
   static final Path CONFIGURATION = Path.of("src/docs/examples/broker.xml").toAbsolutePath();
   private static final List<String> QUICK_START =
       List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
-  /** It has shut itself down, or is about to. */
+  /** The code that the broker logs when it shuts itself down after an I/O error. */
   private static final String CANNOT_WRITE = "AMQ222010";
 
   private static final String LOCK_MANAGER =
@@ -36,8 +33,8 @@ public final class BrokerProcess implements AutoCloseable {
   private final int port;
   private final Path folder;
   private final ProcessBuilder command;
-  private final String ready;
-  private final String parameters;
+  private final String readyMessage;
+  private final String urlParameters;
   private final Optional<SmallDisk> disk;
   private Process process;
 
@@ -45,14 +42,14 @@ public final class BrokerProcess implements AutoCloseable {
       int port,
       Path folder,
       ProcessBuilder command,
-      String ready,
-      String parameters,
+      String readyMessage,
+      String urlParameters,
       Optional<SmallDisk> disk) {
     this.port = port;
     this.folder = folder;
     this.command = command;
-    this.ready = ready;
-    this.parameters = parameters;
+    this.readyMessage = readyMessage;
+    this.urlParameters = urlParameters;
     this.disk = disk;
   }
 
@@ -64,18 +61,12 @@ public final class BrokerProcess implements AutoCloseable {
     return start(ServerSetup.FEW_ATTEMPTS);
   }
 
-  /**
-   * As {@link #start()}, with a number of attempts after which it gives a message up.
-   *
-   * <p>Each crash of a consumer counts as one.
-   */
+  /** Starts a broker with this limit of delivery attempts. A consumer's crash counts as one. */
   public static BrokerProcess start(int attempts) {
     return start(attempts, Optional.empty());
   }
 
-  /**
-   * As {@link #start(int)}, with its messages on a disk of its own, which it takes away in the end.
-   */
+  /** As {@link #start(int)}, with the store on the given disk, which is closed with the broker. */
   public static BrokerProcess start(int attempts, Optional<SmallDisk> disk) {
     return start(List.of("-D" + BrokerMain.ATTEMPTS + "=" + attempts), "", disk);
   }
@@ -93,16 +84,16 @@ public final class BrokerProcess implements AutoCloseable {
   }
 
   private static BrokerProcess start(
-      List<String> properties, String parameters, Optional<SmallDisk> disk) {
-    return start(CONFIGURATION, Ports.free(), properties, parameters, disk);
+      List<String> properties, String urlParameters, Optional<SmallDisk> disk) {
+    return start(CONFIGURATION, Ports.free(), properties, urlParameters, disk);
   }
 
-  /** The properties win over its own, such as the folder of its store. */
+  /** The given system properties override the defaults, such as the folder of the store. */
   static BrokerProcess start(
       Path configuration,
       int port,
       List<String> properties,
-      String parameters,
+      String urlParameters,
       Optional<SmallDisk> disk) {
     Path folder = newFolder();
     ProcessBuilder command = new ProcessBuilder();
@@ -117,15 +108,15 @@ public final class BrokerProcess implements AutoCloseable {
             List.of(
                 "-Djustonce.broker.port=" + port,
                 "-cp",
-                System.getProperty("java.class.path") + lockManager(),
+                System.getProperty("java.class.path") + lockManagerClassPath(),
                 BrokerMain.class.getName(),
                 configuration.toUri().toString(),
                 folder.toString()));
-    return new BrokerProcess(port, folder, command, BrokerMain.READY, parameters, disk).launched();
+    return new BrokerProcess(port, folder, command, BrokerMain.READY, urlParameters, disk).launch();
   }
 
-  /** The distribution's jars with which a broker asks ZooKeeper; the product needs none. */
-  private static String lockManager() {
+  /** The class path entries that a broker needs to use ZooKeeper. The product lacks these jars. */
+  private static String lockManagerClassPath() {
     try (Stream<Path> jars = Files.list(BuildOutput.artemis().resolve("lib"))) {
       return jars.filter(jar -> jar.getFileName().toString().matches(LOCK_MANAGER))
           .map(jar -> File.pathSeparator + jar)
@@ -135,7 +126,7 @@ public final class BrokerProcess implements AutoCloseable {
     }
   }
 
-  /** Starts the broker that an Open Liberty of this setup would have inside. */
+  /** Starts the broker that Open Liberty would embed for this setup. */
   public static BrokerProcess startAsEmbedded(ServerSetup setup) {
     Path folder = newFolder();
     List<String> command = new ArrayList<>(List.of(java()));
@@ -154,7 +145,7 @@ public final class BrokerProcess implements AutoCloseable {
             EmbeddedBrokerMain.READY,
             "",
             Optional.empty())
-        .launched();
+        .launch();
   }
 
   /** Starts ActiveMQ Classic with the documented {@code activemq.xml}. */
@@ -178,7 +169,7 @@ public final class BrokerProcess implements AutoCloseable {
       command.environment().put(user + "_PASSWORD", ServerSetup.BROKER_PASSWORD);
     }
     return new BrokerProcess(port, folder, command, BrokerMain.READY, "", Optional.empty())
-        .launched();
+        .launch();
   }
 
   /** Creates a broker as operators do, from Artemis' own distribution, and starts it. */
@@ -186,7 +177,7 @@ public final class BrokerProcess implements AutoCloseable {
     return startDistribution(QUICK_START);
   }
 
-  /** The same in a JVM with its own defaults, but for these options. */
+  /** As {@link #startDistribution()}, with only the given JVM options. */
   public static BrokerProcess startDistribution(List<String> jvmOptions) {
     int port = Ports.free();
     Path folder = newFolder();
@@ -197,7 +188,7 @@ public final class BrokerProcess implements AutoCloseable {
     command
         .environment()
         .put("JAVA_ARGS", String.join(" ", jvmOptions) + " -Djustonce.broker.port=" + port);
-    return new BrokerProcess(port, folder, command, "AMQ221007", "", Optional.empty()).launched();
+    return new BrokerProcess(port, folder, command, "AMQ221007", "", Optional.empty()).launch();
   }
 
   /** Creates a broker of the distribution with this {@code broker.xml}, and returns its folder. */
@@ -284,10 +275,10 @@ public final class BrokerProcess implements AutoCloseable {
   }
 
   public String url() {
-    return "tcp://127.0.0.1:" + port + parameters;
+    return "tcp://127.0.0.1:" + port + urlParameters;
   }
 
-  private BrokerProcess launched() {
+  private BrokerProcess launch() {
     try {
       process =
           command
@@ -306,10 +297,10 @@ public final class BrokerProcess implements AutoCloseable {
     if (!process.isAlive()) {
       throw new IllegalStateException(console);
     }
-    return console.contains(ready);
+    return console.contains(readyMessage);
   }
 
-  /** What the broker has said since its last start. */
+  /** The broker's output since its last start. */
   public String log() {
     try {
       return Files.readString(folder.resolve("console.log"));
@@ -330,10 +321,10 @@ public final class BrokerProcess implements AutoCloseable {
   }
 
   public void restart() {
-    launched();
+    launch();
   }
 
-  /** As an operator who has made room for it: starts it again if it could not go on. */
+  /** Restarts the broker if it has shut itself down, as it does on a full disk. */
   public void restartIfStopped() {
     if (hasGivenUp()) {
       kill();
@@ -345,7 +336,6 @@ public final class BrokerProcess implements AutoCloseable {
     return !process.isAlive() || log().contains(CANNOT_WRITE);
   }
 
-  /** On which its messages are alone, if it has one. */
   public Optional<SmallDisk> disk() {
     return disk;
   }
@@ -354,7 +344,7 @@ public final class BrokerProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Stands still with SIGSTOP: its connections stay open, and nothing is answered. */
+  /** Freezes the process with SIGSTOP: connections stay open, but nothing responds. */
   public void pause() {
     Signal.STOP.send(process.toHandle());
   }

@@ -16,20 +16,18 @@ import org.awaitility.Awaitility;
 import org.justonce.messaging.StalledJournal;
 
 /**
- * In the process of a broker: from the next event or reply on, the journal stalls for as long as a
- * file exists. That file gets a line with the duplicate id of each message that Justonce sends
- * meanwhile.
+ * A broker plugin that stalls the journal at the next event or reply, for as long as a control file
+ * exists. It appends to that file the duplicate id of each message sent during the stall.
  */
 public final class BrokerStall implements ActiveMQServerMessagePlugin {
 
-  /** In the broker's folder. */
+  /** The name of the control file in the broker's folder. */
   static final String FILE = "stall";
 
   private final Path file;
   private final ActiveMQServer broker;
-  private CompletableFuture<Void> over = CompletableFuture.completedFuture(null);
+  private CompletableFuture<Void> stallEnd = CompletableFuture.completedFuture(null);
 
-  /** For the broker of a {@link BrokerProcess} with this folder. */
   public BrokerStall(ActiveMQServer broker, Path folder) {
     this.broker = broker;
     this.file = folder.resolve(FILE);
@@ -46,13 +44,13 @@ public final class BrokerStall implements ActiveMQServerMessagePlugin {
       return;
     }
     boolean isEvent = message.containsProperty("id") || message.containsProperty("status");
-    if (isEvent && over.isDone()) {
+    if (isEvent && stallEnd.isDone()) {
       StalledJournal stall = new StalledJournal();
       stall.begin(broker);
-      over = CompletableFuture.runAsync(this::awaitNoFile).thenRun(stall::end);
+      stallEnd = CompletableFuture.runAsync(this::awaitNoFile).thenRun(stall::end);
     }
-    if (!over.isDone()) {
-      note(message.getDuplicateProperty().toString());
+    if (!stallEnd.isDone()) {
+      appendLine(message.getDuplicateProperty().toString());
     }
   }
 
@@ -60,7 +58,7 @@ public final class BrokerStall implements ActiveMQServerMessagePlugin {
     Awaitility.await().atMost(Duration.ofHours(1)).until(() -> Files.notExists(file));
   }
 
-  private void note(String line) {
+  private void appendLine(String line) {
     try {
       Files.writeString(file, line + "\n", StandardOpenOption.APPEND);
     } catch (IOException e) {

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** What the build has made for the tests. They run in the project's folder. */
+/** The paths of the build results that tests use. Tests run in the project's folder. */
 public final class BuildOutput {
 
   private static final Path FOLDER = Path.of("target").toAbsolutePath();
@@ -18,12 +18,12 @@ public final class BuildOutput {
     return existing(FOLDER.resolve("liberty/wlp"));
   }
 
-  /** The product's archive as it is shipped. */
+  /** The product's WAR as it is shipped. */
   public static Path archive() {
     return existing(FOLDER.resolve("justonce.war"));
   }
 
-  /** The one file that runs. */
+  /** The executable jar that contains the server and the application. */
   public static Path serverJar() {
     Path jar = FOLDER.resolve("justonce-server.jar");
     if (!Files.exists(jar)) {
@@ -32,28 +32,28 @@ public final class BuildOutput {
     return jar;
   }
 
-  /** The library of the layers. */
+  /** The jar with the idempotency and messaging layers. */
   public static Path library() {
     return existing(FOLDER.resolve("justonce-sdk.jar"));
   }
 
-  /** A file of the libraries with coordinates of their own, as {@code justonce-layers.pom}. */
+  /** A file of a separately published library, such as {@code justonce-layers.pom}. */
   public static Path ofLibraries(String name) {
     return existing(FOLDER.resolve(name));
   }
 
-  /** What sets other servers up. */
+  /** The folder with the setup scripts and libraries for WildFly and Payara. */
   static Path servers() {
     return serverJar().resolveSibling("servers");
   }
 
-  /** The distribution of another server. */
+  /** The distribution of an application server other than Open Liberty. */
   static Path distribution(String name) {
     fetched(name);
-    return onlyOneIn(name);
+    return onlyEntryOf(name);
   }
 
-  /** What the build fetches only when it is told to. */
+  /** A folder that the build downloads only in a profile such as {@code -Pproof}. */
   public static Path fetched(String name) {
     Path folder = FOLDER.resolve(name);
     if (!Files.exists(folder)) {
@@ -64,21 +64,20 @@ public final class BuildOutput {
 
   /** The distribution of Artemis. */
   static Path artemis() {
-    return onlyOneIn("artemis");
+    return onlyEntryOf("artemis");
   }
 
-  /** The program that makes clients, with all that it needs. */
   public static Path openApiGenerator() {
     return existing(FOLDER.resolve("openapi-generator/openapi-generator-cli.jar"));
   }
 
-  /** The compiler of TypeScript. */
+  /** The TypeScript compiler. */
   public static Path typeScript() {
-    return onlyOneIn("typescript/META-INF/resources/webjars/typescript");
+    return onlyEntryOf("typescript/META-INF/resources/webjars/typescript");
   }
 
-  /** What is in a folder that has the version in its only name. */
-  private static Path onlyOneIn(String folder) {
+  /** The folder's only entry, whose name contains a version and so is not known here. */
+  private static Path onlyEntryOf(String folder) {
     try (Stream<Path> versions = Files.list(existing(FOLDER.resolve(folder)))) {
       return versions.filter(path -> !path.endsWith("META-INF")).findFirst().orElseThrow();
     } catch (IOException e) {

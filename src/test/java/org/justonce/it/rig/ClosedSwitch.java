@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The fail-fast switch of the shared database, closed for the time of a test.
+ * Closes the fail-fast switch of the shared database during a test, which stops orders.
  *
- * <p>Each node learns of a change at its own next look. So all of them are waited for, both ways:
- * one that has not yet shown the closed switch might still do so when the next test has begun.
+ * <p>Each node polls the switch, so both closing and opening wait for all nodes. Otherwise a slow
+ * node could see the closed switch only after the next test has begun.
  */
 public final class ClosedSwitch {
 

@@ -30,9 +30,12 @@ public final class ForwardProxy implements AutoCloseable {
     await("the proxy").until(() -> log().contains("Accepting connections"));
   }
 
-  /** Its settings with this password; the right one is "secret". */
-  public OutboundProxy with(String password, String except) {
-    return new OutboundProxy(Optional.of("http://ann:" + password + "@127.0.0.1:" + port), except);
+  /**
+   * The settings for using this proxy with the given password. The correct password is "secret".
+   */
+  public OutboundProxy with(String password, String bypassedHosts) {
+    return new OutboundProxy(
+        Optional.of("http://ann:" + password + "@127.0.0.1:" + port), bypassedHosts);
   }
 
   public String log() throws IOException {

@@ -1,24 +1,22 @@
 package org.justonce.it.rig;
 
 /**
- * A PostgreSQL that fails to write some rows, as when its disk has no room for them. It answers and
- * can be read, and takes other rows.
- *
- * @param rows of the database; it can have one such failure at a time
+ * Simulates a full disk with a trigger that makes PostgreSQL fail to write certain rows, until it
+ * is closed. Reads and other writes still work. A database can have one such trigger at a time.
  */
 public record FullDisk(Rows rows) implements AutoCloseable {
 
-  /** Until it is closed. */
+  /** Fails the writes of one payment with the SQLState disk_full. */
   public static FullDisk forPayment(Rows rows, String providerRef) {
     return forPayment(rows, providerRef, "53100");
   }
 
-  /** Which fails with another SQLState. */
+  /** Fails the writes of one payment with the given SQLState. */
   public static FullDisk forPayment(Rows rows, String providerRef, String sqlState) {
     return forRows(rows, "payment", "NEW.provider_ref = '" + providerRef + "'", sqlState);
   }
 
-  /** For the rows of a table that fulfil the condition. */
+  /** Fails the writes of the table's rows that meet the SQL condition. */
   public static FullDisk forRows(Rows rows, String table, String condition, String sqlState) {
     rows.run("CREATE SEQUENCE full_disk");
     rows.run(
@@ -37,7 +35,7 @@ public record FullDisk(Rows rows) implements AutoCloseable {
     return new FullDisk(rows);
   }
 
-  /** How often it was tried to write such a row; 1 also when it was not. */
+  /** The number of failed writes. It is also 1 before the first write. */
   public long tries() {
     return rows.count("SELECT last_value FROM full_disk");
   }

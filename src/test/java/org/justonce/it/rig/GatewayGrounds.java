@@ -2,7 +2,7 @@ package org.justonce.it.rig;
 
 import java.util.List;
 
-/** One server with tombstones, its routes, and the service behind them; for the tests of a run. */
+/** The fixture that gateway tests share: a server with routes and tombstones, and its backend. */
 public record GatewayGrounds(Site site, BackService service) {
 
   public static final String ACME = "key-of-acme-for-the-gateway";
@@ -11,10 +11,10 @@ public record GatewayGrounds(Site site, BackService service) {
   public static final int MOST_BYTES = 100_000;
 
   /**
-   * The routes: {@code shop} with the defaults and a secret; {@code once} sends nothing twice and
-   * demands keys; {@code hasty} and {@code hasty-once} wait three seconds; {@code narrow} has one
-   * place; {@code own} asks the service's login check; {@code tuned} has the rarer settings; nobody
-   * listens at {@code gone}.
+   * Starts the fixture. The route {@code shop} has the defaults and a secret; {@code once} delivers
+   * at most once and requires keys; {@code hasty} and {@code hasty-once} time out after three
+   * seconds; {@code narrow} admits one request at a time; {@code own} uses the backend's login
+   * check; {@code tuned} has the rarer settings; and {@code gone} points at a closed port.
    */
   static GatewayGrounds start(TestBed bed) {
     BackService service = bed.keep(new BackService());

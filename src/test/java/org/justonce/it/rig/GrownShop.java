@@ -7,11 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /**
- * Fills PostgreSQL with the past of a shop, by SQL, on schema 39 or later. The shop has always sold
- * at one rate, so a bigger shop is an older shop. Its books balance, and nothing in it is due.
+ * Fills PostgreSQL with a shop's order history by SQL, on schema 39 or later. The shop sells at a
+ * constant rate, so more orders mean a longer history. Its sums agree, and no background work is
+ * due.
  *
- * <p>The paid orders have the references {@code S-1} (the newest), {@code S-2} and so on. {@code
- * grown-shop.sql} says what comes with them.
+ * <p>The paid orders have the references {@code S-1} (the newest), {@code S-2} and so on. See
+ * {@code grown-shop.sql} for their related rows.
  */
 public final class GrownShop {
 
@@ -26,7 +27,7 @@ public final class GrownShop {
     this.ordersPerDay = ordersPerDay;
   }
 
-  /** Adds older orders until there are so many paid ones, then vacuums and analyzes. */
+  /** Adds older orders until this many are paid, then vacuums and analyzes. */
   public void growTo(int orders) {
     superuser.run(
         script()

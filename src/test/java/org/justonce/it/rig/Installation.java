@@ -9,61 +9,61 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.justonce.platform.Sha256;
 
-/** Another server's distribution, set up by the script that users run. */
+/** A WildFly or Payara distribution, set up by the same script that users run. */
 final class Installation {
   private final String name;
-  private final String made;
+  private final String scriptOutput;
 
   /**
-   * @param made what the script makes, below the server's folder
+   * @param scriptOutput the path that the setup script creates, relative to the server's folder
    */
-  Installation(String name, String made) {
+  Installation(String name, String scriptOutput) {
     this.name = name;
-    this.made = made;
+    this.scriptOutput = scriptOutput;
   }
 
-  /** Its folder. The script runs unless it has run since anything of it has changed. */
+  /** Returns the server's folder, after running the setup script if its inputs have changed. */
   synchronized Path home() throws IOException {
     Path home = BuildOutput.distribution(name);
-    Path done = home.resolve("set-up");
-    String wanted = fingerprint();
-    if (!Files.exists(done) || !Files.readString(done).equals(wanted)) {
-      Files.deleteIfExists(done);
-      ServerFolder.delete(home.resolve(made));
+    Path marker = home.resolve("set-up");
+    String fingerprint = fingerprint();
+    if (!Files.exists(marker) || !Files.readString(marker).equals(fingerprint)) {
+      Files.deleteIfExists(marker);
+      ServerFolder.delete(home.resolve(scriptOutput));
       run(
           "sh",
           BuildOutput.servers().resolve(name + "/setup.sh").toString(),
           home.toString(),
           String.valueOf(Ports.free()));
-      Files.writeString(done, wanted);
+      Files.writeString(marker, fingerprint);
     }
     return home;
   }
 
   private String fingerprint() throws IOException {
-    StringBuilder all = new StringBuilder();
+    StringBuilder inputs = new StringBuilder();
     try (Stream<Path> scripts = Files.list(BuildOutput.servers().resolve(name));
         Stream<Path> libraries = Files.list(BuildOutput.servers())) {
       for (Path script : scripts.sorted().toList()) {
-        all.append(Files.readString(script));
+        inputs.append(Files.readString(script));
       }
       for (Path library : libraries.filter(Files::isRegularFile).sorted().toList()) {
-        all.append(Files.size(library));
+        inputs.append(Files.size(library));
       }
     }
-    return Sha256.hex(all.toString());
+    return Sha256.hex(inputs.toString());
   }
 
-  /** What a program of a server says; it must end well. */
+  /** Runs a command, asserts that it succeeds, and returns its output. */
   static String run(String... command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
     Process program = builder.start();
     program.getOutputStream().close();
-    String said = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     ProcessEnd.await(program);
-    assertThat(program.exitValue()).as(said).isZero();
-    return said;
+    assertThat(program.exitValue()).as(output).isZero();
+    return output;
   }
 }

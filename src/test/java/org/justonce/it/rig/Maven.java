@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** The project's Maven wrapper, with the settings and the repository of the build that runs. */
 public final class Maven {
 
-  /** Without the optimizing compiler, which would take CPU time from other tests. */
+  /** JVM options that turn off the optimizing compiler, which would take CPU from other tests. */
   public static final String QUICK_JVM = "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m";
 
   /** The serial collector takes less CPU time than G1. It replaces one that MAVEN_OPTS names. */
@@ -19,7 +19,7 @@ public final class Maven {
 
   private Maven() {}
 
-  /** The command in the project's folder, or a copy of it; all that it says goes to the log. */
+  /** Prepares a Maven command in the given project folder. Its output goes to the log. */
   public static ProcessBuilder command(Path project, Path log, String... arguments) {
     ProcessBuilder builder =
         new ProcessBuilder("sh", "./mvnw", "-B", "-ntp")

@@ -14,25 +14,26 @@ import java.io.StringReader;
 import java.time.Duration;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 
-/** A partner without HTTP: it sends requests by message, and waits for answers on its own queue. */
+/** A JMS client that sends requests to Justonce and receives the replies on its own queue. */
 public final class MessagePartner implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Duration SILENCE = Duration.ofMillis(500);
+  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration NO_REPLY_WAIT = Duration.ofMillis(500);
 
   private final ActiveMQConnectionFactory factory;
   private final JMSContext context;
-  private final Destination answers;
+  private final Destination replyQueue;
   private final JMSConsumer consumer;
 
-  private MessagePartner(ActiveMQConnectionFactory factory, JMSContext context, Destination own) {
+  private MessagePartner(
+      ActiveMQConnectionFactory factory, JMSContext context, Destination replyTo) {
     this.factory = factory;
     this.context = context;
-    this.answers = own;
-    this.consumer = context.createConsumer(own);
+    this.replyQueue = replyTo;
+    this.consumer = context.createConsumer(replyTo);
   }
 
-  /** With a temporary queue, at the embedded broker of a server. */
+  /** Connects to the server's embedded broker, with a temporary reply queue. */
   public static MessagePartner of(Site site) {
     ActiveMQConnectionFactory factory =
         new ActiveMQConnectionFactory(site.server().setup().brokerUrl());
@@ -41,7 +42,7 @@ public final class MessagePartner implements AutoCloseable {
     return new MessagePartner(factory, context, context.createTemporaryQueue());
   }
 
-  /** With a lasting queue, at a stand-alone broker. */
+  /** Connects to a stand-alone broker, with a named reply queue. */
   public static MessagePartner at(String url, String user, String queue) {
     ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory(url);
     JMSContext context = factory.createContext(user, ServerSetup.BROKER_PASSWORD);
@@ -49,27 +50,27 @@ public final class MessagePartner implements AutoCloseable {
   }
 
   /**
-   * What has come back.
+   * A reply message.
    *
-   * @param status of HTTP
+   * @param status the HTTP status that the reply carries
    * @param subject the correlation id
    */
   public record Reply(int status, String subject, JsonObject body) {
 
-    /** As {@link Answer#summary}. */
+    /** The status, followed by the problem code of an error. */
     public String summary() {
       return status < 300 ? String.valueOf(status) : status + " " + body.getString("code");
     }
   }
 
-  /** Sends a request under an id, which is also what its answer is known by. */
+  /** Sends a request whose message id is also its correlation id. */
   public void send(String queue, String messageId, String body) {
-    send(queue, messageId, body, answers);
+    send(queue, messageId, body, replyQueue);
   }
 
-  /** As {@link #send(String, String, String)}, but the answer is to go to another queue. */
-  public void sendForAnother(String other, String queue, String messageId, String body) {
-    send(queue, messageId, body, context.createQueue(other));
+  /** Sends a request whose reply goes to another queue than this client's. */
+  public void sendForAnother(String otherReplyQueue, String queue, String messageId, String body) {
+    send(queue, messageId, body, context.createQueue(otherReplyQueue));
   }
 
   private void send(String queue, String messageId, String body, Destination replyTo) {
@@ -81,19 +82,19 @@ public final class MessagePartner implements AutoCloseable {
         .send(context.createQueue(queue), body);
   }
 
-  /** The next answer. */
+  /** Waits for the next reply. */
   public Reply receive() {
-    Message answer = consumer.receive(PATIENCE.toMillis());
-    assertThat(answer).as("an answer").isNotNull();
-    try (JsonReader reader = Json.createReader(new StringReader(answer.getBody(String.class)))) {
+    Message message = consumer.receive(REPLY_TIMEOUT.toMillis());
+    assertThat(message).as("an answer").isNotNull();
+    try (JsonReader reader = Json.createReader(new StringReader(message.getBody(String.class)))) {
       return new Reply(
-          answer.getIntProperty("status"), answer.getJMSCorrelationID(), reader.readObject());
+          message.getIntProperty("status"), message.getJMSCorrelationID(), reader.readObject());
     } catch (JMSException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  /** Sends a request and waits for its answer. */
+  /** Sends a request and waits for its reply. */
   public Reply ask(String queue, String messageId, String body) {
     send(queue, messageId, body);
     Reply reply = receive();
@@ -102,7 +103,7 @@ public final class MessagePartner implements AutoCloseable {
   }
 
   public void assertThatNothingMoreCame() {
-    assertThat(consumer.receive(SILENCE.toMillis())).isNull();
+    assertThat(consumer.receive(NO_REPLY_WAIT.toMillis())).isNull();
   }
 
   @Override

@@ -6,11 +6,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Left out by {@code -Pwildfly} and {@code -Ppayara}. */
+/** Marks a test that {@code -Pwildfly} and {@code -Ppayara} skip. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("liberty")
 public @interface OnLibertyOnly {
-  /** What it needs that the others lack. */
+  /** The feature that the test needs and the other servers lack. */
   String value();
 }

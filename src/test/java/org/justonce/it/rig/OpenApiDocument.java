@@ -9,16 +9,12 @@ import jakarta.json.JsonValue;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The OpenAPI document that a server publishes.
- *
- * @param json as it is sent
- */
+/** The OpenAPI document that a server publishes. */
 public record OpenApiDocument(JsonObject json) {
 
   private static final String SCHEMAS = "#/components/schemas/";
 
-  /** What else stands in a path of the document is no operation. */
+  /** The fields of a path item that are operations. */
   private static final Set<String> VERBS =
       Set.of("get", "post", "put", "delete", "patch", "head", "options", "trace");
 
@@ -26,16 +22,15 @@ public record OpenApiDocument(JsonObject json) {
     return new OpenApiDocument(site.as(null).get("/openapi?format=JSON").send().json());
   }
 
-  /** Its operations, each once. */
   public List<JsonObject> operations() {
     return json.getJsonObject("paths").values().stream()
         .flatMap(path -> path.asJsonObject().entrySet().stream())
-        .filter(member -> VERBS.contains(member.getKey()))
-        .map(member -> member.getValue().asJsonObject())
+        .filter(field -> VERBS.contains(field.getKey()))
+        .map(field -> field.getValue().asJsonObject())
         .toList();
   }
 
-  /** The document with each reference but those to schemas replaced by what it refers to. */
+  /** The document with each {@code $ref} inlined, except for references to schemas. */
   public JsonObject withoutReferences() {
     return resolved(json).asJsonObject();
   }
@@ -51,9 +46,9 @@ public record OpenApiDocument(JsonObject json) {
       if (!reference.startsWith(SCHEMAS)) {
         return resolved(json.getValue(reference.substring(1)));
       }
-      JsonObjectBuilder members = Json.createObjectBuilder();
-      object.forEach((name, member) -> members.add(name, resolved(member)));
-      return members.build();
+      JsonObjectBuilder fields = Json.createObjectBuilder();
+      object.forEach((name, field) -> fields.add(name, resolved(field)));
+      return fields.build();
     }
     return value;
   }

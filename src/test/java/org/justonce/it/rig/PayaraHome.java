@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A Payara with a domain of its own. */
+/** The folders and the start command of a Payara server with its own domain. */
 final class PayaraHome implements ServerHome {
   private static final String DOMAIN = "glassfish/domains/justonce";
   private static final Installation INSTALLATION = new Installation("payara", DOMAIN);
@@ -32,7 +32,7 @@ final class PayaraHome implements ServerHome {
                 "(<network-listener(?=[^>]*name=\"admin-listener\")[^>]* port=\")[0-9]+",
                 "$1" + Ports.free()));
 
-    // asadmin would leave the server behind when it is killed
+    // Take the java command from a dry run, since killing asadmin would leave the server running.
     Installation.run(
             "bash",
             home.resolve("bin/asadmin").toString(),

@@ -28,7 +28,7 @@ public final class PayaraMicroHome implements ServerHome {
   private final Path root;
   private final List<String> command = new ArrayList<>();
 
-  /** Lays down a fresh folder. */
+  /** Creates a fresh server folder. */
   public PayaraMicroHome(ServerSetup setup) throws IOException {
     root = ServerFolder.ofTests().resolve(setup.name());
     ServerFolder.delete(root);
@@ -67,21 +67,23 @@ public final class PayaraMicroHome implements ServerHome {
             Files.writeString(root.resolve("after.asadmin"), commands).toString()));
   }
 
-  /** The server would empty the static fields of a logger that only the resource adapter has. */
+  /**
+   * Includes SLF4J, since Payara would clear the fields of a logger that only the adapter loads.
+   */
   private static String libraries() {
     return Stream.of(Driver.class, LoggerFactory.class, JULServiceProvider.class)
         .map(type -> TicketsArchive.jarOf(type).toString())
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  /** The one that is named, else the tests' own, else one beside that. */
+  /** The JDK named by the system property, or else the running JDK or a sibling with Java 21+. */
   private static Path jdk() throws IOException {
     if (System.getProperty(JDK) != null) {
       return Path.of(System.getProperty(JDK));
     }
-    Path own = Path.of(System.getProperty("java.home"));
-    try (Stream<Path> beside = Files.list(own.getParent())) {
-      for (Path home : Stream.concat(Stream.of(own), beside.sorted()).toList()) {
+    Path runningJdk = Path.of(System.getProperty("java.home"));
+    try (Stream<Path> siblings = Files.list(runningJdk.getParent())) {
+      for (Path home : Stream.concat(Stream.of(runningJdk), siblings.sorted()).toList()) {
         Path release = home.resolve("release");
         Matcher version = VERSION.matcher(Files.exists(release) ? Files.readString(release) : "");
         if (version.find() && Integer.parseInt(version.group(1)) >= 21) {

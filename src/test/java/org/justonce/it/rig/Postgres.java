@@ -9,7 +9,7 @@ import java.time.Duration;
 /** A real PostgreSQL in which each server or pair of servers has a database. */
 public final class Postgres implements AutoCloseable {
 
-  private static final Duration LONGEST_START = Duration.ofMinutes(1);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
   private final EmbeddedPostgres server;
 
@@ -17,24 +17,24 @@ public final class Postgres implements AutoCloseable {
     this.server = server;
   }
 
-  /** Does not force its writes to disk: enough where it is never killed itself. */
+  /** Starts a server without fsync, which is enough for tests that never kill the database. */
   static Postgres start() {
     return start(StatementLog.switchOn(EmbeddedPostgres.builder()));
   }
 
-  /** Durable, as PostgreSQL is by its own defaults; the tests' library switches that off. */
+  /** Starts a server with durable commits, which EmbeddedPostgres turns off by default. */
   public static Postgres startDurable() {
     return start(StatementLog.switchOn(durable()));
   }
 
-  /** Can tell how many pages each statement reads. */
+  /** Starts a server that counts the pages that each statement reads. */
   public static Postgres startCountingPages() {
     return start(
         EmbeddedPostgres.builder()
             .setServerConfig("shared_preload_libraries", "pg_stat_statements"));
   }
 
-  /** Encrypts, if its client wants that. */
+  /** Starts a server that offers TLS but does not require it. */
   public static Postgres startWithTls(TestCertificate certificate) {
     return start(
         EmbeddedPostgres.builder()
@@ -55,7 +55,7 @@ public final class Postgres implements AutoCloseable {
           builder
               .setServerConfig("max_connections", "300")
               .setServerConfig("max_prepared_transactions", "20")
-              .setPGStartupWait(LONGEST_START)
+              .setPGStartupWait(START_TIMEOUT)
               .start();
       PostgresDatabase.createUser(server.getPostgresDatabase());
       return new Postgres(server);
@@ -64,7 +64,7 @@ public final class Postgres implements AutoCloseable {
     }
   }
 
-  /** The folder with its programs. */
+  /** The folder with the PostgreSQL binaries. */
   public Path programs() {
     return Path.of(
         new JdbcRows(server.getPostgresDatabase())
@@ -72,7 +72,6 @@ public final class Postgres implements AutoCloseable {
             .get(0));
   }
 
-  /** Creates a database. */
   public PostgresDatabase create(String name) {
     return PostgresDatabase.create(
         database -> server.getDatabase("postgres", database), server.getPort(), name);

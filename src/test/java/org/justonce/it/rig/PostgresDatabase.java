@@ -8,27 +8,23 @@ import org.justonce.application.schema.SchemaMigration;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * A database of its own on the tests' PostgreSQL.
- *
- * @param host where servers reach it
- * @param port where servers reach it
- * @param name of the database
- * @param dataSource for the tests themselves
+ * One database on the tests' PostgreSQL. Application servers connect to the host and port; tests
+ * use the data source, as the superuser.
  */
 public record PostgresDatabase(String host, int port, String name, DataSource dataSource) {
 
   public static final String USER = "justonce";
   public static final String PASSWORD = "password-of-the-tests";
 
-  /** Creates the user that servers have, on a whole PostgreSQL. */
+  /** Creates the role that application servers log in with, once per PostgreSQL server. */
   public static void createUser(DataSource superuser) {
     new JdbcRows(superuser).run("CREATE ROLE %s LOGIN PASSWORD '%s'".formatted(USER, PASSWORD));
   }
 
   /**
-   * Creates an empty one, in place of the one that had its name.
+   * Creates an empty database, dropping any existing database of that name.
    *
-   * @param superuser logs in to a database by its name
+   * @param superuser returns the superuser's data source for a database name
    */
   public static PostgresDatabase create(
       Function<String, DataSource> superuser, int port, String name) {
@@ -43,15 +39,15 @@ public record PostgresDatabase(String host, int port, String name, DataSource da
     return new JdbcRows(dataSource);
   }
 
-  /** Does what a server does to the schema at its start, as the user that servers have. */
+  /** Migrates the schema as an application server does at startup, with the same role. */
   public void migrate(boolean developmentData) {
-    PGSimpleDataSource ofServers = new PGSimpleDataSource();
-    ofServers.setServerNames(new String[] {host});
-    ofServers.setPortNumbers(new int[] {port});
-    ofServers.setDatabaseName(name);
-    ofServers.setUser(USER);
-    ofServers.setPassword(PASSWORD);
-    SchemaMigration.migrate(ofServers, developmentData);
+    PGSimpleDataSource serverDataSource = new PGSimpleDataSource();
+    serverDataSource.setServerNames(new String[] {host});
+    serverDataSource.setPortNumbers(new int[] {port});
+    serverDataSource.setDatabaseName(name);
+    serverDataSource.setUser(USER);
+    serverDataSource.setPassword(PASSWORD);
+    SchemaMigration.migrate(serverDataSource, developmentData);
   }
 
   /** The same database, reached by servers through another port. */
@@ -59,7 +55,7 @@ public record PostgresDatabase(String host, int port, String name, DataSource da
     return new PostgresDatabase(host, otherPort, name, dataSource);
   }
 
-  /** The same database, reached by servers through any of these ports, as operators name them. */
+  /** The same database, reached by servers through a multi-host list with these ports. */
   public PostgresDatabase through(List<Integer> ports) {
     int last = ports.size() - 1;
     String others =

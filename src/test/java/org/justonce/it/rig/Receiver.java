@@ -25,10 +25,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 
-/** A shop's server for events, on loopback. It notes each request, and answers as it is told. */
+/** A stub of a shop's webhook endpoint on loopback, which records each request. */
 public final class Receiver implements AutoCloseable {
 
-  /** A request as it arrived. */
   public record Request(String path, Headers headers, String body, Instant arrivedAt) {
 
     public String header(String name) {
@@ -50,13 +49,13 @@ public final class Receiver implements AutoCloseable {
       return event().getJsonObject("data").getString("orderId", "");
     }
 
-    /** Such as {@code 2 order.paid}. */
+    /** The event's sequence number and type, such as {@code 2 order.paid}. */
     public String step() {
       return event().getInt("sequence") + " " + event().getString("type");
     }
   }
 
-  /** What it does with a request; the exchange is closed afterwards. */
+  /** Responds to a request. The receiver closes the exchange afterwards. */
   public interface Manner {
     void answer(Request request, HttpExchange exchange) throws IOException, InterruptedException;
   }
@@ -65,10 +64,10 @@ public final class Receiver implements AutoCloseable {
   private final Optional<SSLContext> tls;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
-  private volatile Manner manner = answering(204, "");
+  private volatile Manner responder = answering(204, "");
   private HttpServer server;
 
-  /** Takes everything, by plain HTTP. */
+  /** Starts a receiver that accepts every request, over plain HTTP. */
   public Receiver() {
     this(Optional.empty());
   }
@@ -88,16 +87,16 @@ public final class Receiver implements AutoCloseable {
     };
   }
 
-  /** Answers nothing until the receiver is closed. */
+  /** Never responds. */
   public static Manner silent() {
     return (request, exchange) -> new CountDownLatch(1).await();
   }
 
   public void behave(Manner other) {
-    manner = other;
+    responder = other;
   }
 
-  /** Listens, also again after {@link #die}. */
+  /** Starts listening, also after {@link #die}. */
   public synchronized void start() {
     try {
       InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
@@ -127,7 +126,7 @@ public final class Receiver implements AutoCloseable {
               new String(exchange.getRequestBody().readAllBytes(), UTF_8),
               Instant.now());
       requests.add(request);
-      manner.answer(request, exchange);
+      responder.answer(request, exchange);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -141,15 +140,15 @@ public final class Receiver implements AutoCloseable {
     return "http://127.0.0.1:" + port + "/events";
   }
 
-  /** In the order of their arrival. */
+  /** All requests in the order of their arrival. */
   public List<Request> requests() {
     return List.copyOf(requests);
   }
 
-  /** The steps of an order as they arrived, repetitions too. */
+  /** The {@link Request#step} of each request about the order, including repeated deliveries. */
   public List<String> steps(String orderId) {
     return requests.stream()
-        .filter(one -> one.orderId().equals(orderId))
+        .filter(request -> request.orderId().equals(orderId))
         .map(Request::step)
         .toList();
   }

@@ -18,16 +18,14 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisException;
 
-/**
- * A real {@code redis-server} of the machine on loopback, or a sentinel. It keeps what it is told.
- */
+/** A Redis server or sentinel on loopback, run with the installed {@code redis-server}. */
 public final class RedisProcess implements AutoCloseable {
 
-  /** With characters that a URL has to escape. */
+  /** The password contains characters that a URL has to escape. */
   public static final String PASSWORD = "of/the+tests@";
 
-  private static final String IN_URL = ":of%2Fthe+tests%40@";
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final String URL_USER_INFO = ":of%2Fthe+tests%40@";
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   private final int port = Ports.free();
   private final Path folder = ServerFolder.ofTests().resolve("redis-" + UUID.randomUUID());
@@ -88,7 +86,7 @@ public final class RedisProcess implements AutoCloseable {
     return sentinel;
   }
 
-  /** A cluster of so many primaries, and one more node at the end: a replica of the first. */
+  /** Starts a cluster, and returns its primaries followed by one replica of the first primary. */
   public static List<RedisProcess> startCluster(int primaries) {
     int slots = 16_384;
     List<RedisProcess> nodes = new ArrayList<>();
@@ -119,14 +117,14 @@ public final class RedisProcess implements AutoCloseable {
     return nodes;
   }
 
-  /** Starts it on what it has written, and waits until it answers. */
+  /** Starts the process with its existing data, and waits until it responds. */
   public RedisProcess restart() {
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()));
-    clock.ifPresent(own -> builder.environment().putAll(own.environment()));
+    clock.ifPresent(skewedClock -> builder.environment().putAll(skewedClock.environment()));
     try {
       process = builder.start();
     } catch (IOException e) {
@@ -136,17 +134,17 @@ public final class RedisProcess implements AutoCloseable {
     return this;
   }
 
-  private void awaitInfo(Function<Jedis, String> question, String wanted) {
-    await(wanted + " of " + folder)
-        .atMost(PATIENCE)
+  private void awaitInfo(Function<Jedis, String> query, String expected) {
+    await(expected + " of " + folder)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(JedisException.class)
-        .until(() -> ask(question).contains(wanted));
+        .until(() -> ask(query).contains(expected));
   }
 
-  /** As an operator would. */
-  public <T> T ask(Function<Jedis, T> question) {
+  /** Runs a command over a new connection. */
+  public <T> T ask(Function<Jedis, T> query) {
     try (Jedis redis = connect()) {
-      return question.apply(redis);
+      return query.apply(redis);
     }
   }
 
@@ -156,7 +154,7 @@ public final class RedisProcess implements AutoCloseable {
         DefaultJedisClientConfig.builder()
             .resp2()
             .password(PASSWORD)
-            .timeoutMillis((int) PATIENCE.toMillis())
+            .timeoutMillis((int) TIMEOUT.toMillis())
             .build());
   }
 
@@ -164,27 +162,26 @@ public final class RedisProcess implements AutoCloseable {
     return port;
   }
 
-  /** With the password. */
+  /** The server's URL, including the password. */
   public String url(String scheme) {
-    return scheme + "://" + IN_URL + "127.0.0.1:" + port;
+    return scheme + "://" + URL_USER_INFO + "127.0.0.1:" + port;
   }
 
-  /** Sets its wall clock that much ahead of the machine's, or behind it. */
-  public void skew(Duration by) {
-    clock.orElseThrow().skew(by);
+  /** Sets the offset of the server's wall clock from the machine's. */
+  public void skew(Duration offset) {
+    clock.orElseThrow().skew(offset);
   }
 
-  /** Stops it without closing its connections. */
+  /** Freezes the process without closing its connections. */
   public void pause() {
     Signal.STOP.send(process.toHandle());
   }
 
-  /** Lets it go on. */
   public void resume() {
     Signal.CONT.send(process.toHandle());
   }
 
-  /** Ends it with SIGKILL. */
+  /** Ends the process with SIGKILL. */
   public void kill() {
     ProcessEnd.kill(process);
   }

@@ -6,29 +6,28 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The seconds and the server starts of the test classes of a run. */
+/** Records how long each test class took, and how many servers it started. */
 final class RunCosts {
 
-  private final int budget;
+  private final int maxStarts;
   private final Map<String, Duration> times = new HashMap<>();
   private final Map<String, Integer> starts = new TreeMap<>();
 
-  /** With this budget of server starts. */
-  RunCosts(int budget) {
-    this.budget = budget;
+  RunCosts(int maxStarts) {
+    this.maxStarts = maxStarts;
   }
 
-  /** Counts a start, and throws if it is above the budget. */
-  synchronized void started(String testClass) {
+  /** Counts a server start, and throws if the run has exceeded its limit. */
+  synchronized void recordStart(String testClass) {
     starts.merge(testClass, 1, Integer::sum);
-    if (allStarts() > budget) {
+    if (allStarts() > maxStarts) {
       throw new AssertionError(
           "This tier may start %d servers, and these classes want more: %s. Use a shared server, or tag the test \"proof\"."
-              .formatted(budget, starts));
+              .formatted(maxStarts, starts));
     }
   }
 
-  synchronized void ran(String testClass, Duration time) {
+  synchronized void recordTime(String testClass, Duration time) {
     times.put(testClass, time);
   }
 
@@ -36,23 +35,23 @@ final class RunCosts {
     return starts.values().stream().mapToInt(Integer::intValue).sum();
   }
 
-  /** The slowest class first. */
+  /** Formats the costs as a table, with the slowest class first. */
   synchronized String table() {
     return times.entrySet().stream()
         .sorted(Map.Entry.<String, Duration>comparingByValue().reversed())
         .map(
-            one ->
+            entry ->
                 "%7d %6d  %s\n"
                     .formatted(
-                        one.getValue().toSeconds(),
-                        starts.getOrDefault(one.getKey(), 0),
-                        one.getKey()))
+                        entry.getValue().toSeconds(),
+                        starts.getOrDefault(entry.getKey(), 0),
+                        entry.getKey()))
         .collect(
             Collectors.joining(
                 "",
                 "seconds starts  class\n",
                 "Server starts: "
                     + allStarts()
-                    + (budget == Integer.MAX_VALUE ? "" : " of " + budget)));
+                    + (maxStarts == Integer.MAX_VALUE ? "" : " of " + maxStarts)));
   }
 }

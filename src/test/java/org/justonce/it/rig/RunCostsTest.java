@@ -12,18 +12,18 @@ class RunCostsTest {
 
   @Test
   void theStartAboveTheBudgetFailsAndNamesWhoStartedServers() {
-    costs.started("OneIT");
-    costs.started("OneIT");
+    costs.recordStart("OneIT");
+    costs.recordStart("OneIT");
 
-    assertThatThrownBy(() -> costs.started("OtherIT"))
+    assertThatThrownBy(() -> costs.recordStart("OtherIT"))
         .hasMessageContainingAll("2 servers", "OneIT=2, OtherIT=1");
   }
 
   @Test
   void theTableHasSecondsAndStartsOfEachClass() {
-    costs.ran("FastIT", Duration.ofSeconds(1));
-    costs.started("SlowIT");
-    costs.ran("SlowIT", Duration.ofSeconds(30));
+    costs.recordTime("FastIT", Duration.ofSeconds(1));
+    costs.recordStart("SlowIT");
+    costs.recordTime("SlowIT", Duration.ofSeconds(30));
 
     assertThat(costs.table().lines())
         .containsExactly(

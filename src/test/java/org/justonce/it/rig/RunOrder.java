@@ -1,12 +1,12 @@
 package org.justonce.it.rig;
 
 /**
- * The values of JUnit's {@code @Order} on test classes; those without one come last. What lasts
- * long starts early, so that it does not run alone in the end.
+ * The values of JUnit's {@code @Order} on test classes; classes without one run last. Long tests
+ * start early, so that they do not run alone at the end.
  */
 public final class RunOrder {
 
-  /** What starts a server that others use, or that leaves its classes to them; and the lint. */
+  /** The value for the lint, and for tests that start a shared server or fill its class cache. */
   public static final int FIRST = 0;
 
   public static final int LONG = 1;

@@ -5,24 +5,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The folders of one server, and how it is run there. */
+/** The folders, logs and start command of one application server. */
 interface ServerHome {
-  /** What Artemis' client says then, and Open Liberty is told to hide. */
+  /** The Artemis client's warning after a failed delivery, which Open Liberty is set to hide. */
   String AFTER_A_FAILED_DELIVERY = " AMQ212009: ";
 
-  /** Runs the server in the foreground, as the process that is started. */
+  /** The command that runs the server in the foreground, without a wrapper process. */
   List<String> command();
 
-  /** What the command needs beside the application's settings. */
+  /** The environment variables that the command needs besides the application's settings. */
   Map<String, String> environment();
 
-  /** The standard output of all its starts. */
+  /** The file with the standard output of all starts of the server. */
   Path console();
 
-  /** The log of its last start. */
+  /** The log file of the server's last start. */
   Path messages();
 
-  /** In the line of the console which says that an application has failed to start. */
+  /** The text in the console output which shows that an application has failed to start. */
   String notStarted();
 
   /** Whether the server has finished deploying, so that a restart finds the application. */
@@ -35,6 +35,6 @@ interface ServerHome {
     throw new UnsupportedOperationException("this server takes no application while it runs");
   }
 
-  /** The warnings and errors since its last start. */
+  /** The log lines with warnings and errors since the server's last start. */
   List<String> complaints() throws IOException;
 }

@@ -4,18 +4,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Locale;
 
-/** The servers that run the archive. */
+/** The application servers that tests can deploy the WAR to. */
 public enum ServerKind {
   LIBERTY,
   WILDFLY,
   PAYARA;
 
-  /** For the tests that name none. */
+  /** The default for tests, chosen by the system property {@code it.server}. */
   public static ServerKind ofThisRun() {
     return valueOf(System.getProperty("it.server", "liberty").toUpperCase(Locale.ROOT));
   }
 
-  /** Lays down fresh folders; what an earlier run left under the server's name is deleted. */
+  /** Creates the server's folders, deleting those that an earlier run left under the same name. */
   public ServerHome layDown(ServerSetup setup) {
     try {
       return switch (this) {

@@ -20,13 +20,13 @@ public final class ServerStarts implements TestExecutionListener {
 
   private static final RunCosts COSTS =
       new RunCosts(Integer.getInteger("it.starts", Integer.MAX_VALUE));
-  private static final ThreadLocal<String> RUNNING = new InheritableThreadLocal<>();
+  private static final ThreadLocal<String> CURRENT_CLASS = new InheritableThreadLocal<>();
 
-  private final Map<String, Instant> begun = new ConcurrentHashMap<>();
+  private final Map<String, Instant> startTimes = new ConcurrentHashMap<>();
 
-  /** Call it before each start or restart; it fails the test that goes above the budget. */
+  /** Counts a server start or restart, and fails the test that exceeds the limit. */
   public static void count() {
-    COSTS.started(Objects.requireNonNullElse(RUNNING.get(), "another thread"));
+    COSTS.recordStart(Objects.requireNonNullElse(CURRENT_CLASS.get(), "another thread"));
   }
 
   @Override
@@ -34,20 +34,21 @@ public final class ServerStarts implements TestExecutionListener {
     testClass(test)
         .ifPresent(
             name -> {
-              RUNNING.set(name);
-              begun.put(name, Instant.now());
+              CURRENT_CLASS.set(name);
+              startTimes.put(name, Instant.now());
             });
   }
 
   @Override
   public void executionFinished(TestIdentifier test, TestExecutionResult result) {
     testClass(test)
-        .ifPresent(name -> COSTS.ran(name, Duration.between(begun.get(name), Instant.now())));
+        .ifPresent(
+            name -> COSTS.recordTime(name, Duration.between(startTimes.get(name), Instant.now())));
   }
 
   @Override
   public void testPlanExecutionFinished(TestPlan plan) {
-    if (begun.keySet().stream().anyMatch(name -> name.endsWith("IT"))) {
+    if (startTimes.keySet().stream().anyMatch(name -> name.endsWith("IT"))) {
       System.out.println(COSTS.table());
     }
   }

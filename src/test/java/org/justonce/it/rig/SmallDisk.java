@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A file system in memory, which a test can fill. It is mounted in a namespace of its own, for
- * which Linux asks no privileges: only the servers that are started on it see it.
+ * A small in-memory file system that a test can fill. It is mounted in its own Linux namespace,
+ * which needs no privileges, so only processes started with {@link #command} see it.
  */
 public final class SmallDisk implements AutoCloseable {
 
@@ -24,14 +24,14 @@ public final class SmallDisk implements AutoCloseable {
       "mount -t tmpfs -o size=$1 none \"$2\" && echo mounted && exec cat";
 
   private final Path folder;
-  private final Process holder;
+  private final Process namespaceHolder;
 
-  private SmallDisk(Path folder, Process holder) {
+  private SmallDisk(Path folder, Process namespaceHolder) {
     this.folder = folder;
-    this.holder = holder;
+    this.namespaceHolder = namespaceHolder;
   }
 
-  /** Mounts it. Skips the test where that is not possible. */
+  /** Mounts a disk, or skips the test if the machine does not allow that. */
   public static SmallDisk mount(long bytes) {
     try {
       return mountOrFail(bytes);
@@ -40,7 +40,6 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
-  /** Mounts it, or gives none where that is not possible. */
   public static Optional<SmallDisk> mountIfPossible(long bytes) {
     try {
       return Optional.of(mountOrFail(bytes));
@@ -64,20 +63,20 @@ public final class SmallDisk implements AutoCloseable {
             "sh",
             String.valueOf(bytes),
             folder.toString());
-    Process holder = mount.redirectErrorStream(true).start();
-    String said = holder.inputReader().readLine();
-    if (!"mounted".equals(said)) {
-      throw new IOException(said);
+    Process namespaceHolder = mount.redirectErrorStream(true).start();
+    String output = namespaceHolder.inputReader().readLine();
+    if (!"mounted".equals(output)) {
+      throw new IOException(output);
     }
-    return new SmallDisk(folder, holder);
+    return new SmallDisk(folder, namespaceHolder);
   }
 
-  /** Where it is, for a process that sees it. */
+  /** The mount point inside the namespace. */
   public Path folder() {
     return folder;
   }
 
-  /** The beginning of a command whose process sees it. */
+  /** The prefix that makes a command run inside the disk's namespace. */
   public List<String> command() {
     return List.of(
         "nsenter",
@@ -85,26 +84,26 @@ public final class SmallDisk implements AutoCloseable {
         "--user",
         "--mount",
         "--wd",
-        "--target=" + holder.pid(),
+        "--target=" + namespaceHolder.pid(),
         "--");
   }
 
-  /** Fills it further, until so many bytes are left. */
-  public void fill(long left) {
+  /** Fills the disk until only this many bytes are free. */
+  public void fill(long freeBytes) {
     byte[] zeros = new byte[1 << 16];
     try (OutputStream filler =
         Files.newOutputStream(filler(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-      while (usable() > left) {
-        filler.write(zeros, 0, (int) Math.min(zeros.length, usable() - left));
+      while (usableBytes() > freeBytes) {
+        filler.write(zeros, 0, (int) Math.min(zeros.length, usableBytes() - freeBytes));
       }
     } catch (IOException e) {
-      if (left > 0) {
+      if (freeBytes > 0) {
         throw new UncheckedIOException(e);
       }
     }
   }
 
-  /** Takes away what has filled it. */
+  /** Frees the space that {@link #fill} has taken. */
   public void free() {
     try {
       Files.deleteIfExists(filler());
@@ -113,17 +112,17 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
-  private long usable() {
+  private long usableBytes() {
     return filler().getParent().toFile().getUsableSpace();
   }
 
-  /** As it is seen from outside. */
+  /** The path of the filler file from outside the namespace. */
   private Path filler() {
-    return Path.of("/proc/" + holder.pid() + "/root" + folder, "filler");
+    return Path.of("/proc/" + namespaceHolder.pid() + "/root" + folder, "filler");
   }
 
   @Override
   public void close() {
-    ProcessEnd.kill(holder);
+    ProcessEnd.kill(namespaceHolder);
   }
 }

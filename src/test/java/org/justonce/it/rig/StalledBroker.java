@@ -16,14 +16,14 @@ public final class StalledBroker implements AutoCloseable {
     file = Files.createFile(broker.folder().resolve(BrokerStall.FILE));
   }
 
-  /** Waits until so many messages, or attempts of one, have met the stalled disk. */
+  /** Waits until this many sends, including retries, have reached the stalled broker. */
   public void awaitSends(int number) {
     await("sends to a stalled broker")
         .atMost(Duration.ofMinutes(3))
         .until(() -> Files.readAllLines(file).size() >= number);
   }
 
-  /** The disk writes again. */
+  /** Ends the stall. */
   @Override
   public void close() throws IOException {
     Files.delete(file);

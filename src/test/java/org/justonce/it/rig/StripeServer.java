@@ -14,7 +14,7 @@ import java.util.List;
 import org.justonce.stripe.StripeApi;
 import org.justonce.stripe.StripeLedger;
 
-/** The stand-in for Stripe on a port of loopback, in real time. */
+/** Serves the stand-in for Stripe on a loopback port, with the real clock. */
 public final class StripeServer implements AutoCloseable {
 
   public static final String SECRET = "whsec_of-the-tests";
@@ -35,7 +35,7 @@ public final class StripeServer implements AutoCloseable {
     server.start();
   }
 
-  /** The setup with this as its provider {@code stripe}. */
+  /** Returns the setup with this server as its provider {@code stripe}. */
   public ServerSetup providerOf(ServerSetup setup, String pollInterval) {
     return setup
         .with(SETTINGS + "api-key", StripeApi.API_KEY)
@@ -49,12 +49,12 @@ public final class StripeServer implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /** The customer pays: the payment intent. */
+  /** Pays the session as a customer, and returns the payment intent. */
   public JsonObject pay(String session) {
     return ledger.get(ledger.pay(session));
   }
 
-  /** Those of an order, the first ones first. */
+  /** The checkout sessions of an order, oldest first. */
   public List<JsonObject> sessions(String orderId) {
     return ledger.all("checkout.session", "client_reference_id", orderId);
   }

@@ -8,7 +8,7 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.UUID;
 
-/** A tenant of its own, which has its events sent to endpoints. */
+/** A new tenant for one test, which manages its webhook endpoints through the API. */
 public final class Subscriber implements AutoCloseable {
 
   public static final String ENDPOINTS = "/api/v1/webhook-endpoints";
@@ -28,9 +28,9 @@ public final class Subscriber implements AutoCloseable {
 
   /** Makes an endpoint for all events, and returns its id. */
   public String subscribe(Receiver receiver) {
-    Answer made = create(receiver.url()).send();
-    assertThat(made.status()).as(made.text()).isEqualTo(201);
-    return made.json().getString("id");
+    Answer response = create(receiver.url()).send();
+    assertThat(response.status()).as(response.text()).isEqualTo(201);
+    return response.json().getString("id");
   }
 
   public static Call patch(Api caller, String path, String json) {
@@ -39,7 +39,7 @@ public final class Subscriber implements AutoCloseable {
         .header("Content-Type", "application/json");
   }
 
-  /** The items of a list below the endpoints. */
+  /** The items of the list at this path, which is relative to {@link #ENDPOINTS}. */
   public List<JsonObject> list(String path) {
     return api.get(ENDPOINTS + path)
         .send()
@@ -48,18 +48,21 @@ public final class Subscriber implements AutoCloseable {
         .getValuesAs(JsonObject.class);
   }
 
-  public JsonObject read(String id) {
-    return api.get(ENDPOINTS + "/" + id).send().json();
+  public JsonObject read(String endpointId) {
+    return api.get(ENDPOINTS + "/" + endpointId).send().json();
   }
 
-  /** Until the server has recorded that all was taken. */
-  public void awaitNothingWaits(String id) {
-    await().until(() -> read(id).isNull("oldestWaitingSince"));
+  /** Waits until the endpoint has no pending deliveries. */
+  public void awaitNothingWaits(String endpointId) {
+    await().until(() -> read(endpointId).isNull("oldestWaitingSince"));
   }
 
-  /** Deletes its endpoints, so that the shared server does not go on trying. */
+  /** Deletes the tenant's endpoints, so that the shared server stops retrying deliveries. */
   @Override
   public void close() {
-    list("").forEach(one -> api.call("DELETE", ENDPOINTS + "/" + one.getString("id"), null).send());
+    list("")
+        .forEach(
+            endpoint ->
+                api.call("DELETE", ENDPOINTS + "/" + endpoint.getString("id"), null).send());
   }
 }

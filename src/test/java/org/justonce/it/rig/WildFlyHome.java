@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.postgresql.Driver;
 
-/** A WildFly with a base folder of its own. */
+/** The folders and the start command of a WildFly server with its own base folder. */
 public final class WildFlyHome implements ServerHome {
   private static final Installation INSTALLATION =
       new Installation("wildfly", "standalone/configuration/justonce.xml");
@@ -22,12 +22,14 @@ public final class WildFlyHome implements ServerHome {
     this(setup, INSTALLATION.home(), "justonce.xml");
   }
 
-  /** As it is shipped, on free ports, with the application's further files deployed beside it. */
+  /**
+   * Uses WildFly's default configuration, and also deploys the application's configuration files.
+   */
   public static WildFlyHome asShipped(ServerSetup setup) throws IOException {
     return asShipped(setup, "standalone.xml");
   }
 
-  /** The same with its own broker. */
+  /** Like {@link #asShipped(ServerSetup)}, with WildFly's built-in broker. */
   public static WildFlyHome withMessaging(ServerSetup setup) throws IOException {
     WildFlyHome home = asShipped(setup, "standalone-full.xml");
     Path file = home.root.resolve("configuration/standalone-full.xml");
@@ -58,13 +60,13 @@ public final class WildFlyHome implements ServerHome {
         Files.createDirectories(root.resolve("deployments"))
             .resolve(setup.application().fileName()));
 
-    // its script would leave the server behind when it is killed
+    // Run java directly, since killing standalone.sh would leave the server running.
     command.addAll(
         List.of(
             "sh", "-c", ". \"$0\"; exec \"$@\"", home.resolve("bin/standalone.conf").toString()));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(setup.jvmOptions());
-    for (String opened :
+    for (String openedPackage :
         List.of(
             "lang",
             "lang.invoke",
@@ -74,7 +76,7 @@ public final class WildFlyHome implements ServerHome {
             "security",
             "util",
             "util.concurrent")) {
-      command.add("--add-opens=java.base/java." + opened + "=ALL-UNNAMED");
+      command.add("--add-opens=java.base/java." + openedPackage + "=ALL-UNNAMED");
     }
     command.addAll(
         List.of(

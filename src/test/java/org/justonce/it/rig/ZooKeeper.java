@@ -17,7 +17,7 @@ public final class ZooKeeper implements AutoCloseable {
   private final int port = Ports.free();
   private final Process process;
 
-  /** Returns when it listens. */
+  /** Starts the server, and waits until it listens. */
   public ZooKeeper() throws IOException {
     if (!Files.exists(JAR)) {
       throw new IllegalStateException(
@@ -50,7 +50,7 @@ public final class ZooKeeper implements AutoCloseable {
         .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
   }
 
-  /** The documented {@code ha-policy} of a primary or a backup, with this as its quorum. */
+  /** The documented {@code ha-policy} of a primary or a backup, with this server as its quorum. */
   public String policy(String role) {
     return BrokerPair.replication(role).replaceAll("zk1[^\"]+", "127.0.0.1:" + port);
   }

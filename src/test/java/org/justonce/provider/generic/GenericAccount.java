@@ -21,67 +21,69 @@ import org.justonce.stripe.StripeApi.Fault;
 import org.justonce.stripe.StripeApi.Response;
 
 /**
- * A stand-in for a provider of the generic protocol as {@code providers.md} describes it, at its
- * worst: it forgets keys after a day, refunds more than was paid, and captures again under a new
- * key.
+ * An in-memory model of a provider with the generic protocol, with its own ledger. It behaves as
+ * badly as {@code providers.md} allows: it forgets keys after a day, refunds more than was paid,
+ * and captures again under a new key.
  */
 public final class GenericAccount {
 
-  /** Money that has arrived. Several can have one reference. */
+  /** A received payment. Several payments can share a reference. */
   public record Paid(String ref, String order, long amount) {}
 
-  /** With our id and order, or nulls if staff have made it. */
+  /** A refund. {@code refundId} and {@code order} come from Justonce; null if staff made it. */
   public record Refund(
       String id, String ref, long amount, String status, String refundId, String order) {}
 
   /** A webhook. */
   public record Event(String id, JsonObject body) {}
 
-  private record Kept(Supplier<Response> response, Instant until) {}
+  private record StoredResponse(Supplier<Response> response, Instant until) {}
 
   public final List<Paid> payments = new ArrayList<>();
   public final Map<String, Refund> refunds = new LinkedHashMap<>();
 
-  /** All so far. */
+  /** All webhook events so far, delivered or not. */
   public final List<Event> events = new ArrayList<>();
 
-  /** As method and path. */
+  /** The method and path of each request so far. */
   public final List<String> calls = new ArrayList<>();
 
-  /** What every lookup of a page or of a payment's refunds gets, by its id. */
+  /**
+   * Responses that replace the result of a lookup or cancellation, by page id or payment reference.
+   */
   public final Map<String, Response> odd = new HashMap<>();
 
-  /** The amounts that it does not refund or capture. */
+  /** The amounts that the provider does not refund or capture. */
   public final Set<Integer> rejected = new HashSet<>();
 
   /** The key of every capture request, in order. */
   public final List<String> captureKeys = new ArrayList<>();
 
-  /** The pages from which it has captured a second time. */
+  /** The ids of the pages that were captured more than once. */
   public final List<String> capturedTwice = new ArrayList<>();
 
   /** Whether captured money gets another reference than its hold had, as at PayPal. */
   public boolean renamesMoney;
 
   private final GenericPages pages;
-  private final Map<String, Kept> keys = new HashMap<>();
+  private final Map<String, StoredResponse> keys = new HashMap<>();
   private final String name;
   private Supplier<Fault> faults = () -> Fault.NONE;
-  private int sent;
+  private int takenEventCount;
 
   public GenericAccount(String name) {
     this.name = name;
     pages = new GenericPages(this, name);
   }
 
-  public void behave(Supplier<Fault> chosen) {
-    faults = chosen;
+  public void behave(Supplier<Fault> faultSource) {
+    faults = faultSource;
   }
 
-  /** The events since the last call, to be delivered, or not. */
+  /** Returns the events since the last call. The caller decides whether to deliver them. */
   public List<Event> takeWebhooks() {
-    List<Event> taken = List.copyOf(events.subList(sent, events.size()));
-    sent = events.size();
+    List<Event> taken = List.copyOf(events.subList(takenEventCount, events.size()));
+    takenEventCount = events.size();
     return taken;
   }
 
@@ -98,30 +100,33 @@ public final class GenericAccount {
       case FAILED_BEFORE, FINISHED_LATE -> new Response(503, "", false);
       default -> {
         boolean isKeyed = method.equals("POST") && !path.endsWith("/cancel");
-        Response done = isKeyed ? once(path, key, body, fault) : lookUp(path.split("/", -1));
+        Response response =
+            isKeyed ? executeOnce(path, key, body, fault) : lookUp(path.split("/", -1));
         yield fault == Fault.LOST || fault == Fault.FAILED_AFTER
             ? new Response(0, "", false)
-            : done;
+            : response;
       }
     };
   }
 
-  private Response once(String path, String key, String body, Fault fault) {
+  private Response executeOnce(String path, String key, String body, Fault fault) {
     if (key == null) {
       return new Response(400, "", false);
     }
     Instant now = StoredInstant.now();
-    keys.values().removeIf(kept -> kept.until().isBefore(now));
+    keys.values().removeIf(stored -> stored.until().isBefore(now));
     try (JsonReader reader = Json.createReader(new StringReader(body))) {
       JsonObject request = reader.readObject();
       return keys.computeIfAbsent(
-              key, unknown -> new Kept(act(path, request, fault), now.plus(Duration.ofDays(1))))
+              key,
+              unknown ->
+                  new StoredResponse(execute(path, request, fault), now.plus(Duration.ofDays(1))))
           .response()
           .get();
     }
   }
 
-  private Supplier<Response> act(String path, JsonObject request, Fault fault) {
+  private Supplier<Response> execute(String path, JsonObject request, Fault fault) {
     if (path.endsWith("/capture")) {
       return pages.capture(
           path.split("/", -1)[2], request.getInt("amountMinor"), fault == Fault.SLOW);
@@ -133,11 +138,11 @@ public final class GenericAccount {
   private Response refund(JsonObject request, Fault fault) {
     String ref = request.getString("providerRef");
     if (rejected.contains(request.getInt("amountMinor"))
-        || payments.stream().noneMatch(one -> one.ref().equals(ref))) {
+        || payments.stream().noneMatch(entry -> entry.ref().equals(ref))) {
       return new Response(422, "", false);
     }
-    Refund made =
-        change(
+    Refund refund =
+        saveAndEmit(
             new Refund(
                 name + "-re-" + refunds.size(),
                 ref,
@@ -145,7 +150,7 @@ public final class GenericAccount {
                 fault == Fault.SLOW ? "pending" : "done",
                 request.getString("refundId"),
                 request.getString("orderId", null)));
-    return ok(Json.createObjectBuilder(Map.of("id", made.id(), "status", made.status())));
+    return ok(Json.createObjectBuilder(Map.of("id", refund.id(), "status", refund.status())));
   }
 
   private Response lookUp(String[] path) {
@@ -161,8 +166,9 @@ public final class GenericAccount {
     }
     JsonArrayBuilder items = Json.createArrayBuilder();
     refunds.values().stream()
-        .filter(one -> one.ref().equals(id))
-        .forEach(one -> items.add(json(one).add("id", one.id()).add("status", one.status())));
+        .filter(entry -> entry.ref().equals(id))
+        .forEach(
+            entry -> items.add(json(entry).add("id", entry.id()).add("status", entry.status())));
     return ok(Json.createObjectBuilder().add("items", items));
   }
 
@@ -178,12 +184,12 @@ public final class GenericAccount {
     return pages.orderOf(page);
   }
 
-  /** Those whose money is held, or whose capture is pending. */
+  /** The ids of the pages whose money is held, or whose capture is pending. */
   public List<String> heldPages() {
     return pages.held();
   }
 
-  /** In the provider's dashboard; returns the reference of the money. */
+  /** Captures in the provider's dashboard, and returns the payment's reference. */
   public String captureByStaff(String page, long amount) {
     return pages.captureByStaff(page, amount);
   }
@@ -192,12 +198,12 @@ public final class GenericAccount {
     pages.cancelByStaff(page);
   }
 
-  /** They all succeed, also after their holds would have lapsed. */
+  /** Completes all pending captures successfully, even if their holds would have lapsed. */
   public void endPendingCaptures() {
     pages.endPendingCaptures();
   }
 
-  /** Holds lapse after 7 days. */
+  /** Catches up with the clock: holds older than 7 days lapse. */
   public void catchUp() {
     pages.catchUp();
   }
@@ -207,44 +213,48 @@ public final class GenericAccount {
     return pay(page, true);
   }
 
-  /** A manual page only holds the money, and the webhooks of a hold always name their page. */
+  /**
+   * A page with manual capture only holds the money. The webhooks of a hold always name the page.
+   */
   public String pay(String page, boolean namesPage) {
     return pages.pay(page, namesPage);
   }
 
   /** Money arrives without a page, as by bank transfer; returns the reference. */
-  public String report(Paid money) {
-    return report(money, Map.of());
+  public String report(Paid payment) {
+    return report(payment, Map.of());
   }
 
-  String report(Paid money, Map<String, String> more) {
-    payments.add(money);
-    tell(
+  String report(Paid payment, Map<String, String> extraFields) {
+    payments.add(payment);
+    emit(
         "payment.settled",
-        money(money.ref(), money.amount())
-            .add("orderId", money.order())
-            .addAll(Json.createObjectBuilder(more)));
-    return money.ref();
+        money(payment.ref(), payment.amount())
+            .add("orderId", payment.order())
+            .addAll(Json.createObjectBuilder(extraFields)));
+    return payment.ref();
   }
 
-  /** A webhook of money whose amount and reference are missing. */
+  /** Reports a payment by a webhook that lacks the amount and the reference. */
   public void reportUnreadably(String order) {
-    tell("payment.settled", Json.createObjectBuilder().add("orderId", order));
+    emit("payment.settled", Json.createObjectBuilder().add("orderId", order));
   }
 
-  /** In the provider's dashboard. */
+  /** Refunds in the provider's dashboard. */
   public void refundByStaff(String ref, long amount) {
-    change(new Refund(name + "-re-" + refunds.size(), ref, amount, "done", null, null));
+    saveAndEmit(new Refund(name + "-re-" + refunds.size(), ref, amount, "done", null, null));
   }
 
-  public void endRefund(Refund one, boolean succeeds) {
+  public void endRefund(Refund entry, boolean succeeds) {
     String status = succeeds ? "done" : "failed";
-    change(new Refund(one.id(), one.ref(), one.amount(), status, one.refundId(), one.order()));
+    saveAndEmit(
+        new Refund(
+            entry.id(), entry.ref(), entry.amount(), status, entry.refundId(), entry.order()));
   }
 
-  private Refund change(Refund refund) {
+  private Refund saveAndEmit(Refund refund) {
     refunds.put(refund.id(), refund);
-    tell(
+    emit(
         refund.status().equals("done") ? "payment.refunded" : "payment.refund-" + refund.status(),
         json(refund).add("refundRef", refund.id()));
     return refund;
@@ -262,7 +272,7 @@ public final class GenericAccount {
         .add("currency", "EUR");
   }
 
-  void tell(String type, JsonObjectBuilder data) {
+  void emit(String type, JsonObjectBuilder data) {
     events.add(
         new Event(
             "evt-" + events.size(),

@@ -27,7 +27,7 @@ class GenericLookupsTest {
         new ProviderHttp() {
           @Override
           public OutboundResponse send(
-              ProviderSettings provider, OutboundRequest request, int mostBytes) {
+              ProviderSettings provider, OutboundRequest request, int maxBytes) {
             calls.add(request.method() + " " + request.uri().getRawPath());
             return new OutboundResponse(status, Map.of(), body.getBytes(StandardCharsets.UTF_8));
           }
@@ -54,7 +54,7 @@ class GenericLookupsTest {
     "expired, payment.expired",
     "cancelled, payment.cancelled"
   })
-  void aPageBecomesTheEventThatItsWebhookWouldBe(String status, String type) {
+  void aPageLookupYieldsTheSameEventAsAWebhook(String status, String type) {
     PaymentProvider provider =
         responding(
             200,
@@ -88,13 +88,14 @@ class GenericLookupsTest {
 
   @ParameterizedTest
   @CsvSource({"204, true", "409, true", "404, false", "501, false", "503,"})
-  void cancellingIsOptional(int status, Boolean isOver) {
-    assertThat(responding(status, "").cancel("p-1").done()).isEqualTo(Optional.ofNullable(isOver));
+  void cancellingIsOptional(int status, Boolean isClosed) {
+    assertThat(responding(status, "").cancel("p-1").done())
+        .isEqualTo(Optional.ofNullable(isClosed));
     assertThat(calls).containsExactly("POST /payments/p-1/cancel");
   }
 
   @Test
-  void refundsComeWithOurIdAndTheirFailure() {
+  void aRefundLookupIncludesOurRefundIdAndTheFailureReason() {
     PaymentProvider provider =
         responding(
             200,

@@ -22,18 +22,18 @@ final class GenericPages {
 
   private static final class Page {
     final String id;
-    final Paid asked;
+    final Paid requestedPayment;
     final boolean isManual;
     final List<Paid> captures = new ArrayList<>();
     String status = "open";
-    boolean isNamed;
+    boolean isNamedInWebhooks;
     Instant captureBefore;
 
     Page(String id, JsonObject request) {
       this.id = id;
-      // the money has another id than its page
+      // The payment's reference differs from the id of its page.
       String ref = id.replace("-page-", "-money-");
-      asked = new Paid(ref, request.getString("orderId"), request.getInt("amountMinor"));
+      requestedPayment = new Paid(ref, request.getString("orderId"), request.getInt("amountMinor"));
       isManual = request.getString("capture", "").equals("manual");
     }
 
@@ -41,16 +41,16 @@ final class GenericPages {
       return status.equals("authorized");
     }
 
-    /** At its worst, the rest of a partial capture is not released. */
+    /** Models the worst case, in which the rest of a partial capture is not released. */
     long capturable() {
       return isHeld() || !captures.isEmpty()
-          ? asked.amount() - captures.stream().mapToLong(Paid::amount).sum()
+          ? requestedPayment.amount() - captures.stream().mapToLong(Paid::amount).sum()
           : 0;
     }
   }
 
   private final Map<String, Page> pages = new LinkedHashMap<>();
-  private final Map<Paid, Page> pending = new LinkedHashMap<>();
+  private final Map<Paid, Page> pendingCaptures = new LinkedHashMap<>();
   private final GenericAccount account;
   private final String name;
 
@@ -67,8 +67,9 @@ final class GenericPages {
 
   Response lookUp(String id) {
     Page page = pages.get(id);
-    Paid shown = page.status.equals("paid") && page.isManual ? page.captures.get(0) : page.asked;
-    JsonObjectBuilder json = money(shown.ref(), shown.amount()).add("status", page.status);
+    Paid payment =
+        page.status.equals("paid") && page.isManual ? page.captures.get(0) : page.requestedPayment;
+    JsonObjectBuilder json = money(payment.ref(), payment.amount()).add("status", page.status);
     return ok(page.isHeld() ? json.add("captureBefore", page.captureBefore.toString()) : json);
   }
 
@@ -77,7 +78,7 @@ final class GenericPages {
   }
 
   String orderOf(String id) {
-    return pages.get(id).asked.order();
+    return pages.get(id).requestedPayment.order();
   }
 
   List<String> held() {
@@ -93,18 +94,18 @@ final class GenericPages {
       throw new IllegalStateException(id + " cannot be paid");
     }
     Page page = pages.get(id);
-    page.isNamed = namesPage;
+    page.isNamedInWebhooks = namesPage;
     if (page.isManual) {
       page.status = "authorized";
       page.captureBefore = StoredInstant.now().plus(Duration.ofDays(7));
-      account.tell("payment.authorized", hold(page));
+      account.emit("payment.authorized", holdJson(page));
     } else {
-      settle(page.asked, page);
+      settle(page.requestedPayment, page);
     }
-    return page.asked.ref();
+    return page.requestedPayment.ref();
   }
 
-  /** False if it is neither open nor held. */
+  /** Returns false if the page is neither open nor held. */
   boolean cancel(String id) {
     Page page = pages.get(id);
     if (page.isHeld()) {
@@ -117,7 +118,7 @@ final class GenericPages {
     return true;
   }
 
-  /** Gives the current result each time that it is asked. */
+  /** Returns a supplier, because a retry with the same key gets the capture's current status. */
   Supplier<Response> capture(String id, int amount, boolean isSlow) {
     Page page = pages.get(id);
     if (page == null || amount <= 0 || amount > page.capturable()) {
@@ -126,17 +127,17 @@ final class GenericPages {
     if (account.rejected.contains(amount)) {
       return () -> ok(Json.createObjectBuilder().add("status", "failed"));
     }
-    Paid taken = take(page, amount);
+    Paid capture = addCapture(page, amount);
     if (isSlow) {
-      pending.put(taken, page);
+      pendingCaptures.put(capture, page);
     } else {
-      settle(taken, page);
+      settle(capture, page);
     }
     return () ->
         ok(
-            pending.containsKey(taken)
+            pendingCaptures.containsKey(capture)
                 ? Json.createObjectBuilder().add("status", "pending")
-                : money(taken.ref(), amount).add("status", "done"));
+                : money(capture.ref(), amount).add("status", "done"));
   }
 
   String captureByStaff(String id, long amount) {
@@ -144,7 +145,7 @@ final class GenericPages {
     if (amount <= 0 || amount > page.capturable()) {
       throw new IllegalArgumentException(amount + " cannot be captured of " + id);
     }
-    return settle(take(page, amount), page);
+    return settle(addCapture(page, amount), page);
   }
 
   void cancelByStaff(String id) {
@@ -152,8 +153,8 @@ final class GenericPages {
   }
 
   void endPendingCaptures() {
-    pending.forEach(this::settle);
-    pending.clear();
+    pendingCaptures.forEach(this::settle);
+    pendingCaptures.clear();
   }
 
   void catchUp() {
@@ -172,34 +173,35 @@ final class GenericPages {
   }
 
   /** A further capture always has a reference of its own. */
-  private Paid take(Page page, long amount) {
+  private Paid addCapture(Page page, long amount) {
     boolean isRenamed = account.renamesMoney || !page.captures.isEmpty();
-    String ref = page.asked.ref() + (isRenamed ? "-capture-" + page.captures.size() : "");
-    Paid taken = new Paid(ref, page.asked.order(), amount);
+    String ref =
+        page.requestedPayment.ref() + (isRenamed ? "-capture-" + page.captures.size() : "");
+    Paid capture = new Paid(ref, page.requestedPayment.order(), amount);
     if (!page.captures.isEmpty()) {
       account.capturedTwice.add(page.id);
     }
-    page.captures.add(taken);
-    page.isNamed |= isRenamed;
+    page.captures.add(capture);
+    page.isNamedInWebhooks |= isRenamed;
     page.status = page.isHeld() ? "processing" : page.status;
-    return taken;
+    return capture;
   }
 
   private String settle(Paid money, Page page) {
     if (page.captures.isEmpty() || page.captures.get(0).equals(money)) {
       page.status = "paid";
     }
-    return account.report(money, page.isNamed ? Map.of("paymentId", page.id) : Map.of());
+    return account.report(money, page.isNamedInWebhooks ? Map.of("paymentId", page.id) : Map.of());
   }
 
   private void release(Page page, String reason) {
     page.status = reason;
-    account.tell("payment.authorization-ended", hold(page).add("reason", reason));
+    account.emit("payment.authorization-ended", holdJson(page).add("reason", reason));
   }
 
-  private static JsonObjectBuilder hold(Page page) {
-    return money(page.asked.ref(), page.asked.amount())
-        .add("orderId", page.asked.order())
+  private static JsonObjectBuilder holdJson(Page page) {
+    return money(page.requestedPayment.ref(), page.requestedPayment.amount())
+        .add("orderId", page.requestedPayment.order())
         .add("paymentId", page.id)
         .add("captureBefore", page.captureBefore.toString());
   }

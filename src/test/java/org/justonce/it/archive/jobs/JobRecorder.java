@@ -10,19 +10,19 @@ public class JobRecorder {
 
   static final List<Runnable> JOBS = new CopyOnWriteArrayList<>();
 
-  /** Runs of one job must not overlap, whoever starts them. */
+  /** Synchronizes the job, so that a run by a test does not overlap with a scheduled run. */
   @AroundInvoke
   public Object record(InvocationContext call) throws Exception {
     Object[] parameters = call.getParameters();
     Runnable job = (Runnable) parameters[2];
-    Runnable alone =
+    Runnable synchronizedJob =
         () -> {
           synchronized (job) {
             job.run();
           }
         };
-    JOBS.add(alone);
-    parameters[2] = alone;
+    JOBS.add(synchronizedJob);
+    parameters[2] = synchronizedJob;
     call.setParameters(parameters);
     return call.proceed();
   }

@@ -16,50 +16,50 @@ import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.SmallDisk;
 
-/** What can befall the database, the broker and the payment provider of a campaign. */
-final class CampaignParts {
+/** The faults that a chaos test can inject into the database, the broker and the provider. */
+final class CampaignFaults {
 
-  /** Longer than a transaction may last, and than the driver waits for an answer. */
-  private static final Duration BEYOND_ALL_LIMITS = Duration.ofSeconds(35);
+  /** Longer than both the transaction timeout and the JDBC driver's socket timeout. */
+  private static final Duration LONG_PAUSE = Duration.ofSeconds(35);
 
-  /** A full database that does not stop in this time is left as it is. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  /** How long to wait for a database with a full disk to stop. */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
   /** Each commit takes at least 100 ms, the most that PostgreSQL offers. */
-  private static final Map<String, String> SLOW =
+  private static final Map<String, String> SLOW_COMMITS =
       Map.of("commit_delay", "100000", "commit_siblings", "0");
 
   private static final Map<String, String> READ_ONLY =
       Map.of("default_transaction_read_only", "on");
 
-  private CampaignParts() {}
+  private CampaignFaults() {}
 
   /**
-   * The database, in a process that may be another one each time.
+   * The faults of a single database.
    *
-   * @param merciless whether a pause lasts longer than anybody waits
+   * @param withLongPause whether to include a pause that exceeds all timeouts
    */
   static List<CampaignSchedule.Named> ofDatabase(
-      Supplier<PostgresProcess> current, boolean merciless) {
+      Supplier<PostgresProcess> current, boolean withLongPause) {
     Runnable restart = () -> current.get().restart();
     Runnable pause = () -> current.get().pause();
     Runnable resume = () -> current.get().resume();
-    List<CampaignSchedule.Named> parts =
+    List<CampaignSchedule.Named> faults =
         new ArrayList<>(
             List.of(
-                part("kill database", () -> current.get().kill(), restart),
-                part("stop database", () -> current.get().stop(), restart),
-                part("pause database", pause, resume),
-                settings("make database read-only", current, READ_ONLY),
-                settings("slow down database disk", current, SLOW)));
-    if (merciless) {
-      parts.add(longPause("pause database beyond all limits", pause, resume));
+                fault("kill database", () -> current.get().kill(), restart),
+                fault("stop database", () -> current.get().stop(), restart),
+                fault("pause database", pause, resume),
+                settingsFault("make database read-only", current, READ_ONLY),
+                settingsFault("slow down database disk", current, SLOW_COMMITS)));
+    if (withLongPause) {
+      faults.add(longPause("pause database beyond all limits", pause, resume));
     }
-    current.get().disk().ifPresent(disk -> parts.addAll(ofDatabaseDisk(current.get(), disk)));
-    return parts;
+    current.get().disk().ifPresent(disk -> faults.addAll(ofDatabaseDisk(current.get(), disk)));
+    return faults;
   }
 
-  /** PostgreSQL may stop when it has no room, and is started again when it has. */
+  /** PostgreSQL may stop when its disk is full, so recovery restarts it. */
   private static List<CampaignSchedule.Named> ofDatabaseDisk(
       PostgresProcess postgres, SmallDisk disk) {
     Runnable free =
@@ -68,8 +68,8 @@ final class CampaignParts {
           postgres.restart();
         };
     return List.of(
-        part("fill database disk", () -> disk.fill(0), free),
-        part(
+        fault("fill database disk", () -> disk.fill(0), free),
+        fault(
             "fill database disk until the database stops",
             () -> {
               disk.fill(0);
@@ -78,11 +78,11 @@ final class CampaignParts {
             free));
   }
 
-  /** It has some files for its log already, and needs another one when those are full. */
+  /** Uses up the preallocated WAL files, so that PostgreSQL must create one on the full disk. */
   private static void writeUntilItStops(PostgresProcess postgres) {
     try {
       await()
-          .atMost(PATIENCE)
+          .atMost(STOP_TIMEOUT)
           .ignoreExceptions()
           .until(
               () -> {
@@ -93,13 +93,13 @@ final class CampaignParts {
                 return !postgres.isRunning();
               });
     } catch (ConditionTimeoutException e) {
-      // it goes on
+      // The database is still running, so the fault is only a full disk.
     }
   }
 
-  private static CampaignSchedule.Named settings(
+  private static CampaignSchedule.Named settingsFault(
       String name, Supplier<PostgresProcess> current, Map<String, String> settings) {
-    return part(
+    return fault(
         name,
         () -> {
           Rows rows = current.get().rows();
@@ -114,7 +114,7 @@ final class CampaignParts {
         });
   }
 
-  /** A primary and its standbys. Each fault begins and ends with the whole cluster. */
+  /** The faults of a primary with standbys. Each fault waits for a healthy cluster first. */
   static List<CampaignSchedule.Named> ofCluster(PatroniCluster cluster) {
     return List.of(
         takeover("kill primary", cluster, PatroniMember::kill, PatroniMember::start),
@@ -123,7 +123,7 @@ final class CampaignParts {
         new CampaignSchedule.Named(
             "pause standbys",
             random -> {
-              List<PatroniMember> standbys = cluster.allBut(cluster.awaitWhole());
+              List<PatroniMember> standbys = cluster.allBut(cluster.awaitHealthy());
               standbys.forEach(PatroniMember::freeze);
               CampaignSchedule.pass(random);
               standbys.forEach(PatroniMember::thaw);
@@ -133,71 +133,71 @@ final class CampaignParts {
   private static CampaignSchedule.Named takeover(
       String name,
       PatroniCluster cluster,
-      Consumer<PatroniMember> strike,
+      Consumer<PatroniMember> inject,
       Consumer<PatroniMember> recover) {
     return new CampaignSchedule.Named(
         name,
         random -> {
-          PatroniMember primary = cluster.awaitWhole();
-          strike.accept(primary);
+          PatroniMember primary = cluster.awaitHealthy();
+          inject.accept(primary);
           cluster.awaitTakeover(primary);
           CampaignSchedule.pass(random);
           recover.accept(primary);
-          cluster.awaitWhole();
+          cluster.awaitHealthy();
         });
   }
 
-  static List<CampaignSchedule.Named> ofBroker(BrokerProcess broker, boolean merciless) {
-    List<CampaignSchedule.Named> parts =
+  static List<CampaignSchedule.Named> ofBroker(BrokerProcess broker, boolean withLongPause) {
+    List<CampaignSchedule.Named> faults =
         new ArrayList<>(
             List.of(
-                part("kill broker", broker::kill, broker::restart),
-                part("stop broker", broker::stop, broker::restart),
-                part("pause broker", broker::pause, broker::resume)));
-    if (merciless) {
-      parts.add(longPause("pause broker beyond all limits", broker::pause, broker::resume));
+                fault("kill broker", broker::kill, broker::restart),
+                fault("stop broker", broker::stop, broker::restart),
+                fault("pause broker", broker::pause, broker::resume)));
+    if (withLongPause) {
+      faults.add(longPause("pause broker beyond all limits", broker::pause, broker::resume));
     }
     broker
         .disk()
         .ifPresent(
             disk ->
-                parts.add(
-                    part(
+                faults.add(
+                    fault(
                         "fill broker disk",
                         () -> disk.fill(0),
                         () -> {
                           disk.free();
                           broker.restartIfStopped();
                         })));
-    return parts;
+    return faults;
   }
 
   static List<CampaignSchedule.Named> ofPair(BrokerPair pair) {
     return List.of(
-        part("kill primary broker", pair::killPrimary, pair::failBack),
-        part("freeze primary broker", pair::freezePrimary, pair::thawAndFailBack));
+        fault("kill primary broker", pair::killPrimary, pair::failBack),
+        fault("freeze primary broker", pair::freezePrimary, pair::thawAndFailBack));
   }
 
   static List<CampaignSchedule.Named> ofProvider(ProviderServer provider) {
-    return List.of(part("provider answers 500 once", provider::failOnce, () -> {}));
+    return List.of(fault("provider answers 500 once", provider::failOnce, () -> {}));
   }
 
-  private static CampaignSchedule.Named part(String name, Runnable strike, Runnable recover) {
+  private static CampaignSchedule.Named fault(String name, Runnable inject, Runnable recover) {
     return new CampaignSchedule.Named(
         name,
         random -> {
-          strike.run();
+          inject.run();
           CampaignSchedule.pass(random);
           recover.run();
         });
   }
 
-  private static CampaignSchedule.Named longPause(String name, Runnable strike, Runnable recover) {
+  private static CampaignSchedule.Named longPause(String name, Runnable inject, Runnable recover) {
     return new CampaignSchedule.Named(
         name,
         random -> {
-          strike.run();
-          LockSupport.parkNanos(BEYOND_ALL_LIMITS.toNanos());
+          inject.run();
+          LockSupport.parkNanos(LONG_PAUSE.toNanos());
           recover.run();
         });
   }

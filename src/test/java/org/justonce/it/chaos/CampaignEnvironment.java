@@ -1,0 +1,70 @@
+package org.justonce.it.chaos;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.justonce.it.rig.BrokerWatch;
+import org.justonce.it.rig.EventSubscription;
+import org.justonce.it.rig.Metrics;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.ProviderServer;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TcpProxy;
+
+/**
+ * The running systems of a chaos test.
+ *
+ * @param nodes the application servers
+ * @param parts the faults that can be injected into the database, the broker and the provider
+ * @param proxies breakable connections besides the nodes' own; JMS senders use the first
+ * @param broker the broker's URL
+ * @param rows access to the current primary database
+ * @param subscription a subscription to all events
+ * @param inDoubtQueries queries that list the database's unfinished transactions and lock waits
+ */
+record CampaignEnvironment(
+    List<CampaignNode> nodes,
+    List<CampaignSchedule.Named> parts,
+    List<TcpProxy> proxies,
+    String broker,
+    Rows rows,
+    EventSubscription subscription,
+    ProviderServer provider,
+    List<String> inDoubtQueries) {
+
+  /** The URL at which senders of payment results reach the broker. */
+  String senderBrokerUrl() {
+    return proxies.isEmpty() ? broker : "tcp://127.0.0.1:" + proxies.get(0).port();
+  }
+
+  /** Describes the unfinished work of the database, the broker and the servers. */
+  List<String> inDoubt() {
+    List<String> findings = new ArrayList<>();
+    inDoubtQueries.forEach(query -> findings.addAll(rows.run(query)));
+    int prepared = BrokerWatch.inDoubt(broker);
+    if (prepared > 0) {
+      findings.add(prepared + " prepared at the broker");
+    }
+    for (CampaignNode node : nodes) {
+      Metrics metrics = Metrics.of(new Site(node.server(), rows));
+      if (metrics.value("justonce_keys_running") > 0) {
+        findings.add("keys that run on " + node.name());
+      }
+    }
+    return findings;
+  }
+
+  /** The number of payment results in the queue. */
+  long queuedMessages() {
+    try (BrokerWatch watch = BrokerWatch.at(broker)) {
+      return watch.messages(PaymentQueue.RESULTS);
+    }
+  }
+
+  /** The ids of the payment results in the dead letter queue. */
+  List<String> deadLetters() {
+    try (PaymentQueue queue = PaymentQueue.at(broker)) {
+      return queue.deadMessages();
+    }
+  }
+}

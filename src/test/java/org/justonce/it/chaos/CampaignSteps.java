@@ -1,0 +1,269 @@
+package org.justonce.it.chaos;
+
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
+import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.Site;
+
+/**
+ * The steps of one chaos test: run clients while faults are injected, wait until the system is
+ * idle, and audit the result.
+ */
+final class CampaignSteps {
+
+  private static final long SCARCE_STOCK = 200;
+  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(5);
+
+  /**
+   * The clients go on until this many deliveries were made, since fewer would rarely reveal a bug.
+   */
+  private static final int MIN_DELIVERIES = 40;
+
+  private final CampaignEnvironment environment;
+  private final long seed;
+  private final int clientCount;
+  private final Optional<Protection> disabledProtection;
+  private final CampaignBooks books;
+
+  /**
+   * Empty for the last release, which has no outbound webhooks, and when a protection is disabled.
+   */
+  private final Optional<CampaignReceiver> receiver;
+
+  CampaignSteps(
+      CampaignEnvironment environment,
+      long seed,
+      int clientCount,
+      Optional<Protection> disabledProtection,
+      boolean supportsRefunds) {
+    this.environment = environment;
+    this.seed = seed;
+    this.clientCount = clientCount;
+    this.disabledProtection = disabledProtection;
+    this.books = new CampaignBooks(supportsRefunds);
+    this.receiver =
+        supportsRefunds && disabledProtection.isEmpty()
+            ? Optional.of(
+                new CampaignReceiver(
+                    new Site(environment.nodes().get(0).server(), environment.rows()), seed))
+            : Optional.empty();
+  }
+
+  CampaignAudit run(CampaignRun.Blows serverFaults, CampaignRun.Blows partFaults) {
+    try {
+      return runAndAudit(serverFaults, partFaults);
+    } catch (RuntimeException e) {
+      throw new IllegalStateException("a campaign without an audit, seed " + seed, e);
+    } finally {
+      environment.nodes().forEach(CampaignNode::close);
+      environment.provider().close();
+      receiver.ifPresent(CampaignReceiver::close);
+    }
+  }
+
+  private CampaignAudit runAndAudit(CampaignRun.Blows serverFaults, CampaignRun.Blows partFaults) {
+    Rows rows = environment.rows();
+    disabledProtection.map(Protection::sql).filter(sql -> !sql.isEmpty()).ifPresent(rows::run);
+    for (String sku : CampaignClients.SCARCE) {
+      rows.run("UPDATE product SET available = %d WHERE sku = '%s'".formatted(SCARCE_STOCK, sku));
+    }
+    Map<String, Long> initialUnits = new TreeMap<>();
+    Stream.concat(CampaignClients.SKUS.stream(), CampaignClients.SCARCE.stream())
+        .forEach(sku -> initialUnits.put(sku, rows.pieces(sku)));
+    CampaignSchedule schedule =
+        new CampaignSchedule(
+            seed,
+            environment.nodes(),
+            environment.proxies(),
+            new CampaignProbe(environment, books));
+    long begin = System.nanoTime();
+    try (CampaignClients clients =
+        new CampaignClients(
+            "c" + seed,
+            seed,
+            clientCount,
+            environment.nodes(),
+            environment.senderBrokerUrl(),
+            books)) {
+      runClientsDuringFaults(
+          clients,
+          () -> serverFaults.strike(schedule, environment.parts()),
+          () -> partFaults.strike(schedule, environment.parts()));
+      receiver.ifPresent(shop -> books.attempt("the receiver", shop::stopFaults));
+      awaitExpiry();
+      awaitIdle();
+      books.lookForRecords(rows);
+      books.attempt("a forger", clients::forge);
+      books.attempt("a second question", clients::askAgain);
+    }
+    CampaignAudit audit = audit(initialUnits);
+    System.out.printf(
+        "%n== Campaign: seed %d, %d servers, %d clients, %d s%s ==%n%s%n%,d calls, %,d of them repeated, %,d replays, %,d unknown for a while, %,d errors of the provider%n%n%s%n",
+        seed,
+        environment.nodes().size(),
+        clientCount,
+        Duration.ofNanos(System.nanoTime() - begin).toSeconds(),
+        disabledProtection.map(protection -> ", without " + protection).orElse(""),
+        schedule.table(),
+        books.calls.get(),
+        books.repeats.get(),
+        books.replays.get(),
+        books.unknowns.get(),
+        environment.provider().failures(),
+        audit.table());
+    return audit;
+  }
+
+  /** Runs the clients until all faults have been injected, and lets them finish their requests. */
+  private void runClientsDuringFaults(
+      CampaignClients clients, Runnable serverFaults, Runnable partFaults) {
+    AtomicBoolean keepRunning = new AtomicBoolean(true);
+    List<Future<Void>> running = clients.begin(keepRunning::get);
+    try (var faultThreads = new FaultThreads()) {
+      books.attempt(
+          "a blow",
+          () ->
+              CompletableFuture.allOf(
+                      faultThreads.begin(serverFaults), faultThreads.begin(partFaults))
+                  .join());
+      tryAwait(() -> books.deliveries.size() >= MIN_DELIVERIES);
+    } finally {
+      keepRunning.set(false);
+    }
+    for (CampaignNode node : environment.nodes()) {
+      books.attempt(node.name(), node.server()::awaitReady);
+    }
+    for (Future<Void> client : running) {
+      books.attempt("a client", client::get);
+    }
+  }
+
+  /** Waits for overdue orders to expire, and extends the rest so that none expires in the audit. */
+  private void awaitExpiry() {
+    Rows rows = environment.rows();
+    String overdue = "status = 'INVENTORY_RESERVED' AND expires_at < CURRENT_TIMESTAMP";
+    if (!tryAwait(() -> rows.count("SELECT COUNT(*) FROM customer_order WHERE " + overdue) == 0)) {
+      books.breaches.add("reservations do not end");
+    }
+    rows.run(
+        """
+        UPDATE customer_order SET expires_at = {ts '2999-12-31 00:00:00'}
+        WHERE status = 'INVENTORY_RESERVED'""");
+  }
+
+  /** Also checks for dead letters now, before the forged messages add expected ones. */
+  private void awaitIdle() {
+    Rows rows = environment.rows();
+    if (!tryAwait(
+        () ->
+            Set.copyOf(rows.run("SELECT message_id FROM inbox")).containsAll(books.deliveries)
+                && (books.refunds.isEmpty()
+                    || rows.count("SELECT COUNT(*) FROM refund WHERE status = 'PENDING'") == 0)
+                && (receiver.isEmpty()
+                    || rows.count("SELECT COUNT(*) FROM webhook_delivery WHERE ended_at IS NULL")
+                        == 0)
+                && rows.count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0)) {
+      books.breaches.add("deliveries or events do not come to rest");
+    }
+    environment.deadLetters().forEach(id -> books.breaches.add("letter " + id + " has died"));
+  }
+
+  private CampaignAudit audit(Map<String, Long> initialUnits) {
+    Set<String> forgedIds = books.forgedAfter.keySet();
+    tryAwait(() -> environment.deadLetters().containsAll(forgedIds));
+    tryAwait(() -> environment.queuedMessages() == 0);
+    tryAwait(() -> environment.inDoubt().isEmpty());
+    List<String> deadIds = environment.deadLetters();
+    Map<String, List<String>> events = environment.subscription().takeByOrder();
+    CampaignAudit audit = new CampaignAudit(books, environment.rows(), events);
+    audit.run(initialUnits);
+    if (disabledProtection.equals(Optional.of(Protection.OUTBOX_DUPLICATE_ID))) {
+      audit.eventsArriveOnce();
+    }
+    receiver.ifPresent(shop -> shop.audit(audit, events));
+    audit.also("nothing is in doubt", environment.nodes().size(), environment.inDoubt());
+    long waiting = environment.queuedMessages();
+    audit.also(
+        "no letter is left",
+        books.deliveries.size(),
+        waiting == 0 ? List.of() : List.of(waiting + " wait"));
+    audit.also(
+        "only forged letters are dead",
+        deadIds.size(),
+        deadIds.stream().filter(id -> !forgedIds.contains(id)).toList());
+    audit.also(
+        "all forged letters are dead",
+        forgedIds.size(),
+        forgedIds.stream().filter(id -> !deadIds.contains(id)).toList());
+    audit.also(
+        "each order was opened at the provider once",
+        books.requestedPayments.size(),
+        books.requestedPayments.stream()
+            .filter(order -> environment.provider().keys(order) > 1)
+            .toList());
+    audit.also("each refund is made once", books.refunds.size(), wrongRefunds());
+    return audit;
+  }
+
+  /** Describes each order whose refunded sum is wrong in the database or at the provider. */
+  private List<String> wrongRefunds() {
+    List<String> wrong = new ArrayList<>();
+    books.refunds.forEach(
+        (order, amount) -> {
+          long atProvider = environment.provider().refundedMinor(order);
+          long inDatabase =
+              environment
+                  .rows()
+                  .count("SELECT refunded_minor FROM customer_order WHERE id = ?", order);
+          if (atProvider != amount || inDatabase != amount) {
+            wrong.add(
+                "of order %s %d were to go back, %d went, and %d are counted"
+                    .formatted(order, amount, atProvider, inDatabase));
+          }
+        });
+    return wrong;
+  }
+
+  /** Returns false on a timeout instead of throwing, so that the audit can report the cause. */
+  private static boolean tryAwait(BooleanSupplier condition) {
+    try {
+      await()
+          .atMost(IDLE_TIMEOUT)
+          .pollInterval(Duration.ofSeconds(1))
+          .until(condition::getAsBoolean);
+      return true;
+    } catch (ConditionTimeoutException e) {
+      System.out.println("campaign: some things did not come to rest in time");
+      return false;
+    }
+  }
+
+  private static final class FaultThreads implements AutoCloseable {
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    CompletableFuture<Void> begin(Runnable work) {
+      return CompletableFuture.runAsync(work, threads);
+    }
+
+    @Override
+    public void close() {
+      threads.shutdownNow();
+    }
+  }
+}
