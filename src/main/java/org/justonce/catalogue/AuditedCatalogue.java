@@ -5,7 +5,7 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 
-/** The {@link Catalogue} for callers of API and console: what operators change is noted. */
+/** Wraps the {@link Catalogue} for API and console, and audits the changes that operators make. */
 @NodeSingleton
 public class AuditedCatalogue {
   private final Catalogue catalogue;
@@ -21,16 +21,16 @@ public class AuditedCatalogue {
     return audit.noting(
         AuditAction.PRODUCT_SAVED,
         command.sku(),
-        price(command),
+        describePrice(command),
         () -> catalogue.make(command),
-        isMade -> isMade);
+        wasCreated -> wasCreated);
   }
 
   public ProductResult put(PutProduct command) {
     return audit.noting(
         AuditAction.PRODUCT_SAVED,
         command.sku(),
-        price(command),
+        describePrice(command),
         () -> catalogue.put(command),
         result -> !(result instanceof ProductResult.Refused));
   }
@@ -53,7 +53,7 @@ public class AuditedCatalogue {
         MovementResult.Moved.class::isInstance);
   }
 
-  private static String price(PutProduct command) {
+  private static String describePrice(PutProduct command) {
     return command.priceMinor() + " " + command.currency() + " in minor units";
   }
 }

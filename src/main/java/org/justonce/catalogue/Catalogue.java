@@ -15,18 +15,18 @@ import org.justonce.platform.StoredInstant;
 import org.justonce.platform.StoredText;
 
 /**
- * Makes and changes products and moves their stock. A refusal is a result, given before anything
- * was changed, so the transaction that carries it can be committed.
+ * Creates and updates products and records their stock movements. A rejection is returned as a
+ * result before anything changes, so the caller's transaction can still commit.
  *
- * <p>One product is locked in each call. A lock that is not to be had in time is a {@link
- * jakarta.persistence.PersistenceException}: 503 {@code busy} to a client, redelivery to a broker.
+ * <p>Each call locks one product. A lock timeout throws {@link
+ * jakarta.persistence.PersistenceException}, which means 503 {@code busy} or a redelivery.
  */
 @ApplicationScoped
 @Transactional
 public class Catalogue {
 
-  /** On the shelf; far enough from what is stored that reserved pieces can always come back. */
-  private static final int MOST = 1_000_000_000;
+  /** Far enough below the column's maximum that reserved units can always be returned. */
+  private static final int MAX_AVAILABLE = 1_000_000_000;
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -44,19 +44,19 @@ public class Catalogue {
   }
 
   /**
-   * Makes the product, or gives it another name and price. Orders that were placed keep their
-   * price. A withdrawn product is sold again.
+   * Creates or updates the product. Existing orders keep their price. A withdrawn product is put on
+   * sale again.
    *
-   * <p>Of rivals that make one product, one makes it and the others change it.
+   * <p>If concurrent requests create the same product, one creates it and the others update it.
    *
    * <p>Transaction: required.
    */
   public ProductResult put(PutProduct command) {
     boolean isNew = make(command);
-    StockLevel before = level(command.sku());
+    StockLevel levelBefore = level(command.sku());
     Product product = lock(command.sku()).orElseThrow();
     if (isNew) {
-      return new ProductResult.Made(ProductView.of(product, before));
+      return new ProductResult.Created(ProductView.of(product, levelBefore));
     }
     if (!product.currency().equals(command.currency()) && level(command.sku()).reserved() > 0) {
       return new ProductResult.Refused(
@@ -65,15 +65,15 @@ public class Catalogue {
               "Orders in " + product.currency() + " wait for their payment."));
     }
     product.change(command);
-    return new ProductResult.Changed(ProductView.of(product, before));
+    return new ProductResult.Changed(ProductView.of(product, levelBefore));
   }
 
   /**
-   * Makes the product, unless there is one with this sku.
+   * Creates the product, unless its SKU exists.
    *
    * <p>Transaction: required.
    *
-   * @return whether this call made it
+   * @return whether this call created the product
    */
   public boolean make(PutProduct command) {
     return database.insertIfAbsent(
@@ -88,30 +88,28 @@ public class Catalogue {
   }
 
   /**
-   * Withdraws a product: it cannot be ordered any more. Orders that were placed are not affected,
-   * and it stays in the list.
+   * Takes a product off sale. It stays in the product list, and existing orders are not affected.
    *
    * <p>Transaction: required.
    */
   public ProductResult withdraw(String sku) {
     database.connect();
-    StockLevel before = level(sku);
+    StockLevel levelBefore = level(sku);
     Optional<Product> found = lock(sku);
     if (found.isEmpty()) {
       return new ProductResult.Refused(CatalogueProblem.notFound(sku));
     }
     Product product = found.get();
     product.withdraw(StoredInstant.now());
-    return new ProductResult.Changed(ProductView.of(product, before));
+    return new ProductResult.Changed(ProductView.of(product, levelBefore));
   }
 
   /**
-   * Counts pieces that came or went, once for each reference of a product, whoever tells of them
-   * and however often.
+   * Adds or removes stock, once per product and reference, however often the command is sent.
    *
    * <p>Transaction: required.
    *
-   * @param actor who says so, 1 to 64 characters
+   * @param actor the user or client that sent the command, 1 to 64 characters
    */
   public MovementResult move(MoveStock command, String actor) {
     database.connect();
@@ -120,17 +118,18 @@ public class Catalogue {
       return new MovementResult.Refused(CatalogueProblem.notFound(command.sku()));
     }
     Product product = found.get();
-    StockMovement known =
+    StockMovement existing =
         entityManager.find(
             StockMovement.class, new StockMovement.Key(command.sku(), command.reference()));
-    if (known != null) {
-      return known.quantity() == command.quantity()
-          ? new MovementResult.MovedBefore(known)
-          : new MovementResult.Refused(referenceUsed(known));
+    if (existing != null) {
+      return existing.quantity() == command.quantity()
+          ? new MovementResult.MovedBefore(existing)
+          : new MovementResult.Refused(referenceUsed(existing));
     }
-    long rest = (long) product.available() + command.quantity();
-    if (rest < 0 || rest > MOST) {
-      return new MovementResult.Refused(rest < 0 ? notEnough(product) : tooMany());
+    long newAvailable = (long) product.available() + command.quantity();
+    if (newAvailable < 0 || newAvailable > MAX_AVAILABLE) {
+      return new MovementResult.Refused(
+          newAvailable < 0 ? insufficientStock(product) : stockTooLarge());
     }
     product.move(command.quantity());
     StockMovement movement =
@@ -139,32 +138,34 @@ public class Catalogue {
     return new MovementResult.Moved(movement);
   }
 
-  private static Problem referenceUsed(StockMovement known) {
+  private static Problem referenceUsed(StockMovement existing) {
     return Problem.of(
         CatalogueProblem.MOVEMENT_REFERENCE_USED,
-        "The movement with this reference has the quantity " + known.quantity() + ".");
+        "The movement with this reference has the quantity " + existing.quantity() + ".");
   }
 
-  private static Problem notEnough(Product product) {
+  private static Problem insufficientStock(Product product) {
     return Problem.of(
         CatalogueProblem.INSUFFICIENT_INVENTORY,
         "Only " + product.available() + " of '" + product.sku() + "' are available.");
   }
 
-  private static Problem tooMany() {
+  private static Problem stockTooLarge() {
     return Problem.validation(
-        List.of(new FieldError("quantity", "range", "makes the stock larger than " + MOST)));
+        List.of(
+            new FieldError("quantity", "range", "makes the stock larger than " + MAX_AVAILABLE)));
   }
 
   private Optional<Product> lock(String sku) {
     return Optional.of(sku)
         .filter(StoredText.FORM.asMatchPredicate())
-        .map(known -> entityManager.find(Product.class, known, LockModeType.PESSIMISTIC_WRITE));
+        .map(
+            validSku ->
+                entityManager.find(Product.class, validSku, LockModeType.PESSIMISTIC_WRITE));
   }
 
   /**
-   * Asked before the product is locked, since it takes longer the more orders wait; null when there
-   * is none.
+   * Returns null for an unknown SKU. Slow with many unpaid orders, so best called before locking.
    */
   private StockLevel level(String sku) {
     return StoredText.FORM.matcher(sku).matches() ? levels.of(List.of(sku)).get(sku) : null;

@@ -6,7 +6,7 @@ import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
 
-/** Why a product or its stock cannot be what was asked for. */
+/** The problem types of requests about products and stock. */
 public enum CatalogueProblem implements ProblemType {
   PRODUCT_NOT_FOUND(
       "product-not-found",
@@ -49,7 +49,7 @@ public enum CatalogueProblem implements ProblemType {
     return Problem.of(PRODUCT_NOT_FOUND, "No product has the sku '" + sku + "'.");
   }
 
-  /** The pages of these problems. */
+  /** Registers these problem types for their documentation pages. */
   @ApplicationScoped
   public static class Catalog implements ProblemCatalog {
     @Override

@@ -9,7 +9,7 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
 import org.justonce.platform.Log;
 
-/** Tells whoever has started an installation without products how to make the first one. */
+/** Logs at startup how to create the first product, if the catalogue is empty. */
 @Singleton
 @Startup
 @DependsOn("SchemaMigration")
@@ -21,16 +21,16 @@ public class FirstProduct {
   @Inject private ProductQueries products;
 
   @PostConstruct
-  void tell() {
-    if (isMissing()) {
+  void logHint() {
+    if (isCatalogueEmpty()) {
       LOG.info(
           "There are no products. To sell from stock, make the first one in the console"
               + " under Products, or with PUT /api/v1/products/{sku}");
     }
   }
 
-  /** A database that does not answer now is no reason not to start. */
-  private boolean isMissing() {
+  /** Ignores database failures, because a hint must not prevent the start. */
+  private boolean isCatalogueEmpty() {
     try {
       return products.isEmpty();
     } catch (RuntimeException e) {

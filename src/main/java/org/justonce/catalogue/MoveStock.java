@@ -10,26 +10,26 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
 /**
- * The command to add pieces to the stock, or to take them away.
+ * The command to add units to the stock of a product, or to remove units.
  *
  * @param sku 1 to 64 characters
- * @param quantity below 0 for pieces that have gone; never 0; at most {@value #MOST} either way
- * @param reference tells the movement from others of the product: 1 to 255 characters, such as the
- *     number of a delivery
- * @param reason for people, 1 to 1024 characters; null for none
+ * @param quantity negative to remove units; never 0; at most {@value #MAX_QUANTITY} in either
+ *     direction
+ * @param reference identifies the movement among the product's movements, such as the number of a
+ *     delivery; 1 to 255 characters
+ * @param reason free text of 1 to 1024 characters, or null
  */
 public record MoveStock(
-    @NotNull @Size(min = 1, max = PutProduct.MAX_SKU) @StoredText String sku,
-    @Min(-MoveStock.MOST) @Max(MoveStock.MOST) int quantity,
+    @NotNull @Size(min = 1, max = PutProduct.MAX_SKU_LENGTH) @StoredText String sku,
+    @Min(-MoveStock.MAX_QUANTITY) @Max(MoveStock.MAX_QUANTITY) int quantity,
     @NotNull @Size(min = 1, max = 255) @StoredText String reference,
     @Size(min = 1, max = 1024) @StoredText String reason) {
 
-  static final int MOST = 1_000_000_000;
+  static final int MAX_QUANTITY = 1_000_000_000;
 
   /**
-   * Reads the command.
+   * Parses and validates the command for the product with the given SKU.
    *
-   * @param sku from the path of the request
    * @throws ProblemException 422 {@code validation-failed}
    */
   public static MoveStock read(String sku, RequestDocument document) {

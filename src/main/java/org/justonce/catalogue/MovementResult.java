@@ -2,13 +2,13 @@ package org.justonce.catalogue;
 
 import org.justonce.platform.Problem;
 
-/** How a movement of the stock ended. */
+/** The result of a {@link MoveStock} command. */
 public sealed interface MovementResult {
 
-  /** The pieces are counted. */
+  /** The stock was changed. */
   record Moved(StockMovement movement) implements MovementResult {}
 
-  /** The same movement was counted before, and not again. */
+  /** The same movement was recorded earlier, and was not applied again. */
   record MovedBefore(StockMovement movement) implements MovementResult {}
 
   /** Nothing was changed. */

@@ -1,13 +1,13 @@
 package org.justonce.catalogue;
 
 /**
- * What is to become of one product among many. What is null stays as it is.
+ * The change of one product in a bulk update. A null field leaves the product's value unchanged.
  *
  * @param sku 1 to 64 characters
- * @param currency of the price; a product that has another one keeps both
- * @param priceMinor of one piece, in minor units
- * @param count of the stock
- * @param withdrawn whether it is sold no more
+ * @param currency the currency of the price; a product in another currency keeps its price
+ * @param priceMinor the price of one unit, in minor units
+ * @param count the new stock count
+ * @param withdrawn whether the product is taken off sale
  */
 public record ProductChange(
     String sku,
@@ -19,18 +19,17 @@ public record ProductChange(
     Boolean trackStock) {
 
   /**
-   * A stock count, as the difference that it made when it was read: so later sales and deliveries
-   * keep their effect.
+   * A stock count, expressed as a difference from the stock at the time when the file was read, so
+   * that later sales and deliveries keep their effect.
    *
-   * @param units how many more were found, below 0 for fewer
-   * @param figure as the file has it, below 0 (bitwise complement) if it includes reserved units;
-   *     null if an earlier release has read it
+   * @param delta the counted units minus the units in stock at that time
+   * @param reportedQuantity the quantity in the file, or its bitwise complement if it includes
+   *     reserved units; null if an earlier release read the file
    * @param countedBefore {@link Product#counted} at that time
    */
-  public record Count(int units, Integer figure, long countedBefore) {}
+  public record Count(int delta, Integer reportedQuantity, long countedBefore) {}
 
-  /** Whether it says all that a product needs. */
-  boolean isWhole() {
+  boolean canCreateProduct() {
     return name != null && priceMinor != null;
   }
 }

@@ -1,9 +1,9 @@
 package org.justonce.catalogue;
 
 /**
- * Which products are looked for: those that meet all that is not null.
+ * The criteria of a product search. A null criterion matches every product.
  *
- * @param text stands in the sku or in the name, in capitals or small letters
- * @param withdrawn whether they were withdrawn
+ * @param text a substring of the SKU or the name, ignoring case
+ * @param withdrawn true for withdrawn products only, false for products on sale only
  */
 public record ProductFilter(String text, Boolean withdrawn) {}

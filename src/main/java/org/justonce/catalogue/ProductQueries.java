@@ -16,7 +16,7 @@ import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.StoredText;
 
-/** What there is to read of products. Changes nothing, locks nothing. */
+/** Read-only queries for products and their stock. They take no locks. */
 @ApplicationScoped
 @Transactional
 public class ProductQueries {
@@ -41,31 +41,31 @@ public class ProductQueries {
     database.connect();
     return Optional.of(sku)
         .filter(StoredText.FORM.asMatchPredicate())
-        .map(known -> entityManager.find(Product.class, known))
+        .map(validSku -> entityManager.find(Product.class, validSku))
         .flatMap(product -> views(List.of(product)).stream().findFirst());
   }
 
-  /** The products with these skus, by them; unknown ones are left out. Transaction: required. */
+  /** Returns the existing products among these SKUs, keyed by SKU. Transaction: required. */
   public Map<String, Product> named(Collection<String> skus) {
     database.connect();
-    List<String> possible =
+    List<String> validSkus =
         skus.stream().filter(StoredText.FORM.asMatchPredicate()).distinct().toList();
-    if (possible.isEmpty()) {
+    if (validSkus.isEmpty()) {
       return Map.of();
     }
     return entityManager
         .createQuery("SELECT p FROM Product p WHERE p.sku IN :skus", Product.class)
-        .setParameter("skus", possible)
+        .setParameter("skus", validSkus)
         .getResultStream()
         .collect(Collectors.toMap(Product::sku, Function.identity()));
   }
 
   /**
-   * A page of products by their skus.
+   * Returns a page of products, ordered by SKU.
    *
    * <p>Transaction: required.
    *
-   * @param after the sku of the last product of the page before; null for the first page
+   * @param after the last SKU of the previous page; null for the first page
    * @param limit at least 1
    */
   public List<ProductView> list(ProductFilter filter, String after, int limit) {
@@ -81,22 +81,21 @@ public class ProductQueries {
     return views(query.orderBy("p.sku").after(after).entities(entityManager, Product.class, limit));
   }
 
-  /** A product that was deleted by hand in between is left out. */
+  /** Adds the stock levels, and omits a product whose row was deleted since it was read. */
   private List<ProductView> views(List<Product> products) {
-    Map<String, StockLevel> found = levels.of(products.stream().map(Product::sku).toList());
+    Map<String, StockLevel> levelsBySku = levels.of(products.stream().map(Product::sku).toList());
     return products.stream()
-        .filter(product -> found.containsKey(product.sku()))
-        .map(product -> ProductView.of(product, found.get(product.sku())))
+        .filter(product -> levelsBySku.containsKey(product.sku()))
+        .map(product -> ProductView.of(product, levelsBySku.get(product.sku())))
         .toList();
   }
 
   /**
-   * A page of what came and went of a product otherwise than by orders, newest first; empty when
-   * there is no such product.
+   * Returns a page of a product's stock movements, newest first; empty for an unknown product.
    *
    * <p>Transaction: required.
    *
-   * @param after the id of the last movement of the page before; null for the first page
+   * @param after the id of the last movement of the previous page; null for the first page
    * @param limit at least 1
    */
   public Optional<List<StockMovement>> movements(String sku, String after, int limit) {
@@ -112,7 +111,7 @@ public class ProductQueries {
             .entities(entityManager, StockMovement.class, limit));
   }
 
-  /** Whether there is anything to sell. Transaction: required. */
+  /** Whether the catalogue has no products. Transaction: required. */
   public boolean isEmpty() {
     database.connect();
     return entityManager
@@ -122,13 +121,13 @@ public class ProductQueries {
         .isEmpty();
   }
 
-  /** Where the units of these products are. Transaction: required. */
+  /** Returns the stock levels of these products, keyed by SKU. Transaction: required. */
   public Map<String, StockLevel> levels(Collection<String> skus) {
     database.connect();
     return levels.of(skus);
   }
 
-  /** A page of all skus; the first one is behind the empty text. Transaction: required. */
+  /** Returns the SKUs that follow {@code after}, or the first for "". Transaction: required. */
   public List<String> skus(String after, int limit) {
     database.connect();
     return entityManager

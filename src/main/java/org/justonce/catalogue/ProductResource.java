@@ -32,18 +32,19 @@ import org.justonce.platform.PageLimit;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.Roles;
 
-/** Products and their stock: whoever has a key reads them, the catalogue's clients change them. */
+/** The REST resource for products and their stock movements. */
 @Path("/v1/products")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 @RolesAllowed({Roles.CATALOGUE, Roles.OPS})
 public class ProductResource {
 
-  /** It may hold a slash, percent-encoded or not. */
-  private static final String SKU = "{sku: .+}";
+  /** An SKU may contain slashes, percent-encoded or not. */
+  private static final String SKU_TEMPLATE = "{sku: .+}";
 
-  /** Finds the skus that would be another path if their slashes were not encoded. */
-  private static final Pattern AMBIGUOUS = Pattern.compile("(^|/)\\.{0,2}(/|$)|/stock-movements$");
+  /** Matches SKUs that would address another resource if their slashes were not encoded. */
+  private static final Pattern AMBIGUOUS_SKU =
+      Pattern.compile("(^|/)\\.{0,2}(/|$)|/stock-movements$");
 
   @Inject private AuditedCatalogue catalogue;
   @Inject private ProductQueries queries;
@@ -62,45 +63,45 @@ public class ProductResource {
     String text = QueryParameter.text("search", search);
     Boolean isWithdrawn = QueryParameter.truth("withdrawn", withdrawn);
     int size = PageLimit.read(limit);
-    String place = QueryParameter.cursor(after, TextCursor::decode);
-    List<ProductView> found = queries.list(new ProductFilter(text, isWithdrawn), place, size + 1);
+    String cursor = QueryParameter.cursor(after, TextCursor::decode);
+    List<ProductView> found = queries.list(new ProductFilter(text, isWithdrawn), cursor, size + 1);
     return ListAnswer.of(
         uri, found, size, ProductView::json, last -> TextCursor.encode(last.sku()));
   }
 
   /** 200 with the product; 404. */
   @GET
-  @Path(SKU)
+  @Path(SKU_TEMPLATE)
   @RolesAllowed({Roles.CATALOGUE, Roles.OPS, Roles.ORDERS, Roles.PAYMENTS, Roles.PAYMENTS_IN})
   public Response read(@PathParam("sku") String sku) {
     return queries
-        .find(whole(sku))
+        .find(requireUntruncated(sku))
         .map(product -> Response.ok(product.json()).build())
         .orElseGet(() -> CatalogueProblem.notFound(sku).toResponse());
   }
 
-  /** 201 with Location and the new product, 200 with the changed one; 409, 422. */
+  /** 201 with Location for a new product, 200 for an updated product; 409, 422. */
   @PUT
-  @Path(SKU)
+  @Path(SKU_TEMPLATE)
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response put(@PathParam("sku") String sku, RequestDocument body) {
-    return answer(catalogue.put(PutProduct.read(whole(sku), body)));
+    return toResponse(catalogue.put(PutProduct.read(requireUntruncated(sku), body)));
   }
 
   /** 200 with the product, also when it was withdrawn before; 404. */
   @DELETE
-  @Path(SKU)
+  @Path(SKU_TEMPLATE)
   @Idempotent
   public Response withdraw(@PathParam("sku") String sku) {
-    return answer(catalogue.withdraw(whole(sku)));
+    return toResponse(catalogue.withdraw(requireUntruncated(sku)));
   }
 
-  private Response answer(ProductResult result) {
-    if (result instanceof ProductResult.Made made) {
+  private Response toResponse(ProductResult result) {
+    if (result instanceof ProductResult.Created created) {
       return Response.status(Response.Status.CREATED)
-          .header(HttpHeaders.LOCATION, path(made.product().sku()))
-          .entity(made.product().json())
+          .header(HttpHeaders.LOCATION, path(created.product().sku()))
+          .entity(created.product().json())
           .build();
     }
     if (result instanceof ProductResult.Changed changed) {
@@ -111,14 +112,15 @@ public class ProductResource {
 
   /** 200 with a page of movements, newest first; 400, 404. */
   @GET
-  @Path(SKU + "/stock-movements")
+  @Path(SKU_TEMPLATE + "/stock-movements")
   public Response movements(
       @PathParam("sku") String sku,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     int size = PageLimit.read(limit);
-    String place = QueryParameter.cursor(after, TextCursor::decode);
-    Optional<List<StockMovement>> found = queries.movements(whole(sku), place, size + 1);
+    String cursor = QueryParameter.cursor(after, TextCursor::decode);
+    Optional<List<StockMovement>> found =
+        queries.movements(requireUntruncated(sku), cursor, size + 1);
     if (found.isEmpty()) {
       return CatalogueProblem.notFound(sku).toResponse();
     }
@@ -126,30 +128,31 @@ public class ProductResource {
         uri, found.get(), size, StockMovement::json, last -> TextCursor.encode(last.id()));
   }
 
-  /** 201 with the movement, 200 when it was counted before; 404, 409, 422. */
+  /** 201 with the movement, or 200 if it was already recorded; 404, 409, 422. */
   @POST
-  @Path(SKU + "/stock-movements")
+  @Path(SKU_TEMPLATE + "/stock-movements")
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response move(@PathParam("sku") String sku, RequestDocument body) {
     MovementResult result =
-        catalogue.move(MoveStock.read(whole(sku), body), request.getUserPrincipal().getName());
+        catalogue.move(
+            MoveStock.read(requireUntruncated(sku), body), request.getUserPrincipal().getName());
     if (result instanceof MovementResult.Moved moved) {
       return Response.status(Response.Status.CREATED).entity(moved.movement().json()).build();
     }
-    if (result instanceof MovementResult.MovedBefore before) {
-      return Response.ok(before.movement().json()).build();
+    if (result instanceof MovementResult.MovedBefore duplicate) {
+      return Response.ok(duplicate.movement().json()).build();
     }
     return ((MovementResult.Refused) result).problem().toResponse();
   }
 
   /**
-   * The sku of the path, which holds all that the caller has written.
+   * Returns the SKU from the path, after checking that JAX-RS has not truncated it.
    *
-   * @throws ProblemException 400 {@code invalid-parameter} when something was cut off: what follows
-   *     a bare semicolon is a parameter of the path, and the rest may be another product
+   * @throws ProblemException 400 {@code invalid-parameter} for an unencoded semicolon, which starts
+   *     a matrix parameter and could leave the SKU of another product
    */
-  private String whole(String sku) {
+  private String requireUntruncated(String sku) {
     if (request.getRequestURI().indexOf(';') >= 0) {
       throw new ProblemException(
           CommonProblem.INVALID_PARAMETER, "A semicolon in the path must be percent-encoded.");
@@ -164,7 +167,7 @@ public class ProductResource {
   private String path(String sku) {
     return UriBuilder.fromPath(path())
         .path("{sku}")
-        .build(new Object[] {sku}, AMBIGUOUS.matcher(sku).find())
+        .build(new Object[] {sku}, AMBIGUOUS_SKU.matcher(sku).find())
         .toString()
         .replace(";", "%3B");
   }

@@ -2,13 +2,13 @@ package org.justonce.catalogue;
 
 import org.justonce.platform.Problem;
 
-/** How a change of a product ended. */
+/** The result of creating, updating or withdrawing a product. */
 public sealed interface ProductResult {
 
-  /** There was no such product before. */
-  record Made(ProductView product) implements ProductResult {}
+  /** The product was created. */
+  record Created(ProductView product) implements ProductResult {}
 
-  /** The product is now as was asked for, or was so already. */
+  /** The existing product has the requested state, possibly without any change. */
   record Changed(ProductView product) implements ProductResult {}
 
   /** Nothing was changed. */

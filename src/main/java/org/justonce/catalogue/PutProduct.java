@@ -12,38 +12,36 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
 /**
- * The command to make a product, or to change it.
+ * The command to create or update a product.
  *
  * @param sku 1 to 64 characters
- * @param name for people, 1 to 255 characters
+ * @param name the display name, 1 to 255 characters
  * @param currency an ISO 4217 code
- * @param priceMinor of one piece, in minor units of the currency; 0 to {@value #MAX_PRICE}
- * @param trackStock null leaves it as it is, which is true for a new product
+ * @param priceMinor the unit price in minor units of the currency; 0 to {@value #MAX_PRICE}
+ * @param trackStock whether orders use up stock; null keeps the value, which is initially true
  */
 public record PutProduct(
-    @NotNull @Size(min = 1, max = PutProduct.MAX_SKU) @StoredText String sku,
+    @NotNull @Size(min = 1, max = PutProduct.MAX_SKU_LENGTH) @StoredText String sku,
     @NotNull @Size(min = 1, max = 255) @StoredText String name,
     @NotNull @Size(min = 1, max = 3) @CurrencyCode String currency,
     @Min(0) @Max(PutProduct.MAX_PRICE) long priceMinor,
     Boolean trackStock) {
 
-  private static final Pattern RESERVED = Pattern.compile("(import|export)(/.*)?", Pattern.DOTALL);
+  private static final Pattern RESERVED_SKU =
+      Pattern.compile("(import|export)(/.*)?", Pattern.DOTALL);
 
-  /** Of a sku, in characters. */
-  public static final int MAX_SKU = 64;
+  public static final int MAX_SKU_LENGTH = 64;
 
-  /** In minor units. */
   public static final long MAX_PRICE = 1_000_000_000_000L;
 
-  /** Whether the API means something else by it, so that a product of this name is out of reach. */
+  /** Whether the SKU collides with the API's import or export path. */
   public static boolean isReserved(String sku) {
-    return sku != null && RESERVED.matcher(sku).matches();
+    return sku != null && RESERVED_SKU.matcher(sku).matches();
   }
 
   /**
-   * Reads the command.
+   * Parses and validates the command for the product with the given SKU.
    *
-   * @param sku from the path of the request
    * @throws ProblemException 422 {@code validation-failed}
    */
   public static PutProduct read(String sku, RequestDocument document) {

@@ -14,11 +14,11 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
-/** Turns stock counts into movements, each count once. The caller has locked the products. */
+/** Applies imported stock counts as movements, once each. The caller must lock the products. */
 record StockCounts(Database database) {
-  private record Shelf(
+  private record StockRow(
       String sku, int available, long counted, Integer lastCount, Instant countedAt) {
-    Shelf(ResultSet row) throws SQLException {
+    StockRow(ResultSet row) throws SQLException {
       this(
           row.getString(1),
           row.getInt(2),
@@ -27,46 +27,48 @@ record StockCounts(Database database) {
           StoredInstant.of(row.getTimestamp(5)));
     }
 
-    /** Less what other counts have added since it was read. No more is taken than is there. */
-    int movement(ProductChange.Count count, Instant sentAt) {
-      if (count.figure() == null) {
-        return Math.max(-available, count.units());
+    /** Subtracts the effect of counts applied since the file was read. Stock never goes below 0. */
+    int unitsToMove(ProductChange.Count count, Instant sentAt) {
+      if (count.reportedQuantity() == null) {
+        return Math.max(-available, count.delta());
       }
-      boolean isRepeated = count.figure().equals(lastCount) && !countedAt.isBefore(sentAt);
+      boolean isRepeated =
+          count.reportedQuantity().equals(lastCount) && !countedAt.isBefore(sentAt);
       return isRepeated
           ? 0
           : Math.toIntExact(
-              Math.max(-available, count.units() - (counted - count.countedBefore())));
+              Math.max(-available, count.delta() - (counted - count.countedBefore())));
     }
   }
 
-  /** Applies the counts, which are by sku; but not over one that was sent later. */
-  void apply(Map<String, ProductChange.Count> counts, ManyProducts.Source source) {
-    if (counts.isEmpty()) {
+  /** Applies the counts, except to products that already have a count from a later upload. */
+  void apply(Map<String, ProductChange.Count> countsBySku, ProductBatchWriter.Source source) {
+    if (countsBySku.isEmpty()) {
       return;
     }
-    String shelves =
+    String sql =
         "SELECT sku, available, counted, last_count, counted_at FROM product WHERE sku IN (%s) AND (count_sent_at IS NULL OR count_sent_at <= ?)"
-            .formatted(String.join(", ", Collections.nCopies(counts.size(), "?")));
+            .formatted(String.join(", ", Collections.nCopies(countsBySku.size(), "?")));
     Timestamp now = Timestamp.from(StoredInstant.now());
-    Timestamp sent = Timestamp.from(source.sentAt());
+    Timestamp sentAt = Timestamp.from(source.sentAt());
     List<Object[]> products = new ArrayList<>();
     List<Object[]> movements = new ArrayList<>();
-    for (Shelf shelf :
+    for (StockRow stock :
         database.read(
-            new SqlQuery<>(shelves, Shelf::new),
-            Stream.<Object>concat(counts.keySet().stream(), Stream.of(sent)).toArray())) {
-      ProductChange.Count count = counts.get(shelf.sku());
-      int units = shelf.movement(count, source.sentAt());
-      products.add(new Object[] {units, units, units, count.figure(), now, sent, shelf.sku()});
+            new SqlQuery<>(sql, StockRow::new),
+            Stream.<Object>concat(countsBySku.keySet().stream(), Stream.of(sentAt)).toArray())) {
+      ProductChange.Count count = countsBySku.get(stock.sku());
+      int units = stock.unitsToMove(count, source.sentAt());
+      products.add(
+          new Object[] {units, units, units, count.reportedQuantity(), now, sentAt, stock.sku()});
       if (units != 0) {
         movements.add(
             new Object[] {
-              shelf.sku(),
+              stock.sku(),
               source.reference(),
               Identifiers.next(),
               units,
-              shelf.available() + units,
+              stock.available() + units,
               source.actor(),
               now
             });

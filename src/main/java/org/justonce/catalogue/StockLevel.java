@@ -1,11 +1,11 @@
 package org.justonce.catalogue;
 
 /**
- * Where the pieces of a product are at one moment: what has ever come in less what has gone out
- * otherwise than by orders is the sum of the three.
+ * The stock of a product at one moment. Orders move units between the three quantities, and only
+ * stock movements change their sum.
  *
- * @param available can be ordered
- * @param reserved by orders that wait for their payment
- * @param sold by paid orders
+ * @param available the units that can be ordered
+ * @param reserved the units of unpaid orders
+ * @param sold the units of paid orders
  */
 public record StockLevel(long available, long reserved, long sold) {}

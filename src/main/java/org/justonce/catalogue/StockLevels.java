@@ -3,14 +3,14 @@ package org.justonce.catalogue;
 import java.util.Collection;
 import java.util.Map;
 
-/** Knows where pieces are; implemented by whoever takes orders for them. */
+/** Provides stock levels. The order side implements it, as it knows the reserved and sold units. */
 public interface StockLevels {
 
   /**
-   * The levels of the products with these skus; unknown skus are left out. All are of one moment.
-   * On Derby each is of its own, and may count a payment that is not committed yet.
+   * Returns the stock levels by SKU, without unknown SKUs. They are one consistent snapshot, except
+   * on Derby, where each level is read separately and may include an uncommitted payment.
    *
-   * <p>Transaction: mandatory; what it has changed and flushed counts.
+   * <p>Transaction: mandatory; its flushed changes are included.
    */
   Map<String, StockLevel> of(Collection<String> skus);
 }

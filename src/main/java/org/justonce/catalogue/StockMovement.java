@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.justonce.application.json.NullableText;
 import org.justonce.platform.Identifiers;
 
-/** Pieces that came or went otherwise than by an order. Written once. */
+/** An immutable record of a stock change that no order caused, such as a delivery or a count. */
 @Entity
 @Table(name = "stock_movement")
 @IdClass(StockMovement.Key.class)
@@ -40,10 +40,7 @@ public class StockMovement {
   /** For JPA. */
   protected StockMovement() {}
 
-  /**
-   * @param available pieces after it
-   * @param actor who says so
-   */
+  /** Creates a movement after which {@code available} units are in stock. */
   StockMovement(MoveStock command, int available, String actor, Instant occurredAt) {
     this.sku = command.sku();
     this.reference = command.reference();
@@ -55,7 +52,7 @@ public class StockMovement {
     this.occurredAt = occurredAt;
   }
 
-  /** As the API shows it. */
+  /** The API representation. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("sku", sku)
@@ -68,7 +65,7 @@ public class StockMovement {
         .build();
   }
 
-  /** Its place among the movements of its product: later ones have greater ids. */
+  /** Orders the movements of a product: a later movement has a greater id. */
   public String id() {
     return id;
   }
@@ -97,7 +94,7 @@ public class StockMovement {
     return occurredAt;
   }
 
-  /** The primary key, as JPA wants it. */
+  /** The composite primary key. */
   public static class Key implements Serializable {
 
     private static final long serialVersionUID = 1L;

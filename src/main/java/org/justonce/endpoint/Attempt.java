@@ -10,11 +10,11 @@ import java.util.Objects;
 import org.justonce.application.json.NullableText;
 
 /**
- * One try to deliver an event.
+ * One attempt to deliver an event to a webhook endpoint.
  *
- * @param status of the answer; null when there was none
- * @param answer the first kilobyte of its body, as text; without a status, why there was none
- * @param retryAfter how long the endpoint has asked to be left alone; it is not stored
+ * @param status the HTTP status; null if there was no response
+ * @param answer the first kilobyte of the response body, or the reason why there was no response
+ * @param retryAfter the delay that the endpoint requested with {@code Retry-After}; not stored
  */
 public record Attempt(
     String id,
@@ -30,11 +30,12 @@ public record Attempt(
     this(id, eventId, triedAt, durationMs, status, answer, Duration.ZERO);
   }
 
+  /** Whether the endpoint accepted the event. */
   public boolean isTaken() {
     return status != null && status / 100 == 2;
   }
 
-  /** No answer, or one that says nothing of the event: too many requests, or a proxy's error. */
+  /** Whether the failure is unrelated to the event: no response, a rate limit or a proxy error. */
   boolean looksLikeAnOutage() {
     return status == null || status == 429 || (status >= 502 && status <= 504);
   }
@@ -43,7 +44,7 @@ public record Attempt(
     return Objects.equals(status, 410);
   }
 
-  /** As the API shows it. */
+  /** The API representation. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("id", id)

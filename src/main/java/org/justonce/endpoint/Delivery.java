@@ -9,14 +9,14 @@ import java.time.Instant;
 import org.justonce.application.json.NullableText;
 
 /**
- * One event for one endpoint.
+ * The delivery of one event to one webhook endpoint.
  *
- * @param stream the id of its order; of a test event, its own
+ * @param stream the id of the event's order; for a test event, the id of the event
  * @param payload the body that is sent
- * @param tries that have begun since it was last put in line
- * @param dueAt when a tried one is tried next
- * @param waitingSince null when it has ended
- * @param endedAt null while it waits
+ * @param tries the number of attempts started since the event was last queued
+ * @param dueAt the earliest time of the next attempt
+ * @param waitingSince when the event was queued; null once the delivery has ended
+ * @param endedAt null while the delivery is pending
  */
 public record Delivery(
     String eventId,
@@ -30,29 +30,28 @@ public record Delivery(
     Instant waitingSince,
     Instant endedAt) {
 
-  /** The type of the event that is sent on request. It is tried once. */
-  static final String TEST = "endpoint.test";
+  /** A test event is sent on request, and never retried. */
+  static final String TEST_EVENT_TYPE = "endpoint.test";
 
-  static final String COLUMNS =
+  static final String SELECT =
       """
       SELECT event_id, stream, sequence, type, payload, state, tries, due_at, waiting_since, ended_at
       FROM webhook_delivery""";
 
-  /** What has become of it. */
+  /** The state that the API shows: pending, accepted by the endpoint, or given up. */
   public enum State {
     WAITING,
     TAKEN,
-    /** It was given up. */
     FAILED
   }
 
-  /** Where it stands in the line of its endpoint. */
+  /** The stored state, which divides {@link State#WAITING} into three steps. */
   public enum Step {
-    /** Its turn comes as soon as there is room. */
+    /** Ready to be sent as soon as the endpoint has capacity. */
     NEW,
-    /** It is being sent, or pauses after a failure. */
+    /** Being sent, or in backoff after a failed attempt. */
     TRIED,
-    /** An earlier event of its order waits. It is new again when that one ends. */
+    /** Blocked by an earlier event of the same order; becomes {@link #NEW} when that event ends. */
     BEHIND,
     TAKEN,
     FAILED
@@ -67,9 +66,9 @@ public record Delivery(
         row.getString("payload"),
         Step.valueOf(row.getString("state")),
         row.getInt("tries"),
-        Columns.instant(row, "due_at"),
-        Columns.instant(row, "waiting_since"),
-        Columns.instant(row, "ended_at"));
+        Timestamps.instant(row, "due_at"),
+        Timestamps.instant(row, "waiting_since"),
+        Timestamps.instant(row, "ended_at"));
   }
 
   public State state() {
@@ -85,16 +84,16 @@ public record Delivery(
     return isTest() ? null : stream;
   }
 
-  /** Not before then; null unless it was tried and waits. */
+  /** The earliest time of the next retry; null unless the step is {@link Step#TRIED}. */
   public Instant nextTryAt() {
     return step == Step.TRIED ? dueAt : null;
   }
 
   boolean isTest() {
-    return type.equals(TEST);
+    return type.equals(TEST_EVENT_TYPE);
   }
 
-  /** As the API shows it. */
+  /** The API representation. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("eventId", eventId)
@@ -102,9 +101,9 @@ public record Delivery(
         .add("orderId", NullableText.of(orderId()))
         .add("state", state().name())
         .add("tries", tries)
-        .add("waitingSince", Columns.json(waitingSince))
-        .add("nextTryAt", Columns.json(nextTryAt()))
-        .add("endedAt", Columns.json(endedAt))
+        .add("waitingSince", Timestamps.json(waitingSince))
+        .add("nextTryAt", Timestamps.json(nextTryAt()))
+        .add("endedAt", Timestamps.json(endedAt))
         .add("body", payload)
         .build();
   }

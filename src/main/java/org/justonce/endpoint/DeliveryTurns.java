@@ -15,18 +15,19 @@ import org.justonce.platform.Log;
 import org.justonce.platform.SqlQuery;
 
 /**
- * The database's part of delivering: who has work, what came of tries, and what is tried next.
+ * The database transactions of webhook delivery. A turn is one transaction for one endpoint, which
+ * records its finished attempts and claims its next deliveries.
  *
- * <p>An event is claimed only when no earlier one of its order waits, so the order holds whichever
- * nodes send, pause or die. A claim whose node has died ends by the database's clock.
+ * <p>An event is claimed only if no earlier event of its order is pending, so events stay in
+ * sequence across nodes. The claim of a crashed node expires by the database's clock.
  */
 @ApplicationScoped
 class DeliveryTurns {
 
   private static final Log LOG = Log.of(DeliveryTurns.class);
 
-  /** Read beyond the room, since some will have to step behind others. */
-  private static final int SPARE = 32;
+  /** Read in addition, because some candidates will be blocked by earlier events. */
+  private static final int EXTRA_CANDIDATES = 32;
 
   private static final String FIRST_DUE =
       "(SELECT MIN(d.due_at) FROM webhook_delivery d WHERE d.endpoint_id = e.id AND d.state = '%s')";
@@ -40,13 +41,13 @@ class DeliveryTurns {
     this.database = database;
   }
 
-  /** What an enabled endpoint could be sent now. */
-  record Work(
-      String endpointId, int failures, boolean isDown, boolean hasFresh, boolean hasRetries) {}
+  /** The health of an enabled endpoint, and whether new events or retries are due for it. */
+  record Backlog(
+      String endpointId, int failures, boolean isDown, boolean hasNew, boolean hasRetries) {}
 
-  /** Of each enabled endpoint. Transaction: a new one. */
+  /** Returns the backlog of each enabled endpoint. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  List<Work> look() {
+  List<Backlog> findBacklogs() {
     String sql =
         """
         SELECT e.id, e.failures, e.paused_until, %s AS fresh, %s AS retry, CURRENT_TIMESTAMP AS seen_at
@@ -55,56 +56,61 @@ class DeliveryTurns {
                 FIRST_DUE.formatted("NEW"),
                 FIRST_DUE.formatted("TRIED"),
                 database.withoutWaiting());
-    return database.read(new SqlQuery<>(sql, DeliveryTurns::work));
+    return database.read(new SqlQuery<>(sql, DeliveryTurns::toBacklog));
   }
 
-  private static Work work(ResultSet row) throws SQLException {
-    Instant now = Columns.instant(row, "seen_at");
-    Instant pausedUntil = Columns.instant(row, "paused_until");
-    Instant retry = Columns.instant(row, "retry");
-    boolean isOpen = pausedUntil == null || !pausedUntil.isAfter(now);
-    return new Work(
+  private static Backlog toBacklog(ResultSet row) throws SQLException {
+    Instant now = Timestamps.instant(row, "seen_at");
+    Instant pausedUntil = Timestamps.instant(row, "paused_until");
+    Instant nextRetryAt = Timestamps.instant(row, "retry");
+    boolean isReady = pausedUntil == null || !pausedUntil.isAfter(now);
+    return new Backlog(
         row.getString("id"),
         row.getInt("failures"),
         pausedUntil != null,
-        isOpen && row.getTimestamp("fresh") != null,
-        isOpen && retry != null && !retry.isAfter(now));
+        isReady && row.getTimestamp("fresh") != null,
+        isReady && nextRetryAt != null && !nextRetryAt.isAfter(now));
   }
 
   /**
-   * Records tries that are over, and claims the next ones. Recording a try again changes nothing.
+   * Records finished attempts, idempotently, and claims the next deliveries.
    *
    * <p>Transaction: a new one.
    *
-   * @return empty when another holds the endpoint, whose node may be paused; nothing was done
+   * @return the claimed deliveries; empty, with no change, if another transaction has locked the
+   *     endpoint
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  Optional<List<Sending>> turn(
-      String endpointId, List<Sending.Done> done, DeliveryWindow room, DeliveryRules rules) {
-    EndpointRows endpoints = new EndpointRows(database);
-    Optional<EndpointRows.Locked> locked = endpoints.lockIfFree(endpointId);
+  Optional<List<ClaimedDelivery>> recordAndClaim(
+      String endpointId,
+      List<ClaimedDelivery.Result> results,
+      DeliveryWindow window,
+      DeliveryRules rules) {
+    EndpointStore endpoints = new EndpointStore(database);
+    Optional<EndpointStore.Locked> locked = endpoints.tryLock(endpointId);
     if (locked.isEmpty() && endpoints.where("e.id = ?", endpointId).isEmpty()) {
       return Optional.of(List.of());
     }
-    return locked.map(own -> turn(endpoints, own, done, room, rules));
+    return locked.map(endpoint -> recordAndClaim(endpoints, endpoint, results, window, rules));
   }
 
-  private List<Sending> turn(
-      EndpointRows endpoints,
-      EndpointRows.Locked locked,
-      List<Sending.Done> done,
-      DeliveryWindow room,
+  private List<ClaimedDelivery> recordAndClaim(
+      EndpointStore endpoints,
+      EndpointStore.Locked locked,
+      List<ClaimedDelivery.Result> results,
+      DeliveryWindow window,
       DeliveryRules rules) {
     Endpoint endpoint = locked.endpoint();
-    DeliveryRows rows = new DeliveryRows(database, endpoint.id());
+    DeliveryQueue queue = new DeliveryQueue(database, endpoint.id());
     Endpoint.Health health = endpoint.health();
     boolean isGone = false;
-    for (Sending.Done one : done) {
-      if (rows.note(one.attempt())) {
-        boolean counts = settle(rows, one, rules);
-        if (one.sending().url().equals(endpoint.url())) {
-          health = counts ? after(one.attempt(), health, rows.now(), rules) : health;
-          isGone |= one.attempt().isGone();
+    for (ClaimedDelivery.Result result : results) {
+      if (queue.recordAttempt(result.attempt())) {
+        boolean affectsHealth = endOrScheduleRetry(queue, result, rules);
+        if (result.claim().url().equals(endpoint.url())) {
+          health =
+              affectsHealth ? healthAfter(result.attempt(), health, queue.now(), rules) : health;
+          isGone |= result.attempt().isGone();
         }
       }
     }
@@ -112,60 +118,66 @@ class DeliveryTurns {
       endpoints.setHealth(endpoint.id(), health);
     }
     if (isGone && endpoint.isEnabled()) {
-      endpoints.setState(endpoint.id(), Endpoint.State.GONE, rows.now());
+      endpoints.setState(endpoint.id(), Endpoint.State.GONE, queue.now());
       LOG.warn("Webhook endpoint " + endpoint.id() + " answered 410 and is switched off");
     }
-    if (isGone || !endpoint.isEnabled() || health.isPausedAt(rows.now())) {
+    if (isGone || !endpoint.isEnabled() || health.isPausedAt(queue.now())) {
       return List.of();
     }
-    return claim(rows, room, health.isDown(), rules).stream()
+    return claim(queue, window, health.isDown(), rules).stream()
         .map(
             delivery ->
-                new Sending(
+                new ClaimedDelivery(
                     endpoint.id(), endpoint.url(), locked.secrets(), locked.headers(), delivery))
         .toList();
   }
 
   /**
-   * Ends or pauses the delivery.
+   * Applies the result of an attempt to its delivery.
    *
-   * @return whether the try counts for the endpoint's health. A failure that no retry follows does
-   *     not, since there might be no success for days: that of a test, or of an overtaken try
+   * @return whether the attempt affects the endpoint's health. A failed test event or superseded
+   *     attempt does not: no retry follows, so the endpoint might count as failing for days
    */
-  private static boolean settle(DeliveryRows rows, Sending.Done done, DeliveryRules rules) {
-    Delivery delivery = done.sending().delivery();
-    if (done.attempt().isTaken()) {
-      rows.end(delivery, Delivery.Step.TAKEN);
+  private static boolean endOrScheduleRetry(
+      DeliveryQueue queue, ClaimedDelivery.Result result, DeliveryRules rules) {
+    Delivery delivery = result.claim().delivery();
+    if (result.attempt().isTaken()) {
+      queue.end(delivery, Delivery.Step.TAKEN);
       return true;
     }
     if (delivery.isTest()) {
-      rows.end(delivery, Delivery.Step.FAILED);
+      queue.end(delivery, Delivery.Step.FAILED);
       return false;
     }
-    int number = delivery.tries() + 1;
-    return rows.pause(
+    int attemptNumber = delivery.tries() + 1;
+    return queue.scheduleRetry(
         delivery.eventId(),
-        number,
-        Collections.max(List.of(rules.pauseOfEvent(number), done.attempt().retryAfter())));
+        attemptNumber,
+        Collections.max(List.of(rules.eventBackoff(attemptNumber), result.attempt().retryAfter())));
   }
 
-  private static Endpoint.Health after(
+  private static Endpoint.Health healthAfter(
       Attempt attempt, Endpoint.Health health, Instant now, DeliveryRules rules) {
     return attempt.isTaken() ? health.afterSuccess(now) : health.afterFailure(attempt, now, rules);
   }
 
-  /** An endpoint that seems down gets its newest event: perhaps it only fails on the older ones. */
+  /** An endpoint that seems down gets its newest event, in case only the older events fail. */
   private static List<Delivery> claim(
-      DeliveryRows rows, DeliveryWindow room, boolean isDown, DeliveryRules rules) {
+      DeliveryQueue queue, DeliveryWindow window, boolean isDown, DeliveryRules rules) {
     List<Delivery> claimed = new ArrayList<>();
-    if (room.forRetries(isDown) > 0) {
-      claimUpTo(room.forRetries(isDown), rows.due(rules.maxConcurrent()), rows, rules, claimed);
-    }
-    if (claimed.size() < room.inAll(isDown)) {
+    if (window.freeRetrySlots(isDown) > 0) {
       claimUpTo(
-          room.inAll(isDown),
-          rows.fresh(isDown, rules.maxConcurrent() + SPARE),
-          rows,
+          window.freeRetrySlots(isDown),
+          queue.findDueRetries(rules.maxConcurrent()),
+          queue,
+          rules,
+          claimed);
+    }
+    if (claimed.size() < window.freeSlots(isDown)) {
+      claimUpTo(
+          window.freeSlots(isDown),
+          queue.findNew(isDown, rules.maxConcurrent() + EXTRA_CANDIDATES),
+          queue,
           rules,
           claimed);
     }
@@ -173,13 +185,13 @@ class DeliveryTurns {
   }
 
   private static void claimUpTo(
-      int most,
+      int limit,
       List<Delivery> candidates,
-      DeliveryRows rows,
+      DeliveryQueue queue,
       DeliveryRules rules,
       List<Delivery> claimed) {
     for (Delivery candidate : candidates) {
-      if (claimed.size() < most && rows.claim(candidate, rules.claim())) {
+      if (claimed.size() < limit && queue.tryClaim(candidate, rules.claimDuration())) {
         claimed.add(candidate);
       }
     }

@@ -1,23 +1,23 @@
 package org.justonce.endpoint;
 
 /**
- * How many more requests an endpoint may get from this node now. Retries get half of the window at
- * most, so that events which the endpoint never takes do not keep the others waiting.
+ * The concurrency limit of one webhook endpoint on this node, and its current use. Retries may use
+ * at most half of the slots, so that events that always fail do not delay new events.
  *
- * @param window requests at once while it works, at least 2
- * @param running requests that are under way
- * @param runningRetries those of them that are retries
+ * @param size the number of concurrent requests allowed while the endpoint is up, at least 2
+ * @param running the requests in flight, including retries
+ * @param runningRetries the retries in flight
  */
-record DeliveryWindow(int window, int running, int runningRetries) {
+record DeliveryWindow(int size, int running, int runningRetries) {
 
-  /** Of an endpoint that is down: one retry, and one new event. */
+  /** The window size while an endpoint is down: one retry and one new event. */
   private static final int PROBES = 2;
 
-  int inAll(boolean isDown) {
-    return Math.max(0, (isDown ? PROBES : window) - running);
+  int freeSlots(boolean isDown) {
+    return Math.max(0, (isDown ? PROBES : size) - running);
   }
 
-  int forRetries(boolean isDown) {
-    return Math.max(0, Math.min(inAll(isDown), (isDown ? PROBES : window) / 2 - runningRetries));
+  int freeRetrySlots(boolean isDown) {
+    return Math.max(0, Math.min(freeSlots(isDown), (isDown ? PROBES : size) / 2 - runningRetries));
   }
 }

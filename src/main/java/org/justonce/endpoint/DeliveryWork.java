@@ -54,7 +54,7 @@ public class DeliveryWork {
     Stream.of("taken", "refused", "unanswered").forEach(this::counter);
     dispatcher =
         new Dispatcher(
-            (endpoint, done, room) -> turns.turn(endpoint, done, room, rules),
+            (endpoint, done, room) -> turns.recordAndClaim(endpoint, done, room, rules),
             this::send,
             new Dispatcher.Threads(
                 keep(Executors.newFixedThreadPool(TURNS_AT_ONCE, jobs.threads())),
@@ -75,13 +75,13 @@ public class DeliveryWork {
       looksToLeaveOut--;
       return;
     }
-    List<DeliveryTurns.Work> found = turns.look();
+    List<DeliveryTurns.Backlog> found = turns.findBacklogs();
     looksToLeaveOut = found.isEmpty() ? LOOKS_LEFT_OUT : 0;
     dispatcher.dispatch(found);
-    client.closeOldConnections();
+    client.closeExpiredConnections();
   }
 
-  private Attempt send(Sending sending) {
+  private Attempt send(ClaimedDelivery sending) {
     Attempt attempt = client.send(sending);
     String failure = attempt.status() == null ? "unanswered" : "refused";
     counter(attempt.isTaken() ? "taken" : failure).accept(1);

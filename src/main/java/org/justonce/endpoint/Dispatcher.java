@@ -16,79 +16,75 @@ import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
 
 /**
- * Keeps the endpoints apart on one node. Each has a lane with its own requests, and a request holds
- * a thread but no connection to the database. Lanes that fail queue for the database among
- * themselves, so that hundreds of dead endpoints do not stand before one that works.
+ * Schedules this node's webhook deliveries so that endpoints do not delay each other. Each endpoint
+ * has a {@link Lane}, which uses the database only in short transactions ("turns"), never during an
+ * HTTP request. Failing lanes wait for their turns in a queue separate from the healthy lanes.
  */
 final class Dispatcher {
 
   private static final Log LOG = Log.of(Dispatcher.class);
 
-  /** A lane's window begins here, grows with each success, and shrinks with each failure. */
-  private static final int FIRST_WINDOW = 4;
+  /** A lane's initial concurrency limit. Successes raise the limit, and failures lower it again. */
+  private static final int INITIAL_WINDOW = 4;
 
-  /**
-   * Each request takes a thread and a socket. Beyond so many, each lane has the smallest window.
-   */
-  static final int MANY_REQUESTS = 1000;
+  /** From this many requests on, all lanes get the minimum window, to save threads and sockets. */
+  static final int THROTTLE_THRESHOLD = 1000;
 
-  private static final int SMALLEST_WINDOW = 2;
+  private static final int MIN_WINDOW = 2;
 
-  /** Where a lane's turn is. */
-  private enum Turn {
+  /** Whether a lane's turn is queued or running, in ascending precedence. */
+  private enum TurnState {
     NONE,
-    AMONG_FAILING,
-    AMONG_WORKING,
+    QUEUED_FAILING,
+    QUEUED_HEALTHY,
     RUNNING
   }
 
-  /** As {@link DeliveryTurns#turn}. */
+  /** Runs a turn; see {@link DeliveryTurns#recordAndClaim}. */
   interface Turns {
-    Optional<List<Sending>> turn(String endpointId, List<Sending.Done> done, DeliveryWindow room);
+    Optional<List<ClaimedDelivery>> recordAndClaim(
+        String endpointId, List<ClaimedDelivery.Result> results, DeliveryWindow capacity);
   }
 
-  /**
-   * @param forWorking runs the turns of lanes that work
-   * @param forFailing runs those of the others
-   * @param forRequests has a thread for each request
-   */
-  record Threads(Executor forWorking, Executor forFailing, Executor forRequests) {}
+  /** The executors for the turns of healthy and failing lanes, and for the HTTP requests. */
+  record Threads(Executor forHealthy, Executor forFailing, Executor forRequests) {}
 
   private final Turns turns;
-  private final Function<Sending, Attempt> client;
+  private final Function<ClaimedDelivery, Attempt> client;
   private final Threads threads;
-  private final int largestWindow;
+  private final int maxWindow;
   private final Map<String, Lane> lanes = new HashMap<>();
-  private final AtomicInteger requests = new AtomicInteger();
+  private final AtomicInteger requestsInFlight = new AtomicInteger();
   private final AtomicBoolean isStoreFailing = new AtomicBoolean();
 
-  /** The client does not throw. */
-  Dispatcher(Turns turns, Function<Sending, Attempt> client, Threads threads, int largestWindow) {
+  /** The client must not throw, and {@code threads} must provide a thread for each request. */
+  Dispatcher(
+      Turns turns, Function<ClaimedDelivery, Attempt> client, Threads threads, int maxWindow) {
     this.turns = turns;
     this.client = client;
     this.threads = threads;
-    this.largestWindow = largestWindow;
+    this.maxWindow = maxWindow;
   }
 
-  /** Gives a turn to each lane that has work and room, or tries to record. For one thread. */
-  void dispatch(List<DeliveryTurns.Work> all) {
-    Set<String> enabled = new HashSet<>();
-    for (DeliveryTurns.Work work : all) {
-      enabled.add(work.endpointId());
-      lanes.computeIfAbsent(work.endpointId(), Lane::new).offer(work);
+  /** Queues a turn for each lane that can send or has results to record. Not thread-safe. */
+  void dispatch(List<DeliveryTurns.Backlog> backlogs) {
+    Set<String> enabledIds = new HashSet<>();
+    for (DeliveryTurns.Backlog backlog : backlogs) {
+      enabledIds.add(backlog.endpointId());
+      lanes.computeIfAbsent(backlog.endpointId(), Lane::new).offer(backlog);
     }
-    lanes.values().forEach(Lane::recordWhatIsDone);
-    lanes.values().removeIf(lane -> !enabled.contains(lane.endpointId) && lane.isIdle());
+    lanes.values().forEach(Lane::requestTurnForResults);
+    lanes.values().removeIf(lane -> !enabledIds.contains(lane.endpointId) && lane.isIdle());
   }
 
-  /** One endpoint. It has one turn at a time. */
+  /** The running requests and unrecorded results of one endpoint. It runs one turn at a time. */
   private final class Lane {
 
     private final String endpointId;
-    private final List<Sending> running = new ArrayList<>();
-    private final List<Sending.Done> done = new ArrayList<>();
-    private int window = Math.min(FIRST_WINDOW, largestWindow);
-    private Turn turn = Turn.NONE;
+    private final List<ClaimedDelivery> running = new ArrayList<>();
+    private final List<ClaimedDelivery.Result> results = new ArrayList<>();
+    private int window = Math.min(INITIAL_WINDOW, maxWindow);
+    private TurnState turnState = TurnState.NONE;
     private boolean isQueuedAmongFailing;
     private boolean lastTurnFailed;
 
@@ -97,103 +93,105 @@ final class Dispatcher {
     }
 
     synchronized boolean isIdle() {
-      return turn == Turn.NONE && running.isEmpty() && done.isEmpty();
+      return turnState == TurnState.NONE && running.isEmpty() && results.isEmpty();
     }
 
-    synchronized void offer(DeliveryTurns.Work work) {
-      DeliveryWindow room = room();
-      if ((work.hasFresh() && room.inAll(work.isDown()) > 0)
-          || (work.hasRetries() && room.forRetries(work.isDown()) > 0)) {
+    synchronized void offer(DeliveryTurns.Backlog backlog) {
+      DeliveryWindow capacity = capacity();
+      if ((backlog.hasNew() && capacity.freeSlots(backlog.isDown()) > 0)
+          || (backlog.hasRetries() && capacity.freeRetrySlots(backlog.isDown()) > 0)) {
         long failures =
-            work.failures() + done.stream().filter(one -> !one.attempt().isTaken()).count();
-        askForTurn(failures == 0 || (work.hasFresh() && failures < FIRST_WINDOW));
+            backlog.failures()
+                + results.stream().filter(result -> !result.attempt().isTaken()).count();
+        requestTurn(failures == 0 || (backlog.hasNew() && failures < INITIAL_WINDOW));
       }
     }
 
-    synchronized void recordWhatIsDone() {
-      if (!done.isEmpty()) {
-        askForTurn(done.stream().anyMatch(one -> one.attempt().isTaken()));
+    synchronized void requestTurnForResults() {
+      if (!results.isEmpty()) {
+        requestTurn(results.stream().anyMatch(result -> result.attempt().isTaken()));
       }
     }
 
-    /** A lane that works after all leaves the queue of the failing ones. */
-    private void askForTurn(boolean works) {
-      Turn wanted = works && !lastTurnFailed ? Turn.AMONG_WORKING : Turn.AMONG_FAILING;
-      if (turn.compareTo(wanted) < 0) {
-        turn = wanted;
-        if (wanted == Turn.AMONG_WORKING) {
-          run(threads.forWorking(), () -> takeTurn(wanted));
+    /** Queues a turn. A lane that has recovered moves from the failing to the healthy queue. */
+    private void requestTurn(boolean isHealthy) {
+      TurnState queue =
+          isHealthy && !lastTurnFailed ? TurnState.QUEUED_HEALTHY : TurnState.QUEUED_FAILING;
+      if (turnState.compareTo(queue) < 0) {
+        turnState = queue;
+        if (queue == TurnState.QUEUED_HEALTHY) {
+          run(threads.forHealthy(), () -> takeTurn(queue));
         } else if (!isQueuedAmongFailing) {
           isQueuedAmongFailing = true;
-          run(threads.forFailing(), () -> takeTurn(wanted));
+          run(threads.forFailing(), () -> takeTurn(queue));
         }
       }
     }
 
-    private synchronized DeliveryWindow room() {
+    private synchronized DeliveryWindow capacity() {
       return new DeliveryWindow(
-          requests.get() < MANY_REQUESTS ? window : SMALLEST_WINDOW,
+          requestsInFlight.get() < THROTTLE_THRESHOLD ? window : MIN_WINDOW,
           running.size(),
-          (int) running.stream().filter(Sending::isRetry).count());
+          (int) running.stream().filter(ClaimedDelivery::isRetry).count());
     }
 
-    private void takeTurn(Turn queued) {
-      List<Sending.Done> recorded;
-      DeliveryWindow room;
+    private void takeTurn(TurnState queue) {
+      List<ClaimedDelivery.Result> toRecord;
+      DeliveryWindow capacity;
       synchronized (this) {
-        isQueuedAmongFailing &= queued != Turn.AMONG_FAILING;
-        if (turn != queued) {
+        isQueuedAmongFailing &= queue != TurnState.QUEUED_FAILING;
+        if (turnState != queue) {
           return;
         }
-        turn = Turn.RUNNING;
-        recorded = List.copyOf(done);
-        room = room();
+        turnState = TurnState.RUNNING;
+        toRecord = List.copyOf(results);
+        capacity = capacity();
       }
       try {
         turns
-            .turn(endpointId, recorded, room)
+            .recordAndClaim(endpointId, toRecord, capacity)
             .ifPresentOrElse(
-                claimed -> begin(recorded.size(), claimed), () -> waitForTheNextLook(false));
+                claimed -> startRequests(toRecord.size(), claimed), () -> deferToNextPoll(false));
         isStoreFailing.set(false);
       } catch (RuntimeException | Error e) {
         if (!isStoreFailing.getAndSet(true)) {
           LOG.warn("Deliveries to webhook endpoint " + endpointId + " failed; retrying", e);
         }
-        waitForTheNextLook(true);
+        deferToNextPoll(true);
       }
     }
 
-    private synchronized void begin(int recorded, List<Sending> claimed) {
-      done.subList(0, recorded).clear();
-      for (Sending one : claimed) {
-        run(threads.forRequests(), () -> finish(one, client.apply(one)));
-        running.add(one);
-        requests.incrementAndGet();
+    private synchronized void startRequests(int recordedCount, List<ClaimedDelivery> claimed) {
+      results.subList(0, recordedCount).clear();
+      for (ClaimedDelivery claim : claimed) {
+        run(threads.forRequests(), () -> finish(claim, client.apply(claim)));
+        running.add(claim);
+        requestsInFlight.incrementAndGet();
       }
-      turn = Turn.NONE;
+      turnState = TurnState.NONE;
       lastTurnFailed = false;
-      recordWhatIsDone();
+      requestTurnForResults();
     }
 
-    private synchronized void waitForTheNextLook(boolean hasFailed) {
-      turn = Turn.NONE;
+    private synchronized void deferToNextPoll(boolean hasFailed) {
+      turnState = TurnState.NONE;
       lastTurnFailed = hasFailed;
     }
 
-    private synchronized void finish(Sending sending, Attempt attempt) {
-      requests.decrementAndGet();
-      running.remove(sending);
-      done.add(new Sending.Done(sending, attempt));
+    private synchronized void finish(ClaimedDelivery claim, Attempt attempt) {
+      requestsInFlight.decrementAndGet();
+      running.remove(claim);
+      results.add(new ClaimedDelivery.Result(claim, attempt));
       window =
           Math.min(
-              largestWindow, attempt.isTaken() ? window + 1 : Math.max(FIRST_WINDOW, window - 1));
-      recordWhatIsDone();
+              maxWindow, attempt.isTaken() ? window + 1 : Math.max(INITIAL_WINDOW, window - 1));
+      requestTurnForResults();
     }
   }
 
-  private static void run(Executor executor, Runnable work) {
+  private static void run(Executor executor, Runnable task) {
     try {
-      executor.execute(() -> CallContext.ofWork().run(work));
+      executor.execute(() -> CallContext.ofWork().run(task));
     } catch (RejectedExecutionException e) {
       LOG.trace("The application stops; claims end by themselves", e);
     }

@@ -9,11 +9,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * An address to which a tenant's events are sent.
+ * A webhook endpoint: a URL to which a tenant's events are posted.
  *
- * @param events the types that it hears of
- * @param offSince null while it is enabled
- * @param oldestWaitingSince since when its oldest event waits; null when none does
+ * @param events the event types that the endpoint subscribes to
+ * @param offSince when the endpoint was switched off; null while it is enabled
+ * @param oldestWaitingSince when the oldest pending event was queued; null if there is none
  */
 public record Endpoint(
     String id,
@@ -27,26 +27,26 @@ public record Endpoint(
     Health health,
     Instant oldestWaitingSince) {
 
-  /** Whether it is sent anything, and why not. */
+  /** Whether the endpoint receives events and, if not, why. */
   public enum State {
     ENABLED,
-    /** By its tenant or an operator. */
+    /** Switched off by its tenant or an operator. */
     DISABLED,
-    /** It has answered 410. */
+    /** Switched off because it responded with 410. */
     GONE,
-    /** It has failed for days without one success. */
+    /** Switched off because it failed for too long without a success. */
     GIVEN_UP,
-    /** Nobody sees it any more. */
+    /** Hidden from API and console until it is purged. */
     DELETED
   }
 
   /**
-   * How the last tries went.
+   * The outcome of an endpoint's recent delivery attempts.
    *
-   * @param failures in a row
-   * @param failingSince the first of them; null when there is none
-   * @param pausedUntil before which nothing is tried; null unless it counts as down
-   * @param lastTakenAt null when it has never taken an event
+   * @param failures the number of consecutive failures
+   * @param failingSince the time of the first of these failures; null if there are none
+   * @param pausedUntil the end of the endpoint's backoff; null unless it counts as down
+   * @param lastTakenAt when the endpoint last accepted an event; null if never
    */
   public record Health(
       int failures, Instant failingSince, Instant pausedUntil, Instant lastTakenAt) {
@@ -56,26 +56,25 @@ public record Endpoint(
     }
 
     Health afterFailure(Attempt attempt, Instant now, DeliveryRules rules) {
-      Duration pause =
+      Duration backoff =
           Collections.max(
               List.of(
-                  rules.pauseOfEndpoint(failures + 1, attempt),
+                  rules.endpointBackoff(failures + 1, attempt),
                   attempt.retryAfter(),
                   isPausedAt(now) ? Duration.between(now, pausedUntil) : Duration.ZERO));
       return new Health(
           failures + 1,
           failingSince == null ? now : failingSince,
-          pause.isZero() ? null : now.plus(pause),
+          backoff.isZero() ? null : now.plus(backoff),
           lastTakenAt);
     }
 
-    /** Somebody has said that it works again. */
-    Health afresh() {
+    Health withoutFailures() {
       return new Health(0, null, null, lastTakenAt);
     }
 
-    /** Its pause is over; if it counted as down, it still does. */
-    Health woken(Instant now) {
+    /** Allows an attempt now. An endpoint that counted as down still does. */
+    Health withBackoffEnded(Instant now) {
       return new Health(failures, failingSince, isDown() ? now : null, lastTakenAt);
     }
 
@@ -92,7 +91,7 @@ public record Endpoint(
     return state == State.ENABLED;
   }
 
-  /** As the API shows it. */
+  /** The API representation. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("id", id)
@@ -102,10 +101,10 @@ public record Endpoint(
         .add("headerNames", JSON.createArrayBuilder(headerNames))
         .add("state", state.name())
         .add("createdAt", createdAt.toString())
-        .add("offSince", Columns.json(offSince))
-        .add("failingSince", Columns.json(health.failingSince()))
-        .add("lastTakenAt", Columns.json(health.lastTakenAt()))
-        .add("oldestWaitingSince", Columns.json(oldestWaitingSince))
+        .add("offSince", Timestamps.json(offSince))
+        .add("failingSince", Timestamps.json(health.failingSince()))
+        .add("lastTakenAt", Timestamps.json(health.lastTakenAt()))
+        .add("oldestWaitingSince", Timestamps.json(oldestWaitingSince))
         .build();
   }
 }

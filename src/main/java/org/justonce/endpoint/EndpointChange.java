@@ -6,9 +6,9 @@ import org.justonce.order.value.EventAudience;
 import org.justonce.platform.ProblemException;
 
 /**
- * What an endpoint is to be. Null leaves a member as it is.
+ * The requested settings of a webhook endpoint. A null field leaves the current value unchanged.
  *
- * @param events types, each once
+ * @param events the distinct event types to subscribe to
  */
 public record EndpointChange(
     String url, List<String> events, Boolean enabled, EndpointHeaders headers) {
@@ -17,29 +17,29 @@ public record EndpointChange(
     this(url, events, enabled, null);
   }
 
-  /** Only switches it on or off. */
+  /** A change that only enables or disables the endpoint. */
   public static EndpointChange switching(boolean enabled) {
     return new EndpointChange(null, null, enabled);
   }
 
   /**
-   * Reads a new endpoint. Without {@code events} it hears of all types.
+   * Parses a request to create an endpoint. Without {@code events}, it subscribes to all types.
    *
    * @throws ProblemException 422 {@code validation-failed}
    */
-  static EndpointChange readNew(RequestDocument document, Targets targets) {
+  static EndpointChange readNew(RequestDocument document, TargetPolicy targets) {
     String url = url(document, targets);
     List<String> events = document.has("events") ? events(document) : EventAudience.TYPES;
-    return checked(document, new EndpointChange(url, events, true, headers(document)));
+    return requireValid(document, new EndpointChange(url, events, true, headers(document)));
   }
 
   /**
-   * Reads a change.
+   * Parses a request to update an endpoint.
    *
    * @throws ProblemException 422 {@code validation-failed}
    */
-  static EndpointChange read(RequestDocument document, Targets targets) {
-    return checked(
+  static EndpointChange read(RequestDocument document, TargetPolicy targets) {
+    return requireValid(
         document,
         new EndpointChange(
             document.has("url") ? url(document, targets) : null,
@@ -48,24 +48,24 @@ public record EndpointChange(
             headers(document)));
   }
 
-  private static EndpointChange checked(RequestDocument document, EndpointChange change) {
+  private static EndpointChange requireValid(RequestDocument document, EndpointChange change) {
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return change;
   }
 
-  private static String url(RequestDocument document, Targets targets) {
+  private static String url(RequestDocument document, TargetPolicy targets) {
     String url = document.text("url");
     if (document.errors().isEmpty()) {
-      targets.faultOf(url).ifPresent(fault -> document.note("url", "form", fault));
+      targets.validateUrl(url).ifPresent(message -> document.note("url", "form", message));
     }
     return url;
   }
 
   private static List<String> events(RequestDocument document) {
-    int before = document.errors().size();
+    int errorsBefore = document.errors().size();
     List<String> events = document.texts("events", EventAudience.TYPES.size());
-    if (document.errors().size() > before) {
+    if (document.errors().size() > errorsBefore) {
       return List.of();
     }
     if (events.isEmpty() || events.size() > EventAudience.TYPES.size()) {

@@ -34,36 +34,38 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Sends one event to one endpoint, once.
+ * The HTTP client for outbound webhooks. Each call makes one attempt to post one signed event.
  *
- * <p>A name is resolved once for a connection, and the connection is made to an address that was
- * judged. So a name that changes its address gains nothing. A proxy, too, is given that address and
- * not the name.
+ * <p>To defeat DNS rebinding, the client resolves a host once per connection and connects only to
+ * an address that {@link TargetPolicy} permits. A proxy also gets that address instead of the name.
  *
  * <p>Source: Standard Webhooks 1.0, "Webhook headers".
  */
 final class EndpointClient implements AutoCloseable {
 
-  static final int KEPT_BYTES = 1024;
+  static final int MAX_BODY_BYTES = 1024;
 
   /** Finds the addresses of a host. */
   interface Resolver {
     InetAddress[] resolve(String host) throws UnknownHostException;
   }
 
-  private final Targets targets;
+  private final TargetPolicy targets;
   private final Resolver resolver;
   private final Duration timeout;
   private final ScheduledExecutorService deadlines;
   private final List<PoolingHttpClientConnectionManager> pools = new ArrayList<>();
-  private final CloseableHttpClient plain;
-  private final CloseableHttpClient secure;
-  private final CloseableHttpClient tunnelled;
+  private final CloseableHttpClient httpClient;
+  private final CloseableHttpClient httpsClient;
+  private final CloseableHttpClient proxyClient;
   private final OutboundProxy proxy;
 
   /** Trusts the certificates that the JVM trusts. */
   EndpointClient(
-      Targets targets, Duration timeout, ScheduledExecutorService deadlines, OutboundProxy proxy) {
+      TargetPolicy targets,
+      Duration timeout,
+      ScheduledExecutorService deadlines,
+      OutboundProxy proxy) {
     this(
         targets,
         timeout,
@@ -74,7 +76,7 @@ final class EndpointClient implements AutoCloseable {
   }
 
   EndpointClient(
-      Targets targets,
+      TargetPolicy targets,
       Duration timeout,
       ScheduledExecutorService deadlines,
       OutboundProxy proxy,
@@ -85,21 +87,21 @@ final class EndpointClient implements AutoCloseable {
     this.timeout = timeout;
     this.deadlines = deadlines;
     this.proxy = proxy;
-    this.plain = client(new PermittedAddresses(false), tls, OutboundProxy.none());
-    this.secure = client(new PermittedAddresses(true), tls, OutboundProxy.none());
-    this.tunnelled = client(SystemDefaultDnsResolver.INSTANCE, tls, proxy.withoutExceptions());
+    this.httpClient = client(new PermittedAddresses(false), tls, OutboundProxy.none());
+    this.httpsClient = client(new PermittedAddresses(true), tls, OutboundProxy.none());
+    this.proxyClient = client(SystemDefaultDnsResolver.INSTANCE, tls, proxy.withoutExceptions());
   }
 
-  /** Its connect timeout leaves time for a second address. */
+  /** Connecting gets half of the timeout, which leaves time to try a second address. */
   private CloseableHttpClient client(
-      DnsResolver addresses, TlsSocketStrategy tls, OutboundProxy through) {
+      DnsResolver dns, TlsSocketStrategy tls, OutboundProxy clientProxy) {
     PoolingHttpClientConnectionManager pool =
         OutboundClients.pool(timeout.dividedBy(2), timeout.multipliedBy(2))
-            .setDnsResolver(addresses)
+            .setDnsResolver(dns)
             .setTlsSocketStrategy(tls)
             .build();
     pools.add(pool);
-    return OutboundClients.on(pool, through).setUserAgent("Justonce").build();
+    return OutboundClients.on(pool, clientProxy).setUserAgent("Justonce").build();
   }
 
   private final class PermittedAddresses implements DnsResolver {
@@ -117,7 +119,7 @@ final class EndpointClient implements AutoCloseable {
               .filter(address -> targets.permits(address, isTls))
               .toArray(InetAddress[]::new);
       if (permitted.length == 0) {
-        throw new RefusedTargetException();
+        throw new ForbiddenAddressException();
       }
       return permitted;
     }
@@ -128,47 +130,47 @@ final class EndpointClient implements AutoCloseable {
     }
   }
 
-  private static final class RefusedTargetException extends UnknownHostException {}
+  private static final class ForbiddenAddressException extends UnknownHostException {}
 
-  /** Ends within the timeout, unless the name server takes longer. Never throws. */
-  Attempt send(Sending sending) {
+  /** Makes one attempt, which ends within the timeout unless DNS takes longer. Never throws. */
+  Attempt send(ClaimedDelivery claim) {
     String id = Identifiers.next();
     Instant now = StoredInstant.now();
-    long begin = System.nanoTime();
-    Answer answer;
+    long startNanos = System.nanoTime();
+    Outcome outcome;
     try {
-      answer = exchange(request(sending, now));
+      outcome = exchange(request(claim, now));
     } catch (RuntimeException e) {
-      answer = new Answer(null, reason(e), Duration.ZERO);
+      outcome = new Outcome(null, reason(e), Duration.ZERO);
     }
-    int millis = (int) Duration.ofNanos(System.nanoTime() - begin).toMillis();
+    int millis = (int) Duration.ofNanos(System.nanoTime() - startNanos).toMillis();
     return new Attempt(
         id,
-        sending.delivery().eventId(),
+        claim.delivery().eventId(),
         now,
         millis,
-        answer.status(),
-        answer.text(),
-        answer.retryAfter());
+        outcome.status(),
+        outcome.text(),
+        outcome.retryAfter());
   }
 
-  private record Answer(Integer status, String text, Duration retryAfter) {}
+  private record Outcome(Integer status, String text, Duration retryAfter) {}
 
-  private static HttpPost request(Sending sending, Instant now) {
-    String id = sending.delivery().eventId();
-    byte[] body = sending.delivery().payload().getBytes(StandardCharsets.UTF_8);
-    HttpPost post = new HttpPost(sending.url());
-    sending.headers().forEach(post::addHeader);
+  private static HttpPost request(ClaimedDelivery claim, Instant now) {
+    String id = claim.delivery().eventId();
+    byte[] body = claim.delivery().payload().getBytes(StandardCharsets.UTF_8);
+    HttpPost post = new HttpPost(claim.url());
+    claim.headers().forEach(post::addHeader);
     post.addHeader("Content-Type", "application/json");
     post.addHeader("webhook-id", id);
     post.addHeader("webhook-timestamp", now.getEpochSecond());
-    post.addHeader("webhook-signature", sending.secrets().sign(id, now, body));
+    post.addHeader("webhook-signature", claim.secrets().sign(id, now, body));
     post.setEntity(new ByteArrayEntity(body, null));
     return post;
   }
 
-  /** The status decides, whatever becomes of the body. */
-  private Answer exchange(HttpPost post) {
+  /** The status decides the outcome, even if reading the body fails. */
+  private Outcome exchange(HttpPost post) {
     Future<?> deadline =
         deadlines.schedule(post::cancel, timeout.toMillis(), TimeUnit.MILLISECONDS);
     Integer status = null;
@@ -181,17 +183,17 @@ final class EndpointClient implements AutoCloseable {
             RetryAfter.of(response.getFirstHeader("Retry-After").getValue(), StoredInstant.now());
       }
       if (response.getEntity() != null) {
-        body = response.getEntity().getContent().readNBytes(KEPT_BYTES);
+        body = response.getEntity().getContent().readNBytes(MAX_BODY_BYTES);
       }
-      if (body.length == KEPT_BYTES) {
-        // or closing it would read the rest
+      if (body.length == MAX_BODY_BYTES) {
+        // Abort, because closing the response would read the rest of the body.
         post.cancel();
       }
     } catch (IOException | RuntimeException e) {
       if (status == null) {
-        return new Answer(
+        return new Outcome(
             null,
-            post.isCancelled() || isSilence(e)
+            post.isCancelled() || isReadTimeout(e)
                 ? "No answer within " + timeout.toMillis() + " ms."
                 : reason(e),
             Duration.ZERO);
@@ -199,29 +201,29 @@ final class EndpointClient implements AutoCloseable {
     } finally {
       deadline.cancel(false);
     }
-    return new Answer(status, storable(new String(body, StandardCharsets.UTF_8)), retryAfter);
+    return new Outcome(status, storable(new String(body, StandardCharsets.UTF_8)), retryAfter);
   }
 
   private ClassicHttpResponse open(HttpPost post) throws IOException {
     HttpHost host = new HttpHost(post.getScheme(), post.getAuthority());
     boolean isTls = host.getSchemeName().equals("https");
     if (isTls && proxy.serves(host.getHostName())) {
-      InetAddress judged = new PermittedAddresses(true).resolve(host.getHostName())[0];
-      return tunnelled.executeOpen(
-          new HttpHost("https", judged.getHostAddress(), host.getPort()), post, null);
+      InetAddress checkedAddress = new PermittedAddresses(true).resolve(host.getHostName())[0];
+      return proxyClient.executeOpen(
+          new HttpHost("https", checkedAddress.getHostAddress(), host.getPort()), post, null);
     }
-    return (isTls ? secure : plain).executeOpen(host, post, null);
+    return (isTls ? httpsClient : httpClient).executeOpen(host, post, null);
   }
 
-  /** The socket's own timeout comes first when the thread of the deadlines is late. */
-  private static boolean isSilence(Exception failure) {
+  /** The socket's timeout fires before the deadline if the deadline's thread is delayed. */
+  private static boolean isReadTimeout(Exception failure) {
     return failure instanceof SocketTimeoutException
         && !(failure instanceof ConnectTimeoutException);
   }
 
-  /** Names no address: the tenant reads it, and must not learn of the operator's network. */
+  /** Describes a failure to the tenant, without addresses that would reveal our network. */
   private static String reason(Exception failure) {
-    if (failure instanceof RefusedTargetException) {
+    if (failure instanceof ForbiddenAddressException) {
       return "The host has a private address, which no operator has allowed.";
     }
     if (failure instanceof UnknownHostException) {
@@ -242,19 +244,18 @@ final class EndpointClient implements AutoCloseable {
   }
 
   private static String storable(String text) {
-    return text.substring(0, Math.min(text.length(), KEPT_BYTES))
+    return text.substring(0, Math.min(text.length(), MAX_BODY_BYTES))
         .replaceAll("[\\p{Cc}\\p{Cs}&&[^\\n\\t]]", " ");
   }
 
-  /** Closes the connections whose time is over. */
-  void closeOldConnections() {
+  void closeExpiredConnections() {
     pools.forEach(PoolingHttpClientConnectionManager::closeExpired);
   }
 
   @Override
   public void close() {
-    tunnelled.close(CloseMode.IMMEDIATE);
-    plain.close(CloseMode.IMMEDIATE);
-    secure.close(CloseMode.IMMEDIATE);
+    proxyClient.close(CloseMode.IMMEDIATE);
+    httpClient.close(CloseMode.IMMEDIATE);
+    httpsClient.close(CloseMode.IMMEDIATE);
   }
 }

@@ -8,10 +8,10 @@ import org.justonce.application.paging.QueryParameter;
 import org.justonce.platform.ProblemException;
 
 /**
- * The lists of endpoints as the API answers them, to tenants and to operators: 200 with a page and
- * a Link header to the next.
+ * Builds the list responses about webhook endpoints, for both the tenant API and the admin API: 200
+ * with one page, and a Link header to the next page.
  *
- * <p>Each throws {@link ProblemException} 400 {@code invalid-parameter}.
+ * <p>Each method throws {@link ProblemException} 400 for an invalid parameter.
  */
 @RequestScoped
 public class EndpointLists {
@@ -19,31 +19,31 @@ public class EndpointLists {
   @Inject private EndpointQueries queries;
 
   public Response endpoints(TenantScope tenant, String troubled, PageQuery page) {
-    boolean isTroubled = Boolean.TRUE.equals(QueryParameter.truth("troubled", troubled));
+    boolean onlyFailing = Boolean.TRUE.equals(QueryParameter.truth("troubled", troubled));
     return page.respond(
-        (after, limit) -> queries.endpoints(tenant, isTroubled, after, limit),
+        (after, limit) -> queries.endpoints(tenant, onlyFailing, after, limit),
         Endpoint::json,
         Endpoint::id);
   }
 
   public Response deliveries(Endpoint endpoint, String state, String orderId, PageQuery page) {
-    Delivery.State inState = QueryParameter.name("state", state, Delivery.State.class);
-    String ofOrder = QueryParameter.text("orderId", orderId);
+    Delivery.State stateFilter = QueryParameter.name("state", state, Delivery.State.class);
+    String orderFilter = QueryParameter.text("orderId", orderId);
     return page.respond(
-        (after, limit) -> queries.deliveries(endpoint, inState, ofOrder, after, limit),
+        (after, limit) -> queries.deliveries(endpoint, stateFilter, orderFilter, after, limit),
         Delivery::json,
         Delivery::eventId);
   }
 
   public Response attempts(Endpoint endpoint, String eventId, PageQuery page) {
-    String ofEvent = QueryParameter.text("eventId", eventId);
+    String eventFilter = QueryParameter.text("eventId", eventId);
     return page.respond(
-        (after, limit) -> queries.attempts(endpoint, ofEvent, after, limit),
+        (after, limit) -> queries.attempts(endpoint, eventFilter, after, limit),
         Attempt::json,
         Attempt::id);
   }
 
-  /** To an endpoint; null for all. */
+  /** Lists the resends to one endpoint, or all resends if the id is null. */
   public Response resends(String endpointId, PageQuery page) {
     return page.respond(
         (after, limit) -> queries.resends(endpointId, after, limit), Resend::json, Resend::id);

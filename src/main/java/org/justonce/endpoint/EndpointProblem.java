@@ -6,7 +6,7 @@ import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemType;
 
-/** Why something cannot be done with a webhook endpoint. */
+/** The problem types of the webhook endpoint API. */
 public enum EndpointProblem implements ProblemType {
   ENDPOINT_NOT_FOUND(
       "endpoint-not-found",
@@ -53,7 +53,7 @@ public enum EndpointProblem implements ProblemType {
     return ENDPOINT_NOT_FOUND.exception("No webhook endpoint has this id.");
   }
 
-  /** The pages of these problems. */
+  /** Registers these problem types for their documentation pages. */
   @ApplicationScoped
   public static class Catalog implements ProblemCatalog {
     @Override

@@ -14,10 +14,10 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Reads endpoints, what they were told and what they answered. Lists are newest first, and begin
- * behind the id {@code after}. A filter of null takes all.
+ * Read-only queries for webhook endpoints and their deliveries, attempts and resends. Lists are
+ * newest first and continue after the id {@code after}. A null filter matches everything.
  *
- * <p>Transaction: required. Waits for nobody.
+ * <p>Transaction: required. No query waits for a lock.
  */
 @ApplicationScoped
 @Transactional(dontRollbackOn = ProblemException.class)
@@ -33,14 +33,13 @@ public class EndpointQueries {
   }
 
   /**
-   * The endpoint.
+   * Returns the endpoint, which must belong to a tenant in the given scope.
    *
-   * @param tenant who must own it
    * @throws ProblemException 404 {@code endpoint-not-found}
    */
   public Endpoint get(TenantScope tenant, String id) {
     return find(id)
-        .filter(one -> tenant.includes(one.tenant()))
+        .filter(endpoint -> tenant.includes(endpoint.tenant()))
         .orElseThrow(EndpointProblem::notFound);
   }
 
@@ -49,52 +48,51 @@ public class EndpointQueries {
     return Optional.ofNullable(Identifiers.inSmallLetters(id))
         .filter(Identifiers::isWellFormed)
         .flatMap(
-            known ->
-                new EndpointRows(database)
-                    .where("e.id = ? AND e.state <> 'DELETED'", known).stream().findFirst());
+            validId ->
+                new EndpointStore(database)
+                    .where("e.id = ? AND e.state <> 'DELETED'", validId).stream().findFirst());
   }
 
-  /**
-   * The endpoints of a tenant; if told so, only those that fail or that Justonce has switched off.
-   */
-  public List<Endpoint> endpoints(TenantScope tenant, boolean troubled, String after, int limit) {
-    String which =
-        troubled
+  /** Lists endpoints; optionally only those that are failing or were switched off automatically. */
+  public List<Endpoint> endpoints(
+      TenantScope tenant, boolean onlyFailing, String after, int limit) {
+    String stateCondition =
+        onlyFailing
             ? "(e.state IN ('GONE', 'GIVEN_UP') OR (e.state = 'ENABLED' AND e.failures > 0))"
             : "e.state <> 'DELETED'";
-    return new ListQuery(EndpointRows.WITH_OLDEST)
-        .and(which)
+    return new ListQuery(EndpointStore.SELECT_WITH_OLDEST_WAITING)
+        .and(stateCondition)
         .and("e.tenant = ?", tenant.only())
         .orderBy("e.id DESC")
         .after(after)
-        .rows(database, EndpointRows::withOldest, limit);
+        .rows(database, EndpointStore::mapWithOldestWaiting, limit);
   }
 
   public List<Delivery> deliveries(
       Endpoint endpoint, Delivery.State state, String orderId, String after, int limit) {
-    String ofState =
+    String stateCondition =
         state == null
             ? null
             : state == Delivery.State.WAITING
                 ? "waiting_since IS NOT NULL"
                 : "state = '" + state.name() + "'";
-    return new ListQuery(Delivery.COLUMNS)
-        .and(ofState)
+    return new ListQuery(Delivery.SELECT)
+        .and(stateCondition)
         .and("endpoint_id = ?", endpoint.id())
         .and("stream = ?", Identifiers.inSmallLetters(orderId))
         .orderBy("created_at DESC", "event_id DESC")
         .after(after, last -> List.of(createdAt(endpoint, last), last))
-        // the order of the index
+        // Sort by all columns of the index, so that the database uses it.
         .orderBy("endpoint_id DESC", "created_at DESC", "event_id DESC")
         .rows(database, Delivery::of, limit);
   }
 
-  /** When the event was put in line; by its id, if it is purged. */
+  /** Returns when the event was queued or, if the delivery was purged, the time in its id. */
   private Instant createdAt(Endpoint endpoint, String eventId) {
     return new ListQuery("SELECT created_at FROM webhook_delivery")
             .and("endpoint_id = ?", endpoint.id())
             .and("event_id = ?", eventId)
-            .rows(database, row -> Columns.instant(row, "created_at"), 1)
+            .rows(database, row -> Timestamps.instant(row, "created_at"), 1)
             .stream()
             .findFirst()
             .orElseGet(
@@ -104,12 +102,11 @@ public class EndpointQueries {
                         : Instant.EPOCH);
   }
 
-  /** The delivery of one event. */
   public Optional<Delivery> delivery(Endpoint endpoint, String eventId) {
     if (!Identifiers.isWellFormed(eventId)) {
       return Optional.empty();
     }
-    return new ListQuery(Delivery.COLUMNS)
+    return new ListQuery(Delivery.SELECT)
             .and("endpoint_id = ?", endpoint.id())
             .and("event_id = ?", eventId)
             .rows(database, Delivery::of, 1)
@@ -117,13 +114,13 @@ public class EndpointQueries {
             .findFirst();
   }
 
-  /** How many events wait for the endpoint; it counts no further than the most. */
-  public int waiting(Endpoint endpoint, int most) {
+  /** Counts the pending events of the endpoint, up to the limit. */
+  public int waiting(Endpoint endpoint, int limit) {
     String sql =
         """
         SELECT COUNT(*) FROM (SELECT event_id FROM webhook_delivery
           WHERE endpoint_id = ? AND waiting_since IS NOT NULL FETCH FIRST %d ROWS ONLY) counted"""
-            .formatted(most);
+            .formatted(limit);
     return database
         .read(new SqlQuery<>(sql + database.withoutWaiting(), row -> row.getInt(1)), endpoint.id())
         .get(0);
@@ -142,16 +139,16 @@ public class EndpointQueries {
                 new Attempt(
                     row.getString("id"),
                     row.getString("event_id"),
-                    Columns.instant(row, "tried_at"),
+                    Timestamps.instant(row, "tried_at"),
                     row.getInt("duration_ms"),
                     row.getObject("status", Integer.class),
                     row.getString("answer")),
             limit);
   }
 
-  /** The resends to an endpoint, or to anywhere. */
+  /** Lists the resends to one endpoint, or all resends if the id is null. */
   public List<Resend> resends(String endpointId, String after, int limit) {
-    return new ListQuery(Resend.COLUMNS)
+    return new ListQuery(Resend.SELECT)
         .and("endpoint_id = ?", endpointId)
         .orderBy("id DESC")
         .after(after)

@@ -30,7 +30,7 @@ import org.justonce.idempotency.ShownOnce;
 import org.justonce.platform.CallerTenant;
 import org.justonce.security.Roles;
 
-/** The webhook endpoints of the caller's tenant. Each operation with an id may answer 404. */
+/** The REST resource for a tenant's webhook endpoints. An unknown endpoint id yields 404. */
 @Path("/v1/webhook-endpoints")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -38,7 +38,7 @@ import org.justonce.security.Roles;
 public class EndpointResource {
 
   private static final String SECRET = "secret";
-  private static final Duration USUAL_OVERLAP = Duration.ofDays(1);
+  private static final Duration DEFAULT_OVERLAP = Duration.ofDays(1);
 
   @Inject private EndpointService endpoints;
   @Inject private EndpointQueries queries;
@@ -53,20 +53,20 @@ public class EndpointResource {
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response create(RequestDocument body) {
-    EndpointService.WithSecret made =
+    EndpointService.WithSecret result =
         endpoints.create(tenant(), EndpointChange.readNew(body, settings.targets()));
     return Response.status(Response.Status.CREATED)
         .header(
             HttpHeaders.LOCATION,
-            request.getContextPath() + "/api/v1/webhook-endpoints/" + made.endpoint().id())
-        .entity(shownOnce(made))
+            request.getContextPath() + "/api/v1/webhook-endpoints/" + result.endpoint().id())
+        .entity(shownOnce(result))
         .build();
   }
 
-  private static ShownOnce shownOnce(EndpointService.WithSecret made) {
+  private static ShownOnce shownOnce(EndpointService.WithSecret result) {
     return ShownOnce.of(
-        JSON.createObjectBuilder(made.endpoint().json())
-            .add(SECRET, made.secrets().newest())
+        JSON.createObjectBuilder(result.endpoint().json())
+            .add(SECRET, result.secrets().newest())
             .build(),
         SECRET);
   }
@@ -84,7 +84,7 @@ public class EndpointResource {
     return Response.ok(queries.get(TenantScope.of(tenant()), id).json()).build();
   }
 
-  /** 200 with the endpoint as it is now; 422. */
+  /** 200 with the updated endpoint; 422. */
   @PATCH
   @Path("{id}")
   @Idempotent
@@ -97,7 +97,7 @@ public class EndpointResource {
         .build();
   }
 
-  /** 204. */
+  /** 204 after deleting the endpoint. */
   @DELETE
   @Path("{id}")
   @Idempotent
@@ -115,7 +115,9 @@ public class EndpointResource {
     RequestDocument document = RequestDocumentReader.optional(body);
     String text = document.optionalText("overlap");
     Duration overlap =
-        text == null || !document.errors().isEmpty() ? USUAL_OVERLAP : Overlap.read(document, text);
+        text == null || !document.errors().isEmpty()
+            ? DEFAULT_OVERLAP
+            : Overlap.read(document, text);
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return Response.ok(shownOnce(endpoints.rotate(tenant, id, overlap))).build();
@@ -126,10 +128,10 @@ public class EndpointResource {
   @Path("{id}/test")
   @Idempotent
   public Response test(@PathParam("id") String id) {
-    return Response.accepted(endpoints.test(tenant(), id).json()).build();
+    return Response.accepted(endpoints.queueTestEvent(tenant(), id).json()).build();
   }
 
-  /** 200 with a page of what the endpoint was told or is to be told; 400. */
+  /** 200 with a page of the endpoint's past and pending deliveries; 400. */
   @GET
   @Path("{id}/deliveries")
   public Response deliveries(
@@ -140,7 +142,7 @@ public class EndpointResource {
     return lists.deliveries(queries.get(TenantScope.of(tenant()), id), state, orderId, page);
   }
 
-  /** 200 with a page of tries and their answers; 400. */
+  /** 200 with a page of delivery attempts and their responses; 400. */
   @GET
   @Path("{id}/attempts")
   public Response attempts(
@@ -150,7 +152,7 @@ public class EndpointResource {
     return lists.attempts(queries.get(TenantScope.of(tenant()), id), eventId, page);
   }
 
-  /** 202 with the resend; 409, 422. */
+  /** Sends past events again: 202 with the resend; 409, 422. */
   @POST
   @Path("{id}/resends")
   @Idempotent

@@ -20,17 +20,17 @@ import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 
 /**
- * Makes and changes endpoints.
+ * Creates, updates and deletes webhook endpoints.
  *
- * <p>Transaction: required. Changes of one endpoint wait for each other. Each method that takes an
- * id throws {@link ProblemException} 404 {@code endpoint-not-found} before it changes anything.
+ * <p>Transaction: required. Changes of one endpoint are serialized by its lock. An unknown id
+ * throws {@link ProblemException} 404 {@code endpoint-not-found} before anything changes.
  */
 @ApplicationScoped
 @Transactional(dontRollbackOn = ProblemException.class)
 public class EndpointService {
 
-  /** Each makes every order of the tenant write a row more. Requests at once may get a few more. */
-  static final int MOST_OF_A_TENANT = 20;
+  /** Each endpoint adds a row to every event. Concurrent requests may slightly exceed the limit. */
+  static final int MAX_PER_TENANT = 20;
 
   @Inject private Database database;
 
@@ -41,39 +41,36 @@ public class EndpointService {
     this.database = database;
   }
 
-  /** An endpoint with the secret that it has just got. */
+  /** An endpoint with its newly generated secret. */
   record WithSecret(Endpoint endpoint, Secrets secrets) {}
 
   /**
-   * Makes an endpoint. It hears of all that happens after the commit.
+   * Creates an endpoint, which receives the events that occur after the commit.
    *
    * @throws ProblemException 409 {@code endpoint-limit}
    */
-  WithSecret create(String tenant, EndpointChange wanted) {
-    EndpointRows rows = new EndpointRows(database);
-    if (rows.where("e.tenant = ? AND e.state <> 'DELETED'", tenant).size() >= MOST_OF_A_TENANT) {
+  WithSecret create(String tenant, EndpointChange settings) {
+    EndpointStore store = new EndpointStore(database);
+    if (store.where("e.tenant = ? AND e.state <> 'DELETED'", tenant).size() >= MAX_PER_TENANT) {
       throw EndpointProblem.ENDPOINT_LIMIT.exception(
-          "You have " + MOST_OF_A_TENANT + " endpoints already.");
+          "You have " + MAX_PER_TENANT + " endpoints already.");
     }
-    Secrets secrets = Secrets.first();
-    String id = rows.add(tenant, wanted.url(), wanted.events(), secrets);
-    rows.setHeaders(id, wanted.headers());
-    return new WithSecret(asItIs(id), secrets);
+    Secrets secrets = Secrets.generate();
+    String id = store.add(tenant, settings.url(), settings.events(), secrets);
+    store.setHeaders(id, settings.headers());
+    return new WithSecret(reload(id), secrets);
   }
 
-  /**
-   * Changes an endpoint. With a new URL, or told to be enabled, it starts afresh: what waits is
-   * tried at once.
-   */
+  /** Updates an endpoint. Enabling it or changing its URL clears its failures and backoffs. */
   public Endpoint change(TenantScope tenant, String id, EndpointChange change) {
-    EndpointRows rows = new EndpointRows(database);
+    EndpointStore store = new EndpointStore(database);
     Endpoint before = lock(database, tenant, id).endpoint();
-    DeliveryRows deliveries = new DeliveryRows(database, before.id());
+    DeliveryQueue deliveries = new DeliveryQueue(database, before.id());
     String url = Objects.requireNonNullElse(change.url(), before.url());
     List<String> events = Objects.requireNonNullElse(change.events(), before.events());
     boolean isEnabled = Objects.requireNonNullElse(change.enabled(), before.isEnabled());
     if (!url.equals(before.url()) && change.headers() == null && !before.headerNames().isEmpty()) {
-      // or whoever may change the URL could read them there
+      // Otherwise anyone who may change the URL could have the secret headers sent to themselves.
       throw new ProblemException(
           Problem.validation(
               List.of(
@@ -82,30 +79,30 @@ public class EndpointService {
                       "required",
                       "must be given again with a new url; {} removes them"))));
     }
-    rows.setHeaders(before.id(), change.headers());
-    rows.setTarget(before.id(), url, events);
-    rows.subscribe(before.tenant(), before.id(), events);
+    store.setHeaders(before.id(), change.headers());
+    store.setTarget(before.id(), url, events);
+    store.subscribe(before.tenant(), before.id(), events);
     if (change.enabled() != null && (isEnabled || before.state() != Endpoint.State.DISABLED)) {
-      rows.setState(
+      store.setState(
           before.id(),
           isEnabled ? Endpoint.State.ENABLED : Endpoint.State.DISABLED,
           deliveries.now());
     }
     if (isEnabled && (change.enabled() != null || !url.equals(before.url()))) {
-      rows.setHealth(before.id(), before.health().afresh());
-      deliveries.endPauses();
+      store.setHealth(before.id(), before.health().withoutFailures());
+      deliveries.clearBackoffs();
     }
-    return asItIs(before.id());
+    return reload(before.id());
   }
 
-  /** Forgets an endpoint and its secrets. What waits for it is not sent. */
+  /** Marks an endpoint as deleted and erases its secrets. Its pending events are not sent. */
   void delete(String tenant, String id) {
-    EndpointRows rows = new EndpointRows(database);
+    EndpointStore store = new EndpointStore(database);
     Endpoint endpoint = lock(database, TenantScope.of(tenant), id).endpoint();
-    rows.subscribe(endpoint.tenant(), endpoint.id(), List.of());
-    rows.setSecrets(endpoint.id(), new Secrets(""));
-    rows.setHeaders(endpoint.id(), EndpointHeaders.NONE);
-    rows.setState(endpoint.id(), Endpoint.State.DELETED, Columns.now(database));
+    store.subscribe(endpoint.tenant(), endpoint.id(), List.of());
+    store.setSecrets(endpoint.id(), new Secrets(""));
+    store.setHeaders(endpoint.id(), EndpointHeaders.NONE);
+    store.setState(endpoint.id(), Endpoint.State.DELETED, Timestamps.now(database));
   }
 
   /**
@@ -114,44 +111,46 @@ public class EndpointService {
    * @throws ProblemException 409 {@code endpoint-limit}
    */
   WithSecret rotate(String tenant, String id, Duration overlap) {
-    EndpointRows.Locked locked = lock(database, TenantScope.of(tenant), id);
-    Instant now = Columns.now(database);
+    EndpointStore.Locked locked = lock(database, TenantScope.of(tenant), id);
+    Instant now = Timestamps.now(database);
     Secrets secrets = locked.secrets().rotated(now, overlap);
-    if (secrets.countAt(now) > Secrets.MOST) {
+    if (secrets.countValidAt(now) > Secrets.MAX_VALID) {
       throw EndpointProblem.ENDPOINT_LIMIT.exception(
-          Secrets.MOST
+          Secrets.MAX_VALID
               + " secrets are valid already. Wait until an overlap ends, or rotate with the overlap PT0S.");
     }
-    new EndpointRows(database).setSecrets(locked.endpoint().id(), secrets);
-    return new WithSecret(asItIs(locked.endpoint().id()), secrets);
+    new EndpointStore(database).setSecrets(locked.endpoint().id(), secrets);
+    return new WithSecret(reload(locked.endpoint().id()), secrets);
   }
 
   /**
-   * Puts a test event in line, and ends the endpoint's pause.
+   * Queues a test event, and ends the endpoint's backoff.
    *
    * @throws ProblemException 409 {@code endpoint-off}
    */
-  Delivery test(String tenant, String id) {
+  Delivery queueTestEvent(String tenant, String id) {
     Endpoint endpoint = requireEnabled(lock(database, TenantScope.of(tenant), id).endpoint());
-    DeliveryRows rows = new DeliveryRows(database, endpoint.id());
+    DeliveryQueue queue = new DeliveryQueue(database, endpoint.id());
     String eventId = Identifiers.next();
     JsonObject body =
         JSON.createObjectBuilder()
             .add("id", eventId)
-            .add("type", Delivery.TEST)
-            .add("timestamp", rows.now().toString())
+            .add("type", Delivery.TEST_EVENT_TYPE)
+            .add("timestamp", queue.now().toString())
             .add("sequence", 1)
             .add("data", JSON.createObjectBuilder().add("endpointId", endpoint.id()))
             .build();
-    rows.putInLine(new WaitingEvent(eventId, eventId, 1, Delivery.TEST, body.toString(), null));
-    new EndpointRows(database).setHealth(endpoint.id(), endpoint.health().woken(rows.now()));
-    return rows.find(eventId).orElseThrow();
+    queue.enqueue(
+        new WaitingEvent(eventId, eventId, 1, Delivery.TEST_EVENT_TYPE, body.toString(), null));
+    new EndpointStore(database)
+        .setHealth(endpoint.id(), endpoint.health().withBackoffEnded(queue.now()));
+    return queue.find(eventId).orElseThrow();
   }
 
-  static EndpointRows.Locked lock(Database database, TenantScope tenant, String id) {
+  static EndpointStore.Locked lock(Database database, TenantScope tenant, String id) {
     return Optional.ofNullable(Identifiers.inSmallLetters(id))
         .filter(Identifiers::isWellFormed)
-        .flatMap(new EndpointRows(database)::lock)
+        .flatMap(new EndpointStore(database)::lock)
         .filter(locked -> locked.endpoint().state() != Endpoint.State.DELETED)
         .filter(locked -> tenant.includes(locked.endpoint().tenant()))
         .orElseThrow(EndpointProblem::notFound);
@@ -165,7 +164,7 @@ public class EndpointService {
     return endpoint;
   }
 
-  private Endpoint asItIs(String id) {
-    return new EndpointRows(database).where("e.id = ?", id).get(0);
+  private Endpoint reload(String id) {
+    return new EndpointStore(database).where("e.id = ?", id).get(0);
   }
 }

@@ -10,7 +10,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.application.Configured;
 import org.justonce.setting.Setting;
 
-/** The settings of events by HTTP. A wrong one stops the start. */
+/** The settings of outbound webhooks. An invalid setting prevents the start. */
 @ApplicationScoped
 class EndpointSettings {
 
@@ -18,7 +18,7 @@ class EndpointSettings {
 
   @Inject
   @ConfigProperty(name = PREFIX + "allowed-networks")
-  private Optional<String> allowed;
+  private Optional<String> allowedNetworks;
 
   @Inject
   @Configured(Setting.ENDPOINTS_TIMEOUT)
@@ -26,7 +26,7 @@ class EndpointSettings {
 
   @Inject
   @Configured(Setting.ENDPOINTS_LONGEST_PAUSE)
-  private Duration longestPause;
+  private Duration maxBackoff;
 
   @Inject
   @Configured(Setting.ENDPOINTS_GIVE_UP_AFTER)
@@ -41,16 +41,17 @@ class EndpointSettings {
   private boolean isDevelopment;
 
   DeliveryRules rules() {
-    return new DeliveryRules(timeout, longestPause, giveUpAfter, maxConcurrent);
+    return new DeliveryRules(timeout, maxBackoff, giveUpAfter, maxConcurrent);
   }
 
-  Targets targets() {
-    List<Network> networks = new ArrayList<>(isDevelopment ? Targets.LOOPBACK : List.of());
+  TargetPolicy targets() {
+    List<Network> networks = new ArrayList<>(isDevelopment ? TargetPolicy.LOOPBACK : List.of());
     try {
-      allowed.ifPresent(text -> networks.addAll(Targets.networks(text.strip().split(" *, *", -1))));
+      allowedNetworks.ifPresent(
+          text -> networks.addAll(TargetPolicy.networks(text.strip().split(" *, *", -1))));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(PREFIX + "allowed-networks: " + e.getMessage(), e);
     }
-    return new Targets(networks);
+    return new TargetPolicy(networks);
   }
 }

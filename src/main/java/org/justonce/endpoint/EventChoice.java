@@ -7,23 +7,23 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 
 /**
- * One event, or those of a span of time.
+ * Selects the events to resend: one event, or all events of a time span.
  *
  * @param eventId null for a span
- * @param from the first instant of the span
- * @param to the first instant after it; null for now
+ * @param from the start of the span, inclusive
+ * @param to the end of the span, exclusive; null for now
  */
 public record EventChoice(String eventId, Instant from, Instant to) {
 
-  /** Reads the members {@code eventId}, {@code from} and {@code to}; wrong ones are noted. */
+  /** Parses {@code eventId}, {@code from} and {@code to}, and adds any errors to the document. */
   public static EventChoice read(RequestDocument document) {
-    int before = document.errors().size();
+    int errorsBefore = document.errors().size();
     EventChoice choice =
         new EventChoice(
             Identifiers.inSmallLetters(document.optionalText("eventId")),
             TimeMember.optional(document, "from"),
             TimeMember.optional(document, "to"));
-    if (document.errors().size() == before) {
+    if (document.errors().size() == errorsBefore) {
       choice.check(document);
     }
     return choice;

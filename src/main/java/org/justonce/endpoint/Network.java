@@ -13,12 +13,12 @@ final class Network {
   private static final Pattern IPV4 = Pattern.compile("(" + OCTET + "\\.){3}" + OCTET);
   private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F:.]+");
 
-  private final byte[] first;
-  private final int bits;
+  private final byte[] base;
+  private final int prefixLength;
 
-  private Network(byte[] first, int bits) {
-    this.first = first;
-    this.bits = bits;
+  private Network(byte[] base, int prefixLength) {
+    this.base = base;
+    this.prefixLength = prefixLength;
   }
 
   /**
@@ -28,19 +28,19 @@ final class Network {
    */
   static Network parse(String text) {
     String[] parts = text.split("/", 2);
-    Optional<InetAddress> address = literal(parts[0]);
+    Optional<InetAddress> address = parseLiteral(parts[0]);
     if (address.isPresent() && (parts.length == 1 || parts[1].matches("[0-9]{1,3}"))) {
-      byte[] first = address.get().getAddress();
-      int bits = parts.length == 1 ? first.length * 8 : Integer.parseInt(parts[1]);
-      if (bits <= first.length * 8) {
-        return new Network(first, bits);
+      byte[] base = address.get().getAddress();
+      int prefixLength = parts.length == 1 ? base.length * 8 : Integer.parseInt(parts[1]);
+      if (prefixLength <= base.length * 8) {
+        return new Network(base, prefixLength);
       }
     }
     throw new IllegalArgumentException("'" + text + "' is no IP address or range like 10.1.0.0/16");
   }
 
-  /** The address that the text spells in the usual way. Asks no name server. */
-  static Optional<InetAddress> literal(String text) {
+  /** Parses an IPv4 or IPv6 address in standard notation, without a DNS lookup. */
+  static Optional<InetAddress> parseLiteral(String text) {
     try {
       if (IPV6.matcher(text).matches()) {
         return Optional.of(InetAddress.getByName("[" + text + "]"));
@@ -55,8 +55,8 @@ final class Network {
 
   /** Whether the address of 4 or 16 bytes is in the range. */
   boolean contains(byte[] address) {
-    return address.length == first.length
-        && IntStream.range(0, bits)
-            .allMatch(i -> ((address[i / 8] ^ first[i / 8]) & (0x80 >> (i % 8))) == 0);
+    return address.length == base.length
+        && IntStream.range(0, prefixLength)
+            .allMatch(i -> ((address[i / 8] ^ base[i / 8]) & (0x80 >> (i % 8))) == 0);
   }
 }

@@ -26,14 +26,18 @@ public class PageQuery {
   @Context private UriInfo uri;
 
   <V> Response respond(
-      BiFunction<String, Integer, List<V>> list,
+      BiFunction<String, Integer, List<V>> pageLoader,
       Function<V, JsonObject> json,
       Function<V, String> id) {
     int size = PageLimit.read(limit);
-    String place =
+    String cursor =
         QueryParameter.cursor(
             after, text -> TextCursor.decode(text).filter(Identifiers::isWellFormed));
     return ListAnswer.of(
-        uri, list.apply(place, size + 1), size, json, last -> TextCursor.encode(id.apply(last)));
+        uri,
+        pageLoader.apply(cursor, size + 1),
+        size,
+        json,
+        last -> TextCursor.encode(id.apply(last)));
   }
 }

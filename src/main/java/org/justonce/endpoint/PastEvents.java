@@ -15,22 +15,22 @@ import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.SqlQuery;
 
-/** Reads events that the outbox still has. Transaction: mandatory. */
+/** Reads past events from the outbox, in order to resend them. Transaction: mandatory. */
 final class PastEvents {
 
-  static final int PAGE = 200;
+  static final int PAGE_SIZE = 200;
 
   private static final Comparator<WaitingEvent> BY_TIME =
       Comparator.comparing(WaitingEvent::createdAt).thenComparing(WaitingEvent::id);
 
-  private static final String TENANT =
+  private static final String TENANT_COLUMN =
       "(SELECT o.tenant FROM customer_order o WHERE o.id = e.stream) AS tenant";
 
-  private static final String COLUMNS =
+  private static final String SELECT_WHERE =
       """
       SELECT e.id, e.stream, e.sequence, e.type, e.payload, e.trace_context, e.created_at, e.sent_at,
         %s FROM outbox e WHERE\s"""
-          .formatted(TENANT);
+          .formatted(TENANT_COLUMN);
 
   private final Database database;
 
@@ -38,85 +38,84 @@ final class PastEvents {
     this.database = database;
   }
 
-  /** An event, whose order it tells of, and whether the topic has got it. */
-  record Past(WaitingEvent event, String tenant, boolean isSent) {}
+  /** An event, the tenant of its order, and whether it was published to the JMS topic. */
+  record PastEvent(WaitingEvent event, String tenant, boolean isSent) {}
 
   /**
-   * A part of a span.
+   * One page of the events of a time span.
    *
-   * @param place where the next part begins; null after the last
+   * @param cursor the event id after which the next page begins; null on the last page
    */
-  record Page(List<Past> events, String place) {}
+  record Page(List<PastEvent> events, String cursor) {}
 
   /**
-   * The end of a span that has all events stored so far. Their times are those of nodes, whose
-   * clocks may be a little ahead of the database's.
+   * Returns an end for a time span that includes all events stored so far. Events are stamped by
+   * the nodes, whose clocks may be slightly ahead of the database's clock.
    */
-  Instant endOfAll(Instant databaseTime) {
+  Instant timeAfterAllEvents(Instant databaseTime) {
     Instant newest =
         database
             .read(
                 new SqlQuery<>(
                     "SELECT MAX(created_at) AS newest FROM outbox WHERE created_at >= ?"
                         + database.withoutWaiting(),
-                    row -> Optional.ofNullable(Columns.instant(row, "newest"))),
-                Columns.of(databaseTime))
+                    row -> Optional.ofNullable(Timestamps.instant(row, "newest"))),
+                Timestamps.of(databaseTime))
             .get(0)
             .orElse(Instant.EPOCH);
     return newest.isBefore(databaseTime) ? databaseTime : newest.plus(1, ChronoUnit.MICROS);
   }
 
-  Optional<Past> find(String id) {
+  Optional<PastEvent> find(String id) {
     return read("e.id = ?", id).stream().findFirst();
   }
 
   /**
-   * The next events of a span. Those of one order come together and by their sequence, on the page
-   * that has the earliest of them: the clocks of nodes do not tell the order.
+   * Returns the tenant's next events in a time span. Because node clocks differ, the events of one
+   * order are returned together and in sequence, on the page of the earliest of them.
    *
-   * @param tenant whose events
-   * @param place the last event of the page before. If the outbox does not have it, the page begins
-   *     with the span
+   * @param cursor the last event id of the previous page; if the outbox has no such event, the page
+   *     begins at {@code from}
    */
-  Page page(TenantScope tenant, String place, Instant from, Instant to) {
+  Page page(TenantScope tenant, String cursor, Instant from, Instant to) {
     record Entry(String id, String stream, String tenant) {}
-    WaitingEvent last = find(place).map(Past::event).orElse(null);
+    WaitingEvent last = find(cursor).map(PastEvent::event).orElse(null);
     List<Entry> entries =
-        new ListQuery("SELECT e.id, e.stream, %s FROM outbox e".formatted(TENANT))
+        new ListQuery("SELECT e.id, e.stream, %s FROM outbox e".formatted(TENANT_COLUMN))
             .and("e.created_at >= ?", last == null ? from : null)
             .and("e.created_at < ?", to)
             .orderBy("e.created_at", "e.id")
-            .after(last, one -> List.of(one.createdAt(), one.id()))
+            .after(last, item -> List.of(item.createdAt(), item.id()))
             .rows(
                 database,
                 row -> new Entry(row.getString(1), row.getString(2), row.getString(3)),
-                PAGE);
+                PAGE_SIZE);
     Predicate<Instant> inSpan = time -> !time.isBefore(from) && time.isBefore(to);
-    List<Past> events = new ArrayList<>();
+    List<PastEvent> events = new ArrayList<>();
     for (String stream :
         entries.stream()
-            .filter(one -> tenant.includes(one.tenant()))
+            .filter(item -> tenant.includes(item.tenant()))
             .map(Entry::stream)
             .distinct()
             .toList()) {
-      List<Past> ofOrder =
+      List<PastEvent> orderEvents =
           read("e.stream = ? ORDER BY e.sequence", stream).stream()
-              .filter(one -> inSpan.test(one.event().createdAt()))
+              .filter(item -> inSpan.test(item.event().createdAt()))
               .toList();
       if (last == null
-          || ofOrder.stream().allMatch(one -> BY_TIME.compare(one.event(), last) > 0)) {
-        events.addAll(ofOrder);
+          || orderEvents.stream().allMatch(item -> BY_TIME.compare(item.event(), last) > 0)) {
+        events.addAll(orderEvents);
       }
     }
-    return new Page(events, entries.size() < PAGE ? null : entries.get(PAGE - 1).id());
+    return new Page(events, entries.size() < PAGE_SIZE ? null : entries.get(PAGE_SIZE - 1).id());
   }
 
-  private List<Past> read(String condition, String value) {
-    return database.read(new SqlQuery<>(COLUMNS + condition, PastEvents::of), value);
+  private List<PastEvent> read(String condition, String value) {
+    return database.read(new SqlQuery<>(SELECT_WHERE + condition, PastEvents::of), value);
   }
 
-  private static Past of(ResultSet row) throws SQLException {
-    return new Past(
+  private static PastEvent of(ResultSet row) throws SQLException {
+    return new PastEvent(
         new WaitingEvent(
             row.getString("id"),
             row.getString("stream"),
@@ -124,7 +123,7 @@ final class PastEvents {
             row.getString("type"),
             row.getString("payload"),
             row.getString("trace_context"),
-            Columns.instant(row, "created_at")),
+            Timestamps.instant(row, "created_at")),
         row.getString("tenant"),
         row.getTimestamp("sent_at") != null);
   }

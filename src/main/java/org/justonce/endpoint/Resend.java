@@ -9,13 +9,13 @@ import java.time.Instant;
 import org.justonce.application.json.NullableText;
 
 /**
- * Events that are sent again.
+ * A request to send past events again, with its progress.
  *
- * @param endpointId null for the topic
- * @param beyondRetention whether events of the span may have been deleted before it was asked for
- * @param place the event up to which it is done, in the order of time
- * @param events how many the broker has taken so far, or were put in the endpoint's line
- * @param endedAt null while it runs
+ * @param endpointId the target webhook endpoint; null if the target is the JMS topic
+ * @param beyondRetention whether some events of the time span may already have been purged
+ * @param place the id of the last event processed, in time order
+ * @param events the number of events published or queued so far
+ * @param endedAt null while the resend is running
  */
 public record Resend(
     String id,
@@ -27,7 +27,7 @@ public record Resend(
     Instant askedAt,
     Instant endedAt) {
 
-  static final String COLUMNS =
+  static final String SELECT =
       """
       SELECT id, endpoint_id, event_id, span_from, span_to, too_old, last_event_id, events, asked_at, ended_at
       FROM event_resend""";
@@ -38,27 +38,27 @@ public record Resend(
         row.getString("endpoint_id"),
         new EventChoice(
             row.getString("event_id"),
-            Columns.instant(row, "span_from"),
-            Columns.instant(row, "span_to")),
+            Timestamps.instant(row, "span_from"),
+            Timestamps.instant(row, "span_to")),
         row.getInt("too_old") == 1,
         row.getString("last_event_id"),
         row.getLong("events"),
-        Columns.instant(row, "asked_at"),
-        Columns.instant(row, "ended_at"));
+        Timestamps.instant(row, "asked_at"),
+        Timestamps.instant(row, "ended_at"));
   }
 
-  /** As the API shows it. */
+  /** The API representation. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("id", id)
         .add("endpointId", NullableText.of(endpointId))
         .add("eventId", NullableText.of(choice.eventId()))
-        .add("from", Columns.json(choice.from()))
-        .add("to", Columns.json(choice.to()))
+        .add("from", Timestamps.json(choice.from()))
+        .add("to", Timestamps.json(choice.to()))
         .add("beyondRetention", beyondRetention)
         .add("events", events)
         .add("askedAt", askedAt.toString())
-        .add("endedAt", Columns.json(endedAt))
+        .add("endedAt", Timestamps.json(endedAt))
         .build();
   }
 }

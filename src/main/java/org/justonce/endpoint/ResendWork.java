@@ -36,11 +36,11 @@ public class ResendWork {
       if (resend == null) {
         return;
       }
-      PastEvents.Page page = resends.next(resend);
+      PastEvents.Page page = resends.nextPage(resend);
       if (resend.endpointId() == null) {
-        resends.moveOn(resend, page.place(), publish(resend, page));
+        resends.tryAdvance(resend, page.cursor(), publish(resend, page));
       } else {
-        resends.putInLine(resend, page);
+        resends.enqueuePage(resend, page);
       }
     }
   }
@@ -51,7 +51,10 @@ public class ResendWork {
    */
   private int publish(Resend resend, PastEvents.Page page) {
     List<WaitingEvent> events =
-        page.events().stream().filter(PastEvents.Past::isSent).map(PastEvents.Past::event).toList();
+        page.events().stream()
+            .filter(PastEvents.PastEvent::isSent)
+            .map(PastEvents.PastEvent::event)
+            .toList();
     Optional<String> topic = Destinations.configured().topic();
     if (events.isEmpty() || topic.isEmpty()) {
       return 0;

@@ -18,16 +18,16 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.setting.Setting;
 
 /**
- * Sends events again. A span is worked off page by page, by any node, and goes on after a restart.
- * The events keep their ids and bodies.
+ * Starts and advances resends of past events, which keep their ids and bodies. A time span is
+ * processed page by page, by any node, and continues after a restart.
  */
 @ApplicationScoped
 public class Resends {
 
-  static final int MOST_RUNNING = 5;
+  static final int MAX_RUNNING = 5;
 
-  /** Longer than a page takes. After a failure, it is the pause. */
-  private static final Duration CLAIM = Duration.ofSeconds(30);
+  /** Longer than a page takes. It is also the backoff after a failure. */
+  private static final Duration CLAIM_DURATION = Duration.ofSeconds(30);
 
   @Inject private Database database;
 
@@ -44,10 +44,10 @@ public class Resends {
   }
 
   /**
-   * Sends events again to an endpoint: one of its tenant, or those of a span that it subscribes to,
-   * also from before it was made. Transaction: required.
+   * Resends to a webhook endpoint either one event of its tenant, or the subscribed events of a
+   * time span, including events that predate the endpoint. Transaction: required.
    *
-   * @param tenant who must own the endpoint
+   * @param tenant the scope that must include the endpoint's tenant
    * @throws ProblemException 404 {@code endpoint-not-found}, {@code event-not-found}; 409 {@code
    *     endpoint-off}, {@code endpoint-limit}
    */
@@ -59,44 +59,49 @@ public class Resends {
     if (choice.eventId() == null) {
       if (read("due_at IS NOT NULL AND endpoint_id = ?" + database.withoutWaiting(), endpoint.id())
               .size()
-          >= MOST_RUNNING) {
+          >= MAX_RUNNING) {
         throw EndpointProblem.ENDPOINT_LIMIT.exception(
-            MOST_RUNNING + " resends are running already.");
+            MAX_RUNNING + " resends are running already.");
       }
       return add(endpoint.id(), choice, false);
     }
-    DeliveryRows rows = new DeliveryRows(database, endpoint.id());
-    rows.putInLine(
-        rows.find(choice.eventId())
+    DeliveryQueue queue = new DeliveryQueue(database, endpoint.id());
+    queue.enqueue(
+        queue
+            .find(choice.eventId())
             .map(
-                one ->
+                event ->
                     new WaitingEvent(
-                        one.eventId(),
-                        one.stream(),
-                        one.sequence(),
-                        one.type(),
-                        one.payload(),
+                        event.eventId(),
+                        event.stream(),
+                        event.sequence(),
+                        event.type(),
+                        event.payload(),
                         null))
-            .or(() -> past(choice, one -> endpoint.tenant().equals(one.tenant())))
+            .or(() -> findInOutbox(choice, event -> endpoint.tenant().equals(event.tenant())))
             .orElseThrow(Resends::notFound));
     return add(endpoint.id(), choice, true);
   }
 
   /**
-   * Sends events again that the topic has got before. Transaction: required.
+   * Resends events that were published to the JMS topic before. Transaction: required.
    *
    * @throws ProblemException 404 {@code event-not-found}
    */
   @Transactional(dontRollbackOn = ProblemException.class)
   public Resend toTopic(EventChoice choice) {
-    if (choice.eventId() != null && past(choice, PastEvents.Past::isSent).isEmpty()) {
+    if (choice.eventId() != null && findInOutbox(choice, PastEvents.PastEvent::isSent).isEmpty()) {
       throw notFound();
     }
     return add(null, choice, false);
   }
 
-  private Optional<WaitingEvent> past(EventChoice one, Predicate<PastEvents.Past> wanted) {
-    return new PastEvents(database).find(one.eventId()).filter(wanted).map(PastEvents.Past::event);
+  private Optional<WaitingEvent> findInOutbox(
+      EventChoice choice, Predicate<PastEvents.PastEvent> filter) {
+    return new PastEvents(database)
+        .find(choice.eventId())
+        .filter(filter)
+        .map(PastEvents.PastEvent::event);
   }
 
   private static ProblemException notFound() {
@@ -104,12 +109,12 @@ public class Resends {
         "No event that could be sent there again has this id.");
   }
 
-  /** A span ends now at the latest, or a resend might never catch up. */
+  /** Inserts a resend. Its time span ends now at the latest, so that the resend can finish. */
   private Resend add(String endpointId, EventChoice choice, boolean isDone) {
     String id = Identifiers.next();
-    Instant now = Columns.now(database);
+    Instant now = Timestamps.now(database);
     boolean isSpan = choice.eventId() == null;
-    Instant latest = isSpan ? new PastEvents(database).endOfAll(now) : now;
+    Instant latest = isSpan ? new PastEvents(database).timeAfterAllEvents(now) : now;
     Instant to = choice.to() == null || choice.to().isAfter(latest) ? latest : choice.to();
     database.execute(
         """
@@ -119,20 +124,19 @@ public class Resends {
         id,
         endpointId,
         choice.eventId(),
-        Columns.of(choice.from()),
-        isSpan ? Columns.of(to) : null,
+        Timestamps.of(choice.from()),
+        isSpan ? Timestamps.of(to) : null,
         isSpan && choice.from().isBefore(now.minus(retention)) ? 1 : 0,
         "",
         isDone ? 1 : 0,
-        Columns.of(now),
-        isDone ? null : Columns.of(now),
-        isDone ? Columns.of(now) : null);
+        Timestamps.of(now),
+        isDone ? null : Timestamps.of(now),
+        isDone ? Timestamps.of(now) : null);
     return read("id = ?", id).get(0);
   }
 
   private List<Resend> read(String condition, Object... values) {
-    return database.read(
-        new SqlQuery<>(Resend.COLUMNS + " WHERE " + condition, Resend::of), values);
+    return database.read(new SqlQuery<>(Resend.SELECT + " WHERE " + condition, Resend::of), values);
   }
 
   /** Claims the resend that has waited longest, for one page. Transaction: a new one. */
@@ -141,7 +145,7 @@ public class Resends {
     String claim =
         "UPDATE event_resend SET due_at = %s WHERE %s"
             .formatted(
-                database.nowPlus(CLAIM),
+                database.nowPlus(CLAIM_DURATION),
                 database.unlocked("event_resend", "id", "id = ? AND due_at <= " + database.now()));
     for (Resend due :
         read(
@@ -156,61 +160,61 @@ public class Resends {
 
   /** The next events of a resend, of all types. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  PastEvents.Page next(Resend resend) {
-    PastEvents past = new PastEvents(database);
+  PastEvents.Page nextPage(Resend resend) {
+    PastEvents pastEvents = new PastEvents(database);
     EventChoice choice = resend.choice();
     TenantScope tenant =
         resend.endpointId() == null
             ? TenantScope.ALL
             : TenantScope.of(
-                new EndpointRows(database)
+                new EndpointStore(database)
                     .where("e.id = ?", resend.endpointId()).stream()
                         .map(Endpoint::tenant)
                         .findFirst()
                         .orElse(""));
     return choice.eventId() == null
-        ? past.page(tenant, resend.place(), choice.from(), choice.to())
-        : new PastEvents.Page(past.find(choice.eventId()).stream().toList(), null);
+        ? pastEvents.page(tenant, resend.place(), choice.from(), choice.to())
+        : new PastEvents.Page(pastEvents.find(choice.eventId()).stream().toList(), null);
   }
 
   /**
-   * Puts a page in the endpoint's line and moves on, unless another node has done so. Ends the
-   * resend of a deleted endpoint. Transaction: a new one.
+   * Queues a page of events for the endpoint, unless another node has done so. Ends the resend if
+   * the endpoint was deleted. Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void putInLine(Resend resend, PastEvents.Page page) {
+  void enqueuePage(Resend resend, PastEvents.Page page) {
     Optional<Endpoint> endpoint =
-        new EndpointRows(database)
+        new EndpointStore(database)
             .lock(resend.endpointId())
-            .map(EndpointRows.Locked::endpoint)
-            .filter(one -> one.state() != Endpoint.State.DELETED);
+            .map(EndpointStore.Locked::endpoint)
+            .filter(target -> target.state() != Endpoint.State.DELETED);
     if (endpoint.isEmpty()) {
-      moveOn(resend, null, 0);
+      tryAdvance(resend, null, 0);
       return;
     }
     List<WaitingEvent> events =
         page.events().stream()
-            .map(PastEvents.Past::event)
+            .map(PastEvents.PastEvent::event)
             .filter(event -> endpoint.get().events().contains(event.type()))
             .toList();
-    if (moveOn(resend, page.place(), events.size())) {
-      events.forEach(new DeliveryRows(database, resend.endpointId())::putInLine);
+    if (tryAdvance(resend, page.cursor(), events.size())) {
+      events.forEach(new DeliveryQueue(database, resend.endpointId())::enqueue);
     }
   }
 
   /**
-   * Notes that a page is done, and ends the claim. Transaction: required.
+   * Records that a page is done, and releases the claim. Transaction: required.
    *
-   * @param place null after the last page
-   * @return false when another node has done the page
+   * @param cursor null after the last page
+   * @return false if another node has already processed the page
    */
   @Transactional
-  boolean moveOn(Resend resend, String place, int events) {
-    String next = place == null ? "due_at = NULL, ended_at = " : "due_at = ";
+  boolean tryAdvance(Resend resend, String cursor, int events) {
+    String assignment = cursor == null ? "due_at = NULL, ended_at = " : "due_at = ";
     return database.execute(
             "UPDATE event_resend SET last_event_id = ?, events = events + ?, %s%s WHERE id = ? AND last_event_id = ? AND ended_at IS NULL"
-                .formatted(next, database.now()),
-            place == null ? resend.place() : place,
+                .formatted(assignment, database.now()),
+            cursor == null ? resend.place() : cursor,
             events,
             resend.id(),
             resend.place())

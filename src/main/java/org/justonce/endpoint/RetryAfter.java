@@ -7,22 +7,21 @@ import org.apache.hc.client5.http.utils.DateUtils;
 
 /** Reads the header {@code Retry-After}. Source: RFC 9110, 10.2.3. */
 final class RetryAfter {
-  /** A wrong header must not use up the days for which an event is retried. */
-  private static final long LONGEST_SECONDS = Duration.ofHours(6).toSeconds();
+  /** Caps the delay, so that a wrong header cannot use up an event's retry period. */
+  private static final long MAX_SECONDS = Duration.ofHours(6).toSeconds();
 
   private RetryAfter() {}
 
-  /** Seconds or a date; zero for what is neither, or is over. */
+  /** Parses seconds or an HTTP date. Returns zero for an invalid value or a past date. */
   static Duration of(String header, Instant now) {
     String text = header.strip();
     if (text.matches("[0-9]+")) {
       return Duration.ofSeconds(
-          new BigInteger(text).min(BigInteger.valueOf(LONGEST_SECONDS)).longValue());
+          new BigInteger(text).min(BigInteger.valueOf(MAX_SECONDS)).longValue());
     }
     Instant date = DateUtils.parseStandardDate(text);
     return date == null || date.isBefore(now)
         ? Duration.ZERO
-        : Duration.ofSeconds(
-            Math.min(LONGEST_SECONDS, date.getEpochSecond() - now.getEpochSecond()));
+        : Duration.ofSeconds(Math.min(MAX_SECONDS, date.getEpochSecond() - now.getEpochSecond()));
   }
 }

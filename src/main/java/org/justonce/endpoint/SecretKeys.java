@@ -18,39 +18,39 @@ import java.util.stream.Stream;
 import org.justonce.platform.Sha256;
 
 /**
- * Encrypts what endpoints keep secret, as JWE with AES-256-GCM. The first key encrypts, and all
- * decrypt.
+ * Encrypts the stored secrets and headers of webhook endpoints, as JWE with AES-256-GCM. The first
+ * configured key encrypts, and any configured key can decrypt.
  */
 final class SecretKeys {
   static final String SETTING = "justonce.secrets.keys";
 
-  /** In place of a key: stores in clear text, while nodes without a key still run. */
+  /** A pseudo key that stores plain text, for use while nodes without a key are still running. */
   static final String PLAIN = "plain";
 
-  /** No secret and no header begins so. */
-  private static final String MARK = "$";
+  /** Encrypted values are stored as {@code $keyId$jwe}. No plain value begins with "$". */
+  private static final String DELIMITER = "$";
 
   private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{43}=");
   private static volatile SecretKeys configured = new SecretKeys(PLAIN);
 
-  private final Map<String, byte[]> byId = new HashMap<>();
-  private final String firstId;
+  private final Map<String, byte[]> keysById = new HashMap<>();
+  private final String currentKeyId;
 
   private SecretKeys(String setting) {
     List<String> keys = Stream.of(setting.split(",", -1)).map(String::strip).toList();
     for (String key : keys) {
       if (KEY.matcher(key).matches()) {
-        byId.put(id(key), Base64.getDecoder().decode(key));
+        keysById.put(id(key), Base64.getDecoder().decode(key));
       } else if (!key.equals(PLAIN)) {
         throw new IllegalArgumentException(
             SETTING
                 + " must have keys of 32 bytes in Base64, separated by commas: openssl rand -base64 32");
       }
     }
-    firstId = id(keys.get(0));
+    currentKeyId = id(keys.get(0));
   }
 
-  static void use(String setting) {
+  static void configure(String setting) {
     configured = new SecretKeys(setting);
   }
 
@@ -62,45 +62,45 @@ final class SecretKeys {
     return key.equals(PLAIN) ? PLAIN : Sha256.hex(key).substring(0, 8);
   }
 
-  private static String idIn(String stored) {
-    return stored.startsWith(MARK) ? stored.substring(1, stored.indexOf(MARK, 1)) : PLAIN;
+  private static String keyIdOf(String stored) {
+    return stored.startsWith(DELIMITER) ? stored.substring(1, stored.indexOf(DELIMITER, 1)) : PLAIN;
   }
 
-  /** Whether {@link #seal} would use the key that it has. */
+  /** Whether the stored value is empty or already uses the current key. */
   boolean isCurrent(String stored) {
-    return stored == null || stored.isEmpty() || idIn(stored).equals(firstId);
+    return stored == null || stored.isEmpty() || keyIdOf(stored).equals(currentKeyId);
   }
 
-  String seal(String text) {
-    if (text.isEmpty() || firstId.equals(PLAIN)) {
+  String encrypt(String text) {
+    if (text.isEmpty() || currentKeyId.equals(PLAIN)) {
       return text;
     }
-    JWEObject sealed =
+    JWEObject jwe =
         new JWEObject(new JWEHeader(JWEAlgorithm.DIR, EncryptionMethod.A256GCM), new Payload(text));
     try {
-      sealed.encrypt(new DirectEncrypter(byId.get(firstId)));
+      jwe.encrypt(new DirectEncrypter(keysById.get(currentKeyId)));
     } catch (JOSEException e) {
       throw new IllegalStateException("Cannot encrypt a secret", e);
     }
-    return MARK + firstId + MARK + sealed.serialize();
+    return DELIMITER + currentKeyId + DELIMITER + jwe.serialize();
   }
 
-  /** The text; null for null. */
-  String open(String stored) {
-    if (stored == null || !stored.startsWith(MARK)) {
+  /** Returns null and unencrypted values unchanged. */
+  String decrypt(String stored) {
+    if (stored == null || !stored.startsWith(DELIMITER)) {
       return stored;
     }
-    byte[] key = byId.get(idIn(stored));
+    byte[] key = keysById.get(keyIdOf(stored));
     if (key == null) {
       throw new IllegalArgumentException(
           SETTING
               + " lacks the key under which secrets of webhook endpoints are stored; its SHA-256 begins with "
-              + idIn(stored));
+              + keyIdOf(stored));
     }
     try {
-      JWEObject sealed = JWEObject.parse(stored.substring(stored.lastIndexOf(MARK) + 1));
-      sealed.decrypt(new DirectDecrypter(key));
-      return sealed.getPayload().toString();
+      JWEObject jwe = JWEObject.parse(stored.substring(stored.lastIndexOf(DELIMITER) + 1));
+      jwe.decrypt(new DirectDecrypter(key));
+      return jwe.getPayload().toString();
     } catch (ParseException | JOSEException e) {
       throw new IllegalStateException("A stored secret is damaged", e);
     }

@@ -9,41 +9,38 @@ import java.util.stream.Stream;
 import org.justonce.application.WebhookSignature;
 
 /**
- * What an endpoint's events are signed with: its newest secret, and older ones until their overlap
- * ends.
+ * The signing secrets of a webhook endpoint: the newest secret, and older secrets that stay valid
+ * for an overlap period after a rotation.
  *
- * @param stored each as {@code whsec_…@end}, separated by blanks, the newest first; the end is in
- *     seconds since 1970
+ * @param stored space-separated {@code whsec_…@expiry} in epoch seconds, newest first
  */
 record Secrets(String stored) {
 
-  /** So many are valid at once at most. */
-  static final int MOST = 5;
+  static final int MAX_VALID = 5;
 
-  private static final int BYTES = 32;
+  private static final int KEY_BYTES = 32;
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  private record Secret(String text, long end) {}
+  private record Secret(String text, long expiry) {}
 
-  /** Of a new endpoint. */
-  static Secrets first() {
+  static Secrets generate() {
     return new Secrets("").rotated(Instant.EPOCH, Duration.ZERO);
   }
 
-  /** With a new secret. The others end after the overlap, or when they would have ended before. */
+  /** Returns a copy with a new secret, in which older secrets expire within the overlap. */
   Secrets rotated(Instant now, Duration overlap) {
-    byte[] key = new byte[BYTES];
+    byte[] key = new byte[KEY_BYTES];
     RANDOM.nextBytes(key);
-    Secret fresh =
+    Secret newSecret =
         new Secret(
             WebhookSignature.SECRET_PREFIX + Base64.getEncoder().encodeToString(key),
             Long.MAX_VALUE);
-    long end = now.plus(overlap).getEpochSecond();
+    long overlapEnd = now.plus(overlap).getEpochSecond();
     Stream<Secret> older =
-        validAt(now).map(old -> new Secret(old.text(), Math.min(old.end(), end)));
+        validAt(now).map(old -> new Secret(old.text(), Math.min(old.expiry(), overlapEnd)));
     return new Secrets(
-        Stream.concat(Stream.of(fresh), older)
-            .map(one -> one.text() + "@" + one.end())
+        Stream.concat(Stream.of(newSecret), older)
+            .map(secret -> secret.text() + "@" + secret.expiry())
             .collect(Collectors.joining(" ")));
   }
 
@@ -51,7 +48,7 @@ record Secrets(String stored) {
     return stored.substring(0, stored.indexOf('@'));
   }
 
-  long countAt(Instant now) {
+  long countValidAt(Instant now) {
     return validAt(now).count();
   }
 
@@ -59,9 +56,9 @@ record Secrets(String stored) {
   String sign(String id, Instant now, byte[] body) {
     return validAt(now)
         .map(
-            one ->
+            secret ->
                 Base64.getDecoder()
-                    .decode(one.text().substring(WebhookSignature.SECRET_PREFIX.length())))
+                    .decode(secret.text().substring(WebhookSignature.SECRET_PREFIX.length())))
         .map(key -> WebhookSignature.of(key, id, String.valueOf(now.getEpochSecond()), body))
         .collect(Collectors.joining(" "));
   }
@@ -71,10 +68,10 @@ record Secrets(String stored) {
         .filter(entry -> !entry.isEmpty())
         .map(entry -> entry.split("@", 2))
         .map(parts -> new Secret(parts[0], Long.parseLong(parts[1])))
-        .filter(one -> one.end() > now.getEpochSecond());
+        .filter(secret -> secret.expiry() > now.getEpochSecond());
   }
 
-  /** Without any value. */
+  /** Omits the secrets. */
   @Override
   public String toString() {
     return "Secrets";

@@ -29,14 +29,14 @@ public class SecretsWork {
 
   /** Runs before the other observers, because their jobs need the keys to read secrets. */
   void schedule(@Observes @Priority(0) JobSchedule jobs) {
-    SecretKeys.use(keys.orElse(SecretKeys.PLAIN));
-    start.complete("Checking the keys of stored secrets", deadline -> upkeep.toReseal());
+    SecretKeys.configure(keys.orElse(SecretKeys.PLAIN));
+    start.complete("Checking the keys of stored secrets", deadline -> upkeep.findIdsToReencrypt());
     jobs.every(Duration.ofSeconds(10), "Encryption of stored secrets", this::reseal);
   }
 
   private void reseal() {
-    List<String> stale = upkeep.toReseal();
-    stale.forEach(upkeep::reseal);
+    List<String> stale = upkeep.findIdsToReencrypt();
+    stale.forEach(upkeep::reencrypt);
     if (!stale.isEmpty()) {
       LOG.info(
           "Stored the secrets of "

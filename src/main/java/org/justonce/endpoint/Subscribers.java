@@ -7,12 +7,12 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
 import org.justonce.platform.SqlQuery;
 
-/** Puts each event in line for the endpoints that subscribe to it, in the event's transaction. */
+/** Queues each event for the webhook endpoints that subscribe to it, in the event's transaction. */
 @NodeSingleton
 class Subscribers implements EventAudience {
 
-  private static final String KEEP =
-      DeliveryRows.INSERT
+  private static final String ENQUEUE =
+      DeliveryQueue.INSERT
           + """
       SELECT endpoint_id, CAST(? AS VARCHAR(36)), CAST(? AS VARCHAR(64)), CAST(? AS INTEGER), type,
         CAST(? AS VARCHAR(8000)), 'NEW', 0, 0, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP
@@ -21,7 +21,13 @@ class Subscribers implements EventAudience {
   @Override
   public SqlChange keeping(String tenant, WaitingEvent event) {
     return SqlChange.of(
-        KEEP, event.id(), event.stream(), event.sequence(), event.payload(), tenant, event.type());
+        ENQUEUE,
+        event.id(),
+        event.stream(),
+        event.sequence(),
+        event.payload(),
+        tenant,
+        event.type());
   }
 
   @Override

@@ -14,11 +14,11 @@ import org.justonce.platform.Log;
 import org.justonce.platform.PurgeRule;
 import org.justonce.platform.SqlQuery;
 
-/** What time does to endpoints and their events. Transaction: a new one for each method. */
+/** Periodic maintenance of webhook endpoints. Transaction: a new one for each method. */
 @ApplicationScoped
 class Upkeep {
 
-  private static final int BATCH = 100;
+  private static final int BATCH_SIZE = 100;
 
   private static final Log LOG = Log.of(Upkeep.class);
 
@@ -32,14 +32,15 @@ class Upkeep {
   }
 
   /**
-   * How the endpoints are.
+   * The state of all endpoints, for metrics and maintenance.
    *
-   * @param due the ids of those of which something is to be given up
+   * @param overdueIds the endpoints for which {@link Upkeep#giveUp} has work
    */
-  record Survey(long oldestWaitingSeconds, long failing, long switchedOff, List<String> due) {}
+  record Survey(
+      long oldestWaitingSeconds, long failing, long switchedOff, List<String> overdueIds) {}
 
-  /** What is kept for so long after it has ended. */
-  static List<PurgeRule> purges(Duration retention) {
+  /** The rules for purging ended deliveries, attempts, resends and deleted endpoints. */
+  static List<PurgeRule> purgeRules(Duration retention) {
     return List.of(
         new PurgeRule(
             "webhook_delivery", List.of("endpoint_id", "event_id"), "ended_at", retention, "1 = 1"),
@@ -58,54 +59,61 @@ class Upkeep {
 
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   Survey survey(Duration giveUpAfter) {
-    EndpointRows rows = new EndpointRows(database);
-    List<Endpoint> all = rows.where("1 = 1");
-    if (all.isEmpty()) {
+    EndpointStore store = new EndpointStore(database);
+    List<Endpoint> endpoints = store.where("1 = 1");
+    if (endpoints.isEmpty()) {
       return new Survey(0, 0, 0, List.of());
     }
-    Set<String> collecting = rows.collecting();
-    Instant now = Columns.now(database);
+    Set<String> subscribedIds = store.subscribedIds();
+    Instant now = Timestamps.now(database);
     Instant cutoff = now.minus(giveUpAfter);
     return new Survey(
-        all.stream()
-            .filter(one -> one.isEnabled() && isUpTo(one.oldestWaitingSince(), now))
-            .mapToLong(one -> Duration.between(one.oldestWaitingSince(), now).toSeconds())
+        endpoints.stream()
+            .filter(
+                endpoint ->
+                    endpoint.isEnabled() && isAtOrBefore(endpoint.oldestWaitingSince(), now))
+            .mapToLong(endpoint -> Duration.between(endpoint.oldestWaitingSince(), now).toSeconds())
             .max()
             .orElse(0),
-        all.stream().filter(one -> one.isEnabled() && one.health().failures() > 0).count(),
-        all.stream()
-            .filter(
-                one -> one.state() == Endpoint.State.GONE || one.state() == Endpoint.State.GIVEN_UP)
+        endpoints.stream()
+            .filter(endpoint -> endpoint.isEnabled() && endpoint.health().failures() > 0)
             .count(),
-        all.stream()
+        endpoints.stream()
             .filter(
-                one ->
-                    hasFailedSince(one, cutoff)
-                        || (isUpTo(one.offSince(), cutoff) && collecting.contains(one.id()))
-                        || isUpTo(
-                            one.oldestWaitingSince(),
-                            one.state() == Endpoint.State.DELETED ? now : cutoff))
+                endpoint ->
+                    endpoint.state() == Endpoint.State.GONE
+                        || endpoint.state() == Endpoint.State.GIVEN_UP)
+            .count(),
+        endpoints.stream()
+            .filter(
+                endpoint ->
+                    hasFailedSince(endpoint, cutoff)
+                        || (isAtOrBefore(endpoint.offSince(), cutoff)
+                            && subscribedIds.contains(endpoint.id()))
+                        || isAtOrBefore(
+                            endpoint.oldestWaitingSince(),
+                            endpoint.state() == Endpoint.State.DELETED ? now : cutoff))
             .map(Endpoint::id)
             .toList());
   }
 
   /**
-   * Switches off an endpoint that has failed for so long; lets one that is off for so long collect
-   * no more; and gives up a batch of the events that have waited for so long.
+   * Enforces the time limit: switches off an endpoint that has failed that long, unsubscribes an
+   * endpoint that has been off that long, and fails a batch of events that have waited that long.
    *
-   * @return whether more events may be over
+   * @return whether more overdue events may be left
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  boolean giveUp(String id, Duration after) {
-    EndpointRows endpoints = new EndpointRows(database);
-    Endpoint endpoint = endpoints.lock(id).map(EndpointRows.Locked::endpoint).orElse(null);
+  boolean giveUp(String id, Duration giveUpAfter) {
+    EndpointStore endpoints = new EndpointStore(database);
+    Endpoint endpoint = endpoints.lock(id).map(EndpointStore.Locked::endpoint).orElse(null);
     if (endpoint == null) {
       return false;
     }
-    DeliveryRows rows = new DeliveryRows(database, id);
-    Instant cutoff = rows.now().minus(after);
+    DeliveryQueue queue = new DeliveryQueue(database, id);
+    Instant cutoff = queue.now().minus(giveUpAfter);
     if (hasFailedSince(endpoint, cutoff)) {
-      endpoints.setState(id, Endpoint.State.GIVEN_UP, rows.now());
+      endpoints.setState(id, Endpoint.State.GIVEN_UP, queue.now());
       LOG.warn(
           "Webhook endpoint "
               + id
@@ -113,29 +121,27 @@ class Upkeep {
               + endpoint.health().failingSince()
               + " and is switched off");
     }
-    if (isUpTo(endpoint.offSince(), cutoff)) {
+    if (isAtOrBefore(endpoint.offSince(), cutoff)) {
       endpoints.subscribe(endpoint.tenant(), id, List.of());
     }
-    List<Delivery> over =
-        rows.overdue(endpoint.state() == Endpoint.State.DELETED ? rows.now() : cutoff, BATCH);
-    over.forEach(delivery -> rows.end(delivery, Delivery.Step.FAILED));
-    return over.size() == BATCH;
+    List<Delivery> overdue =
+        queue.findOverdue(
+            endpoint.state() == Endpoint.State.DELETED ? queue.now() : cutoff, BATCH_SIZE);
+    overdue.forEach(delivery -> queue.end(delivery, Delivery.Step.FAILED));
+    return overdue.size() == BATCH_SIZE;
   }
 
   private static boolean hasFailedSince(Endpoint endpoint, Instant cutoff) {
-    return endpoint.isEnabled() && isUpTo(endpoint.health().failingSince(), cutoff);
+    return endpoint.isEnabled() && isAtOrBefore(endpoint.health().failingSince(), cutoff);
   }
 
-  private static boolean isUpTo(Instant time, Instant limit) {
+  private static boolean isAtOrBefore(Instant time, Instant limit) {
     return time != null && !time.isAfter(limit);
   }
 
-  /**
-   * The endpoints whose secrets are not under the first key. Throws if one is under a key that this
-   * node lacks.
-   */
+  /** Finds the endpoints whose secrets use an old key. Throws if this node lacks such a key. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  List<String> toReseal() {
+  List<String> findIdsToReencrypt() {
     SecretKeys keys = SecretKeys.configured();
     SqlQuery<Optional<String>> query =
         new SqlQuery<>(
@@ -144,7 +150,7 @@ class Upkeep {
               List<String> stale =
                   Stream.of(row.getString(2), row.getString(3))
                       .filter(stored -> !keys.isCurrent(stored))
-                      .map(keys::open)
+                      .map(keys::decrypt)
                       .toList();
               return stale.isEmpty() ? Optional.empty() : Optional.of(row.getString(1));
             });
@@ -152,13 +158,14 @@ class Upkeep {
   }
 
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void reseal(String id) {
-    EndpointRows rows = new EndpointRows(database);
-    rows.lock(id)
+  void reencrypt(String id) {
+    EndpointStore store = new EndpointStore(database);
+    store
+        .lock(id)
         .ifPresent(
             locked -> {
-              rows.setSecrets(id, locked.secrets());
-              rows.setHeaders(id, locked.headers());
+              store.setSecrets(id, locked.secrets());
+              store.setHeaders(id, locked.headers());
             });
   }
 }

@@ -58,7 +58,9 @@ public class UpkeepWork {
     jobs.every(
         purgeInterval,
         "Purge of old deliveries",
-        () -> Upkeep.purges(retention).forEach(rule -> purge.run(rule, PURGE_BATCH, PURGE_PAUSE)));
+        () ->
+            Upkeep.purgeRules(retention)
+                .forEach(rule -> purge.run(rule, PURGE_BATCH, PURGE_PAUSE)));
   }
 
   private void show(String name, String description, ToDoubleFunction<Upkeep.Survey> figure) {
@@ -76,7 +78,7 @@ public class UpkeepWork {
       last = null;
       throw e;
     }
-    Queue<String> due = new ArrayDeque<>(last.due());
+    Queue<String> due = new ArrayDeque<>(last.overdueIds());
     long end = System.nanoTime() + INTERVAL.toNanos();
     while (!due.isEmpty()
         && System.nanoTime() - end < 0

@@ -24,7 +24,7 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
 import org.justonce.setting.Setting;
 
-/** The routes of this node and their store, from the application's start until its stop. */
+/** Holds the gateway's routes and idempotency store on this node while the application runs. */
 @NodeSingleton
 class Gateway {
 
@@ -51,25 +51,25 @@ class Gateway {
   private volatile GatewayStore store;
   private volatile HeldKeys keys;
   private volatile boolean isStopping;
-  private volatile Semaphore streams;
+  private volatile Semaphore streamPermits;
   private volatile StoreWatch watch = new StoreWatch(true);
 
-  /** Payara goes on taking requests after SIGTERM, and then cuts them. */
-  private final Thread atSigterm = new Thread(() -> isStopping = true);
+  /** Makes the gateway reject writes after SIGTERM, which Payara would accept and then abort. */
+  private final Thread shutdownHook = new Thread(() -> isStopping = true);
 
   void schedule(@Observes JobSchedule jobs) {
     if (open(jobs.threads())) {
       // One second is a third of the shortest lease.
-      jobs.every(Duration.ofSeconds(1), "Lease renewal of the gateway", keys::keep);
+      jobs.every(Duration.ofSeconds(1), "Lease renewal of the gateway", keys::renewAndRetry);
       jobs.every(Duration.ofSeconds(5), "Check of the gateway's store", this::checkStore);
     }
     jobs.onStop(this::close);
   }
 
   /**
-   * Opens the routes, and connects to nothing yet.
+   * Sets up the configured routes, without connecting to any service yet.
    *
-   * @return whether there are any
+   * @return whether any route is configured
    * @throws IllegalArgumentException when a setting is wrong
    */
   private boolean open(ThreadFactory threads) {
@@ -97,21 +97,22 @@ class Gateway {
             .<GatewayStore>map(redis -> new RedisStore(redis, rules.tombstones()))
             .orElseGet(() -> new DatabaseStore(transactions));
     keys = new HeldKeys(store);
-    Runtime.getRuntime().addShutdownHook(atSigterm);
-    streams = new Semaphore(settings.maxStreams());
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
+    streamPermits = new Semaphore(settings.maxStreams());
     figures.show(
         "justonce_gateway_streams",
         "Open uploads, downloads and event streams.",
-        () -> settings.maxStreams() - streams.availablePermits());
+        () -> settings.maxStreams() - streamPermits.availablePermits());
     figures.show(
         "justonce_gateway_unstored_answers",
         "Answers of services that wait for the store.",
-        keys::unstored);
+        keys::pendingResponseCount);
     for (Route route : settings.routes()) {
       ServiceClient client = new ServiceClient(route, maxResponseBytes, deadlines, proxy);
       services.put(
           route.name(),
-          new Service(route, client, new RouteFigures(route, meters), admissionWait, streams));
+          new Service(
+              route, client, new RouteMetrics(route, meters), admissionWait, streamPermits));
       LOG.info("The gateway forwards " + route.prefix() + "/ to " + route.url() + "/");
       if (route.delivery().isEmpty()) {
         LOG.warn(
@@ -130,12 +131,12 @@ class Gateway {
     return Optional.ofNullable(services.get(route));
   }
 
-  /** The node's permits for what is too large or too long for memory. */
-  Semaphore streams() {
-    return streams;
+  /** Limits the concurrent large uploads, downloads and event streams of this node. */
+  Semaphore streamPermits() {
+    return streamPermits;
   }
 
-  /** As of the last {@link #checkStore}. */
+  /** Whether the last {@link #checkStore} found a fault. */
   boolean isDegraded() {
     return watch.isDegraded();
   }
@@ -144,14 +145,14 @@ class Gateway {
     watch.check(store);
   }
 
-  /** There are some only if there are routes. */
+  /** Returns null if no route is configured. */
   HeldKeys keys() {
     return keys;
   }
 
   /**
-   * Returns unless the node stops or the fail-fast switch is closed. With Redis only an operator
-   * closes it: that the database fails says nothing about Redis.
+   * Rejects the request if the node is stopping or failing fast. With Redis, only manual fail-fast
+   * applies, because a database failure does not affect Redis.
    *
    * @throws ProblemException 503 {@code idempotency-unavailable}
    */
@@ -168,12 +169,12 @@ class Gateway {
 
   private void close() {
     if (store != null) {
-      keys.end();
+      keys.flushBeforeStop();
       services.values().forEach(Service::close);
       deadlines.shutdownNow();
       store.close();
       try {
-        Runtime.getRuntime().removeShutdownHook(atSigterm);
+        Runtime.getRuntime().removeShutdownHook(shutdownHook);
       } catch (IllegalStateException e) {
         LOG.trace("The JVM is ending", e);
       }

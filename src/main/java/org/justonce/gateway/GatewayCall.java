@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.justonce.gateway.RouteFigures.Outcome;
+import org.justonce.gateway.RouteMetrics.Outcome;
 import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.KeyClaim;

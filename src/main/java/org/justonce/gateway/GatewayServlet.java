@@ -91,7 +91,7 @@ public class GatewayServlet extends HttpServlet {
     Service.Permit permit = service.acquirePermit();
     try (permit;
         ServiceResponse response = service.send(requests.preflight())) {
-      service.metrics().count(RouteFigures.Outcome.UNKEYED);
+      service.metrics().count(RouteMetrics.Outcome.UNKEYED);
       return response.head();
     } catch (NoResponseException e) {
       throw e.asProblem(true);
@@ -107,7 +107,7 @@ public class GatewayServlet extends HttpServlet {
       throws IOException {
     Optional<Caller> caller = authenticator.authenticate(service, requests, request, response);
     if (caller.isEmpty()) {
-      service.metrics().count(RouteFigures.Outcome.REFUSED);
+      service.metrics().count(RouteMetrics.Outcome.REFUSED);
       return Optional.empty();
     }
     boolean isSafe = KeyHeader.isSafe(request.getMethod());
@@ -119,7 +119,7 @@ public class GatewayServlet extends HttpServlet {
             request,
             requestBody.maxBytes(),
             service.route().maxRequestBytes(),
-            gateway.streams())) {
+            gateway.streamPermits())) {
       Optional<KeyClaim> claim =
           isSafe ? Optional.empty() : claimOf(service.route(), caller.get(), request, body);
       ServiceRequest serviceRequest = requests.request(caller.get(), claim.map(KeyClaim::id), body);

@@ -152,7 +152,7 @@ final class HeldKeys {
   }
 
   /** Renews all leases and retries failed operations. One thread calls this every second. */
-  void keep() {
+  void renewAndRetry() {
     runLoggingFailure(this::storePendingResponses);
     runLoggingFailure(this::renew);
     runLoggingFailure(this::releasePendingClaims);
@@ -198,7 +198,7 @@ final class HeldKeys {
   }
 
   /** Makes a last attempt to store the pending responses. */
-  void end() {
+  void flushBeforeStop() {
     runLoggingFailure(this::storePendingResponses);
     if (!pendingResponses.isEmpty()) {
       LOG.warn(
@@ -207,7 +207,7 @@ final class HeldKeys {
   }
 
   /** The number of responses that wait for the store and would be lost in a crash. */
-  int unstored() {
+  int pendingResponseCount() {
     return pendingResponses.size();
   }
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.justonce.gateway.RouteFigures.Outcome;
+import org.justonce.gateway.RouteMetrics.Outcome;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.platform.KeyHeader;
 

@@ -17,7 +17,7 @@ final class Service implements AutoCloseable {
 
   private final Route route;
   private final ServiceClient client;
-  private final RouteFigures metrics;
+  private final RouteMetrics metrics;
   private final Duration admissionWait;
   private final Semaphore requestPermits;
   private final Semaphore streamPermits;
@@ -26,7 +26,7 @@ final class Service implements AutoCloseable {
   Service(
       Route route,
       ServiceClient client,
-      RouteFigures metrics,
+      RouteMetrics metrics,
       Duration admissionWait,
       Semaphore streamPermits) {
     this.route = route;
@@ -41,7 +41,7 @@ final class Service implements AutoCloseable {
     return route;
   }
 
-  RouteFigures metrics() {
+  RouteMetrics metrics() {
     return metrics;
   }
 

@@ -3,20 +3,20 @@ package org.justonce.productfiles;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
-import org.justonce.catalogue.ManyProducts;
+import org.justonce.catalogue.ProductBatchWriter;
 
 /** Applies an import to the catalogue in batches, so that no order waits for the whole import. */
 @ApplicationScoped
 class ImportApplier {
 
   private ImportStore store;
-  private ManyProducts products;
+  private ProductBatchWriter products;
 
   /** For the container. */
   ImportApplier() {}
 
   @Inject
-  ImportApplier(ImportStore store, ManyProducts products) {
+  ImportApplier(ImportStore store, ProductBatchWriter products) {
     this.store = store;
     this.products = products;
   }
@@ -33,7 +33,7 @@ class ImportApplier {
           store.applyNext(
               productImport,
               rows ->
-                  products.change(
+                  products.apply(
                       rows.stream().map(ProductLine::product).toList(), productImport.source()));
     }
   }

@@ -91,7 +91,7 @@ final class ImportReport {
             differences,
             "available",
             level.available(),
-            change.count() == null ? null : level.available() + change.count().units());
+            change.count() == null ? null : level.available() + change.count().delta());
     differs |=
         addIfDifferent(
             differences,

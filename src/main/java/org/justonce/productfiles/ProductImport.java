@@ -13,7 +13,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.io.StringReader;
 import java.time.Instant;
-import org.justonce.catalogue.ManyProducts;
+import org.justonce.catalogue.ProductBatchWriter;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 
@@ -69,8 +69,8 @@ public class ProductImport {
     return id;
   }
 
-  ManyProducts.Source source() {
-    return new ManyProducts.Source("import-" + id, actor, startedAt);
+  ProductBatchWriter.Source source() {
+    return new ProductBatchWriter.Source("import-" + id, actor, startedAt);
   }
 
   boolean isDryRun() {

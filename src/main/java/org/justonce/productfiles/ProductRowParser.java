@@ -67,7 +67,7 @@ final class ProductRowParser {
               Code.MERGED_CELL,
               "The sku is merged with the row above, but this row has values of its own. Give each product one row, and each row its own sku.");
     }
-    requireText(row.cell(ProductColumns.SKU), ProductColumns.SKU, PutProduct.MAX_SKU);
+    requireText(row.cell(ProductColumns.SKU), ProductColumns.SKU, PutProduct.MAX_SKU_LENGTH);
     if (!row.cell(ProductColumns.SKU).unit().isEmpty()) {
       throw row.cell(ProductColumns.SKU)
           .problem(

@@ -54,10 +54,10 @@ class StagedRowStore {
             product.name(),
             product.currency(),
             product.priceMinor(),
-            count.map(ProductChange.Count::units).orElse(null),
+            count.map(ProductChange.Count::delta).orElse(null),
             toFlag(product.withdrawn()),
             toFlag(staged.isChanging()),
-            count.map(ProductChange.Count::figure).orElse(null),
+            count.map(ProductChange.Count::reportedQuantity).orElse(null),
             count.map(ProductChange.Count::countedBefore).orElse(null),
             toFlag(product.trackStock()),
             staged.isNew() ? SimilarSkus.likeness(product.sku()) : null

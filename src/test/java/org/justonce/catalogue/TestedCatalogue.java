@@ -3,13 +3,13 @@ package org.justonce.catalogue;
 import org.justonce.platform.Transactions;
 
 /** Products and stock on the store harness; all join their caller's transaction. */
-public record TestedCatalogue(Catalogue catalogue, Inventory inventory, ManyProducts many) {
+public record TestedCatalogue(Catalogue catalogue, Inventory inventory, ProductBatchWriter many) {
 
   public TestedCatalogue(Transactions transactions, StockLevels levels) {
     this(
         new Catalogue(transactions.entityManager, transactions.database, levels),
         new Inventory(transactions.database),
-        new ManyProducts(transactions.database));
+        new ProductBatchWriter(transactions.database));
   }
 
   public static ProductQueries queries(Transactions transactions, StockLevels levels) {

@@ -41,7 +41,7 @@ abstract class DeliveriesContract extends ResendsContract {
   void anEventThatFailsHoldsUpItsOwnOrderAlone() {
     String first = line.tell("a", 1);
     line.tell("a", 2);
-    List<Sending> sent = line.claim();
+    List<ClaimedDelivery> sent = line.claim();
     assertThat(bodies(sent)).containsExactly("a1");
     line.tell("b", 1);
     assertThat(bodies(line.turn(answered(sent, 500)))).containsExactly("b1");
@@ -79,7 +79,7 @@ abstract class DeliveriesContract extends ResendsContract {
   void manyEventsThatAreRefusedDoNotKeepAGoodOneWaiting() {
     IntStream.range(0, 50).forEach(i -> line.tell("refused" + i + "-", 1));
     line.tell("good", 1);
-    List<Sending> sent = line.claim();
+    List<ClaimedDelivery> sent = line.claim();
     while (!sent.isEmpty() && !bodies(sent).contains("good1")) {
       sent = line.turn(answered(sent, 500));
     }
@@ -89,9 +89,9 @@ abstract class DeliveriesContract extends ResendsContract {
   @Test
   void whatADeadNodeHadClaimedIsSentByAnotherAndItsLateFailureChangesNothing() {
     String event = line.tell("a", 1);
-    List<Sending> ofTheFirst = line.claim();
+    List<ClaimedDelivery> ofTheFirst = line.claim();
     assertThat(line.claim()).isEmpty();
-    line.pass(DeliveryRulesTest.USUAL.claim());
+    line.pass(DeliveryRulesTest.USUAL.claimDuration());
     assertThat(bodies(line.claim())).containsExactly("a1");
     Instant claimedUntil = line.delivery(event).dueAt();
     line.turn(answered(ofTheFirst, 500));
@@ -102,7 +102,7 @@ abstract class DeliveriesContract extends ResendsContract {
   @Test
   void aTryThatIsRecordedTwiceCountsOnce() {
     line.tell("a", 1);
-    List<Sending.Done> done = answered(line.claim(), 500);
+    List<ClaimedDelivery.Result> done = answered(line.claim(), 500);
     line.turn(done);
     line.turn(done);
     assertThat(line.endpoint().health().failures()).isEqualTo(1);
@@ -115,18 +115,18 @@ abstract class DeliveriesContract extends ResendsContract {
     assertThat(line.hasWork()).isFalse();
     line.pass(Duration.ofSeconds(30));
     line.tell("new", 1);
-    List<Sending> probes = line.claim();
-    assertThat(probes).extracting(Sending::isRetry).containsExactly(true, false);
+    List<ClaimedDelivery> probes = line.claim();
+    assertThat(probes).extracting(ClaimedDelivery::isRetry).containsExactly(true, false);
     assertThat(bodies(probes)).endsWith("new1");
     assertThat(line.turn(answered(probes.subList(1, 2), 200)))
         .hasSize(16)
-        .filteredOn(Sending::isRetry)
+        .filteredOn(ClaimedDelivery::isRetry)
         .hasSize(8);
   }
 
   @Test
   void aShopThatWasDownForAnHourHasAllInOrderHalfAnHourLater() {
-    List<Sending.Done> done = List.of();
+    List<ClaimedDelivery.Result> done = List.of();
     for (int minute = 0; minute < 60; minute++) {
       line.tell("o" + minute / 3 + "-", 1 + minute % 3);
       line.turn(answered(line.claim(), 502), new DeliveryWindow(2, 2, 0));
@@ -135,7 +135,7 @@ abstract class DeliveriesContract extends ResendsContract {
     line.pass(LONGEST_PAUSE);
     List<String> arrived = new ArrayList<>();
     while (line.hasWork() || !done.isEmpty()) {
-      List<Sending> sent = line.turn(done);
+      List<ClaimedDelivery> sent = line.turn(done);
       arrived.addAll(bodies(sent));
       done = answered(sent, 200);
     }
@@ -160,7 +160,7 @@ abstract class DeliveriesContract extends ResendsContract {
   @Test
   void a410OfTheUrlBeforeDoesNotSwitchTheNewOneOff() {
     line.tell("a", 1);
-    List<Sending> sent = line.claim();
+    List<ClaimedDelivery> sent = line.claim();
     line.change(new EndpointChange(Line.URL + "/new", null, null));
     line.turn(answered(sent, 410));
     assertThat(line.endpoint().isEnabled()).isTrue();
@@ -171,7 +171,7 @@ abstract class DeliveriesContract extends ResendsContract {
     String refused = line.tell("a", 1);
     line.tell("a", 2);
     line.tell("b", 1);
-    List<Sending> sent = line.claim();
+    List<ClaimedDelivery> sent = line.claim();
     line.turn(answered(sent.subList(0, 1), 422));
     line.turn(answered(sent.subList(1, 2), 200));
     line.pass(THREE_DAYS.minusHours(1));
@@ -208,7 +208,8 @@ abstract class DeliveriesContract extends ResendsContract {
 
   @Test
   void aTestEventIsTriedOnceAndItsFailureSwitchesNothingOff() {
-    String event = line.in(db -> new EndpointService(db).test(line.tenant, line.id)).eventId();
+    String event =
+        line.in(db -> new EndpointService(db).queueTestEvent(line.tenant, line.id)).eventId();
     line.turn(answered(line.claim(), 500));
     assertThat(line.delivery(event).state()).isEqualTo(Delivery.State.FAILED);
     line.pass(THREE_DAYS);
@@ -235,7 +236,7 @@ abstract class DeliveriesContract extends ResendsContract {
 
   private List<Long> rowsAfterAWeek() {
     line.pass(Duration.ofDays(7));
-    Upkeep.purges(Duration.ofDays(7)).forEach(rule -> line.in(db -> db.purge(rule, null, 100)));
+    Upkeep.purgeRules(Duration.ofDays(7)).forEach(rule -> line.in(db -> db.purge(rule, null, 100)));
     return List.of(
         database.number(
             "SELECT COUNT(*) FROM webhook_delivery WHERE endpoint_id = '" + line.id + "'"),
@@ -246,7 +247,7 @@ abstract class DeliveriesContract extends ResendsContract {
   void anEndpointThatAsksForAMinuteGetsNothingForAMinute() {
     line.tell("a", 1);
     line.tell("b", 1);
-    List<Sending> sent = line.claim();
+    List<ClaimedDelivery> sent = line.claim();
     Attempt limited =
         new Attempt(
             Identifiers.next(),
@@ -256,7 +257,7 @@ abstract class DeliveriesContract extends ResendsContract {
             429,
             "",
             Duration.ofSeconds(60));
-    line.turn(List.of(new Sending.Done(sent.get(0), limited)));
+    line.turn(List.of(new ClaimedDelivery.Result(sent.get(0), limited)));
     line.turn(answered(sent.subList(1, 2), 500));
     line.tell("c", 1);
 

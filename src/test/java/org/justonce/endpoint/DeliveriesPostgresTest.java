@@ -13,7 +13,7 @@ class DeliveriesPostgresTest extends DeliveriesContract {
   void anEndpointThatIsLockedKeepsNeitherOrdersNorOtherNodesWaiting() {
     line.in(
         db -> {
-          new EndpointRows(db).lock(line.id);
+          new EndpointStore(db).lock(line.id);
           line.tell("a", 1);
           assertThat(line.claim()).isEmpty();
           return null;

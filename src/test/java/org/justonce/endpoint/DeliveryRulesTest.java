@@ -14,7 +14,7 @@ class DeliveryRulesTest {
   @ParameterizedTest
   @CsvSource({"1, 2", "2, 4", "10, 1024", "11, 1800", "64, 1800", "100000, 1800"})
   void thePauseOfAnEventGrowsUpToTheLongest(int tries, long seconds) {
-    assertThat(USUAL.pauseOfEvent(tries).toMillis()).isBetween(seconds * 800, seconds * 1000);
+    assertThat(USUAL.eventBackoff(tries).toMillis()).isBetween(seconds * 800, seconds * 1000);
   }
 
   @ParameterizedTest
@@ -31,7 +31,7 @@ class DeliveryRulesTest {
   })
   void anEndpointPausesOnlyWhenItSeemsDownAndNeverForLong(
       int failures, Integer status, long seconds) {
-    assertThat(USUAL.pauseOfEndpoint(failures, new Attempt("a", "e", null, 0, status, "")))
+    assertThat(USUAL.endpointBackoff(failures, new Attempt("a", "e", null, 0, status, "")))
         .hasSeconds(seconds);
   }
 }

@@ -32,8 +32,8 @@ class DispatcherTest {
           16);
 
   /** There is always more to send. */
-  private Optional<List<Sending>> turn(
-      String endpoint, List<Sending.Done> done, DeliveryWindow room) {
+  private Optional<List<ClaimedDelivery>> turn(
+      String endpoint, List<ClaimedDelivery.Result> done, DeliveryWindow room) {
     if (isStoreDown.get()) {
       throw new IllegalStateException("the database is down");
     }
@@ -52,14 +52,15 @@ class DispatcherTest {
                         null,
                         null,
                         null))
-            .limit(room.inAll(false))
+            .limit(room.freeSlots(false))
             .map(
                 delivery ->
-                    new Sending(endpoint, "", new Secrets(""), EndpointHeaders.NONE, delivery))
+                    new ClaimedDelivery(
+                        endpoint, "", new Secrets(""), EndpointHeaders.NONE, delivery))
             .toList());
   }
 
-  private Attempt send(Sending sending) {
+  private Attempt send(ClaimedDelivery sending) {
     boolean takes = sending.endpointId().equals("good") && !failsOnce.getAndSet(false);
     return new Attempt("a", sending.delivery().eventId(), Instant.EPOCH, 0, takes ? 200 : 500, "");
   }
@@ -72,7 +73,9 @@ class DispatcherTest {
 
   private void look(String... endpoints) {
     dispatcher.dispatch(
-        Stream.of(endpoints).map(id -> new DeliveryTurns.Work(id, 0, false, true, false)).toList());
+        Stream.of(endpoints)
+            .map(id -> new DeliveryTurns.Backlog(id, 0, false, true, false))
+            .toList());
   }
 
   @Test
@@ -111,11 +114,11 @@ class DispatcherTest {
   @Test
   void aNodeWithManyRequestsStillGivesEachEndpointTwo() {
     look(
-        IntStream.range(0, Dispatcher.MANY_REQUESTS / 4 + 10)
+        IntStream.range(0, Dispatcher.THROTTLE_THRESHOLD / 4 + 10)
             .mapToObj(i -> "silent" + i)
             .toArray(String[]::new));
     run(ofWorking);
-    assertThat(requests).hasSize(Dispatcher.MANY_REQUESTS + 10 * 2);
+    assertThat(requests).hasSize(Dispatcher.THROTTLE_THRESHOLD + 10 * 2);
   }
 
   @Test

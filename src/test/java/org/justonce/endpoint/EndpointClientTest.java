@@ -32,13 +32,14 @@ import org.justonce.outbound.OutboundProxy;
 /** With a resolver and servers of its own. Every address that it could connect to is loopback. */
 class EndpointClientTest {
 
-  private static final Targets ONE_ADDRESS = new Targets(Targets.networks("127.0.0.1"));
+  private static final TargetPolicy ONE_ADDRESS =
+      new TargetPolicy(TargetPolicy.networks("127.0.0.1"));
   private static final Duration PATIENT = Duration.ofSeconds(50);
   private static final String BODY = "{\"reference\":\"Bär 李\"}";
 
   private final ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor();
   private final Receiver receiver = new Receiver();
-  private final Secrets secrets = Secrets.first();
+  private final Secrets secrets = Secrets.generate();
   private final Queue<String> answersOfTheResolver = new ConcurrentLinkedQueue<>();
 
   @AfterEach
@@ -53,11 +54,11 @@ class EndpointClientTest {
       throw new UnknownHostException(host);
     }
     return Stream.of(answer.split(" "))
-        .map(text -> Network.literal(text).orElseThrow())
+        .map(text -> Network.parseLiteral(text).orElseThrow())
         .toArray(InetAddress[]::new);
   }
 
-  private EndpointClient client(Targets targets, Duration timeout) {
+  private EndpointClient client(TargetPolicy targets, Duration timeout) {
     return new EndpointClient(
         targets,
         timeout,
@@ -67,8 +68,8 @@ class EndpointClientTest {
         DefaultClientTlsStrategy.createDefault());
   }
 
-  private Sending to(String url) {
-    return new Sending(
+  private ClaimedDelivery to(String url) {
+    return new ClaimedDelivery(
         "e",
         url,
         secrets,
@@ -162,9 +163,9 @@ class EndpointClientTest {
   void aNameThatChangesItsAddressNeverLeadsToAForbiddenOne(String scheme) {
     answersOfTheResolver.addAll(
         List.of("127.0.0.2", "127.0.0.1", "127.0.0.2 127.0.0.1", "::ffff:127.0.0.1"));
-    Sending sending = to(scheme + "://shop.test:" + receiver.port());
+    ClaimedDelivery sending = to(scheme + "://shop.test:" + receiver.port());
     try (EndpointClient client =
-        client(new Targets(Targets.networks("127.0.0.2")), Duration.ofSeconds(10))) {
+        client(new TargetPolicy(TargetPolicy.networks("127.0.0.2")), Duration.ofSeconds(10))) {
       assertThat(Stream.generate(() -> client.send(sending).answer()).limit(5))
           .satisfiesExactly(
               allowed -> assertThat(allowed).containsAnyOf("refused", "No connection"),
@@ -179,7 +180,7 @@ class EndpointClientTest {
   @Test
   void anAddressInTheUrlIsJudgedAtTheConnectionToo() {
     try (EndpointClient client =
-        new EndpointClient(new Targets(List.of()), PATIENT, deadlines, OutboundProxy.none())) {
+        new EndpointClient(new TargetPolicy(List.of()), PATIENT, deadlines, OutboundProxy.none())) {
       assertThat(client.send(to(receiver.url())).answer()).contains("private address");
     }
     assertThat(receiver.requests()).isEmpty();

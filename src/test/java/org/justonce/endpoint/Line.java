@@ -50,24 +50,24 @@ final class Line {
   }
 
   /** Records the tries, and claims as a node does that has nothing under way. */
-  List<Sending> turn(List<Sending.Done> done) {
+  List<ClaimedDelivery> turn(List<ClaimedDelivery.Result> done) {
     return turn(done, new DeliveryWindow(16, 0, 0));
   }
 
-  List<Sending> turn(List<Sending.Done> done, DeliveryWindow room) {
-    return in(db -> new DeliveryTurns(db).turn(id, done, room, DeliveryRulesTest.USUAL))
+  List<ClaimedDelivery> turn(List<ClaimedDelivery.Result> done, DeliveryWindow room) {
+    return in(db -> new DeliveryTurns(db).recordAndClaim(id, done, room, DeliveryRulesTest.USUAL))
         .orElse(List.of());
   }
 
-  List<Sending> claim() {
+  List<ClaimedDelivery> claim() {
     return turn(List.of());
   }
 
-  static List<Sending.Done> answered(List<Sending> sent, int status) {
+  static List<ClaimedDelivery.Result> answered(List<ClaimedDelivery> sent, int status) {
     return sent.stream()
         .map(
             one ->
-                new Sending.Done(
+                new ClaimedDelivery.Result(
                     one,
                     new Attempt(
                         Identifiers.next(),
@@ -79,7 +79,7 @@ final class Line {
         .toList();
   }
 
-  static List<String> bodies(List<Sending> sent) {
+  static List<String> bodies(List<ClaimedDelivery> sent) {
     return sent.stream().map(one -> one.delivery().payload()).toList();
   }
 
@@ -92,12 +92,12 @@ final class Line {
   }
 
   Delivery delivery(String eventId) {
-    return in(db -> new DeliveryRows(db, id).find(eventId)).orElseThrow();
+    return in(db -> new DeliveryQueue(db, id).find(eventId)).orElseThrow();
   }
 
   boolean hasWork() {
-    return in(db -> new DeliveryTurns(db).look()).stream()
-        .anyMatch(work -> work.endpointId().equals(id) && (work.hasFresh() || work.hasRetries()));
+    return in(db -> new DeliveryTurns(db).findBacklogs()).stream()
+        .anyMatch(work -> work.endpointId().equals(id) && (work.hasNew() || work.hasRetries()));
   }
 
   /** Lets the time pass, for this endpoint. */
@@ -117,7 +117,7 @@ final class Line {
                 .formatted(column, key, table, owner),
             row ->
                 new Object[] {
-                  Columns.of(row.getTimestamp(1).toInstant().minus(time)), row.getString(2), id
+                  Timestamps.of(row.getTimestamp(1).toInstant().minus(time)), row.getString(2), id
                 });
     in(
         db ->
@@ -129,7 +129,7 @@ final class Line {
   /** What the upkeep does, if its survey says that something is due. */
   void keepUp() {
     Duration after = DeliveryRulesTest.USUAL.giveUpAfter();
-    boolean more = in(db -> new Upkeep(db).survey(after)).due().contains(id);
+    boolean more = in(db -> new Upkeep(db).survey(after)).overdueIds().contains(id);
     while (more) {
       more = in(db -> new Upkeep(db).giveUp(id, after));
     }

@@ -40,17 +40,17 @@ class ProxyIT {
     ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor();
     try (EndpointClient client =
         new EndpointClient(
-            new Targets(Targets.networks(allowed)),
+            new TargetPolicy(TargetPolicy.networks(allowed)),
             PATIENT,
             deadlines,
             proxy,
             host -> new InetAddress[] {InetAddress.getLoopbackAddress()},
             new DefaultClientTlsStrategy(TestCertificate.trusting(trusted.keystore())))) {
       return client.send(
-          new Sending(
+          new ClaimedDelivery(
               "e",
               url,
-              Secrets.first(),
+              Secrets.generate(),
               new EndpointHeaders("A:b"),
               new Delivery(
                   "event-1",

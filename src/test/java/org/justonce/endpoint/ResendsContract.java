@@ -65,7 +65,7 @@ abstract class ResendsContract {
                 sequence,
                 type,
                 body,
-                Columns.of(noon.plusSeconds(second))));
+                Timestamps.of(noon.plusSeconds(second))));
     return id;
   }
 
@@ -85,7 +85,7 @@ abstract class ResendsContract {
             line.in(
                 db -> {
                   new Resends(db, RETENTION)
-                      .putInLine(resend, new Resends(db, RETENTION).next(resend));
+                      .enqueuePage(resend, new Resends(db, RETENTION).nextPage(resend));
                   return null;
                 });
           }
@@ -113,7 +113,7 @@ abstract class ResendsContract {
     sent(skewed, 1, "order.placed", 0, 900, "first");
     sent(skewed, 2, "order.paid", 1, -100, "second");
     String busy = order(line.tenant);
-    IntStream.rangeClosed(1, PastEvents.PAGE)
+    IntStream.rangeClosed(1, PastEvents.PAGE_SIZE)
         .forEach(i -> sent(busy, i, "order.paid", i, i, "busy"));
     sent(order(line.tenant), 1, "order.placed", 500, 500, "last");
     ask(new EventChoice(null, noon, null));
@@ -124,7 +124,7 @@ abstract class ResendsContract {
         .isOne();
     assertThat(workOnePage()).isTrue();
     Resend done = line.in(db -> new EndpointQueries(db).resends(line.id, null, 1)).get(0);
-    assertThat(done.events()).isEqualTo(PastEvents.PAGE + 3);
+    assertThat(done.events()).isEqualTo(PastEvents.PAGE_SIZE + 3);
     assertThat(done.endedAt()).isNotNull();
   }
 
@@ -154,7 +154,7 @@ abstract class ResendsContract {
 
   @Test
   void aSpanWithoutAnEndHasTheEventThatANodeWithAFastClockHasJustStored() {
-    int justNow = (int) Duration.between(noon, line.in(Columns::now)).toSeconds() + 2;
+    int justNow = (int) Duration.between(noon, line.in(Timestamps::now)).toSeconds() + 2;
     sent(order(line.tenant), 1, "order.placed", justNow, justNow, "newest");
     ask(new EventChoice(null, noon, null));
     assertThat(workOnePage()).isTrue();
@@ -190,7 +190,7 @@ abstract class ResendsContract {
   @Test
   void anEndpointHasFewResendsAtOnceAndNoneWhileItIsOff() {
     EventChoice span = new EventChoice(null, noon, null);
-    IntStream.range(0, Resends.MOST_RUNNING).forEach(i -> ask(span));
+    IntStream.range(0, Resends.MAX_RUNNING).forEach(i -> ask(span));
     assertThatThrownBy(() -> ask(span)).hasMessage("endpoint-limit");
     line.change(EndpointChange.switching(false));
     assertThatThrownBy(() -> ask(span)).hasMessage("endpoint-off");

@@ -21,16 +21,16 @@ class SecretKeysTest {
 
   @AfterEach
   void forgetKeys() {
-    SecretKeys.use(SecretKeys.PLAIN);
+    SecretKeys.configure(SecretKeys.PLAIN);
   }
 
   /** Returns what is stored then. */
   private static String resealed(Line line, String keys) {
-    SecretKeys.use(keys);
+    SecretKeys.configure(keys);
     return line.in(
         database -> {
           Upkeep upkeep = new Upkeep(database);
-          upkeep.toReseal().forEach(upkeep::reseal);
+          upkeep.findIdsToReencrypt().forEach(upkeep::reencrypt);
           return database
               .read(
                   new SqlQuery<>(
@@ -45,14 +45,14 @@ class SecretKeysTest {
   void secretsAndHeadersFollowTheFirstKeyAndStayWhole(TestDatabase rows) {
     Line line = new Line(rows, List.of("order.placed"));
     EndpointHeaders longest = new EndpointHeaders("Authorization:" + "x".repeat(8178));
-    rows.run(entities -> new EndpointRows(new Database(entities)).setHeaders(line.id, longest));
+    rows.run(entities -> new EndpointStore(new Database(entities)).setHeaders(line.id, longest));
     String clear = resealed(line, "plain," + OLD);
 
     assertThat(resealed(line, OLD)).doesNotContain("whsec_", "Authorization");
     assertThatThrownBy(() -> resealed(line, NEW)).hasMessageContaining("lacks the key");
     assertThat(resealed(line, NEW + "," + OLD)).isEqualTo(resealed(line, NEW));
     line.tell("a", 1);
-    assertThat(line.claim()).extracting(Sending::headers).containsExactly(longest);
+    assertThat(line.claim()).extracting(ClaimedDelivery::headers).containsExactly(longest);
     assertThat(resealed(line, "plain," + NEW)).isEqualTo(clear).startsWith("whsec_");
   }
 }

@@ -22,7 +22,7 @@ class SecretsTest {
 
   @Test
   void theSecretInUseOutlivesARotationWhoseAnswerWasLostAndEndsWithItsOwnOverlap() {
-    Secrets inUse = Secrets.first();
+    Secrets inUse = Secrets.generate();
     Secrets twice = inUse.rotated(NOW, Duration.ofHours(1)).rotated(NOW, Duration.ofHours(2));
     Instant later = NOW.plus(Duration.ofHours(1));
     assertThat(twice.sign("a", NOW, BODY).split(" "))
@@ -35,8 +35,9 @@ class SecretsTest {
 
   @Test
   void aRotationWithoutOverlapEndsAllOthers() {
-    Secrets secrets = Secrets.first().rotated(NOW, Duration.ofDays(7)).rotated(NOW, Duration.ZERO);
-    assertThat(secrets.countAt(NOW)).isEqualTo(1);
+    Secrets secrets =
+        Secrets.generate().rotated(NOW, Duration.ofDays(7)).rotated(NOW, Duration.ZERO);
+    assertThat(secrets.countValidAt(NOW)).isEqualTo(1);
     assertThat(secrets.toString()).doesNotContain(secrets.newest());
   }
 }

@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Judges addresses and texts only: nothing here opens a connection. */
 class TargetsTest {
 
-  private final Targets strict = new Targets(List.of());
+  private final TargetPolicy strict = new TargetPolicy(List.of());
 
   private static InetAddress address(String text) {
-    return Network.literal(text).orElseThrow();
+    return Network.parseLiteral(text).orElseThrow();
   }
 
   @ParameterizedTest
@@ -64,7 +64,10 @@ class TargetsTest {
   void anAddressThatIsNotPublicIsRefusedHoweverItIsSpelt(String text) {
     assertThat(strict.permits(address(text), true)).isFalse();
     String host = text.contains(":") ? "[" + text + "]" : text;
-    assertThat(strict.faultOf("https://" + host + "/events")).get().asString().contains("private");
+    assertThat(strict.validateUrl("https://" + host + "/events"))
+        .get()
+        .asString()
+        .contains("private");
   }
 
   /** Java turns such a text into an IPv4 address, but a resolver can give the bytes. */
@@ -73,7 +76,7 @@ class TargetsTest {
     byte[] bytes = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1, 10, 0, 0, 1};
     InetAddress mapped = Inet6Address.getByAddress(null, bytes, 0);
     assertThat(strict.permits(mapped, true)).isFalse();
-    assertThat(new Targets(Targets.networks("10.0.0.1")).permits(mapped, true)).isTrue();
+    assertThat(new TargetPolicy(TargetPolicy.networks("10.0.0.1")).permits(mapped, true)).isTrue();
   }
 
   @ParameterizedTest
@@ -97,14 +100,15 @@ class TargetsTest {
 
   @Test
   void aSettingOpensWhatItNamesAndPlainHttpToLoopbackAlone() {
-    Targets targets = new Targets(Targets.networks("10.1.0.0/17", "fd00::/8", "127.0.0.1"));
+    TargetPolicy targets =
+        new TargetPolicy(TargetPolicy.networks("10.1.0.0/17", "fd00::/8", "127.0.0.1"));
     assertThat(
             Stream.of("10.1.127.255", "10.1.128.0", "fd12::1", "fc00::1", "127.0.0.1", "127.0.0.2")
                 .filter(text -> targets.permits(address(text), true)))
         .containsExactly("10.1.127.255", "fd12::1", "127.0.0.1");
-    assertThat(targets.faultOf("http://127.0.0.1:8000/")).isEmpty();
-    assertThat(targets.faultOf("http://localhost:8000/")).isEmpty();
-    assertThat(targets.faultOf("http://10.1.0.1/")).get().asString().contains("https");
+    assertThat(targets.validateUrl("http://127.0.0.1:8000/")).isEmpty();
+    assertThat(targets.validateUrl("http://localhost:8000/")).isEmpty();
+    assertThat(targets.validateUrl("http://10.1.0.1/")).get().asString().contains("https");
   }
 
   @ParameterizedTest
@@ -132,7 +136,7 @@ class TargetsTest {
         "https://[fe80::1%25eth0]/"
       })
   void aUrlThatCannotOrMustNotBeCalledIsRefused(String url) {
-    assertThat(strict.faultOf(url)).isPresent();
+    assertThat(strict.validateUrl(url)).isPresent();
   }
 
   @ParameterizedTest
@@ -144,7 +148,7 @@ class TargetsTest {
         "https://[2a00::1]/"
       })
   void aUsualUrlIsTaken(String url) {
-    assertThat(strict.faultOf(url)).isEmpty();
+    assertThat(strict.validateUrl(url)).isEmpty();
   }
 
   @ParameterizedTest

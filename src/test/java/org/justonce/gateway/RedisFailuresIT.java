@@ -169,7 +169,7 @@ class RedisFailuresIT {
     RedisProcess redis = keep(RedisProcess.start());
     begin(redis.url("redis"), 0);
     redis.ask(Jedis::flushAll);
-    keys.keep();
+    keys.renewAndRetry();
     assertThat(store.claim(claim(running, FIRST))).isEqualTo(RUNNING);
     redis.ask(Jedis::flushAll);
     assertThat(keys.complete(owner, answer("second"))).isEmpty();
@@ -183,7 +183,7 @@ class RedisFailuresIT {
     redis.skew(LEASE.multipliedBy(2));
     assertThat(store.claim(claim(running, FIRST).takingNothingOver()))
         .isEqualTo(new ClaimResult.Abandoned());
-    keys.keep();
+    keys.renewAndRetry();
     assertThat(store.claim(claim(running, FIRST))).isEqualTo(RUNNING);
 
     redis.skew(LEASE.multipliedBy(4));
@@ -202,7 +202,7 @@ class RedisFailuresIT {
     RedisProcess redis = keep(RedisProcess.startWithOwnClock());
     begin(redis.url("redis"), 0);
     redis.skew(Duration.ofDays(-2));
-    keys.keep();
+    keys.renewAndRetry();
     assertThat(store.claim(claim(running, FIRST))).isEqualTo(RUNNING);
     assertThat(keys.complete(owner, answer("second"))).isEmpty();
     assertAllIsThere();
@@ -249,21 +249,21 @@ class RedisFailuresIT {
         () -> keys.claim(claim(fresh, FIRST).takingNothingOver()), "idempotency-unavailable");
     assertRefused(() -> keys.complete(owner, answer("second")), "answer-not-stored");
     assertThat(keys.claim(claim(running, FIRST))).isEqualTo(RUNNING);
-    assertThat(keys.unstored()).isOne();
+    assertThat(keys.pendingResponseCount()).isOne();
   }
 
   private void assertAllIsThere() {
     patiently(
         () -> {
-          keys.keep();
-          return keys.unstored() == 0;
+          keys.renewAndRetry();
+          return keys.pendingResponseCount() == 0;
         });
     assertThat(answerOf(store, answered)).isEqualTo("first");
     assertThat(answerOf(store, running)).isEqualTo("second");
     KeyClaim retry = claim(fresh, FIRST).takingNothingOver();
     patiently(
         () -> {
-          keys.keep();
+          keys.renewAndRetry();
           return store.claim(retry).equals(CLAIMED);
         });
   }

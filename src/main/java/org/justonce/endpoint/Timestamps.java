@@ -12,10 +12,10 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
-/** Instants on their way into rows, out of them, and into answers. Each may be null. */
-final class Columns {
+/** Null-safe conversions of instants to and from JDBC, and to JSON. */
+final class Timestamps {
 
-  private Columns() {}
+  private Timestamps() {}
 
   static Timestamp of(Instant instant) {
     return instant == null ? null : Timestamp.from(instant);

@@ -11,12 +11,12 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 
 /**
- * The line of events of one endpoint.
+ * The queue of deliveries to one webhook endpoint, in the table {@code webhook_delivery}.
  *
- * <p>Transaction: mandatory, and it has locked the endpoint. Only orders add rows without that
- * lock.
+ * <p>Transaction: mandatory, and it must have locked the endpoint. Only {@link Subscribers} adds
+ * rows without that lock.
  */
-final class DeliveryRows {
+final class DeliveryQueue {
 
   static final String INSERT =
       """
@@ -24,19 +24,19 @@ final class DeliveryRows {
         tries, sending, due_at, waiting_since)
       """;
 
-  private static final String ONE = " WHERE endpoint_id = ? AND event_id = ?";
+  private static final String WHERE_KEY = " WHERE endpoint_id = ? AND event_id = ?";
 
   private final Database database;
   private final String endpointId;
   private final Instant now;
 
-  DeliveryRows(Database database, String endpointId) {
+  DeliveryQueue(Database database, String endpointId) {
     this.database = database;
     this.endpointId = endpointId;
-    this.now = Columns.now(database);
+    this.now = Timestamps.now(database);
   }
 
-  /** The database's clock when this was made. */
+  /** The database's time when this object was created. */
   Instant now() {
     return now;
   }
@@ -45,131 +45,134 @@ final class DeliveryRows {
     return read("event_id = ?", eventId).stream().findFirst();
   }
 
-  /** Those that were not tried yet. */
-  List<Delivery> fresh(boolean newestFirst, int limit) {
+  List<Delivery> findNew(boolean newestFirst, int limit) {
     return read(
         "state = 'NEW' ORDER BY endpoint_id%1$s, state%1$s, due_at%1$s FETCH FIRST %2$d ROWS ONLY"
             .formatted(newestFirst ? " DESC" : "", limit));
   }
 
-  /** Those whose pause or claim is over, the longest first. */
-  List<Delivery> due(int limit) {
+  /** Finds the deliveries whose backoff or claim has expired, most overdue first. */
+  List<Delivery> findDueRetries(int limit) {
     return read(
         "state = 'TRIED' AND due_at <= ? ORDER BY endpoint_id, state, due_at FETCH FIRST %d ROWS ONLY"
             .formatted(limit),
-        Columns.of(now));
+        Timestamps.of(now));
   }
 
   /**
-   * Those that have waited since the cutoff. One that has just come out from behind another keeps
-   * its turn for a minute, and a try under way may end.
+   * Finds the deliveries that were queued before the cutoff. Spares deliveries that are blocked by
+   * an earlier event, were unblocked within the last minute, or are being sent.
    */
-  List<Delivery> overdue(Instant cutoff, int limit) {
+  List<Delivery> findOverdue(Instant cutoff, int limit) {
     return read(
         """
         waiting_since <= ? AND CASE WHEN state = 'BEHIND' OR (state = 'NEW' AND due_at > ?)
           OR (sending = 1 AND due_at > ?) THEN 0 ELSE 1 END = 1
         ORDER BY endpoint_id, waiting_since FETCH FIRST %d ROWS ONLY"""
             .formatted(limit),
-        Columns.of(cutoff),
-        Columns.of(now.minusSeconds(60)),
-        Columns.of(now));
+        Timestamps.of(cutoff),
+        Timestamps.of(now.minusSeconds(60)),
+        Timestamps.of(now));
   }
 
   private List<Delivery> read(String condition, Object... values) {
     return database.read(
-        new SqlQuery<>(Delivery.COLUMNS + " WHERE endpoint_id = ? AND " + condition, Delivery::of),
+        new SqlQuery<>(Delivery.SELECT + " WHERE endpoint_id = ? AND " + condition, Delivery::of),
         Stream.concat(Stream.of(endpointId), Stream.of(values)).toArray());
   }
 
-  private record Sibling(String endpointId, String eventId, int sequence, Delivery.Step step) {}
+  private record PendingEvent(
+      String endpointId, String eventId, int sequence, Delivery.Step step) {}
 
-  /** The waiting events of an order. Asked by the order alone, so that no other index is tried. */
-  private Stream<Sibling> waitingIn(String stream) {
-    SqlQuery<Sibling> query =
+  /** Finds an order's pending events. The SQL omits the endpoint, to force the stream's index. */
+  private Stream<PendingEvent> waitingIn(String stream) {
+    SqlQuery<PendingEvent> query =
         new SqlQuery<>(
             """
             SELECT endpoint_id, event_id, sequence, state FROM webhook_delivery
             WHERE stream = ? AND CASE WHEN ended_at IS NULL THEN 1 ELSE 0 END = 1"""
                 + database.withoutWaiting(),
             row ->
-                new Sibling(
+                new PendingEvent(
                     row.getString(1),
                     row.getString(2),
                     row.getInt(3),
                     Delivery.Step.valueOf(row.getString(4))));
-    return database.read(query, stream).stream().filter(one -> one.endpointId().equals(endpointId));
+    return database.read(query, stream).stream()
+        .filter(pending -> pending.endpointId().equals(endpointId));
   }
 
   /**
-   * Claims the delivery for one try, unless an earlier event of its order waits; then it steps
-   * behind that one.
+   * Claims the delivery for one attempt. If an earlier event of its order is pending, marks the
+   * delivery as blocked and returns false.
    */
-  boolean claim(Delivery delivery, Duration duration) {
+  boolean tryClaim(Delivery delivery, Duration duration) {
     if (delivery.sequence() > 1
-        && waitingIn(delivery.stream()).anyMatch(one -> one.sequence() < delivery.sequence())) {
+        && waitingIn(delivery.stream())
+            .anyMatch(pending -> pending.sequence() < delivery.sequence())) {
       update("state = 'BEHIND', sending = 0", delivery.eventId());
       return false;
     }
     update(
         "state = 'TRIED', sending = 1, tries = tries + 1, due_at = ?",
         delivery.eventId(),
-        Columns.of(now.plus(duration)));
+        Timestamps.of(now.plus(duration)));
     return true;
   }
 
-  /** After the try of this number has failed. False when another try has begun or ended since. */
-  boolean pause(String eventId, int number, Duration pause) {
+  /** Starts the backoff after a failed attempt. Returns false if the attempt was superseded. */
+  boolean scheduleRetry(String eventId, int attemptNumber, Duration backoff) {
     return database.execute(
             "UPDATE webhook_delivery SET sending = 0, due_at = ?"
-                + ONE
+                + WHERE_KEY
                 + " AND sending = 1 AND tries = ?",
-            Columns.of(now.plus(pause)),
+            Timestamps.of(now.plus(backoff)),
             endpointId,
             eventId,
-            number)
+            attemptNumber)
         == 1;
   }
 
-  /** Ends the pauses of all that were tried. */
-  void endPauses() {
+  /** Makes all deliveries that are in backoff due now. */
+  void clearBackoffs() {
     database.execute(
         """
         UPDATE webhook_delivery SET due_at = ?
         WHERE endpoint_id = ? AND state = 'TRIED' AND due_at > ? AND sending = 0""",
-        Columns.of(now),
+        Timestamps.of(now),
         endpointId,
-        Columns.of(now));
+        Timestamps.of(now));
   }
 
-  /** Ends a delivery as taken or failed, and lets those go on that wait behind it. */
-  void end(Delivery delivery, Delivery.Step how) {
+  /** Ends a delivery as accepted or failed, and unblocks the later events of its order. */
+  void end(Delivery delivery, Delivery.Step outcome) {
     update(
         "state = ?, sending = 0, waiting_since = NULL, ended_at = ?",
         delivery.eventId(),
-        how.name(),
-        Columns.of(now));
+        outcome.name(),
+        Timestamps.of(now));
     waitingIn(delivery.stream())
-        .filter(one -> one.step() == Delivery.Step.BEHIND)
-        .forEach(one -> update("state = 'NEW', due_at = ?", one.eventId(), Columns.of(now)));
+        .filter(pending -> pending.step() == Delivery.Step.BEHIND)
+        .forEach(
+            pending -> update("state = 'NEW', due_at = ?", pending.eventId(), Timestamps.of(now)));
   }
 
-  /** Puts an event in line, also one that has ended before. One that waits is due at once. */
-  void putInLine(WaitingEvent event) {
-    Timestamp time = Columns.of(now);
-    int changed =
+  /** Queues an event, even if its delivery has ended. An already queued event becomes due now. */
+  void enqueue(WaitingEvent event) {
+    Timestamp time = Timestamps.of(now);
+    int updatedRows =
         database.execute(
             """
           UPDATE webhook_delivery SET state = 'NEW', due_at = ?, ended_at = NULL,
             waiting_since = COALESCE(waiting_since, ?),
             tries = CASE WHEN ended_at IS NULL THEN tries ELSE 0 END"""
-                + ONE
+                + WHERE_KEY
                 + " AND sending = 0",
             time,
             time,
             endpointId,
             event.id());
-    if (changed == 0) {
+    if (updatedRows == 0) {
       database.insertIfAbsent(
           INSERT + "VALUES (?, ?, ?, ?, ?, ?, 'NEW', 0, 0, ?, ?)",
           endpointId,
@@ -183,14 +186,14 @@ final class DeliveryRows {
     }
   }
 
-  private void update(String change, String eventId, Object... values) {
+  private void update(String assignments, String eventId, Object... values) {
     database.execute(
-        "UPDATE webhook_delivery SET " + change + ONE,
+        "UPDATE webhook_delivery SET " + assignments + WHERE_KEY,
         Stream.concat(Stream.of(values), Stream.of(endpointId, eventId)).toArray());
   }
 
-  /** Notes a try; false when it was noted before, by a commit whose outcome was lost. */
-  boolean note(Attempt attempt) {
+  /** Returns false if the attempt was already recorded, by a commit with an unknown outcome. */
+  boolean recordAttempt(Attempt attempt) {
     return database.insertIfAbsent(
         """
         INSERT INTO webhook_attempt (endpoint_id, id, event_id, tried_at, duration_ms, status, answer)
@@ -198,7 +201,7 @@ final class DeliveryRows {
         endpointId,
         attempt.id(),
         attempt.eventId(),
-        Columns.of(attempt.triedAt()),
+        Timestamps.of(attempt.triedAt()),
         attempt.durationMs(),
         attempt.status(),
         attempt.answer());

@@ -17,7 +17,7 @@ import org.justonce.platform.ProblemType;
  * The metrics of one gateway route: {@code justonce_gateway_requests_total} by outcome, and {@code
  * justonce_gateway_service_seconds}.
  */
-final class RouteFigures {
+final class RouteMetrics {
 
   /** The outcome of a request; its lower-case name is the value of the metric's tag. */
   enum Outcome {
@@ -67,7 +67,7 @@ final class RouteFigures {
   private final Map<Outcome, LongConsumer> counters = new EnumMap<>(Outcome.class);
   private final Consumer<Duration> timer;
 
-  RouteFigures(Route route, Meters meters) {
+  RouteMetrics(Route route, Meters meters) {
     Tag routeTag = new Tag("route", route.name());
     for (Outcome outcome : Outcome.values()) {
       Tag outcomeTag = new Tag("outcome", outcome.name().toLowerCase(Locale.ROOT));

@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 import org.justonce.platform.Database;
 
 /**
- * Makes and changes many products in a few statements. Like everybody who locks several, it locks
- * them in the order of their skus.
+ * Creates and updates products with batched statements. To avoid deadlocks, it locks products in
+ * SKU order, as all other code does.
  */
 @ApplicationScoped
-public class ManyProducts {
+public class ProductBatchWriter {
 
-  /** Not by ON CONFLICT, which not every database has; a rival that makes the same one may win. */
-  private static final String MAKE =
+  /** Avoids ON CONFLICT, which not every database has, and so may lose to a concurrent insert. */
+  private static final String INSERT_IF_ABSENT =
       """
       INSERT INTO product (sku, name, currency, price_minor, available, opening)
       SELECT CAST(? AS VARCHAR(64)), CAST(? AS VARCHAR(255)), CAST(? AS VARCHAR(3)),
@@ -28,7 +28,7 @@ public class ManyProducts {
 
   private static final String LOCK = "UPDATE product SET available = available WHERE sku = ?";
 
-  private static final String CHANGE =
+  private static final String UPDATE =
       """
       UPDATE product SET
         name = COALESCE(CAST(? AS VARCHAR(255)), name),
@@ -42,68 +42,72 @@ public class ManyProducts {
   private Database database;
 
   /** For the container. */
-  public ManyProducts() {}
+  public ProductBatchWriter() {}
 
   @Inject
-  ManyProducts(Database database) {
+  ProductBatchWriter(Database database) {
     this.database = database;
   }
 
   /**
    * Applies the changes.
    *
-   * <p>Transaction: mandatory. It locks their products until its end.
+   * <p>Transaction: mandatory. The products stay locked until it ends.
    *
-   * @throws jakarta.persistence.PersistenceException also when a rival has made one of the products
-   *     just now; a second try finds it
+   * @throws jakarta.persistence.PersistenceException also if a concurrent transaction has just
+   *     created one of the products; a retry then updates it
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  public void change(List<ProductChange> changes, Source source) {
+  public void apply(List<ProductChange> changes, Source source) {
     List<ProductChange> sorted =
         changes.stream().sorted(Comparator.comparing(ProductChange::sku)).toList();
-    run(
-        MAKE,
+    executeBatch(
+        INSERT_IF_ABSENT,
         sorted,
-        ProductChange::isWhole,
-        one -> new Object[] {one.sku(), one.name(), one.currency(), one.priceMinor(), one.sku()});
-    run(LOCK, sorted, one -> true, one -> new Object[] {one.sku()});
+        ProductChange::canCreateProduct,
+        change ->
+            new Object[] {
+              change.sku(), change.name(), change.currency(), change.priceMinor(), change.sku()
+            });
+    executeBatch(LOCK, sorted, change -> true, change -> new Object[] {change.sku()});
     new StockCounts(database)
         .apply(
             sorted.stream()
-                .filter(one -> one.count() != null)
+                .filter(change -> change.count() != null)
                 .collect(Collectors.toMap(ProductChange::sku, ProductChange::count)),
             source);
-    run(
-        CHANGE.formatted(database.now()),
+    executeBatch(
+        UPDATE.formatted(database.now()),
         sorted,
-        one -> true,
-        one ->
+        change -> true,
+        change ->
             new Object[] {
-              one.name(),
-              one.currency(),
-              one.priceMinor(),
-              one.withdrawn() == null ? null : one.withdrawn() ? 1 : 0,
-              one.trackStock() == null ? null : one.trackStock() ? 1 : 0,
-              one.sku()
+              change.name(),
+              change.currency(),
+              change.priceMinor(),
+              change.withdrawn() == null ? null : change.withdrawn() ? 1 : 0,
+              change.trackStock() == null ? null : change.trackStock() ? 1 : 0,
+              change.sku()
             });
   }
 
-  private void run(
+  private void executeBatch(
       String statement,
       List<ProductChange> changes,
-      Predicate<ProductChange> which,
+      Predicate<ProductChange> filter,
       Function<ProductChange, Object[]> values) {
-    List<Object[]> rows = changes.stream().filter(which).map(values).toList();
+    List<Object[]> rows = changes.stream().filter(filter).map(values).toList();
     if (!rows.isEmpty()) {
       database.executeBatch(statement, rows);
     }
   }
 
   /**
-   * Where changes come from.
+   * The origin of a batch of changes.
    *
-   * @param reference of the stock movements, 1 to 255 characters that no other source has
-   * @param actor who says so, 1 to 64 characters
+   * @param reference the reference for the stock movements: 1 to 255 characters, unique to this
+   *     source
+   * @param actor the user who sent the changes, 1 to 64 characters
    */
   public record Source(String reference, String actor, Instant sentAt) {}
 }

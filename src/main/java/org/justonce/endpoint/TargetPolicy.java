@@ -10,17 +10,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Where events may be sent: by https to public addresses and to those that a setting names; by http
- * to loopback alone, if the setting names it.
+ * Restricts where webhooks may be sent, to prevent server-side request forgery. HTTPS may go to
+ * public addresses and allowed networks; plain HTTP only to an allowed loopback address.
  *
  * <p>Sources: the IANA registries of special-purpose IPv4 and IPv6 addresses (RFC 6890); RFC 4291,
  * section 2.5.5, and RFC 6052, section 2.1, for IPv4 inside IPv6.
  */
-final class Targets {
+final class TargetPolicy {
 
-  static final int LONGEST_URL = 1024;
+  static final int MAX_URL_LENGTH = 1024;
 
-  /** The last is where Azure's machines find their host. */
+  /** The last entry is Azure's internal platform address. */
   private static final List<Network> NOT_PUBLIC =
       networks(
           "0.0.0.0/8",
@@ -47,16 +47,15 @@ final class Targets {
 
   private static final Network GLOBAL_IPV6 = Network.parse("2000::/3");
   private static final Network NAT64 = Network.parse("64:ff9b::/96");
-  private static final byte[] MAPPED = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
+  private static final byte[] IPV4_MAPPED_PREFIX = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
 
   /** No top-level domain begins with a digit. Resolvers disagree on what 0x7f.1 or 010.0.0.1 is. */
-  private static final Pattern NUMERIC = Pattern.compile("\\[.*|(.*\\.)?[0-9][^.]*\\.?");
+  private static final Pattern NUMERIC_HOST = Pattern.compile("\\[.*|(.*\\.)?[0-9][^.]*\\.?");
 
-  private final List<Network> allowed;
+  private final List<Network> allowedNetworks;
 
-  /** Allows these beside the public addresses. */
-  Targets(List<Network> allowed) {
-    this.allowed = List.copyOf(allowed);
+  TargetPolicy(List<Network> allowedNetworks) {
+    this.allowedNetworks = List.copyOf(allowedNetworks);
   }
 
   static List<Network> networks(String... texts) {
@@ -66,11 +65,11 @@ final class Targets {
   /** Whether a connection with or without TLS may be made to the address. */
   boolean permits(InetAddress target, boolean isTls) {
     byte[] address = target.getAddress();
-    if (address.length == 16 && Arrays.equals(address, 0, 12, MAPPED, 0, 12)) {
+    if (address.length == 16 && Arrays.equals(address, 0, 12, IPV4_MAPPED_PREFIX, 0, 12)) {
       address = Arrays.copyOfRange(address, 12, 16);
     }
-    boolean isNamed = isIn(allowed, address);
-    return isTls ? isNamed || isPublic(address) : isNamed && isIn(LOOPBACK, address);
+    boolean isAllowed = isIn(allowedNetworks, address);
+    return isTls ? isAllowed || isPublic(address) : isAllowed && isIn(LOOPBACK, address);
   }
 
   private static boolean isPublic(byte[] address) {
@@ -85,12 +84,12 @@ final class Targets {
   }
 
   /**
-   * What is wrong with the URL of an endpoint, as far as its text tells. Names are judged at each
-   * connection, since their addresses change.
+   * Returns an error message if the URL is not permitted. Host names are not resolved here but
+   * checked at each connection, because their addresses can change.
    */
-  Optional<String> faultOf(String url) {
-    if (url.length() > LONGEST_URL || !url.matches("[!-~]+")) {
-      return Optional.of("must have 1 to " + LONGEST_URL + " ASCII characters, without spaces");
+  Optional<String> validateUrl(String url) {
+    if (url.length() > MAX_URL_LENGTH || !url.matches("[!-~]+")) {
+      return Optional.of("must have 1 to " + MAX_URL_LENGTH + " ASCII characters, without spaces");
     }
     if (!url.matches("https?://.*")) {
       return Optional.of("must begin with https://, in small letters");
@@ -106,21 +105,21 @@ final class Targets {
       if (uri.getPort() == 0 || uri.getPort() > 65535) {
         return Optional.of("must have a port from 1 to 65535");
       }
-      return faultOfHost(uri.getHost(), uri.getScheme().equals("https"));
+      return validateHost(uri.getHost(), uri.getScheme().equals("https"));
     } catch (URISyntaxException e) {
       return Optional.of("must be a URL: " + e.getReason());
     }
   }
 
-  private Optional<String> faultOfHost(String host, boolean isTls) {
+  private Optional<String> validateHost(String host, boolean isTls) {
     Optional<InetAddress> address =
         host.equalsIgnoreCase("localhost")
             ? Optional.of(InetAddress.getLoopbackAddress())
-            : Network.literal(host.replaceAll("[\\[\\]]", ""));
-    if (address.isEmpty() && NUMERIC.matcher(host).matches()) {
+            : Network.parseLiteral(host.replaceAll("[\\[\\]]", ""));
+    if (address.isEmpty() && NUMERIC_HOST.matcher(host).matches()) {
       return Optional.of("must have a host name, or an IP address in its usual form");
     }
-    if (address.map(known -> permits(known, isTls)).orElse(isTls)) {
+    if (address.map(literal -> permits(literal, isTls)).orElse(isTls)) {
       return Optional.empty();
     }
     return Optional.of(

@@ -10,80 +10,81 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 
-/** The rows of endpoints and of what they subscribe to. Transaction: mandatory. */
-final class EndpointRows {
+/** Stores webhook endpoints and their subscriptions. Transaction: mandatory. */
+final class EndpointStore {
 
-  private static final String COLUMNS =
+  private static final String SELECT =
       """
       SELECT e.id, e.tenant, e.url, e.events, e.state, e.created_at, e.off_since, e.failures,
         e.failing_since, e.paused_until, e.last_taken_at, e.headers""";
 
-  static final String WITH_OLDEST =
-      COLUMNS
+  static final String SELECT_WITH_OLDEST_WAITING =
+      SELECT
           + """
       , (SELECT MIN(d.waiting_since) FROM webhook_delivery d WHERE d.endpoint_id = e.id) AS oldest
       FROM webhook_endpoint e""";
 
   private final Database database;
 
-  EndpointRows(Database database) {
+  EndpointStore(Database database) {
     this.database = database;
   }
 
-  /** An endpoint that this transaction has locked. It does not tell of its oldest event. */
+  /** An endpoint that this transaction has locked. Its {@code oldestWaitingSince} is not loaded. */
   record Locked(Endpoint endpoint, Secrets secrets, EndpointHeaders headers) {}
 
-  /** Locks an endpoint, also a deleted one; a rival that holds it is waited for. */
+  /** Locks an endpoint, even if it is deleted. Waits if another transaction holds the lock. */
   Optional<Locked> lock(String id) {
     return lockWhere("id = ?", id);
   }
 
-  /** As {@link #lock}, but on PostgreSQL empty when a rival holds it. */
-  Optional<Locked> lockIfFree(String id) {
+  /** Like {@link #lock}, but on PostgreSQL returns empty instead of waiting. */
+  Optional<Locked> tryLock(String id) {
     return lockWhere(database.unlocked("webhook_endpoint", "id", "id = ?"), id);
   }
 
   private Optional<Locked> lockWhere(String condition, String id) {
     SqlQuery<Locked> query =
         new SqlQuery<>(
-            COLUMNS + ", e.secrets FROM webhook_endpoint e WHERE " + condition,
+            SELECT + ", e.secrets FROM webhook_endpoint e WHERE " + condition,
             row ->
                 new Locked(
-                    of(row, null),
-                    new Secrets(SecretKeys.configured().open(row.getString("secrets"))),
-                    new EndpointHeaders(SecretKeys.configured().open(row.getString("headers")))));
+                    map(row, null),
+                    new Secrets(SecretKeys.configured().decrypt(row.getString("secrets"))),
+                    new EndpointHeaders(
+                        SecretKeys.configured().decrypt(row.getString("headers")))));
     return database.lock(query, id).stream().findFirst();
   }
 
-  /** Those that meet the condition, which may end with an order and a limit. Waits for nobody. */
+  /** Finds the endpoints that match an SQL condition, without waiting for locks. */
   List<Endpoint> where(String condition, Object... values) {
     return database.read(
         new SqlQuery<>(
-            WITH_OLDEST + " WHERE " + condition + database.withoutWaiting(),
-            EndpointRows::withOldest),
+            SELECT_WITH_OLDEST_WAITING + " WHERE " + condition + database.withoutWaiting(),
+            EndpointStore::mapWithOldestWaiting),
         values);
   }
 
-  static Endpoint withOldest(ResultSet row) throws SQLException {
-    return of(row, Columns.instant(row, "oldest"));
+  static Endpoint mapWithOldestWaiting(ResultSet row) throws SQLException {
+    return map(row, Timestamps.instant(row, "oldest"));
   }
 
-  private static Endpoint of(ResultSet row, Instant oldest) throws SQLException {
+  private static Endpoint map(ResultSet row, Instant oldestWaitingSince) throws SQLException {
     return new Endpoint(
         row.getString("id"),
         row.getString("tenant"),
         row.getString("url"),
         List.of(row.getString("events").split(" ")),
-        new EndpointHeaders(SecretKeys.configured().open(row.getString("headers"))).names(),
+        new EndpointHeaders(SecretKeys.configured().decrypt(row.getString("headers"))).names(),
         Endpoint.State.valueOf(row.getString("state")),
-        Columns.instant(row, "created_at"),
-        Columns.instant(row, "off_since"),
+        Timestamps.instant(row, "created_at"),
+        Timestamps.instant(row, "off_since"),
         new Endpoint.Health(
             row.getInt("failures"),
-            Columns.instant(row, "failing_since"),
-            Columns.instant(row, "paused_until"),
-            Columns.instant(row, "last_taken_at")),
-        oldest);
+            Timestamps.instant(row, "failing_since"),
+            Timestamps.instant(row, "paused_until"),
+            Timestamps.instant(row, "last_taken_at")),
+        oldestWaitingSince);
   }
 
   /** Adds an enabled endpoint, and returns its id. */
@@ -97,8 +98,8 @@ final class EndpointRows {
         tenant,
         url,
         String.join(" ", events),
-        SecretKeys.configured().seal(secrets.stored()),
-        Columns.of(Columns.now(database)));
+        SecretKeys.configured().encrypt(secrets.stored()),
+        Timestamps.of(Timestamps.now(database)));
     subscribe(tenant, id, events);
     return id;
   }
@@ -111,9 +112,9 @@ final class EndpointRows {
         id);
   }
 
-  /** From now on the endpoint collects exactly these types. Those that stay are not touched. */
+  /** Subscribes the endpoint to exactly these event types. Unchanged rows are not rewritten. */
   void subscribe(String tenant, String id, List<String> events) {
-    List<String> before =
+    List<String> currentTypes =
         database.read(
             new SqlQuery<>(
                 "SELECT type FROM webhook_subscription WHERE tenant = ? AND endpoint_id = ?"
@@ -121,7 +122,7 @@ final class EndpointRows {
                 row -> row.getString(1)),
             tenant,
             id);
-    for (String type : before) {
+    for (String type : currentTypes) {
       if (!events.contains(type)) {
         database.execute(
             "DELETE FROM webhook_subscription WHERE tenant = ? AND type = ? AND endpoint_id = ?",
@@ -131,7 +132,7 @@ final class EndpointRows {
       }
     }
     for (String type : events) {
-      if (!before.contains(type)) {
+      if (!currentTypes.contains(type)) {
         database.execute(
             "INSERT INTO webhook_subscription (tenant, type, endpoint_id) VALUES (?, ?, ?)",
             tenant,
@@ -141,8 +142,8 @@ final class EndpointRows {
     }
   }
 
-  /** The ids of the endpoints that collect events. */
-  Set<String> collecting() {
+  /** The ids of the endpoints that have at least one subscription. */
+  Set<String> subscribedIds() {
     return Set.copyOf(
         database.read(
             new SqlQuery<>(
@@ -154,7 +155,7 @@ final class EndpointRows {
     database.execute(
         "UPDATE webhook_endpoint SET state = ?, off_since = ? WHERE id = ?",
         state.name(),
-        state == Endpoint.State.ENABLED ? null : Columns.of(now),
+        state == Endpoint.State.ENABLED ? null : Timestamps.of(now),
         id);
   }
 
@@ -164,25 +165,25 @@ final class EndpointRows {
         UPDATE webhook_endpoint SET failures = ?, failing_since = ?, paused_until = ?, last_taken_at = ?
         WHERE id = ?""",
         health.failures(),
-        Columns.of(health.failingSince()),
-        Columns.of(health.pausedUntil()),
-        Columns.of(health.lastTakenAt()),
+        Timestamps.of(health.failingSince()),
+        Timestamps.of(health.pausedUntil()),
+        Timestamps.of(health.lastTakenAt()),
         id);
   }
 
   void setSecrets(String id, Secrets secrets) {
     database.execute(
         "UPDATE webhook_endpoint SET secrets = ? WHERE id = ?",
-        SecretKeys.configured().seal(secrets.stored()),
+        SecretKeys.configured().encrypt(secrets.stored()),
         id);
   }
 
-  /** Null leaves them as they are. */
+  /** Replaces the custom headers, unless {@code headers} is null. */
   void setHeaders(String id, EndpointHeaders headers) {
     if (headers != null) {
       database.execute(
           "UPDATE webhook_endpoint SET headers = ? WHERE id = ?",
-          SecretKeys.configured().seal(headers.stored()),
+          SecretKeys.configured().encrypt(headers.stored()),
           id);
     }
   }
