@@ -16,13 +16,13 @@ import org.justonce.spreadsheet.TableFormat;
 import org.justonce.spreadsheet.TableWriter;
 
 /**
- * Writes all products as the import reads them. The column {@code stock} is empty, since pieces are
- * sold while somebody works on the file; who has counted some writes their number there.
+ * Exports all products in the format that the import reads. The {@code stock} column is left empty
+ * for new counts, because importing an old figure would undo the sales since the export.
  */
 @ApplicationScoped
 public class ProductExport {
 
-  private static final int PAGE = 500;
+  private static final int PAGE_SIZE = 500;
 
   private static final List<String> TITLES =
       List.of(
@@ -40,11 +40,11 @@ public class ProductExport {
   @Inject private ProductQueries products;
 
   /**
-   * Writes the file, whole or not at all.
+   * Writes the export file.
    *
-   * <p>Transaction: none; each page of products has its own, so what is sold meanwhile shows.
+   * <p>Transaction: none; each page is read in its own transaction, so the file is no snapshot.
    *
-   * @param language tells how numbers in a CSV file look
+   * @param language determines the decimal mark and separator of a CSV file
    * @return a temporary file, to be deleted by the caller
    */
   public Path write(TableFormat format, Locale language) throws IOException {
@@ -62,8 +62,8 @@ public class ProductExport {
     }
   }
 
-  private List<ProductView> page(String after) {
-    return products.list(new ProductFilter(null, null), after, PAGE);
+  private List<ProductView> page(String afterSku) {
+    return products.list(new ProductFilter(null, null), afterSku, PAGE_SIZE);
   }
 
   private static List<Object> row(ProductView product) {
@@ -81,8 +81,8 @@ public class ProductExport {
         product.trackStock() ? "yes" : "no");
   }
 
-  private static BigDecimal price(long minor, String currency) {
+  private static BigDecimal price(long amountMinor, String currency) {
     int digits = Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
-    return BigDecimal.valueOf(minor, digits);
+    return BigDecimal.valueOf(amountMinor, digits);
   }
 }

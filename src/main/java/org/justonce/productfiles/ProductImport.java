@@ -50,9 +50,9 @@ public class ProductImport {
   protected ProductImport() {}
 
   /**
-   * @param actor who has sent the file
-   * @param dryRun whether it is only to be shown what would change
-   * @param aliveUntil when it counts as lost, unless its reader is heard of
+   * @param actor the user who uploaded the file
+   * @param dryRun whether the import stops at a preview until it is confirmed
+   * @param aliveUntil when the import counts as lost, unless the reading node renews this lease
    */
   ProductImport(String actor, boolean dryRun, Instant aliveUntil) {
     this.id = Identifiers.next();
@@ -64,7 +64,6 @@ public class ProductImport {
     this.aliveUntil = aliveUntil;
   }
 
-  /** Its name in the API. */
   public String id() {
     return id;
   }
@@ -77,17 +76,15 @@ public class ProductImport {
     return dryRun == 1;
   }
 
-  /** How far it is. */
   public ImportState state() {
     return state;
   }
 
-  /** Whether there is more to come. */
   public boolean isRunning() {
     return state == ImportState.READING || state == ImportState.APPLYING;
   }
 
-  /** As the API shows it. */
+  /** The API representation, including the report. */
   public JsonObject json() {
     JsonObjectBuilder json =
         JSON.createObjectBuilder()

@@ -2,7 +2,9 @@ package org.justonce.catalogue;
 
 import org.justonce.platform.Transactions;
 
-/** Products and stock on the store harness; all join their caller's transaction. */
+/**
+ * The catalogue's services, wired for tests without a server. They join the caller's transaction.
+ */
 public record TestedCatalogue(Catalogue catalogue, Inventory inventory, ProductBatchWriter many) {
 
   public TestedCatalogue(Transactions transactions, StockLevels levels) {

@@ -11,13 +11,13 @@ class DeliveriesPostgresTest extends DeliveriesContract {
   /** As by a node that was paused in the middle of its turn. */
   @Test
   void anEndpointThatIsLockedKeepsNeitherOrdersNorOtherNodesWaiting() {
-    line.in(
+    webhook.commit(
         db -> {
-          new EndpointStore(db).lock(line.id);
-          line.tell("a", 1);
-          assertThat(line.claim()).isEmpty();
+          new EndpointStore(db).lock(webhook.id);
+          webhook.publish("a", 1);
+          assertThat(webhook.claim()).isEmpty();
           return null;
         });
-    assertThat(Line.bodies(line.claim())).containsExactly("a1");
+    assertThat(WebhookFixture.bodies(webhook.claim())).containsExactly("a1");
   }
 }

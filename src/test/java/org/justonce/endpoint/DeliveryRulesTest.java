@@ -8,13 +8,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DeliveryRulesTest {
 
-  static final DeliveryRules USUAL =
+  static final DeliveryRules DEFAULT_RULES =
       new DeliveryRules(Duration.ofSeconds(10), Duration.ofMinutes(30), Duration.ofDays(3), 16);
 
   @ParameterizedTest
   @CsvSource({"1, 2", "2, 4", "10, 1024", "11, 1800", "64, 1800", "100000, 1800"})
-  void thePauseOfAnEventGrowsUpToTheLongest(int tries, long seconds) {
-    assertThat(USUAL.eventBackoff(tries).toMillis()).isBetween(seconds * 800, seconds * 1000);
+  void anEventsBackoffDoublesUpToTheMaximum(int attempts, long seconds) {
+    assertThat(DEFAULT_RULES.eventBackoff(attempts).toMillis())
+        .isBetween(seconds * 800, seconds * 1000);
   }
 
   @ParameterizedTest
@@ -29,9 +30,9 @@ class DeliveryRulesTest {
     "999, 404, 0",
     "1000, 500, 30"
   })
-  void anEndpointPausesOnlyWhenItSeemsDownAndNeverForLong(
+  void anEndpointBacksOffOnlyWhenDownAndForAtMost30Seconds(
       int failures, Integer status, long seconds) {
-    assertThat(USUAL.endpointBackoff(failures, new Attempt("a", "e", null, 0, status, "")))
+    assertThat(DEFAULT_RULES.endpointBackoff(failures, new Attempt("a", "e", null, 0, status, "")))
         .hasSeconds(seconds);
   }
 }

@@ -14,35 +14,35 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The executors are queues that the test works off. */
+/** Tests the scheduling of webhook deliveries, with queues that the test drains as executors. */
 class DispatcherTest {
 
-  private final Deque<Runnable> ofWorking = new ArrayDeque<>();
-  private final Deque<Runnable> ofFailing = new ArrayDeque<>();
+  private final Deque<Runnable> healthyTurns = new ArrayDeque<>();
+  private final Deque<Runnable> failingTurns = new ArrayDeque<>();
   private final Deque<Runnable> requests = new ArrayDeque<>();
   private final List<Attempt> recorded = new ArrayList<>();
-  private final AtomicInteger numbers = new AtomicInteger();
+  private final AtomicInteger eventCounter = new AtomicInteger();
   private final AtomicBoolean failsOnce = new AtomicBoolean();
   private final AtomicBoolean isStoreDown = new AtomicBoolean();
   private final Dispatcher dispatcher =
       new Dispatcher(
-          this::turn,
+          this::recordAndClaim,
           this::send,
-          new Dispatcher.Threads(ofWorking::add, ofFailing::add, requests::add),
+          new Dispatcher.Threads(healthyTurns::add, failingTurns::add, requests::add),
           16);
 
-  /** There is always more to send. */
-  private Optional<List<ClaimedDelivery>> turn(
-      String endpoint, List<ClaimedDelivery.Result> done, DeliveryWindow room) {
+  /** Stands in for the database, with an endless backlog of events. */
+  private Optional<List<ClaimedDelivery>> recordAndClaim(
+      String endpoint, List<ClaimedDelivery.Result> results, DeliveryWindow window) {
     if (isStoreDown.get()) {
       throw new IllegalStateException("the database is down");
     }
-    done.forEach(one -> recorded.add(one.attempt()));
+    results.forEach(result -> recorded.add(result.attempt()));
     return Optional.of(
         Stream.generate(
                 () ->
                     new Delivery(
-                        "e" + numbers.incrementAndGet(),
+                        "e" + eventCounter.incrementAndGet(),
                         "o",
                         1,
                         "t",
@@ -52,7 +52,7 @@ class DispatcherTest {
                         null,
                         null,
                         null))
-            .limit(room.freeSlots(false))
+            .limit(window.freeSlots(false))
             .map(
                 delivery ->
                     new ClaimedDelivery(
@@ -61,8 +61,9 @@ class DispatcherTest {
   }
 
   private Attempt send(ClaimedDelivery sending) {
-    boolean takes = sending.endpointId().equals("good") && !failsOnce.getAndSet(false);
-    return new Attempt("a", sending.delivery().eventId(), Instant.EPOCH, 0, takes ? 200 : 500, "");
+    boolean accepts = sending.endpointId().equals("good") && !failsOnce.getAndSet(false);
+    return new Attempt(
+        "a", sending.delivery().eventId(), Instant.EPOCH, 0, accepts ? 200 : 500, "");
   }
 
   private static void run(Deque<Runnable> queue) {
@@ -71,7 +72,7 @@ class DispatcherTest {
     }
   }
 
-  private void look(String... endpoints) {
+  private void dispatchTo(String... endpoints) {
     dispatcher.dispatch(
         Stream.of(endpoints)
             .map(id -> new DeliveryTurns.Backlog(id, 0, false, true, false))
@@ -79,54 +80,54 @@ class DispatcherTest {
   }
 
   @Test
-  void anEndpointThatDoesNotAnswerKeepsItsFewRequestsAndCostsNoFurtherTurn() {
-    look("silent");
-    run(ofWorking);
-    look("silent");
+  void anUnresponsiveEndpointGetsNoMoreRequestsOrDatabaseTurns() {
+    dispatchTo("silent");
+    run(healthyTurns);
+    dispatchTo("silent");
     assertThat(requests).hasSize(4);
-    assertThat(ofWorking).isEmpty();
-    assertThat(ofFailing).isEmpty();
+    assertThat(healthyTurns).isEmpty();
+    assertThat(failingTurns).isEmpty();
   }
 
   @Test
   void failuresAreRecordedApartFromSuccesses() {
-    look("bad", "good");
-    run(ofWorking);
+    dispatchTo("bad", "good");
+    run(healthyTurns);
     run(requests);
-    run(ofWorking);
+    run(healthyTurns);
     assertThat(recorded).hasSize(4).allMatch(Attempt::isTaken);
-    run(ofFailing);
+    run(failingTurns);
     assertThat(recorded).hasSize(8);
   }
 
   @Test
-  void oneFailureDoesNotPutAnEndpointThatWorksBehindTheFailingOnes() {
-    look("good");
-    run(ofWorking);
+  void oneFailureDoesNotQueueAHealthyEndpointBehindFailingEndpoints() {
+    dispatchTo("good");
+    run(healthyTurns);
     failsOnce.set(true);
     run(requests);
-    run(ofWorking);
+    run(healthyTurns);
     assertThat(recorded).hasSize(4);
-    run(ofFailing);
+    run(failingTurns);
     assertThat(recorded).hasSize(4);
   }
 
   @Test
-  void aNodeWithManyRequestsStillGivesEachEndpointTwo() {
-    look(
+  void aBusyNodeStillAllowsEachEndpointTwoRequests() {
+    dispatchTo(
         IntStream.range(0, Dispatcher.THROTTLE_THRESHOLD / 4 + 10)
             .mapToObj(i -> "silent" + i)
             .toArray(String[]::new));
-    run(ofWorking);
+    run(healthyTurns);
     assertThat(requests).hasSize(Dispatcher.THROTTLE_THRESHOLD + 10 * 2);
   }
 
   @Test
-  void successesWidenTheWindowUpToTheLargest() {
-    look("good");
+  void successesWidenTheWindowUpToTheMaximum() {
+    dispatchTo("good");
     List<Integer> windows = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      run(ofWorking);
+      run(healthyTurns);
       windows.add(requests.size());
       run(requests);
     }
@@ -134,16 +135,16 @@ class DispatcherTest {
   }
 
   @Test
-  void triesThatTheDatabaseDidNotTakeAreRecordedAtALaterLookAlsoOfADisabledEndpoint() {
-    look("good");
-    run(ofWorking);
+  void attemptsAreRecordedAfterADatabaseOutageEvenForADisabledEndpoint() {
+    dispatchTo("good");
+    run(healthyTurns);
     run(requests);
     isStoreDown.set(true);
-    run(ofWorking);
-    assertThat(ofWorking.size() + ofFailing.size()).isZero();
+    run(healthyTurns);
+    assertThat(healthyTurns.size() + failingTurns.size()).isZero();
     isStoreDown.set(false);
-    look();
-    run(ofFailing);
+    dispatchTo();
+    run(failingTurns);
     assertThat(recorded).hasSize(4);
   }
 }

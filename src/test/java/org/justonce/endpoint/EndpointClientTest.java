@@ -29,18 +29,18 @@ import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.TestCertificate;
 import org.justonce.outbound.OutboundProxy;
 
-/** With a resolver and servers of its own. Every address that it could connect to is loopback. */
+/** Tests the webhook HTTP client with a stub resolver and servers on loopback. */
 class EndpointClientTest {
 
   private static final TargetPolicy ONE_ADDRESS =
       new TargetPolicy(TargetPolicy.networks("127.0.0.1"));
-  private static final Duration PATIENT = Duration.ofSeconds(50);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(50);
   private static final String BODY = "{\"reference\":\"Bär 李\"}";
 
   private final ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor();
   private final Receiver receiver = new Receiver();
   private final Secrets secrets = Secrets.generate();
-  private final Queue<String> answersOfTheResolver = new ConcurrentLinkedQueue<>();
+  private final Queue<String> dnsResults = new ConcurrentLinkedQueue<>();
 
   @AfterEach
   void end() {
@@ -49,11 +49,11 @@ class EndpointClientTest {
   }
 
   private InetAddress[] resolve(String host) throws UnknownHostException {
-    String answer = host.equals("shop.test") ? answersOfTheResolver.poll() : "127.0.0.1";
-    if (answer == null) {
+    String addresses = host.equals("shop.test") ? dnsResults.poll() : "127.0.0.1";
+    if (addresses == null) {
       throw new UnknownHostException(host);
     }
-    return Stream.of(answer.split(" "))
+    return Stream.of(addresses.split(" "))
         .map(text -> Network.parseLiteral(text).orElseThrow())
         .toArray(InetAddress[]::new);
   }
@@ -68,7 +68,7 @@ class EndpointClientTest {
         DefaultClientTlsStrategy.createDefault());
   }
 
-  private ClaimedDelivery to(String url) {
+  private ClaimedDelivery deliveryTo(String url) {
     return new ClaimedDelivery(
         "e",
         url,
@@ -80,13 +80,13 @@ class EndpointClientTest {
 
   private Attempt send(Duration timeout) {
     try (EndpointClient client = client(ONE_ADDRESS, timeout)) {
-      return client.send(to(receiver.url() + "?a=b%2Fc"));
+      return client.send(deliveryTo(receiver.url() + "?a=b%2Fc"));
     }
   }
 
   @Test
   void theEventArrivesAsItIsWithItsIdAndSignature() {
-    assertThat(send(PATIENT).isTaken()).isTrue();
+    assertThat(send(LONG_TIMEOUT).isTaken()).isTrue();
     Receiver.Request request = receiver.requests().get(0);
     assertThat(request.path()).isEqualTo("/events?a=b%2Fc");
     assertThat(request.body()).isEqualTo(BODY);
@@ -100,14 +100,14 @@ class EndpointClientTest {
 
   @ParameterizedTest
   @ValueSource(ints = {301, 302, 307, 308, 401, 429, 503})
-  void nothingIsFollowedOrRepeated(int status) {
+  void theClientNeitherFollowsRedirectsNorRetries(int status) {
     receiver.behave(
         (request, exchange) -> {
           exchange.getResponseHeaders().add("Location", receiver.url() + "/elsewhere");
           exchange.getResponseHeaders().add("Retry-After", "1");
           Receiver.answering(status, "no\0t").answer(request, exchange);
         });
-    Attempt attempt = send(PATIENT);
+    Attempt attempt = send(LONG_TIMEOUT);
     assertThat(attempt.status()).isEqualTo(status);
     assertThat(attempt.isTaken()).isFalse();
     assertThat(attempt.answer()).isEqualTo("no t");
@@ -116,8 +116,8 @@ class EndpointClientTest {
   }
 
   @Test
-  void ofAnAnswerWithoutEndTheFirstKilobyteIsKept() {
-    CountDownLatch cut = new CountDownLatch(1);
+  void onlyTheFirstKilobyteOfAnEndlessResponseIsRead() {
+    CountDownLatch disconnected = new CountDownLatch(1);
     receiver.behave(
         (request, exchange) -> {
           exchange.sendResponseHeaders(200, 0);
@@ -126,27 +126,27 @@ class EndpointClientTest {
               exchange.getResponseBody().write("x".repeat(5000).getBytes(UTF_8));
             }
           } finally {
-            cut.countDown();
+            disconnected.countDown();
           }
         });
     Attempt attempt = send(Duration.ofDays(1));
     assertThat(attempt.isTaken()).isTrue();
     assertThat(attempt.answer()).isEqualTo("x".repeat(1024));
-    await().until(() -> cut.getCount() == 0);
+    await().until(() -> disconnected.getCount() == 0);
   }
 
   @Test
-  void silenceAndARefusedConnectionAreToldInWords() {
+  void aTimeoutAndARefusedConnectionAreDescribed() {
     receiver.behave(Receiver.silent());
     Attempt silence = send(Duration.ofMillis(300));
     assertThat(silence.status()).isNull();
     assertThat(silence.answer()).isEqualTo("No answer within 300 ms.");
     receiver.die();
-    assertThat(send(PATIENT).answer()).contains("refused").doesNotContain("127.0.0.1");
+    assertThat(send(LONG_TIMEOUT).answer()).contains("refused").doesNotContain("127.0.0.1");
   }
 
   @Test
-  void silenceIsToldInTheSameWordsWhenTheThreadOfTheDeadlinesIsLate() {
+  void aTimeoutHasTheSameMessageWhenTheDeadlineThreadIsLate() {
     deadlines.execute(
         () -> {
           while (!deadlines.isShutdown()) {
@@ -160,13 +160,12 @@ class EndpointClientTest {
   /** The receiver is at 127.0.0.1, which is forbidden here; nobody listens at 127.0.0.2. */
   @ParameterizedTest
   @ValueSource(strings = {"http", "https"})
-  void aNameThatChangesItsAddressNeverLeadsToAForbiddenOne(String scheme) {
-    answersOfTheResolver.addAll(
-        List.of("127.0.0.2", "127.0.0.1", "127.0.0.2 127.0.0.1", "::ffff:127.0.0.1"));
-    ClaimedDelivery sending = to(scheme + "://shop.test:" + receiver.port());
+  void dnsRebindingNeverReachesAForbiddenAddress(String scheme) {
+    dnsResults.addAll(List.of("127.0.0.2", "127.0.0.1", "127.0.0.2 127.0.0.1", "::ffff:127.0.0.1"));
+    ClaimedDelivery delivery = deliveryTo(scheme + "://shop.test:" + receiver.port());
     try (EndpointClient client =
         client(new TargetPolicy(TargetPolicy.networks("127.0.0.2")), Duration.ofSeconds(10))) {
-      assertThat(Stream.generate(() -> client.send(sending).answer()).limit(5))
+      assertThat(Stream.generate(() -> client.send(delivery).answer()).limit(5))
           .satisfiesExactly(
               allowed -> assertThat(allowed).containsAnyOf("refused", "No connection"),
               changed -> assertThat(changed).contains("private address"),
@@ -178,10 +177,11 @@ class EndpointClientTest {
   }
 
   @Test
-  void anAddressInTheUrlIsJudgedAtTheConnectionToo() {
+  void anIpAddressInTheUrlIsAlsoCheckedWhenConnecting() {
     try (EndpointClient client =
-        new EndpointClient(new TargetPolicy(List.of()), PATIENT, deadlines, OutboundProxy.none())) {
-      assertThat(client.send(to(receiver.url())).answer()).contains("private address");
+        new EndpointClient(
+            new TargetPolicy(List.of()), LONG_TIMEOUT, deadlines, OutboundProxy.none())) {
+      assertThat(client.send(deliveryTo(receiver.url())).answer()).contains("private address");
     }
     assertThat(receiver.requests()).isEmpty();
   }
@@ -191,17 +191,22 @@ class EndpointClientTest {
     TestCertificate certificate = TestCertificate.create("receiver", folder);
     TlsSocketStrategy trusting =
         new DefaultClientTlsStrategy(TestCertificate.trusting(certificate.keystore()));
-    answersOfTheResolver.add("127.0.0.1");
+    dnsResults.add("127.0.0.1");
     try (Receiver secure = new Receiver(Optional.of(certificate.serving()));
         EndpointClient client =
             new EndpointClient(
-                ONE_ADDRESS, PATIENT, deadlines, OutboundProxy.none(), this::resolve, trusting);
-        EndpointClient stranger = client(ONE_ADDRESS, PATIENT)) {
-      assertThat(stranger.send(to("https://localhost:" + secure.port())).answer())
+                ONE_ADDRESS,
+                LONG_TIMEOUT,
+                deadlines,
+                OutboundProxy.none(),
+                this::resolve,
+                trusting);
+        EndpointClient untrusting = client(ONE_ADDRESS, LONG_TIMEOUT)) {
+      assertThat(untrusting.send(deliveryTo("https://localhost:" + secure.port())).answer())
           .startsWith("TLS failed");
-      assertThat(client.send(to("https://shop.test:" + secure.port())).answer())
+      assertThat(client.send(deliveryTo("https://shop.test:" + secure.port())).answer())
           .startsWith("TLS failed");
-      assertThat(client.send(to("https://localhost:" + secure.port())).isTaken()).isTrue();
+      assertThat(client.send(deliveryTo("https://localhost:" + secure.port())).isTaken()).isTrue();
       assertThat(secure.requests()).hasSize(1);
     }
   }

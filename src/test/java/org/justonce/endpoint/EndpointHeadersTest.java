@@ -20,7 +20,7 @@ class EndpointHeadersTest {
         "{'a':''}",
         "{'a':'secret','A':'secret'}"
       })
-  void whatCouldChangeTheRequestIsRejectedWithoutItsValue(String headers)
+  void anInvalidOrReservedHeaderIsRejectedWithoutShowingItsValue(String headers)
       throws StrictJson.Malformed {
     RequestDocument endpoint =
         new RequestDocument(StrictJson.object("{\"headers\":" + headers.replace('\'', '"') + "}"));

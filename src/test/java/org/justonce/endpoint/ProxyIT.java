@@ -26,22 +26,22 @@ import org.justonce.outbound.OutboundHttp;
 import org.justonce.outbound.OutboundProxy;
 import org.justonce.outbound.OutboundRequest;
 
-/** Calls through an HTTP proxy. */
+/** Tests webhooks and other outbound requests through an HTTP proxy. */
 @Tag("proof")
 @Tag("not-per-server")
 class ProxyIT {
 
-  private static final Duration PATIENT = Duration.ofSeconds(50);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(50);
 
   @TempDir private Path folder;
 
   private static Attempt deliver(
-      String url, String allowed, OutboundProxy proxy, TestCertificate trusted) {
+      String url, String allowedNetwork, OutboundProxy proxy, TestCertificate trusted) {
     ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor();
     try (EndpointClient client =
         new EndpointClient(
-            new TargetPolicy(TargetPolicy.networks(allowed)),
-            PATIENT,
+            new TargetPolicy(TargetPolicy.networks(allowedNetwork)),
+            LONG_TIMEOUT,
             deadlines,
             proxy,
             host -> new InetAddress[] {InetAddress.getLoopbackAddress()},
@@ -69,20 +69,20 @@ class ProxyIT {
   }
 
   @Test
-  void aWebhookIsTunnelledToTheJudgedAddressAndTlsChecksItsName() throws IOException {
+  void aWebhookIsTunnelledToTheCheckedAddressAndTlsVerifiesTheHostName() throws IOException {
     TestCertificate certificate = TestCertificate.create("receiver", folder);
     try (Receiver shop = new Receiver(Optional.of(certificate.serving()));
         ForwardProxy proxy = new ForwardProxy(folder, shop.port())) {
-      OutboundProxy through = proxy.with("secret", "");
+      OutboundProxy outboundProxy = proxy.with("secret", "");
       String url = "https://localhost:" + shop.port();
 
-      assertThat(deliver(url, "127.0.0.2", through, certificate).answer())
+      assertThat(deliver(url, "127.0.0.2", outboundProxy, certificate).answer())
           .contains("private address");
       assertThat(
-              deliver("https://shop.test:" + shop.port(), "127.0.0.1", through, certificate)
+              deliver("https://shop.test:" + shop.port(), "127.0.0.1", outboundProxy, certificate)
                   .answer())
           .startsWith("TLS failed");
-      assertThat(deliver(url, "127.0.0.1", through, certificate).isTaken()).isTrue();
+      assertThat(deliver(url, "127.0.0.1", outboundProxy, certificate).isTaken()).isTrue();
 
       assertThat(proxy.log())
           .contains("CONNECT 127.0.0.1:" + shop.port())
@@ -95,13 +95,13 @@ class ProxyIT {
   private static int post(String url, OutboundProxy proxy) throws IOException, TimeoutException {
     try (OutboundHttp http = new OutboundHttp(proxy, Thread::new)) {
       return http.send(
-              new OutboundRequest("POST", URI.create(url), Map.of(), "{}"), PATIENT, 10_000)
+              new OutboundRequest("POST", URI.create(url), Map.of(), "{}"), LONG_TIMEOUT, 10_000)
           .statusCode();
     }
   }
 
   @Test
-  void theProxysRefusalIsNotTheTargetsResponse() throws Exception {
+  void aRejectionByTheProxyIsNotTakenForTheTargetsResponse() throws Exception {
     try (Receiver target = new Receiver();
         ForwardProxy proxy = new ForwardProxy(folder, Ports.free())) {
       assertThat(post(target.url() + "/direct", proxy.with("wrong", "example.org, 127.0.0.1")))

@@ -2,8 +2,8 @@ package org.justonce.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.justonce.endpoint.Line.answered;
-import static org.justonce.endpoint.Line.bodies;
+import static org.justonce.endpoint.WebhookFixture.bodies;
+import static org.justonce.endpoint.WebhookFixture.withStatus;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -19,27 +19,27 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
-/** Events are sent again from the outbox, on any database. */
+/** Tests resending past events from the outbox, on a real database. */
 abstract class ResendsContract {
 
   private static final Duration RETENTION = Duration.ofDays(7);
 
-  private final Instant noon = StoredInstant.now().minus(Duration.ofHours(5));
+  private final Instant start = StoredInstant.now().minus(Duration.ofHours(5));
 
   TestDatabase database;
-  Line line;
+  WebhookFixture webhook;
 
   @BeforeEach
   void use(TestDatabase itsDatabase) {
     database = itsDatabase;
     database.execute("DELETE FROM outbox");
     database.execute("DELETE FROM event_resend");
-    line = new Line(database, List.of("order.placed", "order.paid"));
+    webhook = new WebhookFixture(database, List.of("order.placed", "order.paid"));
   }
 
   private String order(String tenant) {
     String id = Identifiers.next();
-    line.in(
+    webhook.commit(
         db ->
             db.execute(
                 """
@@ -50,13 +50,13 @@ abstract class ResendsContract {
     return id;
   }
 
-  /** An event that was sent so many seconds after noon, by a node whose clock said so many. */
-  private String sent(
-      String order, int sequence, String type, int second, int ofClock, String body) {
+  /** Inserts a published event. Its time and the time in its id are in seconds after the start. */
+  private String insertEvent(
+      String order, int sequence, String type, int second, int idSecond, String body) {
     String id =
-        Identifiers.before(noon.plusSeconds(ofClock)).substring(0, 24)
+        Identifiers.before(start.plusSeconds(idSecond)).substring(0, 24)
             + UUID.randomUUID().toString().substring(24);
-    line.in(
+    webhook.commit(
         db ->
             db.execute(
                 "INSERT INTO outbox (id, stream, sequence, type, payload, created_at, sent_at) VALUES (?, ?, ?, ?, ?, ?, CURRENT_TIMESTAMP)",
@@ -65,24 +65,26 @@ abstract class ResendsContract {
                 sequence,
                 type,
                 body,
-                Timestamps.of(noon.plusSeconds(second))));
+                Timestamps.of(start.plusSeconds(second))));
     return id;
   }
 
-  private Resend ask(EventChoice choice) {
-    return line.in(
-        db -> new Resends(db, RETENTION).toEndpoint(TenantScope.of(line.tenant), line.id, choice));
+  private Resend requestResend(EventChoice choice) {
+    return webhook.commit(
+        db ->
+            new Resends(db, RETENTION)
+                .toEndpoint(TenantScope.of(webhook.tenant), webhook.id, choice));
   }
 
-  /** Does one page, twice: as a node does that wakes after its claim has ended. */
-  private boolean workOnePage() {
-    Optional<Resend> claimed = line.in(db -> new Resends(db, RETENTION).claim());
+  /** Processes one page twice, as happens when a node resumes after its claim has expired. */
+  private boolean processPage() {
+    Optional<Resend> claimed = webhook.commit(db -> new Resends(db, RETENTION).claim());
     claimed.ifPresent(
         resend -> {
-          Optional<Resend> ofAnother = line.in(db -> new Resends(db, RETENTION).claim());
-          assertThat(ofAnother).isEmpty();
+          Optional<Resend> secondClaim = webhook.commit(db -> new Resends(db, RETENTION).claim());
+          assertThat(secondClaim).isEmpty();
           for (int i = 0; i < 2; i++) {
-            line.in(
+            webhook.commit(
                 db -> {
                   new Resends(db, RETENTION)
                       .enqueuePage(resend, new Resends(db, RETENTION).nextPage(resend));
@@ -94,105 +96,112 @@ abstract class ResendsContract {
   }
 
   @Test
-  void aSpanHasItsOwnTenantTypesAndTimesAlone() {
-    String order = order(line.tenant);
-    sent(order, 1, "order.placed", -1, -1, "too early");
-    sent(order, 2, "order.paid", 0, 0, "wanted");
-    sent(order, 3, "order.refunded", 1, 1, "another type");
-    sent(order("another"), 1, "order.placed", 2, 2, "another tenant");
-    sent(order(line.tenant), 1, "order.placed", 10, 10, "too late");
-    ask(new EventChoice(null, noon, noon.plusSeconds(10)));
-    assertThat(workOnePage()).isTrue();
-    assertThat(workOnePage()).isFalse();
-    assertThat(bodies(line.claim())).containsExactly("wanted");
+  void aResendIncludesOnlyItsTenantTypesAndTimeSpan() {
+    String order = order(webhook.tenant);
+    insertEvent(order, 1, "order.placed", -1, -1, "too early");
+    insertEvent(order, 2, "order.paid", 0, 0, "wanted");
+    insertEvent(order, 3, "order.refunded", 1, 1, "another type");
+    insertEvent(order("another"), 1, "order.placed", 2, 2, "another tenant");
+    insertEvent(order(webhook.tenant), 1, "order.placed", 10, 10, "too late");
+    requestResend(new EventChoice(null, start, start.plusSeconds(10)));
+    assertThat(processPage()).isTrue();
+    assertThat(processPage()).isFalse();
+    assertThat(bodies(webhook.claim())).containsExactly("wanted");
   }
 
   @Test
-  void aSpanOfManyPagesHasEachEventOnceAndAnOrdersEventsTogetherWhateverTheClocksSaid() {
-    String skewed = order(line.tenant);
-    sent(skewed, 1, "order.placed", 0, 900, "first");
-    sent(skewed, 2, "order.paid", 1, -100, "second");
-    String busy = order(line.tenant);
+  void aPagedResendSendsEachEventOnceAndInSequenceDespiteClockSkew() {
+    String skewed = order(webhook.tenant);
+    insertEvent(skewed, 1, "order.placed", 0, 900, "first");
+    insertEvent(skewed, 2, "order.paid", 1, -100, "second");
+    String busy = order(webhook.tenant);
     IntStream.rangeClosed(1, PastEvents.PAGE_SIZE)
-        .forEach(i -> sent(busy, i, "order.paid", i, i, "busy"));
-    sent(order(line.tenant), 1, "order.placed", 500, 500, "last");
-    ask(new EventChoice(null, noon, null));
-    assertThat(workOnePage()).isTrue();
-    assertThat(bodies(line.claim())).doesNotContain("second", "last");
+        .forEach(i -> insertEvent(busy, i, "order.paid", i, i, "busy"));
+    insertEvent(order(webhook.tenant), 1, "order.placed", 500, 500, "last");
+    requestResend(new EventChoice(null, start, null));
+    assertThat(processPage()).isTrue();
+    assertThat(bodies(webhook.claim())).doesNotContain("second", "last");
     assertThat(database.number("SELECT COUNT(*) FROM event_resend WHERE place = ''"))
         .as("a node of 1.0.0, which goes by ids, would skip none")
         .isOne();
-    assertThat(workOnePage()).isTrue();
-    Resend done = line.in(db -> new EndpointQueries(db).resends(line.id, null, 1)).get(0);
+    assertThat(processPage()).isTrue();
+    Resend done = webhook.commit(db -> new EndpointQueries(db).resends(webhook.id, null, 1)).get(0);
     assertThat(done.events()).isEqualTo(PastEvents.PAGE_SIZE + 3);
     assertThat(done.endedAt()).isNotNull();
   }
 
   @Test
-  void aSpanHasTheEventsOfOldOrders() {
-    sent(order(line.tenant), 2, "order.paid", 0, -30 * 86_400, "an invoice of last month");
-    ask(new EventChoice(null, noon, null));
-    assertThat(workOnePage()).isTrue();
-    assertThat(bodies(line.claim())).containsExactly("an invoice of last month");
+  void aResendIncludesRecentEventsOfOldOrders() {
+    insertEvent(
+        order(webhook.tenant), 2, "order.paid", 0, -30 * 86_400, "an invoice of last month");
+    requestResend(new EventChoice(null, start, null));
+    assertThat(processPage()).isTrue();
+    assertThat(bodies(webhook.claim())).containsExactly("an invoice of last month");
   }
 
   @Test
   void deliveriesAreListedByTheirTimeAndNotByTheirIds() {
-    String small = line.tell("a", 1);
-    String large = line.tell("b", 1);
+    String smallerId = webhook.publish("a", 1);
+    String largerId = webhook.publish("b", 1);
     database.execute(
         "UPDATE webhook_delivery SET created_at = '2020-01-01 00:00:00' WHERE event_id = '"
-            + large
+            + largerId
             + "'");
-    Endpoint endpoint = line.endpoint();
+    Endpoint endpoint = webhook.endpoint();
     Function<String, List<Delivery>> page =
-        after -> line.in(db -> new EndpointQueries(db).deliveries(endpoint, null, null, after, 5));
-    assertThat(page.apply(null)).extracting(Delivery::eventId).containsExactly(small, large);
-    assertThat(page.apply(small)).extracting(Delivery::eventId).containsExactly(large);
-    assertThat(page.apply(large)).isEmpty();
+        after ->
+            webhook.commit(
+                db -> new EndpointQueries(db).deliveries(endpoint, null, null, after, 5));
+    assertThat(page.apply(null)).extracting(Delivery::eventId).containsExactly(smallerId, largerId);
+    assertThat(page.apply(smallerId)).extracting(Delivery::eventId).containsExactly(largerId);
+    assertThat(page.apply(largerId)).isEmpty();
   }
 
   @Test
-  void aSpanWithoutAnEndHasTheEventThatANodeWithAFastClockHasJustStored() {
-    int justNow = (int) Duration.between(noon, line.in(Timestamps::now)).toSeconds() + 2;
-    sent(order(line.tenant), 1, "order.placed", justNow, justNow, "newest");
-    ask(new EventChoice(null, noon, null));
-    assertThat(workOnePage()).isTrue();
-    assertThat(bodies(line.claim())).containsExactly("newest");
+  void anOpenEndedResendIncludesANewEventFromANodeWithAFastClock() {
+    int justNow = (int) Duration.between(start, webhook.commit(Timestamps::now)).toSeconds() + 2;
+    insertEvent(order(webhook.tenant), 1, "order.placed", justNow, justNow, "newest");
+    requestResend(new EventChoice(null, start, null));
+    assertThat(processPage()).isTrue();
+    assertThat(bodies(webhook.claim())).containsExactly("newest");
   }
 
   @Test
   void oneEventIsSentAgainUnderItsIdEvenWhenTheOutboxNoLongerHasIt() {
-    String event = line.tell("a", 1);
-    line.turn(answered(line.claim(), 200));
-    assertThat(ask(new EventChoice(event, null, null)).endedAt()).isNotNull();
-    assertThat(line.claim()).extracting(one -> one.delivery().eventId()).containsExactly(event);
-    ask(new EventChoice(event, null, null));
-    assertThat(line.claim()).as("not while it is being sent").isEmpty();
+    String event = webhook.publish("a", 1);
+    webhook.recordAndClaim(withStatus(webhook.claim(), 200));
+    assertThat(requestResend(new EventChoice(event, null, null)).endedAt()).isNotNull();
+    assertThat(webhook.claim())
+        .extracting(claim -> claim.delivery().eventId())
+        .containsExactly(event);
+    requestResend(new EventChoice(event, null, null));
+    assertThat(webhook.claim()).as("not while it is being sent").isEmpty();
   }
 
   @Test
-  void anotherTenantsEventIsNotFoundNorOneForTheTopicThatItNeverGot() {
-    EventChoice theirs =
-        new EventChoice(sent(order("another"), 1, "order.placed", 0, 0, "theirs"), null, null);
-    assertThatThrownBy(() -> ask(theirs)).hasMessage("event-not-found");
+  void aForeignEventAndAnUnpublishedEventCannotBeResent() {
+    EventChoice foreignEvent =
+        new EventChoice(
+            insertEvent(order("another"), 1, "order.placed", 0, 0, "theirs"), null, null);
+    assertThatThrownBy(() -> requestResend(foreignEvent)).hasMessage("event-not-found");
     database.execute("UPDATE outbox SET sent_at = NULL");
-    assertThatThrownBy(() -> line.in(db -> new Resends(db, RETENTION).toTopic(theirs)))
+    assertThatThrownBy(() -> webhook.commit(db -> new Resends(db, RETENTION).toTopic(foreignEvent)))
         .hasMessage("event-not-found");
   }
 
   @Test
-  void aSpanThatBeginsBeforeTheRetentionSaysSo() {
-    assertThat(ask(new EventChoice(null, noon, null)).beyondRetention()).isFalse();
-    assertThat(ask(new EventChoice(null, noon.minus(RETENTION), null)).beyondRetention()).isTrue();
+  void aResendThatStartsBeforeTheRetentionPeriodIsFlagged() {
+    assertThat(requestResend(new EventChoice(null, start, null)).beyondRetention()).isFalse();
+    assertThat(requestResend(new EventChoice(null, start.minus(RETENTION), null)).beyondRetention())
+        .isTrue();
   }
 
   @Test
-  void anEndpointHasFewResendsAtOnceAndNoneWhileItIsOff() {
-    EventChoice span = new EventChoice(null, noon, null);
-    IntStream.range(0, Resends.MAX_RUNNING).forEach(i -> ask(span));
-    assertThatThrownBy(() -> ask(span)).hasMessage("endpoint-limit");
-    line.change(EndpointChange.switching(false));
-    assertThatThrownBy(() -> ask(span)).hasMessage("endpoint-off");
+  void resendsAreLimitedPerEndpointAndRejectedWhileItIsDisabled() {
+    EventChoice span = new EventChoice(null, start, null);
+    IntStream.range(0, Resends.MAX_RUNNING).forEach(i -> requestResend(span));
+    assertThatThrownBy(() -> requestResend(span)).hasMessage("endpoint-limit");
+    webhook.change(EndpointChange.switching(false));
+    assertThatThrownBy(() -> requestResend(span)).hasMessage("endpoint-off");
   }
 }

@@ -12,22 +12,22 @@ import org.justonce.platform.OnDerby;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.TestDatabase;
 
-/** The keys are those of the whole JVM. */
+/** Tests the rotation of encryption keys. It is isolated because the keys are static. */
 @OnDerby
 @Isolated
 class SecretKeysTest {
-  private static final String OLD = "A".repeat(43) + "=";
-  private static final String NEW = "E".repeat(43) + "=";
+  private static final String OLD_KEY = "A".repeat(43) + "=";
+  private static final String NEW_KEY = "E".repeat(43) + "=";
 
   @AfterEach
   void forgetKeys() {
     SecretKeys.configure(SecretKeys.PLAIN);
   }
 
-  /** Returns what is stored then. */
-  private static String resealed(Line line, String keys) {
+  /** Re-encrypts with the given keys, and returns the stored secrets and headers. */
+  private static String reencrypt(WebhookFixture webhook, String keys) {
     SecretKeys.configure(keys);
-    return line.in(
+    return webhook.commit(
         database -> {
           Upkeep upkeep = new Upkeep(database);
           upkeep.findIdsToReencrypt().forEach(upkeep::reencrypt);
@@ -36,23 +36,23 @@ class SecretKeysTest {
                   new SqlQuery<>(
                       "SELECT secrets, headers FROM webhook_endpoint WHERE id = ?",
                       row -> row.getString(1) + row.getString(2)),
-                  line.id)
+                  webhook.id)
               .get(0);
         });
   }
 
   @Test
-  void secretsAndHeadersFollowTheFirstKeyAndStayWhole(TestDatabase rows) {
-    Line line = new Line(rows, List.of("order.placed"));
+  void secretsAndHeadersAreReencryptedWithTheFirstKeyWithoutLoss(TestDatabase rows) {
+    WebhookFixture webhook = new WebhookFixture(rows, List.of("order.placed"));
     EndpointHeaders longest = new EndpointHeaders("Authorization:" + "x".repeat(8178));
-    rows.run(entities -> new EndpointStore(new Database(entities)).setHeaders(line.id, longest));
-    String clear = resealed(line, "plain," + OLD);
+    rows.run(entities -> new EndpointStore(new Database(entities)).setHeaders(webhook.id, longest));
+    String plainText = reencrypt(webhook, "plain," + OLD_KEY);
 
-    assertThat(resealed(line, OLD)).doesNotContain("whsec_", "Authorization");
-    assertThatThrownBy(() -> resealed(line, NEW)).hasMessageContaining("lacks the key");
-    assertThat(resealed(line, NEW + "," + OLD)).isEqualTo(resealed(line, NEW));
-    line.tell("a", 1);
-    assertThat(line.claim()).extracting(ClaimedDelivery::headers).containsExactly(longest);
-    assertThat(resealed(line, "plain," + NEW)).isEqualTo(clear).startsWith("whsec_");
+    assertThat(reencrypt(webhook, OLD_KEY)).doesNotContain("whsec_", "Authorization");
+    assertThatThrownBy(() -> reencrypt(webhook, NEW_KEY)).hasMessageContaining("lacks the key");
+    assertThat(reencrypt(webhook, NEW_KEY + "," + OLD_KEY)).isEqualTo(reencrypt(webhook, NEW_KEY));
+    webhook.publish("a", 1);
+    assertThat(webhook.claim()).extracting(ClaimedDelivery::headers).containsExactly(longest);
+    assertThat(reencrypt(webhook, "plain," + NEW_KEY)).isEqualTo(plainText).startsWith("whsec_");
   }
 }

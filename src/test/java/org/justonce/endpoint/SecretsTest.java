@@ -21,20 +21,21 @@ class SecretsTest {
   }
 
   @Test
-  void theSecretInUseOutlivesARotationWhoseAnswerWasLostAndEndsWithItsOwnOverlap() {
+  void aSecretSurvivesASecondRotationAndExpiresWithItsOwnOverlap() {
     Secrets inUse = Secrets.generate();
-    Secrets twice = inUse.rotated(NOW, Duration.ofHours(1)).rotated(NOW, Duration.ofHours(2));
+    Secrets rotatedTwice =
+        inUse.rotated(NOW, Duration.ofHours(1)).rotated(NOW, Duration.ofHours(2));
     Instant later = NOW.plus(Duration.ofHours(1));
-    assertThat(twice.sign("a", NOW, BODY).split(" "))
+    assertThat(rotatedTwice.sign("a", NOW, BODY).split(" "))
         .hasSize(3)
         .contains(inUse.sign("a", NOW, BODY));
-    assertThat(twice.sign("a", later, BODY).split(" "))
+    assertThat(rotatedTwice.sign("a", later, BODY).split(" "))
         .hasSize(2)
         .doesNotContain(inUse.sign("a", later, BODY));
   }
 
   @Test
-  void aRotationWithoutOverlapEndsAllOthers() {
+  void aRotationWithoutOverlapExpiresAllOlderSecrets() {
     Secrets secrets =
         Secrets.generate().rotated(NOW, Duration.ofDays(7)).rotated(NOW, Duration.ZERO);
     assertThat(secrets.countValidAt(NOW)).isEqualTo(1);

@@ -2,7 +2,7 @@ package org.justonce.endpoint;
 
 import org.justonce.order.value.EventAudience;
 
-/** Outbound webhooks on the store harness. */
+/** Lets tests in other packages queue outbound webhooks without a server. */
 public final class TestedEndpoints {
 
   private TestedEndpoints() {}

@@ -44,7 +44,7 @@ class ContentDigestTest {
   }
 
   @Test
-  void otherTypesAndEndlessNestingCountByTheirBytes() throws IOException {
+  void otherTypesAndDeeplyNestedJsonAreHashedAsBytes() throws IOException {
     assertThat(digest("text/plain", "{}")).isNotEqualTo(digest("text/plain", "{ }"));
     assertThat(digest("application/json", "[".repeat(100_000)))
         .isEqualTo(digest(null, "[".repeat(100_000)));
@@ -59,7 +59,7 @@ class ContentDigestTest {
   }
 
   @Test
-  void ofMultipartOnlyTheBoundaryDoesNotCount() throws IOException {
+  void aMultipartDigestIgnoresOnlyTheBoundary() throws IOException {
     assertThat(upload("a", "\u00e4", "x", "--\r\n"))
         .isEqualTo(upload("bb", "\u00e4", "x", "--\r\n"))
         .isNotEqualTo(upload("a", "\u00f6", "x", "--\r\n"))

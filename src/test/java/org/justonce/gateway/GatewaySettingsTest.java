@@ -20,18 +20,19 @@ class GatewaySettingsTest {
 
   private static final String SHOP = "justonce.gateway.routes.shop.";
 
-  /** As MicroProfile Config does: a property is also found as an environment variable. */
+  /** Reads settings as MicroProfile Config does, also under their environment variable names. */
   private static GatewaySettings read(String... namesAndValues) {
-    Map<String, String> given = new HashMap<>();
+    Map<String, String> settings = new HashMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {
-      given.put(namesAndValues[i], namesAndValues[i + 1]);
+      settings.put(namesAndValues[i], namesAndValues[i + 1]);
     }
     return GatewaySettings.read(
-        given.keySet(),
+        settings.keySet(),
         name ->
             Optional.ofNullable(
-                given.getOrDefault(
-                    name, given.get(name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_")))));
+                settings.getOrDefault(
+                    name,
+                    settings.get(name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_")))));
   }
 
   @Test
@@ -58,7 +59,7 @@ class GatewaySettingsTest {
   }
 
   @Test
-  void aLoginCheckInTheEnvironmentIsNoRouteOfItsOwn() {
+  void anAuthUrlVariableDoesNotDefineAnotherRoute() {
     assertThat(
             read(
                     "JUSTONCE_GATEWAY_ROUTES_MY_SHOP_URL", "http://shop",
@@ -112,12 +113,12 @@ class GatewaySettingsTest {
         "http://shop:99999",
         "http://shop/a b"
       })
-  void aWrongUrlIsRefused(String url) {
+  void anInvalidUrlIsRejected(String url) {
     assertThatThrownBy(() -> read(SHOP + "url", url)).hasMessageContaining("url must be an http");
   }
 
   @Test
-  void theUrlOfRedisSaysHowItIsSetUp() {
+  void theRedisUrlDeterminesTheTopology() {
     assertThat(redis("rediss-sentinel://me:a%40b+c@one,[::1]:7/keys/2"))
         .isEqualTo(
             new RedisSettings(
@@ -155,7 +156,7 @@ class GatewaySettingsTest {
         "redis://a/x",
         "redis://:%zz@a"
       })
-  void aWrongUrlOfRedisIsRefused(String url) {
+  void anInvalidRedisUrlIsRejected(String url) {
     assertThatThrownBy(() -> redis(url)).hasMessageContaining("redis.url must be redis://");
   }
 

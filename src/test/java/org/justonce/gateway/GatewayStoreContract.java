@@ -19,7 +19,7 @@ import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.platform.Rivals;
 
-/** What the gateway needs of a store, whichever it is. The store has tombstones. */
+/** The tests that every {@link GatewayStore} must pass, with tombstones enabled. */
 abstract class GatewayStoreContract {
 
   static final Duration LONG = Duration.ofHours(1);
@@ -29,14 +29,13 @@ abstract class GatewayStoreContract {
   static final ClaimResult RUNNING = new ClaimResult.Running(false);
 
   private static final Duration SHORT = Duration.ofSeconds(1);
-  private static final int RIVALS = 8;
+  private static final int THREADS = 8;
 
   private final RecordId key = new RecordId("acme", UUID.randomUUID().toString());
-  private final Rivals rivals = new Rivals();
+  private final Rivals threads = new Rivals();
   private GatewayStore store;
 
-  /** A store whose tombstones live so long. */
-  abstract GatewayStore open(Duration tombstones);
+  abstract GatewayStore open(Duration tombstoneLifetime);
 
   private GatewayStore store() {
     if (store == null) {
@@ -47,14 +46,14 @@ abstract class GatewayStoreContract {
 
   @AfterEach
   void close() {
-    rivals.close();
+    threads.close();
     store().close();
   }
 
   @Test
-  void ofRivalsForANewKeyExactlyOneGetsIt() {
+  void exactlyOneConcurrentRequestClaimsANewKey() {
     GatewayStore shared = store();
-    assertThat(rivals.race(RIVALS, () -> shared.claim(claim(key, FIRST))))
+    assertThat(threads.race(THREADS, () -> shared.claim(claim(key, FIRST))))
         .containsOnly(CLAIMED, RUNNING)
         .containsOnlyOnce(CLAIMED);
     assertThat(store().claim(claim(key, OTHER))).isEqualTo(new ClaimResult.Running(true));
@@ -62,7 +61,7 @@ abstract class GatewayStoreContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"v1:first", "c1:content v1:other", "c1:headers c1:content v1:other"})
-  void aRetryKnowsItsKeyByAnyValueOfItsFingerprint(String first) {
+  void aRetryMatchesByAnyValueOfItsFingerprint(String first) {
     KeyClaim earlier = claim(key, new Fingerprint(List.of(first.split(" ", -1))));
     KeyClaim retry = claim(key, new Fingerprint(List.of("c1:headers", "c1:content", "v1:first")));
     store().claim(earlier);
@@ -77,12 +76,12 @@ abstract class GatewayStoreContract {
   }
 
   @Test
-  void anAnswerComesBackToTheByte() {
+  void aResponseIsReplayedByteForByte() {
     byte[] body = new byte[1 << 20];
     new Random(1).nextBytes(body);
     List<StoredAnswer.Header> headers =
         List.of(new StoredAnswer.Header("Link", "<\u00e4>"), new StoredAnswer.Header("Link", ""));
-    KeyClaim owner = held();
+    KeyClaim owner = claimKey();
     assertThat(store().find(key)).isEmpty();
 
     assertThat(store().complete(owner, new StoredAnswer(201, headers, body))).isTrue();
@@ -96,30 +95,30 @@ abstract class GatewayStoreContract {
   }
 
   @Test
-  void anAnswerWithoutABodyIsAnAnswer() {
-    store().complete(held(), answer(""));
-    assertThat(answerOf(store(), key)).isEmpty();
+  void aResponseWithoutABodyIsReplayed() {
+    store().complete(claimKey(), response(""));
+    assertThat(replayedBody(store(), key)).isEmpty();
   }
 
   @Test
   void theSameKeyOfAnotherTenantIsAnotherKey() {
-    store().complete(held(), answer("of acme"));
+    store().complete(claimKey(), response("of acme"));
     assertThat(store().claim(claim(new RecordId("globex", key.key()), FIRST))).isEqualTo(CLAIMED);
   }
 
   @Test
   void aReleasedKeyIsFreeForAnyRequest() {
-    store().release(held());
+    store().release(claimKey());
     assertThat(store().claim(claim(key, OTHER))).isEqualTo(CLAIMED);
   }
 
   @Test
-  void anAnswerIsNeitherReleasedNorRenewed() {
-    KeyClaim owner = held();
-    store().complete(owner, answer("done"));
+  void aCompletedKeyIsNeitherReleasedNorRenewed() {
+    KeyClaim owner = claimKey();
+    store().complete(owner, response("done"));
     store().release(owner);
     assertThat(store().renew(List.of(owner))).containsExactly(owner);
-    assertThat(answerOf(store(), key)).isEqualTo("done");
+    assertThat(replayedBody(store(), key)).isEqualTo("done");
   }
 
   @Test
@@ -132,83 +131,83 @@ abstract class GatewayStoreContract {
 
   @Test
   void anEndedLeaseIsTakenOverByExactlyOneRetryAndByNoOtherRequest() {
-    end(held());
+    endLease(claimKey());
     assertThat(store().claim(claim(key, OTHER))).isEqualTo(new ClaimResult.Running(true));
-    assertThat(rivals.race(RIVALS, () -> store().claim(claim(key, FIRST))))
+    assertThat(threads.race(THREADS, () -> store().claim(claim(key, FIRST))))
         .containsOnly(CLAIMED, RUNNING)
         .containsOnlyOnce(CLAIMED);
   }
 
   @Test
   void aRenewalBringsBackALeaseThatNobodyHasTaken() {
-    KeyClaim owner = held();
-    end(owner);
+    KeyClaim owner = claimKey();
+    endLease(owner);
     assertThat(store().renew(List.of(owner))).isEmpty();
     assertThat(store().claim(claim(key, FIRST))).isEqualTo(RUNNING);
   }
 
   @Test
   void anOwnerWhoseKeyWasTakenOverCanDoNothingMore() {
-    KeyClaim stale = held();
-    end(stale);
-    KeyClaim successor = held();
+    KeyClaim stale = claimKey();
+    endLease(stale);
+    KeyClaim successor = claimKey();
 
-    assertThat(store().complete(stale, answer("stale"))).isFalse();
+    assertThat(store().complete(stale, response("stale"))).isFalse();
     assertThat(store().renew(List.of(stale.ending(), successor))).containsExactly(stale.ending());
     store().release(stale);
     assertThat(store().claim(claim(key, FIRST))).isEqualTo(RUNNING);
 
-    assertThat(store().complete(successor, answer("the successor's"))).isTrue();
-    assertThat(store().complete(stale, answer("stale"))).isFalse();
-    assertThat(answerOf(store(), key)).isEqualTo("the successor's");
+    assertThat(store().complete(successor, response("the successor's"))).isTrue();
+    assertThat(store().complete(stale, response("stale"))).isFalse();
+    assertThat(replayedBody(store(), key)).isEqualTo("the successor's");
   }
 
   @Test
-  void aClaimThatTakesNothingOverLeavesTheKeyToItsLateOwner() {
+  void withoutTakeoverTheOwnerCanCompleteAfterItsLeaseEnded() {
     KeyClaim owner = claim(key, FIRST).takingNothingOver();
     assertThat(store().claim(owner)).isEqualTo(CLAIMED);
     assertThat(store().claim(claim(key, FIRST).takingNothingOver())).isEqualTo(RUNNING);
-    end(owner);
+    endLease(owner);
 
     assertThat(store().claim(claim(key, FIRST).takingNothingOver()))
         .isEqualTo(new ClaimResult.Abandoned());
 
-    assertThat(store().complete(owner, answer("late"))).isTrue();
-    assertThat(answerOf(store(), key)).isEqualTo("late");
+    assertThat(store().complete(owner, response("late"))).isTrue();
+    assertThat(replayedBody(store(), key)).isEqualTo("late");
   }
 
   @Test
-  void aLateRetryMeetsTheTombstoneAgainAndAgain() {
-    answerForAShortTime();
+  void everyLateRetryIsRejectedByTheTombstone() {
+    completeAndAwaitExpiry();
     for (Fingerprint request : List.of(FIRST, FIRST, OTHER)) {
       assertThat(store().claim(claim(key, request))).isEqualTo(new ClaimResult.Expired());
     }
   }
 
   @Test
-  void afterItsTombstoneAKeyIsNewAndCanBeAnsweredAgain() {
+  void aKeyCanBeUsedAgainAfterItsTombstoneExpires() {
     store = open(SHORT);
-    answerForAShortTime();
-    KeyClaim anew = claim(key, OTHER).takingNothingOver();
-    await().atMost(Duration.ofMinutes(1)).until(() -> store().claim(anew).equals(CLAIMED));
-    assertThat(store().complete(anew, answer("anew"))).isTrue();
-    assertThat(answerOf(store(), key)).isEqualTo("anew");
+    completeAndAwaitExpiry();
+    KeyClaim newClaim = claim(key, OTHER).takingNothingOver();
+    await().atMost(Duration.ofMinutes(1)).until(() -> store().claim(newClaim).equals(CLAIMED));
+    assertThat(store().complete(newClaim, response("anew"))).isTrue();
+    assertThat(replayedBody(store(), key)).isEqualTo("anew");
   }
 
-  private void answerForAShortTime() {
+  private void completeAndAwaitExpiry() {
     KeyClaim owner = claim(key, FIRST, LONG, SHORT);
     store().claim(owner);
-    assertThat(store().complete(owner, answer("soon gone"))).isTrue();
+    assertThat(store().complete(owner, response("soon gone"))).isTrue();
     await().atMost(Duration.ofMinutes(1)).until(() -> store().find(key).isEmpty());
   }
 
-  private KeyClaim held() {
+  private KeyClaim claimKey() {
     KeyClaim owner = claim(key, FIRST);
     assertThat(store().claim(owner)).isEqualTo(CLAIMED);
     return owner;
   }
 
-  private void end(KeyClaim owner) {
+  private void endLease(KeyClaim owner) {
     assertThat(store().renew(List.of(owner.ending()))).isEmpty();
   }
 
@@ -220,12 +219,11 @@ abstract class GatewayStoreContract {
     return new KeyClaim(key, request, UUID.randomUUID().toString(), lease, retention);
   }
 
-  static StoredAnswer answer(String body) {
+  static StoredAnswer response(String body) {
     return new StoredAnswer(201, List.of(), body.getBytes(UTF_8));
   }
 
-  /** What a retry gets. */
-  static String answerOf(GatewayStore store, RecordId key) {
+  static String replayedBody(GatewayStore store, RecordId key) {
     ClaimResult result = store.claim(claim(key, FIRST));
     assertThat(result).isInstanceOf(ClaimResult.Completed.class);
     return new String(((ClaimResult.Completed) result).answer().body(), UTF_8);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.justonce.it.rig.RedisProcess;
 
-/** The contract on a cluster of Redis, of which the store is told one node. */
+/** Runs the store contract on a Redis cluster, which the store discovers from one node. */
 @Tag("proof")
 @Tag("not-per-server")
 class RedisClusterStoreIT extends GatewayStoreContract {
@@ -26,8 +26,9 @@ class RedisClusterStoreIT extends GatewayStoreContract {
   }
 
   @Override
-  GatewayStore open(Duration tombstones) {
+  GatewayStore open(Duration tombstoneLifetime) {
     String url = nodes.get(1).url("redis-cluster");
-    return new RedisStore(RedisSettings.of(url, Optional.empty(), 0), Optional.of(tombstones));
+    return new RedisStore(
+        RedisSettings.of(url, Optional.empty(), 0), Optional.of(tombstoneLifetime));
   }
 }

@@ -8,9 +8,9 @@ import static org.justonce.gateway.GatewayStoreContract.CLAIMED;
 import static org.justonce.gateway.GatewayStoreContract.FIRST;
 import static org.justonce.gateway.GatewayStoreContract.LONG;
 import static org.justonce.gateway.GatewayStoreContract.RUNNING;
-import static org.justonce.gateway.GatewayStoreContract.answer;
-import static org.justonce.gateway.GatewayStoreContract.answerOf;
 import static org.justonce.gateway.GatewayStoreContract.claim;
+import static org.justonce.gateway.GatewayStoreContract.replayedBody;
+import static org.justonce.gateway.GatewayStoreContract.response;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -29,251 +29,249 @@ import org.justonce.it.rig.RedisProcess;
 import org.justonce.platform.ProblemException;
 import redis.clients.jedis.Jedis;
 
-/**
- * The keys of a node while a real Redis fails. No request is let through, and no answer is lost.
- */
+/** Tests that no request passes unchecked and no response is lost while a real Redis fails. */
 @Tag("proof")
 @Tag("not-per-server")
 class RedisFailuresIT {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration LEASE = Duration.ofMinutes(10);
 
-  private final RecordId answered = new RecordId("acme", "answered");
-  private final RecordId running = new RecordId("acme", "running");
-  private final RecordId fresh = new RecordId("acme", "fresh");
-  private final KeyClaim owner = claim(running, FIRST, LEASE, LONG);
-  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private final RecordId completedKey = new RecordId("acme", "answered");
+  private final RecordId runningKey = new RecordId("acme", "running");
+  private final RecordId newKey = new RecordId("acme", "fresh");
+  private final KeyClaim owner = claim(runningKey, FIRST, LEASE, LONG);
+  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private GatewayStore store;
   private HeldKeys keys;
 
   @AfterEach
   void close() throws Exception {
-    while (!opened.isEmpty()) {
-      opened.pop().close();
+    while (!resources.isEmpty()) {
+      resources.pop().close();
     }
   }
 
   @Test
-  void aKilledRedisRefusesAndGetsTheMissedAnswerWhenItIsBack() {
-    RedisProcess redis = keep(RedisProcess.start());
-    begin(redis.url("redis"), 0);
+  void claimsFailWhileRedisIsDeadAndThePendingResponseIsStoredLater() {
+    RedisProcess redis = closeLater(RedisProcess.start());
+    openWithKeys(redis.url("redis"), 0);
     redis.kill();
-    assertNothingPassesAndTheAnswerWaits();
+    assertClaimsFailAndResponseIsPending();
     redis.restart();
-    assertAllIsThere();
+    assertRecoveredWithoutLoss();
   }
 
   @Test
   void aRestartIsNotNoticedByRequestsThatComeAfterIt() {
-    RedisProcess redis = keep(RedisProcess.start());
-    begin(redis.url("redis"), 0);
+    RedisProcess redis = closeLater(RedisProcess.start());
+    openWithKeys(redis.url("redis"), 0);
     redis.kill();
     redis.restart();
-    assertThat(answerOf(store, answered)).isEqualTo("first");
+    assertThat(replayedBody(store, completedKey)).isEqualTo("first");
   }
 
-  /** It runs the claim that was given up when it goes on; that key must not stay held. */
+  /** On resuming, Redis executes the claim that timed out. That key must be released. */
   @Test
-  void aPausedRedisRefusesAndHoldsNoKeyForNobodyAfterwards() {
-    RedisProcess redis = keep(RedisProcess.start());
-    begin(redis.url("redis"), 0);
+  void claimsFailWhileRedisIsPausedAndLeaveNoOrphanedKey() {
+    RedisProcess redis = closeLater(RedisProcess.start());
+    openWithKeys(redis.url("redis"), 0);
     redis.pause();
-    assertNothingPassesAndTheAnswerWaits();
+    assertClaimsFailAndResponseIsPending();
     redis.resume();
-    assertAllIsThere();
+    assertRecoveredWithoutLoss();
   }
 
   @Test
   void aNodeStartsBeforeItsRedis() {
-    RedisProcess redis = keep(RedisProcess.start());
-    RedisProcess replica = keep(redis.startReplica());
-    RedisProcess sentinel = keep(redis.startSentinel());
+    RedisProcess redis = closeLater(RedisProcess.start());
+    RedisProcess replica = closeLater(redis.startReplica());
+    RedisProcess sentinel = closeLater(redis.startSentinel());
     sentinel.kill();
     open(sentinel.url("redis-sentinel") + "/keys", 1);
-    assertRefused(
-        () -> keys.claim(claim(fresh, FIRST).takingNothingOver()), "idempotency-unavailable");
+    assertRejected(
+        () -> keys.claim(claim(newKey, FIRST).takingNothingOver()), "idempotency-unavailable");
     sentinel.restart();
-    awaitClaimed(claim(running, FIRST));
+    awaitClaimed(claim(runningKey, FIRST));
     assertThat(replica.ask(Jedis::dbSize)).isPositive();
   }
 
   @Test
   void aReplicaThatSentinelsPromoteHasEveryKey() {
-    RedisProcess primary = keep(RedisProcess.start());
-    keep(primary.startReplica());
-    RedisProcess sentinel = keep(primary.startSentinel());
-    begin(sentinel.url("redis-sentinel") + "/keys/2", 1);
+    RedisProcess primary = closeLater(RedisProcess.start());
+    closeLater(primary.startReplica());
+    RedisProcess sentinel = closeLater(primary.startSentinel());
+    openWithKeys(sentinel.url("redis-sentinel") + "/keys/2", 1);
     primary.kill();
-    assertNothingPassesAndTheAnswerWaits();
+    assertClaimsFailAndResponseIsPending();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(StoreDownException.class)
-        .until(() -> store.find(answered).isPresent());
-    assertRefused(
-        () -> keys.claim(claim(fresh, FIRST).takingNothingOver()), "idempotency-unavailable");
-    // the sentinel makes it the replica that the new primary lacks
+        .until(() -> store.find(completedKey).isPresent());
+    assertRejected(
+        () -> keys.claim(claim(newKey, FIRST).takingNothingOver()), "idempotency-unavailable");
+    // The sentinel turns the old primary into the replica that the new primary needs.
     primary.restart();
-    assertAllIsThere();
+    assertRecoveredWithoutLoss();
   }
 
   @Test
-  void aClusterGoesOnWithTheReplicaOfALostPrimary() {
+  void aClusterFailsOverToTheReplicaOfALostPrimary() {
     List<RedisProcess> nodes = RedisProcess.startCluster(3);
-    nodes.forEach(this::keep);
+    nodes.forEach(this::closeLater);
     open(nodes.get(0).url("redis-cluster"), 0);
-    List<RecordId> many =
+    List<RecordId> ids =
         IntStream.range(0, 30).mapToObj(i -> new RecordId("acme", "k" + i)).toList();
-    many.forEach(key -> answerWith(key, key.key()));
-    long ofTheFirst = nodes.get(0).ask(Jedis::dbSize);
-    assertThat(ofTheFirst).isPositive();
-    await().atMost(PATIENCE).until(() -> nodes.get(3).ask(Jedis::dbSize) == ofTheFirst);
+    ids.forEach(key -> completeWith(key, key.key()));
+    long firstNodeSize = nodes.get(0).ask(Jedis::dbSize);
+    assertThat(firstNodeSize).isPositive();
+    await().atMost(TIMEOUT).until(() -> nodes.get(3).ask(Jedis::dbSize) == firstNodeSize);
 
     nodes.get(0).kill();
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(StoreDownException.class)
         .untilAsserted(
-            () -> many.forEach(key -> assertThat(answerOf(store, key)).isEqualTo(key.key())));
+            () -> ids.forEach(key -> assertThat(replayedBody(store, key)).isEqualTo(key.key())));
   }
 
   @Test
-  void aFullRedisTakesNoNewKeyButReplaysAndStoresWhatRuns() {
-    RedisProcess redis = keep(RedisProcess.start());
-    begin(redis.url("redis"), 0);
+  void aFullRedisRejectsNewKeysButStillReplaysAndStoresResponses() {
+    RedisProcess redis = closeLater(RedisProcess.start());
+    openWithKeys(redis.url("redis"), 0);
     redis.ask(operator -> operator.configSet("maxmemory", "1"));
 
-    assertRefused(
-        () -> keys.claim(claim(fresh, FIRST).takingNothingOver()), "idempotency-unavailable");
+    assertRejected(
+        () -> keys.claim(claim(newKey, FIRST).takingNothingOver()), "idempotency-unavailable");
     assertThat(store.renew(List.of(owner))).isEmpty();
-    assertThat(keys.complete(owner, answer("second"))).isEmpty();
-    assertThat(answerOf(store, answered)).isEqualTo("first");
+    assertThat(keys.complete(owner, response("second"))).isEmpty();
+    assertThat(replayedBody(store, completedKey)).isEqualTo("first");
 
     redis.ask(operator -> operator.configSet("maxmemory", "100mb"));
-    assertAllIsThere();
+    assertRecoveredWithoutLoss();
   }
 
   @Test
-  void aRedisThatMayEvictKeysIsRefused() {
+  void aRedisThatMayEvictKeysIsRejected() {
     RedisProcess redis =
-        keep(RedisProcess.start("maxmemory 100mb", "maxmemory-policy volatile-lru"));
+        closeLater(RedisProcess.start("maxmemory 100mb", "maxmemory-policy volatile-lru"));
     open(redis.url("redis"), 0);
-    assertThatThrownBy(() -> store.claim(claim(fresh, FIRST)))
+    assertThatThrownBy(() -> store.claim(claim(newKey, FIRST)))
         .isInstanceOf(StoreDownException.class)
         .hasMessageContaining("maxmemory-policy to noeviction");
   }
 
   @Test
-  void whatARedisHasForgottenOfRunningRequestsIsWrittenAgain() {
-    RedisProcess redis = keep(RedisProcess.start());
-    begin(redis.url("redis"), 0);
+  void lostRecordsOfRunningRequestsAreWrittenAgain() {
+    RedisProcess redis = closeLater(RedisProcess.start());
+    openWithKeys(redis.url("redis"), 0);
     redis.ask(Jedis::flushAll);
     keys.renewAndRetry();
-    assertThat(store.claim(claim(running, FIRST))).isEqualTo(RUNNING);
+    assertThat(store.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
     redis.ask(Jedis::flushAll);
-    assertThat(keys.complete(owner, answer("second"))).isEmpty();
-    assertThat(answerOf(store, running)).isEqualTo("second");
+    assertThat(keys.complete(owner, response("second"))).isEmpty();
+    assertThat(replayedBody(store, runningKey)).isEqualTo("second");
   }
 
   @Test
-  void aClockThatJumpsBeyondALeaseGivesNoKeyTwoAnswers() {
-    RedisProcess redis = keep(RedisProcess.startWithOwnClock());
-    begin(redis.url("redis"), 0);
+  void aClockThatJumpsBeyondALeaseGivesNoKeyTwoResponses() {
+    RedisProcess redis = closeLater(RedisProcess.startWithOwnClock());
+    openWithKeys(redis.url("redis"), 0);
     redis.skew(LEASE.multipliedBy(2));
-    assertThat(store.claim(claim(running, FIRST).takingNothingOver()))
+    assertThat(store.claim(claim(runningKey, FIRST).takingNothingOver()))
         .isEqualTo(new ClaimResult.Abandoned());
     keys.renewAndRetry();
-    assertThat(store.claim(claim(running, FIRST))).isEqualTo(RUNNING);
+    assertThat(store.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
 
     redis.skew(LEASE.multipliedBy(4));
-    KeyClaim successor = claim(running, FIRST);
+    KeyClaim successor = claim(runningKey, FIRST);
     assertThat(store.claim(successor)).isEqualTo(CLAIMED);
-    store.complete(successor, answer("the successor's"));
+    store.complete(successor, response("the successor's"));
 
-    assertThat(keys.complete(owner, answer("late")).orElseThrow().body())
+    assertThat(keys.complete(owner, response("late")).orElseThrow().body())
         .asString(UTF_8)
         .isEqualTo("the successor's");
-    assertThat(answerOf(store, answered)).isEqualTo("first");
+    assertThat(replayedBody(store, completedKey)).isEqualTo("first");
   }
 
   @Test
   void aClockThatJumpsBackLosesNothing() {
-    RedisProcess redis = keep(RedisProcess.startWithOwnClock());
-    begin(redis.url("redis"), 0);
+    RedisProcess redis = closeLater(RedisProcess.startWithOwnClock());
+    openWithKeys(redis.url("redis"), 0);
     redis.skew(Duration.ofDays(-2));
     keys.renewAndRetry();
-    assertThat(store.claim(claim(running, FIRST))).isEqualTo(RUNNING);
-    assertThat(keys.complete(owner, answer("second"))).isEmpty();
-    assertAllIsThere();
+    assertThat(store.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
+    assertThat(keys.complete(owner, response("second"))).isEmpty();
+    assertRecoveredWithoutLoss();
   }
 
   private void open(String url, int replicas) {
     store =
-        keep(
+        closeLater(
             new RedisStore(
                 RedisSettings.of(url, Optional.of(RedisProcess.PASSWORD), replicas),
                 Optional.empty()));
     keys = new HeldKeys(store);
   }
 
-  /** With one key that is answered and one that runs. */
-  private void begin(String url, int replicas) {
+  /** Opens the store with one completed key and one key whose request is running. */
+  private void openWithKeys(String url, int replicas) {
     open(url, replicas);
-    answerWith(answered, "first");
+    completeWith(completedKey, "first");
     awaitClaimed(owner);
   }
 
-  private void answerWith(RecordId key, String body) {
+  private void completeWith(RecordId key, String body) {
     KeyClaim claim = claim(key, FIRST);
-    patiently(() -> store.claim(claim).equals(CLAIMED));
-    patiently(() -> store.complete(claim, answer(body)));
+    retryUntil(() -> store.claim(claim).equals(CLAIMED));
+    retryUntil(() -> store.complete(claim, response(body)));
   }
 
   private void awaitClaimed(KeyClaim claim) {
-    patiently(() -> store.claim(claim).equals(CLAIMED));
+    retryUntil(() -> store.claim(claim).equals(CLAIMED));
     assertThat(keys.claim(claim)).isEqualTo(CLAIMED);
   }
 
-  /** A busy machine, and a replica that has just begun, may miss a timeout. */
-  private static void patiently(Callable<Boolean> step) {
+  /** Retries, because a busy machine or a newly started replica may cause a timeout. */
+  private static void retryUntil(Callable<Boolean> step) {
     await()
         .pollDelay(Duration.ZERO)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(StoreDownException.class)
         .until(step);
   }
 
-  private void assertNothingPassesAndTheAnswerWaits() {
-    assertRefused(
-        () -> keys.claim(claim(fresh, FIRST).takingNothingOver()), "idempotency-unavailable");
-    assertRefused(() -> keys.complete(owner, answer("second")), "answer-not-stored");
-    assertThat(keys.claim(claim(running, FIRST))).isEqualTo(RUNNING);
+  private void assertClaimsFailAndResponseIsPending() {
+    assertRejected(
+        () -> keys.claim(claim(newKey, FIRST).takingNothingOver()), "idempotency-unavailable");
+    assertRejected(() -> keys.complete(owner, response("second")), "answer-not-stored");
+    assertThat(keys.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
     assertThat(keys.pendingResponseCount()).isOne();
   }
 
-  private void assertAllIsThere() {
-    patiently(
+  private void assertRecoveredWithoutLoss() {
+    retryUntil(
         () -> {
           keys.renewAndRetry();
           return keys.pendingResponseCount() == 0;
         });
-    assertThat(answerOf(store, answered)).isEqualTo("first");
-    assertThat(answerOf(store, running)).isEqualTo("second");
-    KeyClaim retry = claim(fresh, FIRST).takingNothingOver();
-    patiently(
+    assertThat(replayedBody(store, completedKey)).isEqualTo("first");
+    assertThat(replayedBody(store, runningKey)).isEqualTo("second");
+    KeyClaim retry = claim(newKey, FIRST).takingNothingOver();
+    retryUntil(
         () -> {
           keys.renewAndRetry();
           return store.claim(retry).equals(CLAIMED);
         });
   }
 
-  private static void assertRefused(Runnable step, String code) {
+  private static void assertRejected(Runnable step, String code) {
     assertThatThrownBy(step::run).isInstanceOf(ProblemException.class).hasMessage(code);
   }
 
-  private <T extends AutoCloseable> T keep(T resource) {
-    opened.push(resource);
+  private <T extends AutoCloseable> T closeLater(T resource) {
+    resources.push(resource);
     return resource;
   }
 }

@@ -24,7 +24,7 @@ import org.justonce.it.rig.TcpProxy;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.MigrateParams;
 
-/** A real Redis as operators set it up and change it. */
+/** Tests the gateway's store with various configurations and maintenance steps of a real Redis. */
 @Tag("proof")
 @Tag("not-per-server")
 class RedisOperationsIT {
@@ -37,13 +37,13 @@ class RedisOperationsIT {
 
   @ParameterizedTest
   @CsvSource({"appendonly, yes", "appendfsync, always"})
-  void oneThatCouldForgetKeysWorksAndIsReported(String setting, String safe) {
+  void aRedisWithoutPersistenceWorksAndIsReported(String setting, String safeValue) {
     try (RedisProcess redis = RedisProcess.start(setting + " no");
         RedisStore store = open(redis.url("redis"))) {
       assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
       assertThat(store.fault().orElseThrow().cause()).contains("can forget keys");
 
-      redis.ask(operator -> operator.configSet(setting, safe));
+      redis.ask(operator -> operator.configSet(setting, safeValue));
       assertThat(store.fault()).isEmpty();
     }
   }
@@ -54,27 +54,27 @@ class RedisOperationsIT {
         "rename-command CONFIG \"\"",
         "user default on >" + RedisProcess.PASSWORD + " ~* +@all -config"
       })
-  void aSettingAcceptsAManagedOneWhoseFailureIsStillReported(String withoutConfig) {
+  void disablingThePersistenceCheckStillReportsFailures(String withoutConfig) {
     StoreWatch strict = watch(Map.of());
-    StoreWatch trusting = watch(Map.of("justonce.gateway.redis.check-persistence", "false"));
+    StoreWatch lenient = watch(Map.of("justonce.gateway.redis.check-persistence", "false"));
     try (RedisProcess redis = RedisProcess.start("appendonly no", withoutConfig);
         RedisStore store = open(redis.url("redis"))) {
       assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
       assertThat(state(strict, store)).isEqualTo("degraded");
-      assertThat(state(trusting, store)).isEmpty();
+      assertThat(state(lenient, store)).isEmpty();
 
       redis.kill();
       assertThat(state(strict, store)).isEqualTo("degraded, failing");
-      assertThat(state(trusting, store)).isEqualTo("degraded, failing");
+      assertThat(state(lenient, store)).isEqualTo("degraded, failing");
 
       redis.restart();
-      assertThat(state(trusting, store)).isEmpty();
+      assertThat(state(lenient, store)).isEmpty();
     }
   }
 
   @ParameterizedTest
   @CsvSource({"0, noeviction, 1", "1, noeviction, 0", "1gb, allkeys-lru, 0"})
-  void oneThatRespondsButTakesNoKeysIsFailing(String memory, String policy, int replicas) {
+  void aRedisThatRespondsButRejectsKeysIsFailing(String memory, String policy, int replicas) {
     try (RedisProcess redis =
             RedisProcess.start(
                 "appendonly no", "maxmemory " + memory, "maxmemory-policy " + policy);
@@ -100,7 +100,7 @@ class RedisOperationsIT {
   }
 
   @Test
-  void oneThatSyncsEverySecondIsWaitedForOrReported() {
+  void aRedisThatSyncsEverySecondIsAwaitedOrReported() {
     try (RedisProcess redis = RedisProcess.start("appendfsync everysec");
         RedisStore store = open(redis.url("redis"))) {
       boolean canWait = redis.ask(Jedis::commandList).contains("waitaof");

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.justonce.it.rig.RedisProcess;
 
-/** The contract on one Redis. */
+/** Runs the store contract on a single Redis server. */
 @Tag("proof")
 @Tag("not-per-server")
 class RedisStoreIT extends GatewayStoreContract {
@@ -25,8 +25,9 @@ class RedisStoreIT extends GatewayStoreContract {
   }
 
   @Override
-  GatewayStore open(Duration tombstones) {
+  GatewayStore open(Duration tombstoneLifetime) {
     String url = redis.url("redis") + "/3";
-    return new RedisStore(RedisSettings.of(url, Optional.empty(), 0), Optional.of(tombstones));
+    return new RedisStore(
+        RedisSettings.of(url, Optional.empty(), 0), Optional.of(tombstoneLifetime));
   }
 }

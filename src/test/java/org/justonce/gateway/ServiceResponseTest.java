@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.outbound.OutboundProxy;
 
-/** Responses byte by byte, from a socket. A {@code ~} stands for a line end. */
+/** Tests reading responses that are written to a raw socket. A {@code ~} stands for CRLF. */
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ServiceResponseTest {
 
@@ -86,8 +86,8 @@ class ServiceResponseTest {
     "Content-Length: 5~~ab,               cde,         abcde, too large",
     "Connection: close~~ab,               cd,          abcd,  abcd"
   })
-  void aBodyThatPausesAnywhereIsPassedOnAndKept(
-      String start, String rest, String passed, String kept) throws Exception {
+  void aBodyThatPausesAnywhereIsRelayedAndBuffered(
+      String start, String rest, String expectedRelayed, String expectedStored) throws Exception {
     ByteArrayOutputStream caller = new ByteArrayOutputStream();
     List<String> stored = new ArrayList<>();
     try (ServiceResponse response = respond(start)) {
@@ -97,10 +97,14 @@ class ServiceResponseTest {
 
       response.copyTo(
           caller,
-          whole -> stored.add(whole.map(one -> new String(one.body(), UTF_8)).orElse("too large")));
+          buffered ->
+              stored.add(
+                  buffered
+                      .map(complete -> new String(complete.body(), UTF_8))
+                      .orElse("too large")));
     }
-    assertThat(caller.toString(UTF_8)).isEqualTo(passed);
-    assertThat(stored).containsExactly(kept);
+    assertThat(caller.toString(UTF_8)).isEqualTo(expectedRelayed);
+    assertThat(stored).containsExactly(expectedStored);
   }
 
   @Test

@@ -19,8 +19,8 @@ class TargetTest {
     "/gateway/shop/\u00c3\u00a4#, a b, '', /%C3%A4%23?a%20b",
     "/gateway/shop/\u20ac, , '', /%E2%82%AC"
   })
-  void pathAndQueryGoOnAsTheyWereSent(String path, String query, String base, String sent) {
-    assertThat(Target.parse(path, query).orElseThrow().resolveAgainst(base)).isEqualTo(sent);
+  void pathAndQueryAreForwardedUnchanged(String path, String query, String base, String expected) {
+    assertThat(Target.parse(path, query).orElseThrow().resolveAgainst(base)).isEqualTo(expected);
   }
 
   @ParameterizedTest
@@ -35,7 +35,7 @@ class TargetTest {
         "/%252e%252e/a",
         "/./a"
       })
-  void noPathLeavesItsRoute(String path) {
+  void aPathWithADotSegmentIsRejected(String path) {
     assertThatThrownBy(() -> Target.parse("/gateway/shop" + path, null))
         .isInstanceOf(ProblemException.class);
   }

@@ -35,7 +35,7 @@ import org.justonce.application.TenantScope;
 import org.justonce.outbound.OutboundHttp;
 import org.justonce.outbound.OutboundProxy;
 
-/** Tokens that no real provider would issue, beside good ones. */
+/** Tests the validation of access tokens, including forged and malformed tokens. */
 class AccessTokensTest {
   private final OutboundHttp http = new OutboundHttp(OutboundProxy.none(), Thread::new);
   private HttpServer server;
@@ -44,7 +44,7 @@ class AccessTokensTest {
   private OidcProvider provider;
 
   @BeforeEach
-  void publish() throws IOException, JOSEException {
+  void startIssuer() throws IOException, JOSEException {
     key = newKey("first");
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     issuer = "http://127.0.0.1:" + server.getAddress().getPort();
@@ -103,16 +103,17 @@ class AccessTokensTest {
         .claim("realm", Map.of("groups", List.of(groups)));
   }
 
-  private static String signed(JWTClaimsSet.Builder claims, ECKey by) throws JOSEException {
+  private static String signed(JWTClaimsSet.Builder claims, ECKey signingKey) throws JOSEException {
     SignedJWT token =
         new SignedJWT(
-            new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(by.getKeyID()).build(), claims.build());
-    token.sign(new ECDSASigner(by));
+            new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(signingKey.getKeyID()).build(),
+            claims.build());
+    token.sign(new ECDSASigner(signingKey));
     return token.serialize();
   }
 
   @Test
-  void groupsGiveRolesAlsoUnderANewKey() throws Exception {
+  void groupsGiveRolesBeforeAndAfterAKeyRotation() throws Exception {
     ApiClient caller = provider.callerOf(signed(claims("desk", "staff", "ops"), key));
     key = newKey("second");
 
@@ -156,7 +157,7 @@ class AccessTokensTest {
   }
 
   @Test
-  void tokensUnderUnknownKeysAreRejectedHoweverManyCome() throws JOSEException {
+  void repeatedTokensWithUnknownKeysAreAllRejected() throws JOSEException {
     for (int i = 0; i < 5; i++) {
       String token = signed(claims(), newKey("unknown"));
       assertThatThrownBy(() -> provider.callerOf(token)).isInstanceOf(SignOnException.class);
@@ -164,7 +165,7 @@ class AccessTokensTest {
   }
 
   @Test
-  void withoutTheKeysNoTokenIsCalledWrong() throws JOSEException {
+  void unreachableSigningKeysAreAnOutageAndNotAnInvalidToken() throws JOSEException {
     server.stop(0);
     String token = signed(claims(), key);
 
@@ -186,7 +187,7 @@ class AccessTokensTest {
         "CN=Desk,DC=example=viewer",
         "\"CN=Desk,DC=example=viewer"
       })
-  void aMappingThatCannotHoldStopsTheStart(String groups) {
+  void anInvalidGroupMappingIsRejected(String groups) {
     assertThatThrownBy(() -> GroupRoles.of(List.of("groups"), List.of(), groups))
         .hasMessageContaining("justonce.oidc.groups");
   }

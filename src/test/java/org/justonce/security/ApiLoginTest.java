@@ -11,7 +11,7 @@ class ApiLoginTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Bearer ", "bearer ", " BEARER   "})
-  void theTokenStandsBehindTheSchemeInAnyLetters(String scheme) {
+  void theBearerSchemeIgnoresCaseAndSurroundingSpaces(String scheme) {
     assertThat(token(scheme + "aZ09._~+/-== ")).isEqualTo("aZ09._~+/-==");
   }
 

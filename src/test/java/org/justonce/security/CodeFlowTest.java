@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which roles a login gets, and what a failed one says. */
+/** Tests the roles that a single sign-on login gets, and the messages of failed logins. */
 class CodeFlowTest {
   private static final String ANN =
       "{'iss':'~','aud':'console','sub':'1','email':'ann@example.com'}";
@@ -20,7 +20,7 @@ class CodeFlowTest {
 
   CodeFlowTest() throws IOException, ParseException {
     idp = new StandInIssuer();
-    idp.discoveredAt("", "{}");
+    idp.publishDiscovery("", "{}");
     idp.set("groups", "desk=support@acme,other=viewer@globex,admins=ops,a b=viewer,money=finance");
   }
 
@@ -51,14 +51,14 @@ class CodeFlowTest {
   @Test
   void aGroupThatOnlyUserInfoHasLimitsTheRolesOfAnotherClaim() throws Exception {
     idp.set("groups-claim", "roles,groups");
-    idp.responds("/userinfo", 200, "{'sub':'1','groups':['desk']}");
+    idp.stub("/userinfo", 200, "{'sub':'1','groups':['desk']}");
 
     assertThat(idp.logIn(ANN, "{'roles':['money']}").client().tenant()).isEqualTo("acme");
   }
 
   @Test
   void userInfoAboutSomebodyElseIsIgnored() throws Exception {
-    idp.responds("/userinfo", 200, "{'sub':'2','groups':['admins']}");
+    idp.stub("/userinfo", 200, "{'sub':'2','groups':['admins']}");
 
     assertThat(idp.logIn(ANN).client().roles()).isEmpty();
   }
@@ -67,20 +67,21 @@ class CodeFlowTest {
   @ValueSource(ints = {429, 503})
   void nobodyLogsInWithPartOfTheirGroupsWhileUserInfoIsDown(int status) {
     idp.set("groups-claim", "roles,groups");
-    idp.responds("/userinfo", status, "");
+    idp.stub("/userinfo", status, "");
 
     assertThatThrownBy(() -> idp.logIn(ANN, "{'roles':['money']}")).isInstanceOf(IOException.class);
   }
 
   @Test
   void theProvidersDescriptionIsShownInOneShortLine() {
-    idp.responds(
+    idp.stub(
         "/token",
         401,
         "{'error':'invalid_client','error_description':'The secret has expired.\\r\\n\\'é\\'%s'}"
             .formatted("x".repeat(5_000)));
 
-    assertThatThrownBy(() -> new CodeFlow(idp.discover(), StandInIssuer.CONSOLE, "s").finish("c"))
+    assertThatThrownBy(
+            () -> new CodeFlow(idp.discover(), StandInIssuer.CONSOLE_URL, "s").finish("c"))
         .isInstanceOf(SignOnException.class)
         .message()
         .contains("invalid_client", "The secret has expired.")

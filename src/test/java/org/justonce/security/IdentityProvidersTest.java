@@ -14,10 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/**
- * The settings that the manual gives for Cognito, Okta, Auth0 and Google, with tokens of their
- * shape.
- */
+/** Tests the manual's settings for Cognito, Okta, Auth0 and Google with tokens in their formats. */
 class IdentityProvidersTest {
   @AutoClose private final StandInIssuer idp;
 
@@ -42,8 +39,8 @@ class IdentityProvidersTest {
 
     @BeforeEach
     void configure() throws ParseException {
-      idp.discoveredAt("/eu-west-1_a", "{'end_session_endpoint':'~/logout'}");
-      idp.responds("/userinfo", 200, "{'sub':'u1','email_verified':'true','username':'ann'}");
+      idp.publishDiscovery("/eu-west-1_a", "{'end_session_endpoint':'~/logout'}");
+      idp.stub("/userinfo", 200, "{'sub':'u1','email_verified':'true','username':'ann'}");
       idp.set("api-clients", "cli, shop");
       idp.set("groups-claim", "cognito:groups,scope");
       idp.set(
@@ -79,7 +76,7 @@ class IdentityProvidersTest {
           .isEqualTo(
               Map.of(
                   "client_id", List.of("console"),
-                  "logout_uri", List.of(StandInIssuer.CONSOLE + "/admin/login.xhtml")));
+                  "logout_uri", List.of(StandInIssuer.CONSOLE_URL + "/admin/login.xhtml")));
     }
   }
 
@@ -94,8 +91,8 @@ class IdentityProvidersTest {
 
     @BeforeEach
     void configure() throws ParseException {
-      idp.discoveredAt("/oauth2/default", "{'end_session_endpoint':'~/logout'}");
-      idp.responds("/userinfo", 200, "{'sub':'00u1','groups':['Everyone','Accounting']}");
+      idp.publishDiscovery("/oauth2/default", "{'end_session_endpoint':'~/logout'}");
+      idp.stub("/userinfo", 200, "{'sub':'00u1','groups':['Everyone','Accounting']}");
       idp.set("audience", "api://default");
       idp.set("groups-claim", "groups,scp");
       idp.set("groups", "Accounting=finance,orders.place=orders@acme");
@@ -123,7 +120,7 @@ class IdentityProvidersTest {
 
     @Test
     void aTokenOfTheOrgServerIsRejectedForItsIssuer() {
-      idp.signsWith("{'alg':'RS256','kid':'not-published'}");
+      idp.setJwsHeader("{'alg':'RS256','kid':'not-published'}");
 
       assertRejected(() -> idp.call(SERVICE, "{'iss':'~','aud':'~'}"), "iss", "/oauth2/default");
     }
@@ -135,8 +132,8 @@ class IdentityProvidersTest {
 
     @BeforeEach
     void configure() throws ParseException {
-      idp.discoveredAt("/", "{'end_session_endpoint':'~/oidc/logout'}");
-      idp.responds("/userinfo", 200, "{'sub':'auth0|1','updated_at':'2026-01-05T08:27:46.918Z'}");
+      idp.publishDiscovery("/", "{'end_session_endpoint':'~/oidc/logout'}");
+      idp.stub("/userinfo", 200, "{'sub':'auth0|1','updated_at':'2026-01-05T08:27:46.918Z'}");
       idp.set("groups-claim", "https://example.com/roles,permissions");
       idp.set("groups", "Accounting=finance,place:orders=orders@acme");
     }
@@ -151,7 +148,7 @@ class IdentityProvidersTest {
 
       assertThat(idp.logIn(ann, ROLES).client().roles()).containsExactly("finance");
       assertThat(idp.call(shop).roles()).containsExactly("orders");
-      idp.signsWith("{'typ':'at+jwt','alg':'RS256','kid':'k1'}");
+      idp.setJwsHeader("{'typ':'at+jwt','alg':'RS256','kid':'k1'}");
       assertThat(idp.call(ann, ROLES, "{'aud':['justonce-api','~/userinfo']}").roles())
           .containsExactly("finance");
     }
@@ -167,7 +164,7 @@ class IdentityProvidersTest {
 
   @Test
   void googleAccountsAreMappedOneByOne() throws Exception {
-    idp.discoveredAt("", "{}");
+    idp.publishDiscovery("", "{}");
     idp.set("groups-claim", "email");
     idp.set("groups", "ann@example.com=support@acme");
 

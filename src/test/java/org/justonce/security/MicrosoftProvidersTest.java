@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** The settings that the manual gives for Entra ID and AD FS, with tokens of their shape. */
+/** Tests the manual's settings for Entra ID and AD FS with tokens in their formats. */
 class MicrosoftProvidersTest {
   @AutoClose private final StandInIssuer idp;
 
@@ -43,12 +43,12 @@ class MicrosoftProvidersTest {
 
     @BeforeEach
     void configure() throws ParseException {
-      idp.discoveredAt(
+      idp.publishDiscovery(
           "/t1/v2.0",
           """
           {'subject_types_supported':['pairwise'],'end_session_endpoint':'~/logout',
            'tenant_region_scope':null,'request_uri_parameter_supported':false}""");
-      idp.signsWith("{'typ':'JWT','alg':'RS256','x5t':'k1','kid':'k1'}");
+      idp.setJwsHeader("{'typ':'JWT','alg':'RS256','x5t':'k1','kid':'k1'}");
       idp.set("access-token-issuer", V1);
       idp.set("audience", "api://orders");
       idp.set("groups-claim", "groups, roles");
@@ -84,7 +84,7 @@ class MicrosoftProvidersTest {
 
     @Test
     void theIssuerForAllTenantsIsNotDiscovered() throws ParseException {
-      idp.discoveredAt("/common/v2.0", "{'issuer':'~/{tenantid}/v2.0'}");
+      idp.publishDiscovery("/common/v2.0", "{'issuer':'~/{tenantid}/v2.0'}");
 
       assertThatThrownBy(idp::discover)
           .isInstanceOf(IOException.class)
@@ -122,11 +122,11 @@ class MicrosoftProvidersTest {
 
     @BeforeEach
     void configure() throws ParseException {
-      idp.discoveredAt(
+      idp.publishDiscovery(
           "/adfs",
           "{'access_token_issuer':'%s','subject_types_supported':['pairwise']}".formatted(TRUST));
-      idp.signsWith("{'typ':'JWT','alg':'RS256','x5t':'k1'}");
-      idp.responds(
+      idp.setJwsHeader("{'typ':'JWT','alg':'RS256','x5t':'k1'}");
+      idp.stub(
           "/userinfo",
           401,
           "",

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.admin.approval.Approval;
 import org.justonce.platform.Sha256;
 
-/** Who counts as one person for an approval. */
+/** Tests which accounts and API keys count as the same person, who may not approve themselves. */
 class PersonTest {
   private static final Map<String, Object> ANN_IN_CONSOLE = entra("console-ann", "t", "ann");
   private static final Map<String, Object> ANN_BY_API = entra("api-ann", "t", "ann");
@@ -42,7 +42,7 @@ class PersonTest {
     return new ApiClient("script", null, Set.of(Roles.FINANCE), holder, "API key 1");
   }
 
-  private static boolean isOwn(String requester, ApiClient caller) {
+  private static boolean isRequester(String requester, ApiClient caller) {
     return new Approval(
             "1",
             null,
@@ -61,31 +61,31 @@ class PersonTest {
   void anEntraAccountIsOnePersonWhateverItsSubjectAndIssuer() throws SignOnException {
     String requester = account(ANN_IN_CONSOLE).person();
 
-    assertThat(isOwn(requester, account(ANN_BY_API))).isTrue();
-    assertThat(isOwn(requester, key(account(ANN_BY_API).person()))).isTrue();
+    assertThat(isRequester(requester, account(ANN_BY_API))).isTrue();
+    assertThat(isRequester(requester, key(account(ANN_BY_API).person()))).isTrue();
   }
 
   @Test
   void otherAccountsAndKeysAreOtherPeople() throws SignOnException {
     String requester = account(ANN_IN_CONSOLE).person();
 
-    assertThat(isOwn(requester, account(entra("console-ben", "t", "ben")))).isFalse();
-    assertThat(isOwn(requester, account(entra("guest", "other", "ann")))).isFalse();
+    assertThat(isRequester(requester, account(entra("console-ben", "t", "ben")))).isFalse();
+    assertThat(isRequester(requester, account(entra("guest", "other", "ann")))).isFalse();
     assertThat(
-            isOwn(
+            isRequester(
                 account(Map.of("sub", "1", "tid", "t")).person(),
                 account(Map.of("sub", "2", "tid", "t"))))
         .isFalse();
-    assertThat(isOwn("key:Ann Smith", key("key:Ben Smith"))).isFalse();
+    assertThat(isRequester("key:Ann Smith", key("key:Ben Smith"))).isFalse();
   }
 
   @Test
-  void theNamedClaimTellsThePerson() throws SignOnException {
+  void theConfiguredClaimIdentifiesThePerson() throws SignOnException {
     settings.put("person-claim", "staff.login");
     String requester = account(Map.of("sub", "1", "staff", Map.of("login", "Ann"))).person();
 
-    assertThat(isOwn(requester, account(Map.of("sub", "2", "staff.login", "ann")))).isTrue();
-    assertThat(isOwn(requester, account(Map.of("sub", "3", "staff.login", 17L)))).isFalse();
+    assertThat(isRequester(requester, account(Map.of("sub", "2", "staff.login", "ann")))).isTrue();
+    assertThat(isRequester(requester, account(Map.of("sub", "3", "staff.login", 17L)))).isFalse();
   }
 
   @Test
@@ -106,18 +106,18 @@ class PersonTest {
   }
 
   @Test
-  void requestsAndKeysOfRelease100StayThoseOfTheirPerson() throws SignOnException {
+  void requestsAndKeysFromTheFirstReleaseStillMatchTheirPerson() throws SignOnException {
     String stored = "oidc:" + Sha256.hex("console-ann");
     ApiClient ann = account(ANN_IN_CONSOLE);
 
-    assertThat(isOwn(stored, ann)).as("old request, account").isTrue();
-    assertThat(isOwn(stored, key(ann.person()))).as("old request, new key").isTrue();
-    assertThat(isOwn(ann.person(), key(stored))).as("new request, old key").isTrue();
-    assertThat(isOwn(stored, account(entra("console-ben", "t", "ben")))).isFalse();
+    assertThat(isRequester(stored, ann)).as("old request, account").isTrue();
+    assertThat(isRequester(stored, key(ann.person()))).as("old request, new key").isTrue();
+    assertThat(isRequester(ann.person(), key(stored))).as("new request, old key").isTrue();
+    assertThat(isRequester(stored, account(entra("console-ben", "t", "ben")))).isFalse();
   }
 
   @Test
-  void namingAClaimLaterMakesNobodyANewPerson() throws SignOnException {
+  void configuringAPersonClaimLaterKeepsExistingIdentities() throws SignOnException {
     String requester = account(ANN_IN_CONSOLE).person();
     settings.put("person-claim", "upn");
     ApiClient ann =
@@ -126,7 +126,7 @@ class PersonTest {
                 "sub", "api-ann", "tid", "t", "oid", "ann", "upn", "ann@t", "cid", "c", "uid",
                 "u"));
 
-    assertThat(isOwn(requester, ann)).isTrue();
+    assertThat(isRequester(requester, ann)).isTrue();
     assertThat(ann.person()).as("fits holder and requester").hasSizeLessThanOrEqualTo(300);
   }
 }

@@ -32,11 +32,11 @@ import org.justonce.outbound.OutboundHttp;
 import org.justonce.outbound.OutboundProxy;
 
 /**
- * An identity provider on loopback that issues what a test tells it to. JSON is written with single
- * quotes, and {@code ~} stands for the provider's origin.
+ * A stub OpenID Connect provider on loopback that issues tokens with any claims. JSON is written
+ * with single quotes, and {@code ~} stands for the provider's origin.
  */
 final class StandInIssuer implements AutoCloseable {
-  static final String CONSOLE = "https://orders.example.com";
+  static final String CONSOLE_URL = "https://orders.example.com";
 
   private static final RSAKey KEY = newKey();
 
@@ -53,8 +53,8 @@ final class StandInIssuer implements AutoCloseable {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::handle);
     server.start();
-    responds("/keys", 200, new JWKSet(KEY).toString());
-    responds("/userinfo", 401, "");
+    stub("/keys", 200, new JWKSet(KEY).toString());
+    stub("/userinfo", 401, "");
   }
 
   private static RSAKey newKey() {
@@ -65,8 +65,10 @@ final class StandInIssuer implements AutoCloseable {
     }
   }
 
-  static void assertRejected(ThrowingCallable attempt, String... causes) {
-    assertThatThrownBy(attempt).isInstanceOf(SignOnException.class).hasMessageContainingAll(causes);
+  static void assertRejected(ThrowingCallable attempt, String... messageParts) {
+    assertThatThrownBy(attempt)
+        .isInstanceOf(SignOnException.class)
+        .hasMessageContainingAll(messageParts);
   }
 
   private void handle(HttpExchange exchange) throws IOException {
@@ -85,16 +87,16 @@ final class StandInIssuer implements AutoCloseable {
         .replace("~", "http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  void responds(String path, int status, String json) {
-    responds(path, status, json, Map.of());
+  void stub(String path, int status, String json) {
+    stub(path, status, json, Map.of());
   }
 
-  void responds(String path, int status, String json, Map<String, String> headers) {
+  void stub(String path, int status, String json, Map<String, String> headers) {
     responses.put(path, new Response(status, json, headers));
   }
 
-  /** Publishes a discovery document with these fields beside the usual ones, and trusts it. */
-  void discoveredAt(String path, String fields) throws ParseException {
+  /** Publishes a discovery document with these extra fields, and configures its issuer. */
+  void publishDiscovery(String path, String fields) throws ParseException {
     Map<String, Object> document =
         json(
             """
@@ -103,14 +105,14 @@ final class StandInIssuer implements AutoCloseable {
              'subject_types_supported':['public'],'id_token_signing_alg_values_supported':['RS256']}"""
                 .formatted(path));
     document.putAll(json(fields));
-    responds(
+    stub(
         path.replaceFirst("/$", "") + "/.well-known/openid-configuration",
         200,
         JSONObjectUtils.toJSONString(document));
     set("issuer", "~" + path);
   }
 
-  void signsWith(String header) {
+  void setJwsHeader(String header) {
     this.header = header;
   }
 
@@ -127,34 +129,34 @@ final class StandInIssuer implements AutoCloseable {
         http);
   }
 
-  /** Calls the API with a token of these claims; later ones replace earlier ones, null removes. */
+  /** Validates an access token with these claims. Later claims override; null removes a claim. */
   ApiClient call(String... claims) throws Exception {
     return discover().callerOf(signed(merged(claims)));
   }
 
   /** Logs in to the console with an ID token of these claims. */
   CodeFlow.SignedIn logIn(String... claims) throws Exception {
-    CodeFlow flow = new CodeFlow(discover(), CONSOLE, "of the browser");
+    CodeFlow flow = new CodeFlow(discover(), CONSOLE_URL, "of the browser");
     String nonce =
         URLUtils.parseParameters(flow.begin(new State()).getRawQuery()).get("nonce").get(0);
-    Map<String, Object> all = merged(claims);
-    all.put("nonce", nonce);
-    responds(
+    Map<String, Object> mergedClaims = merged(claims);
+    mergedClaims.put("nonce", nonce);
+    stub(
         "/token",
         200,
         "{'token_type':'bearer','expires_in':3600,'access_token':'opaque','id_token':'%s'}"
-            .formatted(signed(all)));
+            .formatted(signed(mergedClaims)));
     return flow.finish("code");
   }
 
   private Map<String, Object> merged(String... claims) throws ParseException {
     long now = Instant.now().getEpochSecond();
-    Map<String, Object> all = new HashMap<>(Map.of("iat", now, "exp", now + 3600));
-    for (String some : claims) {
-      all.putAll(json(some));
+    Map<String, Object> mergedClaims = new HashMap<>(Map.of("iat", now, "exp", now + 3600));
+    for (String overrides : claims) {
+      mergedClaims.putAll(json(overrides));
     }
-    all.values().removeIf(value -> value == null);
-    return all;
+    mergedClaims.values().removeIf(value -> value == null);
+    return mergedClaims;
   }
 
   private String signed(Map<String, Object> claims) throws ParseException, JOSEException {

@@ -7,7 +7,7 @@ import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** Runs work as a request of a caller would. */
+/** Runs test code with a given {@link CurrentCaller}. */
 public final class TestedCaller {
   private TestedCaller() {}
 

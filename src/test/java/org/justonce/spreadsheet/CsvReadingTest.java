@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** CSV files as spreadsheets, web shops and people make them. */
+/** Tests reading CSV files as spreadsheets, web shops and people write them. */
 class CsvReadingTest {
 
   @TempDir Path folder;
@@ -28,8 +28,8 @@ class CsvReadingTest {
   private static final String GERMAN =
       "Artikelnummer;Preis (EUR);Größe\r\nA-1;12,90;schöne Hüte für Gäste\r\nA-2;€ 5;Maß\r\n";
 
-  private static Reading read(String text) {
-    return Reading.of(text.getBytes(UTF_8));
+  private static ReadResult read(String text) {
+    return ReadResult.of(text.getBytes(UTF_8));
   }
 
   static Stream<Arguments> files() {
@@ -91,22 +91,22 @@ class CsvReadingTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("files")
-  void aFileGivesItsRowsOrNamesTheCause(String name, String text, String... lines) {
+  void aFileYieldsItsRowsAndProblems(String name, String text, String... lines) {
     assertThat(read(text).lines).as(name).containsExactly(lines);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "windows-1252", "ISO-8859-15", "x-MacRoman"})
-  void theLettersAreTheSameInEachEncoding(String encoding) {
-    assertThat(Reading.of(GERMAN.getBytes(Charset.forName(encoding))).lines)
+  void eachEncodingYieldsTheSameText(String encoding) {
+    assertThat(ReadResult.of(GERMAN.getBytes(Charset.forName(encoding))).lines)
         .containsExactly("2 A-1|12,90|schöne Hüte für Gäste", "3 A-2|€ 5|Maß");
   }
 
   @Test
   void theByteOrderMarkIsNoPartOfTheFirstTitle() {
     for (Charset charset : new Charset[] {UTF_8, UTF_16LE, UTF_16BE}) {
-      assertThat(Reading.of(("\uFEFF" + GERMAN).getBytes(charset)).lines).hasSize(2);
+      assertThat(ReadResult.of(("\uFEFF" + GERMAN).getBytes(charset)).lines).hasSize(2);
     }
   }
 
@@ -130,9 +130,9 @@ class CsvReadingTest {
     "windows-1251, привет красивая рубашка",
     "windows-1253, Καρέκλα ξύλινη",
   })
-  void aFewLettersAreEnough(String encoding, String name) {
+  void aFewLettersSufficeToDetectTheEncoding(String encoding, String name) {
     String text = "sku,price,name\nA,1," + name + "\n";
-    assertThat(Reading.of(text.getBytes(Charset.forName(encoding))).lines)
+    assertThat(ReadResult.of(text.getBytes(Charset.forName(encoding))).lines)
         .containsExactly("2 A|1|" + name);
   }
 
@@ -148,33 +148,33 @@ class CsvReadingTest {
     "Big5, 中文名稱襯衫",
     "EUC-KR, 한국어 셔츠",
   })
-  void lettersThatCannotBeToldAreRefusedInTheirLine(String encoding, String name) {
+  void anUndetectableEncodingIsReportedWithItsLine(String encoding, String name) {
     String text = "sku,price,name\nA,1,x\nB,1," + name + "\n";
-    assertThat(Reading.of(text.getBytes(Charset.forName(encoding))).lines)
+    assertThat(ReadResult.of(text.getBytes(Charset.forName(encoding))).lines)
         .containsExactly("3 LETTERS");
   }
 
   @Test
-  void whoeverSavedTheFileCanSayWhichEncodingItHas() throws IOException {
+  void theUserCanChooseTheEncoding() throws IOException {
     Path file = Files.write(folder.resolve("a"), "sku,price\nłańcuch,1\n".getBytes("windows-1250"));
-    Reading reading = new Reading();
+    ReadResult result = new ReadResult();
     TableReader.read(
         file,
         new TableChoices(Charset.forName("windows-1250"), null, Map.of()),
-        Reading.COLUMNS,
-        reading);
-    assertThat(reading.lines).containsExactly("2 łańcuch|1|");
+        ReadResult.COLUMNS,
+        result);
+    assertThat(result.lines).containsExactly("2 łańcuch|1|");
   }
 
   @Test
-  void aLetterOfAnotherEncodingIsRefusedInItsLine() {
+  void aCharacterInAnotherEncodingIsReportedWithItsLine() {
     byte[] file = "sku,price,name\nA,1,Größe ä\nB,1,Gr~n\n".getBytes(UTF_8);
     file[file.length - 3] = "ü".getBytes(ISO_8859_1)[0];
-    assertThat(Reading.of(file).lines).containsExactly("2 A|1|Größe ä", "3 LETTERS");
+    assertThat(ReadResult.of(file).lines).containsExactly("2 A|1|Größe ä", "3 LETTERS");
   }
 
   @Test
-  void itTellsWhatItFound() {
+  void theSummaryDescribesFormatHeaderAndColumns() {
     TableSummary table = read("x\nsku;Preis (EUR);colour\nA;1;red\n\nB;2;blue\n").table;
     assertThat(table.displayName()).isEqualTo("CSV, UTF-8, semicolon");
     assertThat(table.headerRow()).isEqualTo(2);

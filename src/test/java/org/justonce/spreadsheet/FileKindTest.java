@@ -11,16 +11,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is no table says what it is, and what to do. */
+/** Tests the error messages for files that are neither CSV nor valid xlsx. */
 class FileKindTest {
 
-  private static final String OFFICE = "\u00D0\u00CF\u0011\u00E0\u00A1\u00B1\u001A\u00E1";
+  private static final String OLE_SIGNATURE = "\u00D0\u00CF\u0011\u00E0\u00A1\u00B1\u001A\u00E1";
 
   static Stream<Arguments> others() {
-    byte[] whole = Xlsx.of("").bytes();
+    byte[] workbook = Xlsx.of("").bytes();
     return Stream.of(
-        other(OFFICE + "Workbook", "old Excel file"),
-        other(OFFICE + new String("EncryptedPackage".getBytes(UTF_16LE), ISO_8859_1), "password"),
+        other(OLE_SIGNATURE + "Workbook", "old Excel file"),
+        other(
+            OLE_SIGNATURE + new String("EncryptedPackage".getBytes(UTF_16LE), ISO_8859_1),
+            "password"),
         other("%PDF-1.7", "PDF"),
         other("<html><table><tr><td>sku</td></tr></table></html>", "web page"),
         other("\n<TABLE border=1>", "web page"),
@@ -30,16 +32,16 @@ class FileKindTest {
         Arguments.of(Xlsx.zip(Map.of("META-INF/manifest.xml", "")), "OpenDocument"),
         Arguments.of(Xlsx.zip(Map.of("xl/workbook.bin", "")), "xlsb"),
         Arguments.of(Xlsx.zip(Map.of("Index/Document.iwa", "")), "Numbers"),
-        Arguments.of(Arrays.copyOf(whole, whole.length / 2), "not whole"));
+        Arguments.of(Arrays.copyOf(workbook, workbook.length / 2), "not whole"));
   }
 
-  private static Arguments other(String content, String words) {
-    return Arguments.of(content.getBytes(ISO_8859_1), words);
+  private static Arguments other(String content, String expectedMessage) {
+    return Arguments.of(content.getBytes(ISO_8859_1), expectedMessage);
   }
 
   @ParameterizedTest
   @MethodSource("others")
-  void anotherKindOfFileIsNamed(byte[] content, String words) {
-    assertThat(Reading.of(content).details).singleElement().asString().contains(words);
+  void anUnsupportedFileTypeIsNamed(byte[] content, String expectedMessage) {
+    assertThat(ReadResult.of(content).details).singleElement().asString().contains(expectedMessage);
   }
 }

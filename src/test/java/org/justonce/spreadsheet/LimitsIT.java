@@ -20,23 +20,23 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files that are too large, and large ones that need little memory. */
+/** Tests the size limits of table files, and the memory that large files need. */
 @Tag("proof")
 @Tag("not-per-server")
 @Isolated
 class LimitsIT {
 
   private static final int ROWS = 200_000;
-  private static final long LITTLE_MEMORY = 40L << 20;
+  private static final long MAX_HEAP_GROWTH = 40L << 20;
 
   @TempDir Path folder;
 
-  private static final class Memory implements RowConsumer {
-    final long before = used();
+  private static final class HeapMeter implements RowConsumer {
+    final long baseline = usedHeap();
     int rows;
-    long most;
+    long peakGrowth;
 
-    static long used() {
+    static long usedHeap() {
       System.gc();
       Runtime runtime = Runtime.getRuntime();
       return runtime.totalMemory() - runtime.freeMemory();
@@ -46,7 +46,7 @@ class LimitsIT {
     public void accept(Row row) {
       rows++;
       if (rows <= ROWS && rows % (ROWS / 4) == 0) {
-        most = Math.max(most, used() - before);
+        peakGrowth = Math.max(peakGrowth, usedHeap() - baseline);
       }
     }
 
@@ -63,10 +63,10 @@ class LimitsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"csv", "xlsx"})
-  void manyRowsAreNotInMemory(String kind) throws IOException {
+  void rowsAreStreamedAndNotHeldInMemory(String kind) throws IOException {
     Path file = folder.resolve("large");
     String name = "x".repeat(200);
-    Memory writing = new Memory();
+    HeapMeter writing = new HeapMeter();
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file));
         TableWriter writer =
             kind.equals("csv") ? TableWriter.csv(out, Locale.US) : TableWriter.xlsx(out, "a")) {
@@ -76,61 +76,64 @@ class LimitsIT {
         writing.accept(null);
       }
     }
-    Memory reading = new Memory();
-    TableReader.read(file, TableChoices.NONE, Reading.COLUMNS, reading);
+    HeapMeter reading = new HeapMeter();
+    TableReader.read(file, TableChoices.NONE, ReadResult.COLUMNS, reading);
     assertThat(reading.rows).isEqualTo(ROWS);
-    assertThat(reading.most).isLessThan(LITTLE_MEMORY);
-    assertThat(writing.most).isLessThan(LITTLE_MEMORY);
+    assertThat(reading.peakGrowth).isLessThan(MAX_HEAP_GROWTH);
+    assertThat(writing.peakGrowth).isLessThan(MAX_HEAP_GROWTH);
   }
 
   @Test
-  void aLargeFileIsRefusedUnread() throws IOException {
+  void anOversizedFileIsRejectedUnread() throws IOException {
     Path file = folder.resolve("large");
     try (RandomAccessFile empty = new RandomAccessFile(file.toFile(), "rw")) {
       empty.setLength(Limits.MAX_BYTES + 1);
     }
-    assertThat(Reading.of(file).lines).containsExactly("0 TOO_LARGE");
+    assertThat(ReadResult.of(file).lines).containsExactly("0 TOO_LARGE");
   }
 
   @Test
-  void aFileThatIsLargeWhenUnpackedIsRefused() {
+  void aFileThatIsOversizedWhenUnzippedIsRejected() {
     String blanks = " ".repeat((int) Limits.MAX_BYTES);
-    assertThat(Reading.of(Xlsx.of(blanks).bytes()).lines).containsExactly("0 TOO_LARGE");
+    assertThat(ReadResult.of(Xlsx.of(blanks).bytes()).lines).containsExactly("0 TOO_LARGE");
   }
 
   @Test
   void tooManyMergedCellsAreRejected() {
     Xlsx book = Xlsx.grid("sku,price", "A2:B2 ".repeat(1_000_001));
-    assertThat(Reading.of(book.bytes()).lines).containsExactly("0 TOO_LARGE");
+    assertThat(ReadResult.of(book.bytes()).lines).containsExactly("0 TOO_LARGE");
   }
 
   @Test
-  void tooManyRowsAreRefused() throws IOException {
+  void tooManyRowsAreRejected() throws IOException {
     byte[] file = new byte[10 + 4 * (Limits.MAX_ROWS + 1)];
     byte[] row = "A,1\n".getBytes(US_ASCII);
     System.arraycopy("sku,price\n".getBytes(US_ASCII), 0, file, 0, 10);
     for (int i = 10; i < file.length; i += 4) {
       System.arraycopy(row, 0, file, i, 4);
     }
-    Path whole = Files.write(folder.resolve("whole"), Arrays.copyOf(file, file.length - 4));
-    assertThat(TableReader.read(whole, TableChoices.NONE, Reading.COLUMNS, new Memory()).rows())
+    Path atLimit = Files.write(folder.resolve("whole"), Arrays.copyOf(file, file.length - 4));
+    assertThat(
+            TableReader.read(atLimit, TableChoices.NONE, ReadResult.COLUMNS, new HeapMeter())
+                .rows())
         .isEqualTo(Limits.MAX_ROWS);
-    Path more = Files.write(folder.resolve("more"), file);
+    Path overLimit = Files.write(folder.resolve("more"), file);
     assertThatThrownBy(
-            () -> TableReader.read(more, TableChoices.NONE, Reading.COLUMNS, new Memory()))
+            () ->
+                TableReader.read(overLimit, TableChoices.NONE, ReadResult.COLUMNS, new HeapMeter()))
         .hasMessageStartingWith("Row 1000002: ");
   }
 
   @Test
-  void tooManyColumnsAndTooLongTextsAreRefused() {
+  void tooManyColumnsAndOverlongCellsAreRejected() {
     String header = "sku,price\n";
-    assertThat(Reading.of(("sku;price\nA;1" + ";".repeat(198)).getBytes(US_ASCII)).lines)
+    assertThat(ReadResult.of(("sku;price\nA;1" + ";".repeat(198)).getBytes(US_ASCII)).lines)
         .containsExactly("2 A|1|");
-    assertThat(Reading.of((header + "A,1" + ",".repeat(199)).getBytes(US_ASCII)).lines)
+    assertThat(ReadResult.of((header + "A,1" + ",".repeat(199)).getBytes(US_ASCII)).lines)
         .containsExactly("2 TOO_LARGE");
     String longest = "x".repeat(Limits.MAX_CELL_LENGTH);
-    assertThat(Reading.of((header + longest + ",1").getBytes(US_ASCII)).lines).hasSize(1);
-    assertThat(Reading.of((header + longest + "x,1").getBytes(US_ASCII)).lines)
+    assertThat(ReadResult.of((header + longest + ",1").getBytes(US_ASCII)).lines).hasSize(1);
+    assertThat(ReadResult.of((header + longest + "x,1").getBytes(US_ASCII)).lines)
         .containsExactly("2 TOO_LARGE");
   }
 }

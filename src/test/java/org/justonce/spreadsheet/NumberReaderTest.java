@@ -81,7 +81,7 @@ class NumberReaderTest {
         "2026-01-12 | EUR | DATE",
         "99999999999999999999 | EUR | TOO_LARGE",
       })
-  void anAmountThatIsNotSureIsRefused(String text, String currency, Code code) {
+  void anInvalidOrAmbiguousAmountIsRejected(String text, String currency, Code code) {
     assertThatThrownBy(() -> amount(text, currency))
         .isInstanceOfSatisfying(
             TableException.class,
@@ -102,27 +102,27 @@ class NumberReaderTest {
         "1.290,00 | 1.290 | 129000",
         "1.290.000 | 1.290 | 129000",
       })
-  void anotherNumberOfTheFileTellsTheDecimalMark(String other, String text, long minorUnits) {
+  void anotherNumberInTheFileDeterminesTheDecimalMark(String other, String text, long minorUnits) {
     numbers.learnDecimalMark(cell(other));
     assertThat(amount(text, "EUR")).isEqualTo(minorUnits);
   }
 
   @Test
-  void aFileWithBothDecimalMarksTellsNothing() {
+  void aNumberStaysAmbiguousIfTheFileUsesBothDecimalMarks() {
     numbers.learnDecimalMark(cell("12,90"));
     numbers.learnDecimalMark(cell("12.90"));
     assertThatThrownBy(() -> amount("1.290", "EUR")).hasMessageContaining("1290 or 1.29");
   }
 
   @Test
-  void aNumberOfASheetHasOneMeaning() {
+  void aNumericXlsxCellIsNeverAmbiguous() {
     Cell cell = new Cell(2, "price", "1.29", true);
     numbers.learnDecimalMark(cell);
     assertThat(numbers.minorUnits(cell, Currency.getInstance("EUR"))).isEqualTo(129);
   }
 
   @Test
-  void piecesAreWholeAndHaveNoUnit() {
+  void aQuantityIsAWholeNumberWithoutAUnit() {
     assertThat(numbers.quantity(cell("12"))).isEqualTo(12);
     assertThat(numbers.quantity(cell("12,0"))).isEqualTo(12);
     assertThatThrownBy(() -> numbers.quantity(cell("1.000"))).hasMessageContaining("1000 or 1");

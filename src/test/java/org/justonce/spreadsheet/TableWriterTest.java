@@ -35,7 +35,7 @@ class TableWriterTest {
           "<&>",
           "商品 😀");
 
-  private static byte[] written(Locale language) throws IOException {
+  private static byte[] writeSample(Locale language) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (TableWriter writer =
         language == null ? TableWriter.xlsx(out, "Products") : TableWriter.csv(out, language)) {
@@ -50,7 +50,7 @@ class TableWriterTest {
   @Test
   void aFileIsReadAsItWasWritten() throws IOException {
     for (Locale language : new Locale[] {null, Locale.US, Locale.GERMANY}) {
-      List<String> lines = Reading.of(written(language)).lines;
+      List<String> lines = ReadResult.of(writeSample(language)).lines;
       List<String> expected = new ArrayList<>();
       for (String text : TEXTS) {
         String price = language == null ? "12.9" : language.equals(Locale.US) ? "12.90" : "12,90";
@@ -61,14 +61,14 @@ class TableWriterTest {
   }
 
   @Test
-  void csvIsAsExcelWantsIt() throws IOException {
-    assertThat(new String(written(Locale.GERMANY), UTF_8))
+  void germanCsvHasABomSemicolonsAndEscapedFormulas() throws IOException {
+    assertThat(new String(writeSample(Locale.GERMANY), UTF_8))
         .startsWith("\uFEFFsku;price;name\r\nplain;12,90;\r\n")
         .contains("\r\n'=1+2;12,90;\r\n");
   }
 
   @Test
-  void blanksAtTheEndsAreLeftOut() throws IOException {
+  void surroundingWhitespaceIsStripped() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (TableWriter writer = TableWriter.csv(out, Locale.US)) {
       writer.write(List.of("\t=x ", 5));

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** An xlsx file, made of its parts as spreadsheets write them. */
+/** Builds xlsx files for tests from XML fragments. */
 public final class Xlsx {
 
-  private static final String TYPE =
+  private static final String RELATION_PREFIX =
       "http://schemas.openxmlformats.org/officeDocument/2006/relationships/";
 
   private final Map<String, String> parts = new LinkedHashMap<>();
   private final StringBuilder sheets = new StringBuilder();
   private final StringBuilder relations = new StringBuilder();
-  private int count;
+  private int sheetCount;
 
   public Xlsx() {
     with(
@@ -39,7 +39,7 @@ public final class Xlsx {
     relations.append(relation("s", "styles", "/xl/styles.xml"));
   }
 
-  /** A sheet with the header in its first row and then these rows. */
+  /** A workbook with one sheet: the header "sku, price", followed by the given XML rows. */
   public static Xlsx of(String rows) {
     return new Xlsx()
         .sheet("Products", "", "<row r='1'>" + text("sku") + text("price") + "</row>" + rows);
@@ -75,7 +75,8 @@ public final class Xlsx {
   }
 
   private static String relation(String id, String type, String target) {
-    return "<Relationship Id='%s' Type='%s' Target='%s'/>".formatted(id, TYPE + type, target);
+    return "<Relationship Id='%s' Type='%s' Target='%s'/>"
+        .formatted(id, RELATION_PREFIX + type, target);
   }
 
   public final Xlsx with(String part, String content) {
@@ -84,20 +85,22 @@ public final class Xlsx {
   }
 
   public Xlsx sheet(String name, String state, String rows) {
-    count++;
-    sheets.append("<sheet name='%s' sheetId='%d' %s r:id='r%2$d'/>".formatted(name, count, state));
-    relations.append(relation("r" + count, "worksheet", "worksheets/sheet" + count + ".xml"));
+    sheetCount++;
+    sheets.append(
+        "<sheet name='%s' sheetId='%d' %s r:id='r%2$d'/>".formatted(name, sheetCount, state));
+    relations.append(
+        relation("r" + sheetCount, "worksheet", "worksheets/sheet" + sheetCount + ".xml"));
     return with(
-        "xl/worksheets/sheet" + count + ".xml",
+        "xl/worksheets/sheet" + sheetCount + ".xml",
         "<worksheet><sheetData>" + rows + "</sheetData></worksheet>");
   }
 
-  Xlsx texts(String... items) {
+  Xlsx sharedStrings(String... items) {
     return with(
         "xl/sharedStrings.xml", "<sst><si>" + String.join("</si><si>", items) + "</si></sst>");
   }
 
-  /** Number formats; the first has the style 1. */
+  /** Defines number formats, which cells select with {@code s='1'}, {@code s='2'} and so on. */
   public final Xlsx formats(String... codes) {
     StringBuilder formats = new StringBuilder("<styleSheet><numFmts>");
     StringBuilder styles = new StringBuilder("</numFmts><cellStyleXfs><xf numFmtId='0'/>");
@@ -114,7 +117,7 @@ public final class Xlsx {
     with(
         "xl/workbook.xml",
         "<workbook xmlns:r='"
-            + TYPE.replaceFirst("/$", "")
+            + RELATION_PREFIX.replaceFirst("/$", "")
             + "'><sheets>"
             + sheets
             + "</sheets></workbook>");

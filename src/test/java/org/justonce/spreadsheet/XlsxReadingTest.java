@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** xlsx files as spreadsheets write them. */
+/** Tests reading xlsx files: cell types, formats, merged and hidden cells, and malformed XML. */
 class XlsxReadingTest {
 
   private static final String[] FORMATS = {
@@ -48,11 +48,11 @@ class XlsxReadingTest {
     return Arguments.of(xml, text);
   }
 
-  private static Reading read(String cells) {
-    return Reading.of(
+  private static ReadResult read(String cells) {
+    return ReadResult.of(
         Xlsx.of("<row r='2'>" + cells + "</row>")
             .formats(FORMATS)
-            .texts(
+            .sharedStrings(
                 "<t>x</t>",
                 "<r><t xml:space='preserve'>rich </t></r>\n <r><t>text</t></r>",
                 "<t>商品</t><rPh sb='0' eb='2'><t>ショウヒン</t></rPh><phoneticPr/>",
@@ -62,7 +62,7 @@ class XlsxReadingTest {
 
   @ParameterizedTest
   @MethodSource("cells")
-  void aCellIsWhatThePersonSees(String cell, String text) {
+  void aCellIsReadAsDisplayed(String cell, String text) {
     assertThat(read(cell + "<c r='B2'><v>1</v></c>").lines).containsExactly("2 " + text + "|1|");
   }
 
@@ -75,16 +75,16 @@ class XlsxReadingTest {
     "<c r='A2' t='str'><f>A3</f><v>#REF!</v></c>, FORMULA",
     "<c r='A2'><v>1234567890123456</v></c>, LOST_DIGITS",
   })
-  void aCellWithoutASureValueIsRefused(String cell, String code) {
+  void aCellWithoutAReliableValueIsRejected(String cell, String code) {
     assertThat(read(cell + "<c r='B2'><v>1</v></c>").lines).containsExactly("2 " + code + " sku");
   }
 
   @Test
-  void rowsHaveTheNumbersThatThePersonSees() {
+  void rowsKeepTheirDisplayedNumbers() {
     String rows =
         "<row r='4'>%s</row><row r='5'><c r='A5' s='1'/></row><row>%s</row>"
             .formatted(text("A") + "<c r='B4'><v>1</v></c>", text("B") + "<c><v>2</v></c>");
-    assertThat(Reading.of(Xlsx.of(rows).bytes()).lines).containsExactly("4 A|1|", "6 B|2|");
+    assertThat(ReadResult.of(Xlsx.of(rows).bytes()).lines).containsExactly("4 A|1|", "6 B|2|");
   }
 
   @Test
@@ -96,10 +96,10 @@ class XlsxReadingTest {
             .sheet("notes", "", "<row>" + text("sku") + "</row>")
             .sheet("new", "", header + "<row>" + text("yes") + text("1") + "</row>")
             .bytes();
-    Reading reading = Reading.of(file);
-    assertThat(reading.lines).containsExactly("2 yes|1|");
-    assertThat(reading.table.displayName()).isEqualTo("new");
-    assertThat(reading.warnings).containsExactly("0 HIDDEN_SHEET");
+    ReadResult result = ReadResult.of(file);
+    assertThat(result.lines).containsExactly("2 yes|1|");
+    assertThat(result.table.displayName()).isEqualTo("new");
+    assertThat(result.warnings).containsExactly("0 HIDDEN_SHEET");
   }
 
   @ParameterizedTest
@@ -130,8 +130,8 @@ class XlsxReadingTest {
           sku,price / A,1                   ; B3:B2             ; 0 DAMAGED
           sku,price / A,1                   ; B2:B99999999999   ; 0 DAMAGED
           """)
-  void aMergedCellIsWhatThePersonSeesOrIsRejected(String rows, String merged, String lines) {
-    assertThat(String.join(", ", Reading.of(Xlsx.grid(rows, merged).bytes()).lines))
+  void aMergedCellIsReadAsDisplayedOrRejected(String rows, String merged, String lines) {
+    assertThat(String.join(", ", ReadResult.of(Xlsx.grid(rows, merged).bytes()).lines))
         .isEqualTo(lines);
   }
 
@@ -140,7 +140,7 @@ class XlsxReadingTest {
     String rows =
         "<row>" + text("sku") + text("price") + "</row><row>" + text("A") + text("1") + "</row>";
     Xlsx book = Xlsx.grid("Notes", "A1:B9").sheet("Prices", "", rows);
-    assertThat(Reading.of(book.bytes()).lines).containsExactly("2 A|1|");
+    assertThat(ReadResult.of(book.bytes()).lines).containsExactly("2 A|1|");
   }
 
   @ParameterizedTest
@@ -149,17 +149,17 @@ class XlsxReadingTest {
     "<col min='1' max='1' width='0'/>, ht='0.0', 1 HIDDEN_COLUMN sku;7 HIDDEN_ROW",
     "<col min='3' max='3' hidden='1'/>, hidden='false' ht='0.5', ''"
   })
-  void whatIsHiddenIsReadWithAWarning(String columns, String row, String warnings) {
+  void hiddenRowsAndColumnsAreReadWithAWarning(String columns, String row, String warnings) {
     String sheet =
         "<worksheet><cols>%s</cols><sheetData><row>%s</row><row r='5' hidden='1'/><row r='7' %s>%s</row></sheetData></worksheet>"
             .formatted(columns, text("sku") + text("price"), row, text("A") + text("1"));
-    Reading reading = Reading.of(Xlsx.of("").with("xl/worksheets/sheet1.xml", sheet).bytes());
-    assertThat(reading.lines).containsExactly("7 A|1|");
-    assertThat(String.join(";", reading.warnings)).isEqualTo(warnings);
+    ReadResult result = ReadResult.of(Xlsx.of("").with("xl/worksheets/sheet1.xml", sheet).bytes());
+    assertThat(result.lines).containsExactly("7 A|1|");
+    assertThat(String.join(";", result.warnings)).isEqualTo(warnings);
   }
 
   @Test
-  void entitiesAreNotReplaced() {
+  void externalXmlEntitiesAreRejected() {
     String sheet =
         "<!DOCTYPE x [<!ENTITY e SYSTEM 'file:///etc/hostname'>]><worksheet><sheetData><row>"
             + text("sku")
@@ -169,7 +169,7 @@ class XlsxReadingTest {
             + text("1")
             + "</row></sheetData></worksheet>";
     byte[] file = Xlsx.of("").with("xl/worksheets/sheet1.xml", sheet).bytes();
-    assertThat(Reading.of(file).lines).containsExactly("0 DAMAGED");
+    assertThat(ReadResult.of(file).lines).containsExactly("0 DAMAGED");
   }
 
   @ParameterizedTest
@@ -181,7 +181,7 @@ class XlsxReadingTest {
     "<c r='ZZZZZZZZZ2'><v>1</v></c>, 2 TOO_LARGE",
     "<c r='A2'><v>1, 0 DAMAGED",
   })
-  void whatNoSpreadsheetWritesIsRefused(String cell, String line) {
+  void aMalformedOrUnsupportedCellIsRejected(String cell, String line) {
     assertThat(read(cell).lines).containsExactly(line);
   }
 }

@@ -19,7 +19,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Who may call through the gateway, and what its service and its caller get to see. */
+/** Tests the gateway's authentication, and the headers that it forwards in each direction. */
 @ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class GatewayForwardingIT {
@@ -39,12 +39,12 @@ class GatewayForwardingIT {
   @ValueSource(strings = {"POST", "PUT", "PATCH", "DELETE"})
   void methodPathQueryAndBodyArriveAsTheyWereSent(String method) {
     String target = "/" + id + "/a%20b;v=1/page.xhtml?x=%2F&x=+&empty";
-    Answer answer =
+    Answer response =
         acme.call(method, "/gateway/shop" + target, "a=%C3%A4&b=\u00fc".getBytes(UTF_8))
             .header("Content-Type", "application/x-www-form-urlencoded")
             .key(id)
             .send();
-    assertThat(answer.status()).isEqualTo(201);
+    assertThat(response.status()).isEqualTo(201);
     assertThat(service.seen(id))
         .singleElement()
         .returns(method, BackService.Seen::method)
@@ -66,7 +66,7 @@ class GatewayForwardingIT {
   }
 
   @Test
-  void theServiceLearnsWhoCallsFromTheGatewayAloneAndGetsNoCredentialOfJustonce() {
+  void theServiceGetsTheCallersIdentityOnlyFromTheGatewayAndNoCredentials() {
     acme.post("/gateway/shop/" + id, "{}")
         .key(id)
         .header("X-Own", "1")
@@ -97,19 +97,19 @@ class GatewayForwardingIT {
 
   @Test
   void theCallerGetsTheServicesHeadersWithAddressesOfTheGateway() {
-    Answer answer =
+    Answer response =
         acme.post("/gateway/shop/" + id, "{}").key(id).header("X-Do", "status 303").send();
-    assertThat(answer.status()).isEqualTo(303);
-    assertThat(answer.header("Location").orElseThrow()).matches("/gateway/shop/bookings/\\d+");
-    assertThat(answer.header("Content-Type")).contains("application/x-booking");
-    assertThat(answer.headers("Set-Cookie")).containsExactly("a=1", "b=2");
-    assertThat(answer.headers("Keep-Alive")).doesNotContain("timeout=77");
-    assertThat(answer.headers("Content-Security-Policy")).containsExactly("sandbox");
+    assertThat(response.status()).isEqualTo(303);
+    assertThat(response.header("Location").orElseThrow()).matches("/gateway/shop/bookings/\\d+");
+    assertThat(response.header("Content-Type")).contains("application/x-booking");
+    assertThat(response.headers("Set-Cookie")).containsExactly("a=1", "b=2");
+    assertThat(response.headers("Keep-Alive")).doesNotContain("timeout=77");
+    assertThat(response.headers("Content-Security-Policy")).containsExactly("sandbox");
     assertThat(service.seen("/bookings/")).as("the redirect is not followed").isEmpty();
   }
 
   @Test
-  void onlyAKeyWithTheRoleGetsThroughAlsoToAStoredAnswer() {
+  void theGatewayRoleIsRequiredEvenForAReplay() {
     String path = "/gateway/shop/" + id;
     acme.post(path, "{}").key(id).send();
     assertThat(site.as(null).post(path, "{}").key(id).send().summary())
@@ -121,7 +121,7 @@ class GatewayForwardingIT {
   }
 
   @Test
-  void nothingReachesTheServiceBesideItsRoute() {
+  void unknownRoutesPathTraversalAndTraceNeverReachTheService() {
     assertThat(acme.get("/gateway/nobody/" + id).send().summary()).isEqualTo("404 not-found");
     assertThat(acme.get("/gateway/shop/a/%2e%2e/" + id).send().status()).isEqualTo(400);
     assertThat(acme.call("TRACE", "/gateway/shop/" + id, null).send().status()).isBetween(400, 499);
@@ -133,18 +133,18 @@ class GatewayForwardingIT {
   }
 
   @Test
-  void theLoginCheckIsAskedForEachCallAndNamesWhoseKeyItIs() {
+  void theLoginCheckRunsForEachRequestAndScopesItsKey() {
     Answer first = bookAs("alice.old");
     Answer withNewerToken = bookAs("alice.new");
     Answer loggedOut = bookAs("expired");
-    Answer ofAnother = bookAs("bob.1");
+    Answer otherUser = bookAs("bob.1");
 
     assertThat(withNewerToken.isReplay()).isTrue();
     assertThat(withNewerToken.body()).isEqualTo(first.body());
     assertThat(loggedOut.status()).isEqualTo(401);
     assertThat(loggedOut.text()).isEqualTo("of the login check");
     assertThat(loggedOut.header("WWW-Authenticate")).contains("Bearer realm=\"shop\"");
-    assertThat(ofAnother.body()).isNotEqualTo(first.body());
+    assertThat(otherUser.body()).isNotEqualTo(first.body());
     assertThat(service.checks(id))
         .hasSize(4)
         .allMatch(
@@ -175,7 +175,7 @@ class GatewayForwardingIT {
   }
 
   @Test
-  void aKeyOfJustonceThatIsSentToSuchARouteByMistakeStaysHere() {
+  void aJustonceApiKeyIsNeverForwarded() {
     String key =
         site.as(Api.OPERATOR)
             .post(
@@ -193,9 +193,9 @@ class GatewayForwardingIT {
 
   @Test
   void theGatewayCountsAsAHop() {
-    for (String left : List.of("0", "3")) {
+    for (String maxForwards : List.of("0", "3")) {
       acme.call("OPTIONS", "/gateway/shop/" + id, null)
-          .header("Max-Forwards", left)
+          .header("Max-Forwards", maxForwards)
           .header("Via", "1.0 edge")
           .send();
     }
@@ -208,7 +208,7 @@ class GatewayForwardingIT {
 
   @Test
   void aPreflightNeedsNoLoginAndCarriesNothingElse() {
-    Answer verdict =
+    Answer response =
         site.as(null)
             .call("OPTIONS", "/gateway/shop/" + id, "{}".getBytes(UTF_8))
             .header("Origin", "https://shop.example")
@@ -216,10 +216,10 @@ class GatewayForwardingIT {
             .header("X-HTTP-Method-Override", "DELETE")
             .send();
 
-    assertThat(verdict.status()).isEqualTo(201);
-    assertThat(verdict.body()).isEmpty();
+    assertThat(response.status()).isEqualTo(201);
+    assertThat(response.body()).isEmpty();
     assertThat(Stream.of("Location", "Access-Control-Allow-Origin", "Access-Control-Allow-Headers"))
-        .allMatch(name -> verdict.header(name).isEmpty());
+        .allMatch(name -> response.header(name).isEmpty());
     assertThat(service.seen(id))
         .singleElement()
         .returns("", BackService.Seen::body)

@@ -26,7 +26,9 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Keys in front of a service that knows nothing of them, with the records in the database. */
+/**
+ * Tests the gateway with its database store, in front of a service that ignores idempotency keys.
+ */
 @ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class GatewayIT {
@@ -45,7 +47,7 @@ class GatewayIT {
   }
 
   @AfterEach
-  void letTheServiceGoOn() {
+  void unblockService() {
     service.release(id);
   }
 
@@ -53,30 +55,30 @@ class GatewayIT {
     return site.as(GatewayGrounds.ACME).post("/gateway/" + route + "/" + id, body);
   }
 
-  private Call keyed(String route) {
+  private Call bookWithKey(String route) {
     return book(route, "{}").key(id);
   }
 
-  private CompletableFuture<Answer> held(String route) {
-    CompletableFuture<Answer> running = keyed(route).header("X-Do", "wait " + id).sendAsync();
+  private CompletableFuture<Answer> startBlockedRequest(String route) {
+    CompletableFuture<Answer> running = bookWithKey(route).header("X-Do", "wait " + id).sendAsync();
     await().until(() -> service.seen(id).size() == 1);
     return running;
   }
 
   @Test
-  void aRetryGetsTheFirstAnswerAndAnotherRequestIsRefused() {
+  void aRetryGetsTheFirstResponseAndADifferentRequestIsRejected() {
     Metrics before = Metrics.of(site);
-    Answer first = keyed("shop").send();
-    Answer again = keyed("shop").send();
+    Answer first = bookWithKey("shop").send();
+    Answer retry = bookWithKey("shop").send();
     Answer other = book("shop", "[]").key(id).send();
 
-    assertThat(List.of(first, again)).extracting(Answer::status).containsOnly(201);
-    assertThat(List.of(first, again)).extracting(Answer::isReplay).containsExactly(false, true);
-    assertThat(again.body()).isEqualTo(first.body());
-    for (String stored : List.of("Content-Type", "Location", "ETag", "X-Booking")) {
-      assertThat(again.headers(stored)).hasSize(1).isEqualTo(first.headers(stored));
+    assertThat(List.of(first, retry)).extracting(Answer::status).containsOnly(201);
+    assertThat(List.of(first, retry)).extracting(Answer::isReplay).containsExactly(false, true);
+    assertThat(retry.body()).isEqualTo(first.body());
+    for (String header : List.of("Content-Type", "Location", "ETag", "X-Booking")) {
+      assertThat(retry.headers(header)).hasSize(1).isEqualTo(first.headers(header));
     }
-    assertThat(again.headers("Set-Cookie")).isEmpty();
+    assertThat(retry.headers("Set-Cookie")).isEmpty();
     assertThat(other.summary()).isEqualTo(REUSED);
     assertThat(other.json().getString("keyAction")).isEqualTo("rotate");
     assertThat(
@@ -91,32 +93,32 @@ class GatewayIT {
         .until(
             () -> site.rows().run("SELECT times FROM key_refusal WHERE idempotency_key = ?", id),
             List.of("2")::equals);
-    String counted = "justonce_gateway_requests_total{outcome=%s,route=shop}";
+    String metric = "justonce_gateway_requests_total{outcome=%s,route=shop}";
     assertThat(Metrics.of(site).countsSince(before, "justonce_gateway_requests_total"))
         .isEqualTo(
             Map.of(
-                counted.formatted("first"),
+                metric.formatted("first"),
                 1,
-                counted.formatted("replayed"),
+                metric.formatted("replayed"),
                 1,
-                counted.formatted("reused"),
+                metric.formatted("reused"),
                 2));
   }
 
   @Test
-  void aCrowdWithOneKeyBooksOnce() {
-    List<CompletableFuture<Answer>> crowd =
-        IntStream.range(0, 32).mapToObj(i -> keyed("shop").sendAsync()).toList();
-    assertThat(crowd.stream().map(CompletableFuture::join))
-        .allMatch(answer -> answer.status() == 201 || answer.summary().equals(IN_PROGRESS))
-        .filteredOn(answer -> answer.status() == 201 && !answer.isReplay())
+  void concurrentRequestsWithOneKeyBookOnce() {
+    List<CompletableFuture<Answer>> responses =
+        IntStream.range(0, 32).mapToObj(i -> bookWithKey("shop").sendAsync()).toList();
+    assertThat(responses.stream().map(CompletableFuture::join))
+        .allMatch(response -> response.status() == 201 || response.summary().equals(IN_PROGRESS))
+        .filteredOn(response -> response.status() == 201 && !response.isReplay())
         .hasSize(1);
     assertThat(service.seen(id)).hasSize(1);
   }
 
   @Test
-  void twoTenantsShareNeitherAnswersNorTheKeyThatTheServiceSees() {
-    keyed("shop").send();
+  void twoTenantsShareNeitherResponsesNorDownstreamKeys() {
+    bookWithKey("shop").send();
     assertThat(
             site.as(GatewayGrounds.GLOBEX)
                 .post("/gateway/shop/" + id, "{}")
@@ -132,18 +134,18 @@ class GatewayIT {
 
   @Test
   void aRunningKeyIsInProgressItsLeaseIsRenewedAndItCanBeWaitedFor() {
-    CompletableFuture<Answer> first = held("shop");
+    CompletableFuture<Answer> first = startBlockedRequest("shop");
     String lease =
         "SELECT CAST(lease_until AS VARCHAR(64)) FROM idempotency_record WHERE idempotency_key = ?";
-    List<String> atFirst = site.rows().run(lease, id);
-    await().until(() -> !site.rows().run(lease, id).equals(atFirst));
+    List<String> initialLease = site.rows().run(lease, id);
+    await().until(() -> !site.rows().run(lease, id).equals(initialLease));
 
-    Answer impatient = keyed("shop").header("Prefer", "wait=1").send();
+    Answer impatient = bookWithKey("shop").header("Prefer", "wait=1").send();
     assertThat(impatient.summary()).isEqualTo(IN_PROGRESS);
     assertThat(impatient.header("Retry-After")).isPresent();
     assertThat(impatient.header("Preference-Applied")).contains("wait=1");
     assertThat(book("shop", "other").key(id).send().summary()).isEqualTo(REUSED);
-    CompletableFuture<Answer> patient = keyed("shop").header("Prefer", "wait=30").sendAsync();
+    CompletableFuture<Answer> patient = bookWithKey("shop").header("Prefer", "wait=30").sendAsync();
     service.release(id);
 
     assertThat(patient.join().body()).isEqualTo(first.join().body());
@@ -161,24 +163,24 @@ class GatewayIT {
     "500, false",
     "502, false"
   })
-  void aStatusOfTheServicePassesAndIsStoredAsThoseOfTheApi(int status, boolean isStored) {
-    Answer first = keyed("shop").header("X-Do", "status " + status).send();
+  void aServiceStatusIsRelayedAndStoredByTheRulesOfTheApi(int status, boolean isStored) {
+    Answer first = bookWithKey("shop").header("X-Do", "status " + status).send();
     assertThat(first.status()).isEqualTo(status);
     assertThat(first.body()).hasSize(status == 204 ? 0 : 4);
-    assertThat(keyed("shop").send().status()).isEqualTo(isStored ? status : 201);
+    assertThat(bookWithKey("shop").send().status()).isEqualTo(isStored ? status : 201);
     assertThat(service.seen(id)).hasSize(isStored ? 1 : 2);
   }
 
   @ParameterizedTest
   @CsvSource({"shop, drop, 502 service-failed", "hasty, wait, 504 service-timeout"})
-  void withoutAnAnswerTheRetryIsSentWithTheSameKeyAndNoOtherRequestIs(
-      String route, String fault, String told) {
-    Answer first = keyed(route).header("X-Do", fault + " " + id).send();
-    assertThat(first.summary()).isEqualTo(told);
+  void afterALostResponseOnlyARetryIsForwardedWithTheSameKey(
+      String route, String fault, String problem) {
+    Answer first = bookWithKey(route).header("X-Do", fault + " " + id).send();
+    assertThat(first.summary()).isEqualTo(problem);
     assertThat(first.json().getBoolean("retryable")).isTrue();
     assertThat(book(route, "other").key(id).send().summary()).isEqualTo(REUSED);
 
-    await().until(() -> keyed(route).send().status() == 201);
+    await().until(() -> bookWithKey(route).send().status() == 201);
     List<String> keys =
         service.seen(id).stream().map(seen -> seen.header("Idempotency-Key")).toList();
     assertThat(keys).hasSizeGreaterThan(1).containsOnly(keys.get(0)).doesNotContainNull();
@@ -186,35 +188,39 @@ class GatewayIT {
 
   @ParameterizedTest
   @CsvSource({"once, drop", "hasty-once, wait", "once, status 504"})
-  void aRouteThatSendsNothingTwiceSaysThatTheEffectIsUnknown(String route, String fault) {
-    Answer first = keyed(route).header("X-Do", fault.equals("wait") ? "wait " + id : fault).send();
+  void anAtMostOnceRouteReportsAnUnknownEffect(String route, String fault) {
+    Answer first =
+        bookWithKey(route).header("X-Do", fault.equals("wait") ? "wait " + id : fault).send();
     assertThat(first.summary()).isEqualTo(UNKNOWN);
     assertThat(first.json().getBoolean("retryable")).isFalse();
-    await().until(() -> keyed(route).send().summary(), summary -> !summary.equals(IN_PROGRESS));
-    assertThat(keyed(route).send().summary()).isEqualTo(UNKNOWN);
+    await()
+        .until(() -> bookWithKey(route).send().summary(), summary -> !summary.equals(IN_PROGRESS));
+    assertThat(bookWithKey(route).send().summary()).isEqualTo(UNKNOWN);
     assertThat(service.seen(id)).hasSize(1);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {400, 404, 409, 422, 429, 500})
-  void aRefusedRetryLeavesAnUnknownKeyToItsRequest(int status) {
-    keyed("shop").header("X-Do", "drop").send();
-    await().until(() -> keyed("shop").header("X-Do", "status " + status).send().code().isEmpty());
+  void aRejectedRetryLeavesTheKeyBoundToItsRequest(int status) {
+    bookWithKey("shop").header("X-Do", "drop").send();
+    await()
+        .until(
+            () -> bookWithKey("shop").header("X-Do", "status " + status).send().code().isEmpty());
     assertThat(book("shop", "other").key(id).send().summary()).isEqualTo(REUSED);
-    await().until(() -> keyed("shop").send().status() == 201);
+    await().until(() -> bookWithKey("shop").send().status() == 201);
     assertThat(service.seen(id)).hasSize(3);
   }
 
   @Test
   void aServiceThatCannotBeReachedUsesUpNoKey() {
-    assertThat(keyed("gone").send().summary()).isEqualTo("502 service-unreachable");
-    assertThat(keyed("gone").send().summary()).isEqualTo("502 service-unreachable");
+    assertThat(bookWithKey("gone").send().summary()).isEqualTo("502 service-unreachable");
+    assertThat(bookWithKey("gone").send().summary()).isEqualTo("502 service-unreachable");
     assertThat(book("gone", "{}").send().summary()).isEqualTo("502 service-unreachable");
-    assertThat(keyed("shop").send().status()).isEqualTo(201);
+    assertThat(bookWithKey("shop").send().status()).isEqualTo(201);
   }
 
   @Test
-  void withoutAKeyAndWithoutAnAnswerOnlyWhatDoesNoHarmIsRetryable() {
+  void withoutAKeyALostResponseIsRetryableOnlyForIdempotentMethods() {
     assertThat(book("shop", "{}").header("X-Do", "drop").send().summary()).isEqualTo(UNKNOWN);
     assertThat(
             site.as(GatewayGrounds.ACME)
@@ -227,39 +233,39 @@ class GatewayIT {
   }
 
   @Test
-  void anAnswerThatIsNotWholeIsRefusedAndItsRequestNeverRunsAgain() {
-    Answer first = keyed("shop").header("X-Do", "cut").send();
-    Answer again = keyed("shop").send();
+  void aTruncatedResponseIsReportedAndItsRequestNeverRunsAgain() {
+    Answer first = bookWithKey("shop").header("X-Do", "cut").send();
+    Answer retry = bookWithKey("shop").send();
     assertThat(first.summary()).isEqualTo("502 service-answer-lost");
     assertThat(first.json().getString("detail")).contains("status 201");
     assertThat(first.json().getBoolean("retryable")).isFalse();
-    assertThat(again.text()).isEqualTo(first.text());
-    assertThat(again.header("Location")).isPresent();
+    assertThat(retry.text()).isEqualTo(first.text());
+    assertThat(retry.header("Location")).isPresent();
     assertThat(service.seen(id)).hasSize(1);
   }
 
   @Test
-  void requestsPassUpToTheirLimitAndResponsesBeyondTheirs() {
+  void anOversizedRequestIsRejectedButAnOversizedResponseIsRelayed() {
     Api acme = site.as(GatewayGrounds.ACME);
     String path = "/gateway/shop/" + id;
-    int most = GatewayGrounds.MOST_BYTES;
-    assertThat(acme.chunked(path, new byte[most + 1]).key(id).send().summary())
+    int limit = GatewayGrounds.MOST_BYTES;
+    assertThat(acme.chunked(path, new byte[limit + 1]).key(id).send().summary())
         .isEqualTo("413 payload-too-large");
     assertThat(service.seen(id)).isEmpty();
     assertThat(
-            acme.chunked(path, new byte[most])
+            acme.chunked(path, new byte[limit])
                 .key(id)
-                .header("X-Do", "stream " + most)
+                .header("X-Do", "stream " + limit)
                 .send()
                 .body())
-        .hasSize(most);
-    assertThat(service.seen(id).get(0).body()).hasSize(most);
-    assertThat(acme.get(path).header("X-Do", "stream " + (most + 1)).send().body())
-        .hasSize(most + 1);
+        .hasSize(limit);
+    assertThat(service.seen(id).get(0).body()).hasSize(limit);
+    assertThat(acme.get(path).header("X-Do", "stream " + (limit + 1)).send().body())
+        .hasSize(limit + 1);
   }
 
   @Test
-  void aWrongOrMissingKeyIsRefusedBeforeTheService() {
+  void aRequestWithAnInvalidOrMissingKeyIsNotForwarded() {
     assertThat(book("shop", "{}").key("a b").send().summary())
         .isEqualTo("400 idempotency-key-invalid");
     assertThat(book("once", "{}").send().summary()).isEqualTo("400 idempotency-key-missing");
@@ -267,8 +273,8 @@ class GatewayIT {
   }
 
   @Test
-  void aSlowServiceTakesOnlyThePlacesOfItsRoute() {
-    CompletableFuture<Answer> slow = held("narrow");
+  void aSlowServiceOverloadsOnlyItsOwnRoute() {
+    CompletableFuture<Answer> slow = startBlockedRequest("narrow");
     assertThat(book("narrow", "{}").send().summary()).isEqualTo("503 overloaded");
     assertThat(book("shop", "{}").send().status()).isEqualTo(201);
     service.release(id);
@@ -276,20 +282,20 @@ class GatewayIT {
   }
 
   @Test
-  void anOperatorsSwitchClosesTheGatewayForAllButReads() {
-    setSwitch("closed");
+  void manualFailFastRejectsEverythingButReads() {
+    setFailFast("closed");
     try {
       await()
           .until(() -> book("shop", "{}").send().summary().equals("503 idempotency-unavailable"));
       assertThat(site.as(GatewayGrounds.ACME).get("/gateway/shop/" + id).send().status())
           .isEqualTo(201);
     } finally {
-      setSwitch("automatic");
+      setFailFast("automatic");
       await().until(() -> book("shop", "{}").send().status() == 201);
     }
   }
 
-  private void setSwitch(String mode) {
+  private void setFailFast(String mode) {
     byte[] body = ("{\"mode\":\"" + mode + "\",\"reason\":\"a test\"}").getBytes(UTF_8);
     Call call = site.as(Api.OPERATOR).call("PUT", "/api/v1/admin/fail-fast", body);
     assertThat(call.header("Content-Type", "application/json").send().status()).isEqualTo(200);

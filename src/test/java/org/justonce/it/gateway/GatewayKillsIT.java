@@ -55,8 +55,8 @@ import org.justonce.it.rig.TestBedExtension;
 import org.justonce.platform.Rivals;
 
 /**
- * 32 clients book through two gateways that are killed in turn, at the service in Python of the
- * documents, which knows nothing of keys.
+ * A chaos test in which 32 clients book through two gateways that are killed in turn. The service
+ * is the manual's Python example, which ignores idempotency keys.
  */
 @Tag("proof")
 @Tag("not-per-server")
@@ -66,17 +66,17 @@ import org.justonce.platform.Rivals;
 class GatewayKillsIT {
 
   private static final int CLIENTS = 32;
-  private static final int BETWEEN_BLOWS = 200;
+  private static final int BOOKINGS_PER_PHASE = 200;
   private static final String API_KEY = "key-for-two-gateways";
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   private final JustonceClient client =
       JustonceClient.builder().deadline(Duration.ofSeconds(3)).build();
-  private final Map<String, Outcome> told = new ConcurrentHashMap<>();
-  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-  private final Rivals rivals = keep(new Rivals());
-  private final BackService watched = keep(new BackService());
-  private final URI bookings = URI.create("http://127.0.0.1:" + Ports.free() + "/");
+  private final Map<String, Outcome> outcomes = new ConcurrentHashMap<>();
+  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+  private final Rivals threads = closeLater(new Rivals());
+  private final BackService stub = closeLater(new BackService());
+  private final URI bookingsUrl = URI.create("http://127.0.0.1:" + Ports.free() + "/");
   private final TestBed bed;
   private List<AppServer> gateways;
 
@@ -89,28 +89,28 @@ class GatewayKillsIT {
     Assumptions.assumeTrue(StompProducer.isPossible(), "no python3 here");
     Process python =
         new ProcessBuilder(
-                "python3", "src/docs/examples/bookings.py", String.valueOf(bookings.getPort()))
+                "python3", "src/docs/examples/bookings.py", String.valueOf(bookingsUrl.getPort()))
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
-    opened.push(() -> ProcessEnd.kill(python));
+    resources.push(() -> ProcessEnd.kill(python));
   }
 
   @AfterEach
   void close() throws Exception {
-    while (!opened.isEmpty()) {
-      opened.pop().close();
+    while (!resources.isEmpty()) {
+      resources.pop().close();
     }
   }
 
   @Test
-  void withTheDatabase() {
+  void noGuestIsBookedTwiceWithTheDatabaseStore() {
     start("kills_database", setup -> setup);
     killInTurn();
   }
 
   @Test
-  void withRedis() {
-    RedisProcess redis = keep(RedisProcess.start());
+  void noGuestIsBookedTwiceWithTheRedisStore() {
+    RedisProcess redis = closeLater(RedisProcess.start());
     Rows rows =
         start(
             "kills_redis",
@@ -122,16 +122,16 @@ class GatewayKillsIT {
     assertThat(rows.count("SELECT COUNT(*) FROM idempotency_record")).isZero();
 
     Api api = new Api(gateways.get(0), API_KEY);
-    CompletableFuture<Answer> running = hold(api, "again", "outage");
+    CompletableFuture<Answer> running = startBlockedRequest(api, "again", "outage");
     redis.kill();
-    watched.release("outage");
+    stub.release("outage");
     assertThat(running.join().summary()).isEqualTo("503 answer-not-stored");
     assertThat(api.post("/gateway/again/refused", "").key("new").send().summary())
         .isEqualTo("503 idempotency-unavailable");
     redis.restart();
-    assertThat(untilSettled("again/outage", "outage", 0).replayed()).isTrue();
-    assertThat(watched.seen("outage")).hasSize(1);
-    assertThat(watched.seen("refused")).isEmpty();
+    assertThat(sendUntilFinal("again/outage", "outage", 0).replayed()).isTrue();
+    assertThat(stub.seen("outage")).hasSize(1);
+    assertThat(stub.seen("refused")).isEmpty();
   }
 
   private Rows start(String name, UnaryOperator<ServerSetup> store) {
@@ -140,15 +140,15 @@ class GatewayKillsIT {
     gateways =
         Stream.of("-a", "-b")
             .map(
-                end ->
-                    ServerSetup.postgres(name + end, TestArchive.product(), database)
-                        .with(routes + "bookings.url", bookings.toString())
+                suffix ->
+                    ServerSetup.postgres(name + suffix, TestArchive.product(), database)
+                        .with(routes + "bookings.url", bookingsUrl.toString())
                         .with(routes + "bookings.delivery", "at-most-once")
-                        .with(routes + "once.url", watched.url("/api"))
+                        .with(routes + "once.url", stub.url("/api"))
                         .with(routes + "once.delivery", "at-most-once")
-                        .with(routes + "again.url", watched.url("/api"))
+                        .with(routes + "again.url", stub.url("/api"))
                         .with("justonce.idempotency.lease", "PT5S"))
-            .map(setup -> keep(bed.launch(store.apply(setup))))
+            .map(setup -> closeLater(bed.launch(store.apply(setup))))
             .toList();
     gateways.forEach(AppServer::awaitReady);
     ApiKeys.add(database.rows(), API_KEY, "acme", "gateway");
@@ -159,90 +159,95 @@ class GatewayKillsIT {
     killUnderTraffic(1);
     gateways.get(1).restart();
     killUnderTraffic(0);
-    // the last one that lives comes first
+    // Put the surviving gateway first.
     gateways = List.of(gateways.get(1), gateways.get(0));
 
-    Map<String, List<JsonObject>> booked = booked();
-    assertThat(booked.values()).as("no guest is booked twice").allMatch(his -> his.size() == 1);
-    assertThat(told.keySet()).containsAll(booked.keySet());
-    told.forEach(
+    Map<String, List<JsonObject>> bookingsByGuest = bookingsByGuest();
+    assertThat(bookingsByGuest.values())
+        .as("no guest is booked twice")
+        .allMatch(bookings -> bookings.size() == 1);
+    assertThat(outcomes.keySet()).containsAll(bookingsByGuest.keySet());
+    outcomes.forEach(
         (guest, outcome) -> {
           if (outcome.kind() == DONE) {
-            assertThat(booked.get(guest)).containsExactly(json(outcome.text()).asJsonObject());
+            assertThat(bookingsByGuest.get(guest))
+                .containsExactly(json(outcome.text()).asJsonObject());
           }
         });
     List<String> unknown =
-        told.keySet().stream().filter(guest -> told.get(guest).kind() != DONE).toList();
+        outcomes.keySet().stream().filter(guest -> outcomes.get(guest).kind() != DONE).toList();
     assertThat(unknown).as("only what ran at a kill").hasSizeLessThanOrEqualTo(2 * CLIENTS);
     System.out.printf(
         "%d guests, %d booked, none twice; %d were told effect-unknown, of whom %d are booked%n",
-        told.size(),
-        booked.size(),
+        outcomes.size(),
+        bookingsByGuest.size(),
         unknown.size(),
-        unknown.stream().filter(booked::containsKey).count());
+        unknown.stream().filter(bookingsByGuest::containsKey).count());
   }
 
-  /** Two requests are surely with their service at the kill, one on each kind of route. */
+  /** Kills a gateway while the service holds one at-most-once and one at-least-once request. */
   private void killUnderTraffic(int victim) {
-    AtomicBoolean enough = new AtomicBoolean();
+    AtomicBoolean stop = new AtomicBoolean();
     List<Future<Integer>> clients =
-        IntStream.range(0, CLIENTS)
-            .mapToObj(i -> rivals.start(() -> bookUntil(enough, i)))
-            .toList();
+        IntStream.range(0, CLIENTS).mapToObj(i -> threads.start(() -> bookUntil(stop, i))).toList();
     awaitMoreGuests();
-    String once = "once-" + victim;
-    String again = "again-" + victim;
+    String atMostOnceId = "once-" + victim;
+    String atLeastOnceId = "again-" + victim;
     Api api = new Api(gateways.get(victim), API_KEY);
-    List<CompletableFuture<Answer>> cutOff =
-        List.of(hold(api, "once", once), hold(api, "again", again));
+    List<CompletableFuture<Answer>> interrupted =
+        List.of(
+            startBlockedRequest(api, "once", atMostOnceId),
+            startBlockedRequest(api, "again", atLeastOnceId));
 
     gateways.get(victim).kill();
 
     awaitMoreGuests();
-    enough.set(true);
+    stop.set(true);
     clients.forEach(Rivals::result);
-    await().until(() -> cutOff.stream().allMatch(CompletableFuture::isCompletedExceptionally));
-    assertThat(untilSettled("once/" + once, once, 0).kind()).isEqualTo(Outcome.Kind.UNKNOWN);
-    assertThat(watched.seen(once)).hasSize(1);
-    assertThat(untilSettled("again/" + again, again, 0).kind()).isEqualTo(DONE);
-    assertThat(watched.seen(again).stream().map(seen -> seen.header("Idempotency-Key")).toList())
+    await().until(() -> interrupted.stream().allMatch(CompletableFuture::isCompletedExceptionally));
+    assertThat(sendUntilFinal("once/" + atMostOnceId, atMostOnceId, 0).kind())
+        .isEqualTo(Outcome.Kind.UNKNOWN);
+    assertThat(stub.seen(atMostOnceId)).hasSize(1);
+    assertThat(sendUntilFinal("again/" + atLeastOnceId, atLeastOnceId, 0).kind()).isEqualTo(DONE);
+    assertThat(
+            stub.seen(atLeastOnceId).stream().map(seen -> seen.header("Idempotency-Key")).toList())
         .hasSize(2)
         .satisfies(keys -> assertThat(keys.get(1)).isEqualTo(keys.get(0)));
   }
 
-  private CompletableFuture<Answer> hold(Api api, String route, String id) {
-    CompletableFuture<Answer> answer =
+  private CompletableFuture<Answer> startBlockedRequest(Api api, String route, String id) {
+    CompletableFuture<Answer> response =
         api.post("/gateway/" + route + "/" + id, id)
             .key(id)
             .header("X-Do", "wait " + id)
             .sendAsync();
-    await().until(() -> watched.seen(id).size() == 1);
-    return answer;
+    await().until(() -> stub.seen(id).size() == 1);
+    return response;
   }
 
   private void awaitMoreGuests() {
-    int before = told.size();
-    await().atMost(PATIENCE).until(() -> told.size() >= before + BETWEEN_BLOWS);
+    int before = outcomes.size();
+    await().atMost(TIMEOUT).until(() -> outcomes.size() >= before + BOOKINGS_PER_PHASE);
   }
 
-  /** Each guest is sent twice, as by a client that has lost the first answer. */
-  private int bookUntil(AtomicBoolean enough, int gateway) {
+  /** Sends each booking twice, like a client that has lost the first response. */
+  private int bookUntil(AtomicBoolean stop, int gateway) {
     int guests = 0;
-    for (; !enough.get(); guests++) {
+    for (; !stop.get(); guests++) {
       String guest = UUID.randomUUID().toString();
-      Outcome first = untilSettled("bookings/", guest, gateway);
-      Outcome second = untilSettled("bookings/", guest, gateway + 1);
+      Outcome first = sendUntilFinal("bookings/", guest, gateway);
+      Outcome second = sendUntilFinal("bookings/", guest, gateway + 1);
       if (first.kind() == DONE) {
         assertThat(second.text()).isEqualTo(first.text());
       }
-      told.put(guest, second);
+      outcomes.put(guest, second);
     }
     return guests;
   }
 
-  /** Goes from one gateway to the other, as behind a load balancer. The key is the body too. */
-  private Outcome untilSettled(String path, String key, int firstGateway) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+  /** Alternates between the gateways, like a load balancer. The key also serves as the body. */
+  private Outcome sendUntilFinal(String path, String key, int firstGateway) {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     for (int gateway = firstGateway; ; gateway++) {
       AppServer server = gateways.get(gateway % 2);
       if (server.hasEnded()) {
@@ -260,12 +265,12 @@ class GatewayKillsIT {
         return outcome;
       }
       assertThat(outcome.kind()).as(outcome.toString()).isNotEqualTo(Outcome.Kind.REFUSED);
-      assertThat(System.nanoTime() - end).as("gave up: " + outcome).isNegative();
+      assertThat(System.nanoTime() - deadline).as("gave up: " + outcome).isNegative();
     }
   }
 
-  private Map<String, List<JsonObject>> booked() {
-    Outcome all = JustonceClient.create().send(HttpRequest.newBuilder(bookings).build());
+  private Map<String, List<JsonObject>> bookingsByGuest() {
+    Outcome all = JustonceClient.create().send(HttpRequest.newBuilder(bookingsUrl).build());
     return json(all.text()).asJsonArray().getValuesAs(JsonObject.class).stream()
         .collect(Collectors.groupingBy(booking -> booking.getString("guest")));
   }
@@ -276,8 +281,8 @@ class GatewayKillsIT {
     }
   }
 
-  private <T extends AutoCloseable> T keep(T resource) {
-    opened.push(resource);
+  private <T extends AutoCloseable> T closeLater(T resource) {
+    resources.push(resource);
     return resource;
   }
 }

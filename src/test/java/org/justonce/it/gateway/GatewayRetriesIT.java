@@ -22,7 +22,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Which request is a retry, and what it gets when the service may have acted. */
+/** Tests how the gateway recognizes a retry, and how it responds when the effect is unknown. */
 @ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class GatewayRetriesIT {
@@ -36,36 +36,36 @@ class GatewayRetriesIT {
     this.service = bed.gateway().service();
   }
 
-  private Call keyed(String route, String body) {
+  private Call postWithKey(String route, String body) {
     return site.as(GatewayGrounds.ACME).post("/gateway/" + route + "/" + id, body).key(id);
   }
 
-  private Answer answered(String route, int status) {
-    return keyed(route, "{}").header("X-Do", "status " + status).send();
+  private Answer sendForStatus(String route, int status) {
+    return postWithKey(route, "{}").header("X-Do", "status " + status).send();
   }
 
   @ParameterizedTest
   @CsvSource({"once, 500", "once, 503", "once, 524", "once, 408", "tuned, 500", "tuned, 429"})
   void atMostOnceNeverRunsAgainAfterAnError(String route, int status) {
-    Answer first = answered(route, status);
+    Answer first = sendForStatus(route, status);
 
     assertThat(first.status()).isEqualTo(status);
     assertThat(first.header("Justonce-Effect")).contains("unknown");
-    assertThat(answered(route, 201).summary()).isEqualTo("503 effect-unknown");
+    assertThat(sendForStatus(route, 201).summary()).isEqualTo("503 effect-unknown");
     assertThat(service.seen(id)).hasSize(1);
   }
 
   @ParameterizedTest
   @CsvSource({"once, 401", "once, 429", "tuned, 503"})
   void aHarmlessStatusFreesTheKey(String route, int status) {
-    assertThat(answered(route, status).header("Justonce-Effect")).isEmpty();
-    assertThat(keyed(route, "[]").send().status()).isEqualTo(201);
+    assertThat(sendForStatus(route, status).header("Justonce-Effect")).isEmpty();
+    assertThat(postWithKey(route, "[]").send().status()).isEqualTo(201);
   }
 
   @ParameterizedTest
   @CsvSource({"504, 409", "500, 422", "503, 404"})
-  void aRejectionAfterAnErrorIsNotStoredAndTheClientKeepsItsDoubt(int error, int rejection) {
-    answered("shop", error);
+  void aRejectionAfterAnErrorIsNotStoredAndTheOutcomeStaysUnknown(int error, int rejection) {
+    sendForStatus("shop", error);
 
     Outcome outcome =
         JustonceClient.builder()
@@ -81,28 +81,30 @@ class GatewayRetriesIT {
                 id);
 
     assertThat(outcome.kind()).isEqualTo(Outcome.Kind.UNKNOWN);
-    assertThat(keyed("shop", "{}").header("Prefer", "wait=30").send().status()).isEqualTo(201);
+    assertThat(postWithKey("shop", "{}").header("Prefer", "wait=30").send().status())
+        .isEqualTo(201);
   }
 
   @Test
-  void jsonThatIsEncodedAnewIsTheSameRequestBeforeAndAfterItsResponse() {
-    keyed("shop", "{\"a\":1,\"b\":2}").header("X-Do", "drop").send();
+  void reserializedJsonIsTheSameRequestBeforeAndAfterItsResponse() {
+    postWithKey("shop", "{\"a\":1,\"b\":2}").header("X-Do", "drop").send();
 
-    assertThat(keyed("shop", "{\"b\":2,\"a\":1}").send().status()).isEqualTo(201);
-    assertThat(keyed("shop", "{ \"a\":1, \"b\":2 }").send().isReplay()).isTrue();
+    assertThat(postWithKey("shop", "{\"b\":2,\"a\":1}").send().status()).isEqualTo(201);
+    assertThat(postWithKey("shop", "{ \"a\":1, \"b\":2 }").send().isReplay()).isTrue();
     assertThat(site.acme().post(Api.ORDERS, "{}").key(id).send().summary())
         .isEqualTo("409 idempotency-key-reused");
   }
 
   @Test
-  void aHeaderThatTheRouteNamesTellsRequestsApartAndItsCookiesAreReplayed() {
-    keyed("tuned", "{}").header("X-Account", "a").send();
+  void aRouteCanFingerprintHeadersAndReplayCookies() {
+    postWithKey("tuned", "{}").header("X-Account", "a").send();
 
     assertThat(
-            Stream.of(keyed("tuned", "{}").header("X-Account", "b"), keyed("tuned", "{}"))
+            Stream.of(
+                    postWithKey("tuned", "{}").header("X-Account", "b"), postWithKey("tuned", "{}"))
                 .map(call -> call.send().summary()))
         .containsOnly("409 idempotency-key-reused");
-    assertThat(keyed("tuned", "{}").header("x-account", "a").send().headers("Set-Cookie"))
+    assertThat(postWithKey("tuned", "{}").header("x-account", "a").send().headers("Set-Cookie"))
         .containsExactly("a=1", "b=2");
     assertThat(service.seen(id)).hasSize(1);
   }
@@ -111,24 +113,25 @@ class GatewayRetriesIT {
   void theFirstCallerGetsAResponseThatIsTooLargeToStore() {
     int bytes = 3 * GatewayGrounds.MOST_BYTES;
 
-    assertThat(keyed("shop", "{}").header("X-Do", "stream " + bytes).send().body()).hasSize(bytes);
-    assertThat(keyed("shop", "{}").send().summary()).isEqualTo("502 service-answer-lost");
+    assertThat(postWithKey("shop", "{}").header("X-Do", "stream " + bytes).send().body())
+        .hasSize(bytes);
+    assertThat(postWithKey("shop", "{}").send().summary()).isEqualTo("502 service-answer-lost");
     assertThat(service.seen(id)).hasSize(1);
   }
 
   @Test
   void anOpenPathNeedsNoLoginAndReplaysOnlyForTheSameCredentials() {
     String path = "/gateway/own/login/" + id;
-    Api anybody = site.as(null);
+    Api anonymous = site.as(null);
 
-    assertThat(anybody.post(path, "{}").key(id).header("Justonce-Client", "bob").send().status())
+    assertThat(anonymous.post(path, "{}").key(id).header("Justonce-Client", "bob").send().status())
         .isEqualTo(201);
-    assertThat(anybody.post(path, "{}").key(id).send().isReplay()).isTrue();
+    assertThat(anonymous.post(path, "{}").key(id).send().isReplay()).isTrue();
     assertThat(site.as("bob.1").post(path, "{}").key(id).send().status()).isEqualTo(409);
-    assertThat(anybody.post(path, "{}").key(id).header("X-Api-Key", "b").send().status())
+    assertThat(anonymous.post(path, "{}").key(id).header("X-Api-Key", "b").send().status())
         .isEqualTo(409);
-    assertThat(anybody.get(path).send().status()).isEqualTo(401);
-    assertThat(anybody.post("/gateway/own/logins/" + id, "{}").send().status()).isEqualTo(401);
+    assertThat(anonymous.get(path).send().status()).isEqualTo(401);
+    assertThat(anonymous.post("/gateway/own/logins/" + id, "{}").send().status()).isEqualTo(401);
     assertThat(service.seen(id))
         .singleElement()
         .returns(null, seen -> seen.header("Justonce-Client"));
@@ -142,7 +145,7 @@ class GatewayRetriesIT {
   }
 
   @Test
-  void aKeyThatTheLastReleaseHasStoredByItsBytesStillMatches() {
+  void aByteFingerprintFromThePreviousReleaseStillMatches() {
     Api acme = site.as(GatewayGrounds.ACME);
     acme.post("/gateway/tuned/released", "{ }").key(id).send();
     site.rows()

@@ -45,7 +45,7 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** What the gateway needs of its server: streams, paths as they are sent, and time to finish. */
+/** Tests the server-dependent parts of the gateway: streaming, raw paths and graceful shutdown. */
 @Tag("proof")
 @Tag("not-per-server")
 @OwnServers
@@ -54,8 +54,8 @@ import org.justonce.it.rig.TestBedExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class StreamsContract {
 
-  private static final String KEY = "key-for-streams";
-  private static final String FIRST = "data: 1\n\n";
+  private static final String API_KEY = "key-for-streams";
+  private static final String FIRST_EVENT = "data: 1\n\n";
 
   private final BackService service = new BackService();
   private final BrokerProcess broker;
@@ -63,7 +63,7 @@ abstract class StreamsContract {
   private String id;
   final Site site;
 
-  StreamsContract(TestBed bed, ServerKind kind, UnaryOperator<ServerSetup> more) {
+  StreamsContract(TestBed bed, ServerKind kind, UnaryOperator<ServerSetup> customizer) {
     String name = "streams_" + kind.name().toLowerCase(Locale.ROOT);
     PostgresDatabase database = bed.postgres().create(name);
     ServerSetup setup =
@@ -75,15 +75,15 @@ abstract class StreamsContract {
     site =
         new Site(
             bed.launch(
-                more.apply(
+                customizer.apply(
                     setup
                         .withBroker("remote")
                         .with("justonce.broker.port", String.valueOf(broker.port()))),
                 kind),
             database.rows());
     site.server().awaitReady();
-    ApiKeys.add(site.rows(), KEY, "acme", "gateway");
-    api = site.as(KEY);
+    ApiKeys.add(site.rows(), API_KEY, "acme", "gateway");
+    api = site.as(API_KEY);
   }
 
   @BeforeEach
@@ -93,7 +93,7 @@ abstract class StreamsContract {
   }
 
   @AfterEach
-  void letTheServiceGoOn() {
+  void unblockService() {
     service.release(id);
   }
 
@@ -108,8 +108,8 @@ abstract class StreamsContract {
     return "/gateway/shop/" + id;
   }
 
-  /** Behind what the service sends before it waits. */
-  private InputStream listen(String method, String kind, HttpClient.Version version)
+  /** Opens a response, and consumes the chunk that the service sends before it blocks. */
+  private InputStream openStream(String method, String kind, HttpClient.Version version)
       throws IOException, InterruptedException {
     InputStream events =
         HttpClient.newBuilder()
@@ -119,35 +119,37 @@ abstract class StreamsContract {
                 HttpRequest.newBuilder(site.server().uri(path()))
                     .method(method, HttpRequest.BodyPublishers.noBody())
                     .timeout(Duration.ofMinutes(1))
-                    .header("Authorization", "Bearer " + KEY)
+                    .header("Authorization", "Bearer " + API_KEY)
                     .header("Idempotency-Key", id)
                     .header("X-Do", kind + " " + id)
                     .build(),
                 HttpResponse.BodyHandlers.ofInputStream())
             .body();
-    assertThat(events.readNBytes(firstOf(kind).length())).asString(UTF_8).isEqualTo(firstOf(kind));
+    assertThat(events.readNBytes(firstChunk(kind).length()))
+        .asString(UTF_8)
+        .isEqualTo(firstChunk(kind));
     return events;
   }
 
-  private static String firstOf(String kind) {
-    return kind.equals("late") ? "" : FIRST;
+  private static String firstChunk(String kind) {
+    return kind.equals("late") ? "" : FIRST_EVENT;
   }
 
   @ParameterizedTest
   @Timeout(90)
   @ValueSource(strings = {"events", "json", "sized", "late"})
-  void aSlowResponseComesLiveAndIsReplayedFromItsLastByteOn(String kind) throws Exception {
-    try (InputStream read = listen("GET", kind, HttpClient.Version.HTTP_1_1);
-        InputStream keyed = listen("POST", kind, HttpClient.Version.HTTP_1_1)) {
+  void aSlowResponseIsStreamedAndIsReplayableAsSoonAsItEnds(String kind) throws Exception {
+    try (InputStream read = openStream("GET", kind, HttpClient.Version.HTTP_1_1);
+        InputStream keyed = openStream("POST", kind, HttpClient.Version.HTTP_1_1)) {
       assertThat(api.post(path()).key(id).send().summary())
           .isEqualTo("409 idempotency-request-in-progress");
       service.release(id);
       assertThat(keyed).hasContent("data: 2\n\n");
 
-      Answer again = api.post(path()).key(id).send();
+      Answer retry = api.post(path()).key(id).send();
 
-      assertThat(again.isReplay()).isTrue();
-      assertThat(again.text()).isEqualTo(firstOf(kind) + "data: 2\n\n");
+      assertThat(retry.isReplay()).isTrue();
+      assertThat(retry.text()).isEqualTo(firstChunk(kind) + "data: 2\n\n");
       assertThat(read).hasContent("data: 2\n\n");
       assertThat(service.seen(id)).hasSize(2);
     }
@@ -156,8 +158,8 @@ abstract class StreamsContract {
   @ParameterizedTest
   @Timeout(90)
   @ValueSource(strings = {"events", "sized"})
-  void aResponseThatLostItsKeyDoesNotLookWhole(String kind) throws Exception {
-    try (InputStream keyed = listen("POST", kind, HttpClient.Version.HTTP_1_1)) {
+  void aStreamWhoseKeyWasTakenOverIsAborted(String kind) throws Exception {
+    try (InputStream keyed = openStream("POST", kind, HttpClient.Version.HTTP_1_1)) {
       site.rows()
           .run("UPDATE idempotency_record SET owner = 'other' WHERE idempotency_key = ?", id);
       service.release(id);
@@ -170,7 +172,7 @@ abstract class StreamsContract {
   @Timeout(90)
   @ValueSource(strings = {"broken-json", "broken-sized"})
   void aKeyWhoseStreamBrokeOffNeverRunsAgain(String kind) throws Exception {
-    try (InputStream keyed = listen("POST", kind, HttpClient.Version.HTTP_1_1)) {
+    try (InputStream keyed = openStream("POST", kind, HttpClient.Version.HTTP_1_1)) {
       service.release(id);
 
       assertThatThrownBy(keyed::readAllBytes).isInstanceOf(IOException.class);
@@ -183,18 +185,18 @@ abstract class StreamsContract {
   @ValueSource(ints = {0, 10, 200_000})
   void aQuickResponseInChunksIsReplayedAtOnce(int bytes) {
     Answer first = api.post(path()).key(id).header("X-Do", "stream " + bytes).send();
-    Answer again = api.post(path()).key(id).send();
+    Answer retry = api.post(path()).key(id).send();
 
-    assertThat(List.of(first, again)).extracting(Answer::isReplay).containsExactly(false, true);
-    assertThat(again.body()).hasSize(bytes).isEqualTo(first.body());
-    assertThat(again.header("X-Booking")).isEqualTo(first.header("X-Booking"));
+    assertThat(List.of(first, retry)).extracting(Answer::isReplay).containsExactly(false, true);
+    assertThat(retry.body()).hasSize(bytes).isEqualTo(first.body());
+    assertThat(retry.header("X-Booking")).isEqualTo(first.header("X-Booking"));
   }
 
   @ParameterizedTest
   @Timeout(90)
   @EnumSource(HttpClient.Version.class)
-  void aStreamThatBreaksOffDoesNotLookWhole(HttpClient.Version version) throws Exception {
-    try (InputStream events = listen("GET", "broken-events", version)) {
+  void aBrokenStreamAbortsTheCallersConnection(HttpClient.Version version) throws Exception {
+    try (InputStream events = openStream("GET", "broken-events", version)) {
       service.release(id);
 
       assertThatThrownBy(events::readAllBytes).isInstanceOf(IOException.class);
@@ -203,9 +205,9 @@ abstract class StreamsContract {
   }
 
   @Test
-  void streamsHaveALimitAndHoldUpNothingElse() throws Exception {
-    try (InputStream one = listen("GET", "events", HttpClient.Version.HTTP_1_1);
-        InputStream other = listen("GET", "events", HttpClient.Version.HTTP_1_1)) {
+  void streamsAreLimitedAndDoNotBlockOtherRequests() throws Exception {
+    try (InputStream one = openStream("GET", "events", HttpClient.Version.HTTP_1_1);
+        InputStream other = openStream("GET", "events", HttpClient.Version.HTTP_1_1)) {
       assertThat(api.get(path()).header("X-Do", "events " + id).send().summary())
           .isEqualTo("503 overloaded");
       assertThat(api.get(path()).header("X-Do", "json " + id).send().summary())
@@ -215,7 +217,7 @@ abstract class StreamsContract {
           .hasSize(2_000_000);
       assertThat(site.acme().get(Api.ORDERS).send().status()).isEqualTo(200);
 
-      try (InputStream write = listen("POST", "json", HttpClient.Version.HTTP_1_1)) {
+      try (InputStream write = openStream("POST", "json", HttpClient.Version.HTTP_1_1)) {
         service.release(id);
         assertThat(write).hasContent("data: 2\n\n");
       }
@@ -225,31 +227,33 @@ abstract class StreamsContract {
   }
 
   @Test
-  void eventsForAKeyComeLiveAndAreReplayedWholeToACallerThatLeft() throws Exception {
-    listen("POST", "events", HttpClient.Version.HTTP_1_1).close();
+  void anEventStreamIsReplayedInFullAfterTheCallerDisconnected() throws Exception {
+    openStream("POST", "events", HttpClient.Version.HTTP_1_1).close();
     service.release(id);
 
     assertThat(api.post(path()).key(id).header("Prefer", "wait=30").send().text())
-        .isEqualTo(FIRST + "data: 2\n\n");
+        .isEqualTo(FIRST_EVENT + "data: 2\n\n");
     assertThat(service.seen(id)).hasSize(1);
   }
 
   @Test
-  void anEncodedSlashReachesTheServiceAndLeadsNowhereElse() {
+  void anEncodedSlashIsForwardedButAllowsNoPathTraversal() {
     assertThat(api.get(path() + "/2026%2F17").send().status()).isEqualTo(201);
-    for (String way :
+    for (String traversal :
         List.of(
             "/..%2Fa",
             "/..%2F..%2F..%2Fapi/v1/admin/orders",
             "%2F%2E%2E%2F%2E%2E%2F%2E%2E%2FWEB-INF/web.xml")) {
-      assertThat(site.as(Api.OPERATOR).get(path() + way).send().status()).as(way).isIn(400, 404);
+      assertThat(site.as(Api.OPERATOR).get(path() + traversal).send().status())
+          .as(traversal)
+          .isIn(400, 404);
     }
     assertThat(service.seen(id))
         .extracting(BackService.Seen::target)
         .containsExactly("/api/" + id + "/2026%2F17");
   }
 
-  /** Last, since it ends the server. */
+  /** Runs last, because it stops the server. */
   @Test
   @Order(Integer.MAX_VALUE)
   void sigtermLetsARunningRequestFinish() {

@@ -15,16 +15,16 @@ import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
 
-/** With a heap of 256 MB. */
+/** Runs the streaming tests on Open Liberty with a heap of only 256 MB. */
 class StreamsOnLibertyIT extends StreamsContract {
 
   private static final int EXPRESS_PORT = Ports.free();
 
   StreamsOnLibertyIT(TestBed bed) {
-    super(bed, ServerKind.LIBERTY, StreamsOnLibertyIT::beforeExpress);
+    super(bed, ServerKind.LIBERTY, StreamsOnLibertyIT::withExpressRoute);
   }
 
-  private static ServerSetup beforeExpress(ServerSetup setup) {
+  private static ServerSetup withExpressRoute(ServerSetup setup) {
     String route = "justonce.gateway.routes.express.";
     String url = "http://127.0.0.1:" + EXPRESS_PORT + "/api";
     return setup
@@ -38,7 +38,7 @@ class StreamsOnLibertyIT extends StreamsContract {
   }
 
   @Test
-  void whatWorksAgainstExpressWorksThroughTheGateway(@TempDir Path folder)
+  void anExpressServiceBehavesTheSameThroughTheGateway(@TempDir Path folder)
       throws IOException, InterruptedException {
     for (String file : List.of("package.json", "service.js", "differential.js")) {
       Files.copy(Path.of("src/test/resources/express", file), folder.resolve(file));

@@ -1,2 +1,2 @@
-/** The gateway in front of another service. */
+/** Integration tests of the gateway in front of another HTTP service. */
 package org.justonce.it.gateway;

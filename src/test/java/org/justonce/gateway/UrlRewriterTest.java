@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.idempotency.StoredAnswer;
 
-class AddressesTest {
+class UrlRewriterTest {
 
   @ParameterizedTest
   @CsvSource(
@@ -31,11 +31,12 @@ class AddressesTest {
           /api | Set-Cookie         | a=/api; Domain=shop; Path=/api/cart     | a=/api; Path=/gateway/s/cart
           ''   | Set-Cookie         | a=1; Path=/; Secure                     | a=1; Path=/; Secure
           """)
-  void onlyAddressesBelowTheRouteChange(String base, String header, String sent, String seen) {
+  void onlyUrlsBelowTheRouteAreRewritten(
+      String base, String header, String value, String expected) {
     assertThat(
             new UrlRewriter(URI.create("http://shop" + base), "https://front", "/gateway/s")
-                .rewrite(new StoredAnswer.Header(header, sent))
+                .rewrite(new StoredAnswer.Header(header, value))
                 .value())
-        .isEqualTo(seen);
+        .isEqualTo(expected);
   }
 }

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a shop's import would get of a file, as short lines. */
-final class Reading implements RowConsumer {
+/** Reads a table file, and collects its rows, problems and warnings as strings for assertions. */
+final class ReadResult implements RowConsumer {
 
   static final List<Column> COLUMNS =
       List.of(
@@ -21,7 +21,7 @@ final class Reading implements RowConsumer {
   final List<String> warnings = new ArrayList<>();
   TableSummary table;
 
-  static Reading of(byte[] content) {
+  static ReadResult of(byte[] content) {
     try {
       Path file = Files.createTempFile("table", ".upload");
       try {
@@ -35,14 +35,14 @@ final class Reading implements RowConsumer {
     }
   }
 
-  static Reading of(Path file) throws IOException {
-    Reading reading = new Reading();
+  static ReadResult of(Path file) throws IOException {
+    ReadResult result = new ReadResult();
     try {
-      reading.table = TableReader.read(file, TableChoices.NONE, COLUMNS, reading);
+      result.table = TableReader.read(file, TableChoices.NONE, COLUMNS, result);
     } catch (TableException e) {
-      reading.reject(e.problem());
+      result.reject(e.problem());
     }
-    return reading;
+    return result;
   }
 
   @Override

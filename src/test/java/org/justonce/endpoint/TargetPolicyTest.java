@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Judges addresses and texts only: nothing here opens a connection. */
-class TargetsTest {
+/** Tests which webhook URLs and addresses are permitted. No test opens a connection. */
+class TargetPolicyTest {
 
   private final TargetPolicy strict = new TargetPolicy(List.of());
 
@@ -61,7 +61,7 @@ class TargetsTest {
         "fec0::1",
         "ff02::1"
       })
-  void anAddressThatIsNotPublicIsRefusedHoweverItIsSpelt(String text) {
+  void aNonPublicAddressIsRejectedInAnyNotation(String text) {
     assertThat(strict.permits(address(text), true)).isFalse();
     String host = text.contains(":") ? "[" + text + "]" : text;
     assertThat(strict.validateUrl("https://" + host + "/events"))
@@ -70,9 +70,9 @@ class TargetsTest {
         .contains("private");
   }
 
-  /** Java turns such a text into an IPv4 address, but a resolver can give the bytes. */
+  /** Java parses a mapped literal as IPv4, but a resolver can return the 16 bytes. */
   @Test
-  void anIpv4AddressInsideAnIpv6ObjectIsJudgedAsWhatItIs() throws UnknownHostException {
+  void anIpv4MappedAddressIsCheckedAsIpv4() throws UnknownHostException {
     byte[] bytes = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1, 10, 0, 0, 1};
     InetAddress mapped = Inet6Address.getByAddress(null, bytes, 0);
     assertThat(strict.permits(mapped, true)).isFalse();
@@ -93,13 +93,13 @@ class TargetsTest {
         "2a00::1",
         "64:ff9b::11.0.0.1"
       })
-  void aPublicAddressIsPermittedWithTlsAlone(String text) {
+  void aPublicAddressIsPermittedOnlyWithTls(String text) {
     assertThat(strict.permits(address(text), true)).isTrue();
     assertThat(strict.permits(address(text), false)).isFalse();
   }
 
   @Test
-  void aSettingOpensWhatItNamesAndPlainHttpToLoopbackAlone() {
+  void allowedNetworksArePermittedButPlainHttpOnlyToLoopback() {
     TargetPolicy targets =
         new TargetPolicy(TargetPolicy.networks("10.1.0.0/17", "fd00::/8", "127.0.0.1"));
     assertThat(
@@ -135,7 +135,7 @@ class TargetsTest {
         "https://127.1/",
         "https://[fe80::1%25eth0]/"
       })
-  void aUrlThatCannotOrMustNotBeCalledIsRefused(String url) {
+  void aMalformedOrForbiddenUrlIsRejected(String url) {
     assertThat(strict.validateUrl(url)).isPresent();
   }
 
@@ -147,7 +147,7 @@ class TargetsTest {
         "https://11.0.0.1/",
         "https://[2a00::1]/"
       })
-  void aUsualUrlIsTaken(String url) {
+  void anOrdinaryUrlIsAccepted(String url) {
     assertThat(strict.validateUrl(url)).isEmpty();
   }
 
@@ -163,7 +163,7 @@ class TargetsTest {
         "::/129",
         "1:2"
       })
-  void aSettingThatIsNoRangeIsRefused(String text) {
+  void aMalformedNetworkIsRejected(String text) {
     assertThatThrownBy(() -> Network.parse(text)).isInstanceOf(IllegalArgumentException.class);
   }
 }

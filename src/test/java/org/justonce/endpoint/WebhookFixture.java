@@ -1,0 +1,142 @@
+package org.justonce.endpoint;
+
+import java.net.URL;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import org.justonce.application.TenantScope;
+import org.justonce.messaging.WaitingEvent;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.SqlChange;
+import org.justonce.platform.SqlQuery;
+import org.justonce.platform.StoredInstant;
+import org.justonce.platform.TestDatabase;
+
+/** A webhook endpoint with its own tenant in a test database. Each call commits a transaction. */
+final class WebhookFixture {
+
+  static final String URL = "https://shop.example/events";
+
+  final String tenant = "t-" + UUID.randomUUID();
+  final String id;
+
+  private final TestDatabase database;
+
+  WebhookFixture(TestDatabase database, List<String> events) {
+    this.database = database;
+    this.id =
+        commit(db -> new EndpointService(db).create(tenant, new EndpointChange(URL, events, true)))
+            .endpoint()
+            .id();
+  }
+
+  <T> T commit(Function<Database, T> work) {
+    return database.commit(entityManager -> work.apply(new Database(entityManager)));
+  }
+
+  /** Queues an order event for its subscribers, and returns the event's id. */
+  String publish(String order, int sequence) {
+    return publish(tenant, order, sequence, sequence == 1 ? "order.placed" : "order.paid");
+  }
+
+  String publish(String orderTenant, String order, int sequence, String type) {
+    WaitingEvent event =
+        new WaitingEvent(Identifiers.next(), order, sequence, type, order + sequence, null);
+    SqlChange insert = new Subscribers().keeping(orderTenant, event);
+    commit(db -> db.execute(insert.sql(), insert.values().toArray()));
+    return event.id();
+  }
+
+  /** Records the attempts, and claims deliveries like a node with no requests in flight. */
+  List<ClaimedDelivery> recordAndClaim(List<ClaimedDelivery.Result> results) {
+    return recordAndClaim(results, new DeliveryWindow(16, 0, 0));
+  }
+
+  List<ClaimedDelivery> recordAndClaim(
+      List<ClaimedDelivery.Result> results, DeliveryWindow window) {
+    return commit(
+            db ->
+                new DeliveryTurns(db)
+                    .recordAndClaim(id, results, window, DeliveryRulesTest.DEFAULT_RULES))
+        .orElse(List.of());
+  }
+
+  List<ClaimedDelivery> claim() {
+    return recordAndClaim(List.of());
+  }
+
+  static List<ClaimedDelivery.Result> withStatus(List<ClaimedDelivery> sent, int status) {
+    return sent.stream()
+        .map(
+            claim ->
+                new ClaimedDelivery.Result(
+                    claim,
+                    new Attempt(
+                        Identifiers.next(),
+                        claim.delivery().eventId(),
+                        StoredInstant.now(),
+                        5,
+                        status,
+                        "said " + status)))
+        .toList();
+  }
+
+  static List<String> bodies(List<ClaimedDelivery> sent) {
+    return sent.stream().map(claim -> claim.delivery().payload()).toList();
+  }
+
+  Endpoint endpoint() {
+    return commit(db -> new EndpointQueries(db).get(TenantScope.of(tenant), id));
+  }
+
+  Endpoint change(EndpointChange change) {
+    return commit(db -> new EndpointService(db).change(TenantScope.of(tenant), id, change));
+  }
+
+  Delivery delivery(String eventId) {
+    return commit(db -> new DeliveryQueue(db, id).find(eventId)).orElseThrow();
+  }
+
+  boolean hasWork() {
+    return commit(db -> new DeliveryTurns(db).findBacklogs()).stream()
+        .anyMatch(work -> work.endpointId().equals(id) && (work.hasNew() || work.hasRetries()));
+  }
+
+  /** Simulates elapsed time by moving this endpoint's stored timestamps back. */
+  void advanceTime(Duration time) {
+    for (String column : List.of("due_at", "waiting_since", "ended_at")) {
+      shift("webhook_delivery", "endpoint_id", "event_id", column, time);
+    }
+    for (String column : List.of("failing_since", "paused_until", "off_since")) {
+      shift("webhook_endpoint", "id", "id", column, time);
+    }
+  }
+
+  private void shift(String table, String ownerColumn, String key, String column, Duration time) {
+    SqlQuery<Object[]> shiftedTimes =
+        new SqlQuery<>(
+            "SELECT %1$s, %2$s FROM %3$s WHERE %4$s = ? AND %1$s IS NOT NULL"
+                .formatted(column, key, table, ownerColumn),
+            row ->
+                new Object[] {
+                  Timestamps.of(row.getTimestamp(1).toInstant().minus(time)), row.getString(2), id
+                });
+    commit(
+        db ->
+            db.executeBatch(
+                "UPDATE %s SET %s = ? WHERE %s = ? AND %s = ?"
+                    .formatted(table, column, key, ownerColumn),
+                db.read(shiftedTimes, id)));
+  }
+
+  /** Runs the periodic maintenance for this endpoint. */
+  void runUpkeep() {
+    Duration giveUpAfter = DeliveryRulesTest.DEFAULT_RULES.giveUpAfter();
+    boolean hasMore = commit(db -> new Upkeep(db).survey(giveUpAfter)).overdueIds().contains(id);
+    while (hasMore) {
+      hasMore = commit(db -> new Upkeep(db).giveUp(id, giveUpAfter));
+    }
+  }
+}
