@@ -10,10 +10,13 @@ import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.ext.Provider;
 import jakarta.ws.rs.ext.Providers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.KeyHeader;
@@ -22,9 +25,25 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.RequestBody;
 
 /**
- * The way into a protected operation: looks at the fail-fast switch, reads the body and the key,
- * claims it, and lets the operation run or answers in its place. Runs after the application's own
- * filters, since any of them may authenticate or reject the caller.
+ * The API layer: persists an {@link IdempotencyRecord} for each tenant and key, so that a request
+ * takes effect once. A request with a key has one of three outcomes:
+ *
+ * <ul>
+ *   <li><b>Claim.</b> The key is new. A transaction begins, {@link JpaIdempotencyStore} inserts the
+ *       record, and the operation runs in that transaction. {@link AnswerRecorder} then stores the
+ *       response and commits record and effect together, before it sends the first byte. A failure
+ *       rolls both back and frees the key.
+ *   <li><b>Replay.</b> The same request has completed before. It gets the stored response, and the
+ *       operation does not run.
+ *   <li><b>Conflict.</b> The key belongs to a different request, or the first request is still
+ *       running: 409.
+ * </ul>
+ *
+ * <p>An operation that calls another system {@linkplain Idempotent.Hold#LEASED leases} its key
+ * instead: its claim commits before it runs, and ends unless the node renews it.
+ *
+ * <p>The filter runs after the application's own filters, since any of them may authenticate or
+ * reject the caller.
  */
 @Idempotent
 @Provider
@@ -42,7 +61,10 @@ public class IdempotencyFilter implements ContainerRequestFilter {
   @Inject private FailFastSwitch failFast;
   @Inject private Outcomes outcomes;
   @Inject private ProtectedOperations operations;
-  @Inject private Admission admission;
+  @Inject private RecentAnswers cache;
+  @Inject private RunningKeys running;
+  @Inject private WaitingCallers waiting;
+  @Inject private KeyConflicts conflicts;
   @Inject private ProtectedCalls calls;
   @Inject private UnguardedCall unguarded;
   @Inject private KeyHeader keyHeader;
@@ -83,14 +105,83 @@ public class IdempotencyFilter implements ContainerRequestFilter {
     CallContext.current().tenant(key.tenant()).key(key.key());
     String path = rawPath();
     Fingerprint fingerprint = fingerprint(context, path);
-    admission
-        .admit(
-            request,
-            operation,
-            operations.claim(operation, key, fingerprint, context.getMethod(), path))
-        .ifPresent(answer -> replay(context, answer));
+    KeyClaim claim = operations.claim(operation, key, fingerprint, context.getMethod(), path);
+    try (Patience patience = waiting.patience(request)) {
+      claimOrReplay(context, operation, claim, patience);
+    } catch (ProblemException e) {
+      conflicts.report(claim, e);
+      throw e;
+    }
   }
 
+  /**
+   * Asks the cheapest source first: cached responses, the requests that run on this node, then the
+   * database. It asks again after waiting for a concurrent request, if the caller has sent {@code
+   * Prefer: wait}.
+   *
+   * @throws ProblemException 409 for a conflict; 410 for a key that is known to have expired; 503
+   *     when the node is overloaded or the key cannot be stored
+   */
+  private void claimOrReplay(
+      ContainerRequestContext context,
+      ProtectedOperation operation,
+      KeyClaim claim,
+      Patience patience) {
+    while (true) {
+      Optional<RecentAnswers.RecentAnswer> cached = cache.find(claim.id());
+      if (cached.isPresent()) {
+        conflicts.requireSameRequest(cached.get().fingerprint(), claim.fingerprint());
+        replay(context, cached.get().answer());
+        return;
+      }
+      Optional<RunningKeys.RunningCall> concurrent = running.enter(claim);
+      if (concurrent.isPresent()) {
+        awaitEnd(concurrent.get(), operation, claim, patience);
+        continue;
+      }
+      ClaimResult result = calls.beginAndClaim(request, operation, claim);
+      if (result instanceof ClaimResult.Claimed) {
+        return;
+      }
+      if (result instanceof ClaimResult.Completed completed) {
+        conflicts.requireSameRequest(completed.fingerprint(), claim.fingerprint());
+        replay(context, completed.answer());
+        return;
+      }
+      if (result instanceof ClaimResult.Expired) {
+        throw IdempotencyProblem.keyExpired();
+      }
+      if (((ClaimResult.Running) result).otherRequest()) {
+        throw conflicts.reused();
+      }
+      if (!patience.pause()) {
+        throw conflicts.inProgress(operation, Duration.ZERO);
+      }
+    }
+  }
+
+  /**
+   * Waits for a request with the same key on this node. It is a conflict only once that request has
+   * won its claim, since it may be a replay itself.
+   */
+  private void awaitEnd(
+      RunningKeys.RunningCall concurrent,
+      ProtectedOperation operation,
+      KeyClaim claim,
+      Patience patience) {
+    if (!running.awaitDecision(concurrent)) {
+      throw conflicts.inProgress(operation, concurrent.elapsed());
+    }
+    if (concurrent.hasEnded()) {
+      return;
+    }
+    conflicts.requireSameRequest(concurrent.fingerprint(), claim.fingerprint());
+    if (!patience.awaitEnd(concurrent)) {
+      throw conflicts.inProgress(operation, concurrent.elapsed());
+    }
+  }
+
+  /** Hashes method, path, query and body. A retry may choose a new multipart boundary. */
   private Fingerprint fingerprint(ContainerRequestContext context, String path) {
     byte[] received = RequestBody.received(context);
     String query = request.getQueryString();
@@ -108,7 +199,9 @@ public class IdempotencyFilter implements ContainerRequestFilter {
     context.abortWith(answer.replay());
   }
 
-  /** Of the URL: a server may leave {@code ;jsessionid=} out of the URI. */
+  /**
+   * Takes the path from the URL, because a server may leave {@code ;jsessionid=} out of the URI.
+   */
   private String rawPath() {
     String url = request.getRequestURL().toString();
     return url.substring(url.indexOf('/', url.indexOf("://") + 3));

@@ -7,21 +7,38 @@ import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
+import jakarta.persistence.Transient;
 import java.io.Serializable;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
+import org.justonce.idempotency.IdempotencyStore.ClaimResult;
+import org.justonce.platform.StoredInstant;
 
-/** What is remembered of a key: which request it belongs to, and that request's answer. */
+/**
+ * The stored state of one idempotency key: which request it belongs to, and that request's
+ * response.
+ *
+ * <p>A request {@linkplain #claimedBy claims} the key with a new record, and {@linkplain #complete
+ * completes} the record with its response. A later request with the same key is {@linkplain
+ * #compare compared} with it.
+ *
+ * <p>The store sets all timestamps by the database's clock, so a record has them only after it was
+ * read.
+ */
 @Entity
 @Table(name = "idempotency_record")
 @IdClass(IdempotencyRecord.Key.class)
 public class IdempotencyRecord {
 
-  /** Whether the answer is known. */
+  /** Whether the response is known. */
   public enum State {
-    /** Claimed. Without a lease, in the transaction of the operation: no other one sees it. */
+    /** The request is running. Other transactions see this state only if the claim is leased. */
     PROCESSING,
-    /** Answered. */
+    /** The response is stored. */
     COMPLETED
   }
 
@@ -36,6 +53,7 @@ public class IdempotencyRecord {
   @Enumerated(EnumType.STRING)
   private State state;
 
+  /** The token of the claim that holds the key; null once the record is completed. */
   private String owner;
 
   @Column(name = "lease_until")
@@ -56,8 +74,119 @@ public class IdempotencyRecord {
   @Column(name = "expires_at")
   private Instant expiresAt;
 
+  /** The database's time when the record was read, by which its lease and retention are judged. */
+  @Transient private Instant readAt;
+
   /** For JPA. */
   protected IdempotencyRecord() {}
+
+  /** Copies the columns that the rules need from a row of {@link RecordRows}. */
+  IdempotencyRecord(ResultSet row) throws SQLException {
+    fingerprint = row.getString("fingerprint");
+    state = State.valueOf(row.getString("state"));
+    owner = row.getString("owner");
+    leaseUntil = StoredInstant.of(row.getTimestamp("lease_until"));
+    expiresAt = StoredInstant.of(row.getTimestamp("expires_at"));
+    status = (Integer) row.getObject("status");
+    headers = row.getString("headers");
+    body = row.getBytes("body");
+    readAt = StoredInstant.of(row.getTimestamp("read_at"));
+  }
+
+  /** Returns the record that gives the key to this claim, if the store can write it. */
+  static IdempotencyRecord claimedBy(KeyClaim claim) {
+    IdempotencyRecord record = new IdempotencyRecord();
+    record.tenant = claim.id().tenant();
+    record.idempotencyKey = claim.id().key();
+    record.fingerprint = claim.fingerprint().value();
+    record.state = State.PROCESSING;
+    record.owner = claim.owner();
+    return record;
+  }
+
+  /** Ends the claim, and keeps the response for all retries. */
+  void complete(StoredAnswer response) {
+    state = State.COMPLETED;
+    owner = null;
+    status = response.status();
+    headers = response.headersAsText();
+    body = response.body();
+  }
+
+  /**
+   * Decides what this record means for a later claim of its key.
+   *
+   * @return empty if the claim may take the key over: the record has expired, or the claim retries
+   *     a request whose lease has ended
+   */
+  Optional<ClaimResult> compare(KeyClaim claim) {
+    boolean sameRequest = fingerprint().isSameAs(claim.fingerprint());
+    boolean otherRequest = !sameRequest && fingerprint().isComparableTo(claim.fingerprint());
+    if (leaseUntil != null && leaseUntil.isAfter(readAt)) {
+      return Optional.of(new ClaimResult.Running(otherRequest));
+    }
+    if (isExpired() || state == State.COMPLETED) {
+      return response().map(ClaimResult.class::cast);
+    }
+    if (leaseUntil != null && sameRequest) {
+      return claim.takesOver() ? Optional.empty() : Optional.of(new ClaimResult.Abandoned());
+    }
+    return Optional.of(new ClaimResult.Running(otherRequest));
+  }
+
+  /**
+   * Returns the response to replay; empty if the request has none yet, or the record has expired.
+   */
+  Optional<ClaimResult.Completed> response() {
+    if (state != State.COMPLETED || isExpired()) {
+      return Optional.empty();
+    }
+    StoredAnswer response =
+        new StoredAnswer(
+            status, StoredAnswer.headersFromText(headers), body == null ? new byte[0] : body);
+    return Optional.of(
+        new ClaimResult.Completed(fingerprint(), response, Duration.between(readAt, expiresAt)));
+  }
+
+  private boolean isExpired() {
+    return !expiresAt.isAfter(readAt);
+  }
+
+  boolean isHeldBy(KeyClaim claim) {
+    return claim.owner().equals(owner);
+  }
+
+  void setReadAt(Instant databaseTime) {
+    readAt = databaseTime;
+  }
+
+  RecordId id() {
+    return new RecordId(tenant, idempotencyKey);
+  }
+
+  Fingerprint fingerprint() {
+    return new Fingerprint(fingerprint);
+  }
+
+  State state() {
+    return state;
+  }
+
+  String owner() {
+    return owner;
+  }
+
+  Integer status() {
+    return status;
+  }
+
+  String headers() {
+    return headers;
+  }
+
+  byte[] body() {
+    return body;
+  }
 
   /** The primary key, as JPA wants it. */
   public static class Key implements Serializable {

@@ -3,7 +3,8 @@ package org.justonce.idempotency;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceException;
+import jakarta.persistence.FlushModeType;
+import jakarta.persistence.Query;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,162 +12,131 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
 import org.justonce.platform.LayersUnit;
 import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.OwnApplication;
 import org.justonce.platform.PostponedChanges;
 import org.justonce.platform.SqlChange;
+import org.justonce.platform.StoredInstant;
 
 /**
- * The records in the application's own database. Native SQL is for what JPA cannot say: the insert
- * that loses without failing, short lock waits, and times counted from the database's clock.
+ * Persists {@link IdempotencyRecord} entities in the transaction of the protected operation.
+ *
+ * <p>Records are read, completed and deleted through the entity manager. A write is one statement
+ * that names the claim's owner, so it needs no read before it, and changes nothing after a
+ * takeover. Claims and renewals are native SQL, because they must not wait for locks.
+ *
+ * <p>{@link RecordRows} does the same by JDBC in other applications, whose persistence unit need
+ * not list the entity, and in the two shortcuts of {@link #complete} and {@link
+ * #finderWithoutTransaction}.
  */
 @NodeSingleton
 class JpaIdempotencyStore implements IdempotencyStore {
 
-  /** A record can expire, or be purged, between a lost claim and the look at it. */
-  private static final int MAX_ROUNDS = 5;
+  /** A record can be purged or taken over between two statements; the claim then starts again. */
+  private static final int MAX_ATTEMPTS = 5;
 
-  /** Up to the end of the lease; joined, since formatting costs as much as the driver's work. */
-  private static final String INSERT =
-      """
-      INSERT INTO idempotency_record
-        (tenant, idempotency_key, fingerprint, state, owner, lease_until, created_at, expires_at)
-      VALUES (?, ?, ?, 'PROCESSING', ?,\s""";
+  private static final String WHERE_KEY = " WHERE r.tenant = :tenant AND r.idempotencyKey = :key";
+  private static final String WHERE_OWNER = WHERE_KEY + " AND r.owner = :owner";
 
-  /** The same with the request. */
-  private static final String NAMING_INSERT =
-      INSERT.replace("(tenant,", "(first_request, tenant,").replace("VALUES (", "VALUES (?, ");
-
-  /** No fingerprint. */
-  private static final String NONE = "";
+  /** A fingerprint that no record has. */
+  private static final String NO_FINGERPRINT = "";
 
   @Inject @LayersUnit private EntityManager entityManager;
-
   @Inject private Database database;
   @Inject private Tombstones tombstones;
 
-  /** Says that what an operation postpones will be taken. */
-  private Runnable expectPostponed = () -> {};
+  /** Whether the persistence unit is Justonce's own, which maps the entity on EclipseLink. */
+  private boolean ownUnit;
 
-  private Supplier<List<SqlChange>> postponed = List::of;
-
-  private volatile RecordAccess records;
-
-  /** Of the persistence unit, if the application offers it. */
+  private Optional<PostponedChanges> postponed = Optional.empty();
   private Optional<DataSource> dataSource = Optional.empty();
 
   /** For the container. */
   JpaIdempotencyStore() {}
 
-  @Inject
-  void takeFrom(PostponedChanges changes) {
-    expectPostponed = changes::expect;
-    postponed = changes::take;
-  }
-
-  @Inject
-  void readFrom(@LayersUnit Instance<DataSource> offered) {
-    dataSource = offered.stream().findFirst();
-  }
-
-  /** On the given entity manager. */
-  JpaIdempotencyStore(EntityManager entityManager) {
-    this(entityManager, Optional.empty());
-  }
-
-  /** The same with tombstones of this lifetime. */
-  JpaIdempotencyStore(EntityManager entityManager, Optional<Duration> tombstones) {
+  /** Creates a store without the shortcuts, for use outside a container. */
+  JpaIdempotencyStore(
+      EntityManager entityManager, boolean ownUnit, Optional<Duration> tombstoneLifetime) {
     this.entityManager = entityManager;
+    this.ownUnit = ownUnit;
     this.database = new Database(entityManager);
-    this.tombstones = new Tombstones(database, tombstones);
+    this.tombstones = new Tombstones(database, tombstoneLifetime);
+  }
+
+  @Inject
+  void configure(
+      Instance<OwnApplication> own,
+      PostponedChanges changes,
+      @LayersUnit Instance<DataSource> dataSources) {
+    ownUnit = !own.isUnsatisfied();
+    postponed = Optional.of(changes);
+    dataSource = dataSources.stream().findFirst();
   }
 
   @Override
   public ClaimResult claim(KeyClaim claim, Duration wait) {
-    for (int round = 0; round < MAX_ROUNDS; round++) {
-      Claim outcome = insert(claim, wait);
-      if (outcome == Claim.LOST) {
-        Optional<StandingRecord> found = records().read(claim.id());
-        if (found.isEmpty()) {
-          continue;
+    IdempotencyRecord record = IdempotencyRecord.claimedBy(claim);
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      Claim outcome = insert(record, claim, wait);
+      Optional<IdempotencyRecord> existing =
+          outcome == Claim.LOST ? read(claim.id()) : Optional.empty();
+      if (existing.isPresent()) {
+        Optional<ClaimResult> result = existing.get().compare(claim);
+        if (result.isPresent()) {
+          return result.get();
         }
-        Optional<ClaimResult> standing = found.get().against(claim.fingerprint());
-        if (standing.isPresent()) {
-          return standing.get();
-        }
-        if (!claim.takesOver() && !found.get().isExpired()) {
-          return new ClaimResult.Abandoned();
-        }
-        outcome = takeOver(claim, found.get().fingerprint(), wait);
+        outcome = takeOver(existing.get(), record, claim, wait);
       }
       if (outcome == Claim.WON) {
-        expectPostponed.run();
+        postponed.ifPresent(PostponedChanges::expect);
         return tombstones.has(claim.id()) ? new ClaimResult.Expired() : new ClaimResult.Claimed();
       }
       if (outcome == Claim.HELD) {
-        return new ClaimResult.Running(false);
+        break;
       }
     }
     return new ClaimResult.Running(false);
   }
 
-  private Claim insert(KeyClaim claim, Duration wait) {
-    String insert =
-        (claim.request() == null ? INSERT : NAMING_INSERT)
-            + leaseUntil(claim)
-            + ", "
-            + database.now()
-            + ", "
-            + database.nowPlus(claim.retention())
+  /**
+   * Inserts the record by a native query on the entity manager's connection. The primary key
+   * decides between concurrent requests, and the loser must go on to read the winner's record. With
+   * {@code persist}, it would wait for the winner's whole operation, and JPA would then mark its
+   * transaction for rollback.
+   */
+  private Claim insert(IdempotencyRecord record, KeyClaim claim, Duration wait) {
+    String sql =
+        "INSERT INTO idempotency_record ("
+            + (claim.request() == null ? "" : "first_request, ")
+            + "tenant, idempotency_key, fingerprint, state, owner, lease_until, created_at, expires_at)"
+            + (claim.request() == null ? " VALUES (?, ?, ?, ?, ?, " : " VALUES (?, ?, ?, ?, ?, ?, ")
+            + String.join(
+                ", ", leaseEnd(claim), database.now(), database.nowPlus(claim.retention()))
             + ")";
-    Object[] values =
-        behindRequest(
+    return database.claimByInsert(
+        sql,
+        wait,
+        withFirstRequest(
             claim,
-            claim.id().tenant(),
-            claim.id().key(),
-            claim.fingerprint().value(),
-            claim.owner());
-    return database.claimByInsert(insert, wait, values);
+            record.id().tenant(),
+            record.id().key(),
+            record.fingerprint().value(),
+            record.state().name(),
+            record.owner()));
   }
 
-  private static Object[] behindRequest(KeyClaim claim, Object... values) {
-    if (claim.request() == null) {
-      return values;
-    }
-    Object[] all = new Object[values.length + 1];
-    all[0] = claim.request();
-    System.arraycopy(values, 0, all, 1, values.length);
-    return all;
-  }
-
-  private String leaseUntil(KeyClaim claim) {
-    return claim.isLeased() ? database.nowPlus(claim.lease()) : "NULL";
-  }
-
-  @Override
-  public Optional<ClaimResult.Completed> find(RecordId key) {
-    database.connect();
-    return records().read(key).filter(StandingRecord::isAnswered).map(StandingRecord::completed);
-  }
-
-  /** Saves a replay the round trip of its rollback. */
-  @Override
-  public Optional<Function<RecordId, Optional<ClaimResult.Completed>>> finderWithoutTransaction() {
-    return dataSource.map(
-        source ->
-            key ->
-                RecordRows.read(source, key)
-                    .filter(StandingRecord::isAnswered)
-                    .map(StandingRecord::completed));
-  }
-
-  /** States again, for the row as it is now, what {@link StandingRecord#against} has found. */
-  private Claim takeOver(KeyClaim claim, Fingerprint found, Duration wait) {
+  /**
+   * Replaces an expired or abandoned record. The condition repeats {@link
+   * IdempotencyRecord#compare}, because the row may have changed since it was read.
+   */
+  private Claim takeOver(
+      IdempotencyRecord existing, IdempotencyRecord record, KeyClaim claim, Duration wait) {
     return database.claimByUpdate(
         """
         UPDATE idempotency_record
@@ -176,56 +146,139 @@ class JpaIdempotencyStore implements IdempotencyStore {
           AND (lease_until <= %2$s AND fingerprint = ?
             OR expires_at <= %2$s AND (lease_until IS NULL OR lease_until <= %2$s))"""
             .formatted(
-                leaseUntil(claim),
+                leaseEnd(claim),
                 database.now(),
                 database.nowPlus(claim.retention()),
                 claim.request() == null ? "" : "first_request = ?, "),
         wait,
-        behindRequest(
+        withFirstRequest(
             claim,
-            claim.fingerprint().value(),
-            claim.owner(),
-            claim.id().tenant(),
-            claim.id().key(),
+            record.fingerprint().value(),
+            record.owner(),
+            record.id().tenant(),
+            record.id().key(),
             claim.takesOver()
-                ? claim.fingerprint().inVersionOf(found.value()).orElse(NONE)
-                : NONE));
+                ? claim
+                    .fingerprint()
+                    .inVersionOf(existing.fingerprint().value())
+                    .orElse(NO_FINGERPRINT)
+                : NO_FINGERPRINT));
+  }
+
+  /** Prepends {@code first_request}, which the entity does not map because older tables lack it. */
+  private static Object[] withFirstRequest(KeyClaim claim, Object... values) {
+    return Stream.concat(Stream.ofNullable(claim.request()), Stream.of(values)).toArray();
+  }
+
+  private String leaseEnd(KeyClaim claim) {
+    return claim.isLeased() ? database.nowPlus(claim.lease()) : "NULL";
   }
 
   /**
-   * What the operation has left to JPA is written first, so that it fails before the commit. What
-   * it has postponed goes in the round trip of the answer.
+   * Flushes the operation's changes first, so that they fail before the commit. If the operation
+   * has postponed writes, the record shares their round trip.
    */
   @Override
-  public boolean complete(KeyClaim claim, StoredAnswer answer) {
+  public boolean complete(KeyClaim claim, StoredAnswer response) {
+    IdempotencyRecord record = IdempotencyRecord.claimedBy(claim);
+    record.complete(response);
     entityManager.flush();
-    boolean held = completeWith(postponed.get(), claim, answer);
+    List<SqlChange> writes = postponed.map(PostponedChanges::take).orElse(List.of());
+    boolean held =
+        ownUnit && writes.isEmpty()
+            ? update(record, claim)
+            : RecordRows.update(database, record, claim, writes);
     if (held) {
       tombstones.set(claim);
     }
     return held;
   }
 
-  private boolean completeWith(List<SqlChange> ofOperation, KeyClaim claim, StoredAnswer answer) {
-    List<SqlChange> changes = new ArrayList<>(ofOperation);
-    changes.add(new RecordRows(database).completing(claim, answer));
-    try {
-      return database.executeTogether(changes) == 1;
-    } catch (PersistenceException e) {
-      throw ofOperation.isEmpty() ? e : new OperationNotWrittenException(e);
+  /** A leased operation may run long, so its retention counts from its completion. */
+  private boolean update(IdempotencyRecord record, KeyClaim claim) {
+    database.connect();
+    String jpql =
+        """
+        UPDATE IdempotencyRecord r
+        SET r.state = :state, r.status = :status, r.headers = :headers, r.body = :body,
+          r.owner = NULL, r.leaseUntil = NULL, r.completedAt =\s"""
+            + inJpql(database.now())
+            + (claim.isLeased()
+                ? ", r.expiresAt = " + inJpql(database.nowPlus(claim.retention()))
+                : "");
+    Query update =
+        query(jpql + WHERE_OWNER, record.id())
+            .setParameter("owner", claim.owner())
+            .setParameter("state", record.state())
+            .setParameter("status", record.status())
+            .setParameter("headers", record.headers())
+            .setParameter("body", record.body());
+    return update.executeUpdate() == 1;
+  }
+
+  /**
+   * Embeds the database's wall clock: {@code CURRENT_TIMESTAMP} stands still in a PostgreSQL
+   * transaction.
+   */
+  private static String inJpql(String time) {
+    return "SQL('" + time.replace("'", "''") + "')";
+  }
+
+  @Override
+  public Optional<ClaimResult.Completed> find(RecordId key) {
+    database.connect();
+    return read(key).flatMap(IdempotencyRecord::response);
+  }
+
+  /** Saves a replay the round trip of its rollback. */
+  @Override
+  public Optional<Function<RecordId, Optional<ClaimResult.Completed>>> finderWithoutTransaction() {
+    return dataSource.map(
+        source -> key -> RecordRows.read(source, key).flatMap(IdempotencyRecord::response));
+  }
+
+  /**
+   * Returns a detached record, so that the next read sees what other transactions have committed.
+   */
+  private Optional<IdempotencyRecord> read(RecordId key) {
+    if (!ownUnit) {
+      return RecordRows.read(database, key);
     }
+    List<?> rows =
+        query("SELECT r, CURRENT_TIMESTAMP FROM IdempotencyRecord r" + WHERE_KEY, key)
+            .getResultList();
+    if (rows.isEmpty()) {
+      return Optional.empty();
+    }
+    Object[] row = (Object[]) rows.get(0);
+    IdempotencyRecord record = (IdempotencyRecord) row[0];
+    entityManager.detach(record);
+    record.setReadAt(StoredInstant.ofResult(row[1]));
+    return Optional.of(record);
   }
 
   @Override
   public boolean release(KeyClaim claim) {
+    if (!ownUnit) {
+      return RecordRows.delete(database, claim);
+    }
     database.connect();
-    return records().delete(claim);
+    Query delete = query("DELETE FROM IdempotencyRecord r" + WHERE_OWNER, claim.id());
+    return delete.setParameter("owner", claim.owner()).executeUpdate() == 1;
+  }
+
+  private Query query(String jpql, RecordId key) {
+    return entityManager
+        .createQuery(jpql)
+        .setFlushMode(FlushModeType.COMMIT)
+        .setParameter("tenant", key.tenant())
+        .setParameter("key", key.key());
   }
 
   /**
-   * In the order of the keys, so that no two renewals can wait for one another. A record that
-   * somebody has locked is about to be answered, released or taken over: until that is committed it
-   * is its owner's.
+   * Renews in the order of the keys, so that two renewals cannot deadlock. A locked record is
+   * skipped: it is about to be completed, released or taken over, and belongs to its owner until
+   * that commits.
    */
   @Override
   public List<KeyClaim> renew(Collection<KeyClaim> claims) {
@@ -253,17 +306,11 @@ class JpaIdempotencyStore implements IdempotencyStore {
                 .toList());
     List<KeyClaim> lost = new ArrayList<>();
     for (int i = 0; i < renewed.length; i++) {
-      if (renewed[i] != 1 && !records().isHeldBy(ordered.get(i))) {
-        lost.add(ordered.get(i));
+      KeyClaim claim = ordered.get(i);
+      if (renewed[i] != 1 && read(claim.id()).filter(record -> record.isHeldBy(claim)).isEmpty()) {
+        lost.add(claim);
       }
     }
     return lost;
-  }
-
-  private RecordAccess records() {
-    if (records == null) {
-      records = RecordAccess.of(entityManager, database);
-    }
-    return records;
   }
 }

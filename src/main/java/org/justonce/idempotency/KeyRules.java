@@ -21,7 +21,7 @@ public class KeyRules {
   @Inject private KeyHeader keyHeader;
   @Inject private Fingerprints fingerprints;
   @Inject private ProtectedOperations operations;
-  @Inject private Admission admission;
+  @Inject private KeyConflicts conflicts;
   @Inject private WaitingCallers waiting;
   @Inject private StoredHeaders storedHeaders;
   @Inject private Tombstones tombstones;
@@ -74,7 +74,7 @@ public class KeyRules {
 
   /** Tells operators of a refusal, if it is about what the key was used for before. */
   public void note(KeyClaim claim, ProblemException refusal) {
-    admission.note(claim, refusal);
+    conflicts.report(claim, refusal);
   }
 
   /**
@@ -83,12 +83,12 @@ public class KeyRules {
    * @throws ProblemException {@link #reused}; 503 if another release has stored the known one
    */
   public void requireSame(Fingerprint known, Fingerprint request) {
-    admission.requireSame(known, request);
+    conflicts.requireSameRequest(known, request);
   }
 
   /** {@code idempotency-key-reused}, with the status that the setting gives it. */
   public ProblemException reused() {
-    return admission.reused();
+    return conflicts.reused();
   }
 
   /** How long the sender waits for a running twin. The caller closes it. */

@@ -29,7 +29,7 @@ public class PolicyPage extends HttpServlet {
 
   @Inject private transient ProtectedOperationCheck found;
   @Inject private transient ProtectedOperations operations;
-  @Inject private transient Admission admission;
+  @Inject private transient KeyConflicts conflicts;
   @Inject private transient StoredHeaders storedHeaders;
   @Inject private transient KeyHeader keyHeader;
   @Inject private transient WaitingCallers waiting;
@@ -118,7 +118,7 @@ public class PolicyPage extends HttpServlet {
     rows.put(
         "Largest answer",
         recorder.maxResponseBytes() + " bytes; a larger one is rolled back and answered with 500");
-    rows.put("Same key, different request", admission.reusedStatus() + " idempotency-key-reused");
+    rows.put("Same key, different request", conflicts.reusedStatus() + " idempotency-key-reused");
     rows.put(
         "Same key and request while the first is still running",
         "409 idempotency-request-in-progress with Retry-After. With Prefer: wait=N, the server"

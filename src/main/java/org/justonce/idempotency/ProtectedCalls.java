@@ -57,21 +57,14 @@ class ProtectedCalls {
   }
 
   /**
-   * Notes the key as running on this node, unless it is: then the request that runs. Whoever has
-   * entered a key calls {@link #claim} next.
-   */
-  Optional<RunningKeys.RunningCall> enter(KeyClaim claim) {
-    return running.enter(claim);
-  }
-
-  /**
    * Begins a call whose key has just been entered among the running, and claims the key. A call
    * that does not get it is over when this returns or throws.
    *
    * @throws ProblemException 503 {@code overloaded}, {@code busy} or {@code
    *     idempotency-unavailable}
    */
-  ClaimResult claim(HttpServletRequest request, ProtectedOperation operation, KeyClaim claim) {
+  ClaimResult beginAndClaim(
+      HttpServletRequest request, ProtectedOperation operation, KeyClaim claim) {
     FairQueue.Permit permit = null;
     try {
       permit = takePermit(request, operation);

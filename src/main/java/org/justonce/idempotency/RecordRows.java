@@ -3,43 +3,28 @@ package org.justonce.idempotency;
 import jakarta.persistence.PersistenceException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlChange;
 import org.justonce.platform.SqlQuery;
-import org.justonce.platform.StoredInstant;
 
 /**
- * One record by plain SQL, so that an application needs no entity of this layer.
+ * Reads and writes one record by JDBC, where {@link JpaIdempotencyStore} cannot use the entity's
+ * mapping.
  *
  * <p>Transaction: mandatory.
  */
-record RecordRows(Database database) implements RecordAccess {
-
+final class RecordRows {
   private static final String OF_KEY =
       " FROM idempotency_record WHERE tenant = ? AND idempotency_key = ?";
 
-  private static final SqlQuery<Object[]> STANDING =
-      new SqlQuery<>(
-          "SELECT fingerprint, state, lease_until, expires_at, status, headers, body,"
-              + " CURRENT_TIMESTAMP"
-              + OF_KEY,
-          row ->
-              new Object[] {
-                row.getString(1),
-                IdempotencyRecord.State.valueOf(row.getString(2)),
-                StoredInstant.of(row.getTimestamp(3)),
-                StoredInstant.of(row.getTimestamp(4)),
-                row.getObject(5),
-                row.getString(6),
-                row.getBytes(7),
-                row.getTimestamp(8)
-              });
-
-  private static final SqlQuery<Integer> OF_OWNER =
-      new SqlQuery<>("SELECT 1" + OF_KEY + " AND owner = ?", row -> row.getInt(1));
-
+  private static final String SELECT =
+      "SELECT fingerprint, state, owner, lease_until, expires_at, status, headers, body,"
+          + " CURRENT_TIMESTAMP AS read_at"
+          + OF_KEY;
   private static final SqlQuery<byte[]> BODY =
       new SqlQuery<>("SELECT body" + OF_KEY + " AND body IS NOT NULL", row -> row.getBytes(1));
 
@@ -52,54 +37,57 @@ record RecordRows(Database database) implements RecordAccess {
           "SELECT first_request" + OF_KEY + " AND first_request IS NOT NULL",
           row -> row.getString(1));
 
-  @Override
-  public Optional<StandingRecord> read(RecordId key) {
-    return first(database, new SqlQuery<>(database.exact(STANDING.sql()), STANDING.reader()), key)
-        .map(StandingRecord::of);
+  private RecordRows() {}
+
+  static Optional<IdempotencyRecord> read(Database database, RecordId key) {
+    return first(database, new SqlQuery<>(database.exact(SELECT), IdempotencyRecord::new), key);
   }
 
-  /** The same on PostgreSQL or Derby. Transaction: none may be active. */
-  static Optional<StandingRecord> read(DataSource source, RecordId key) {
+  /**
+   * Reads on a connection of its own, from PostgreSQL or Derby. Transaction: none may be active.
+   */
+  static Optional<IdempotencyRecord> read(DataSource source, RecordId key) {
     try (Connection connection = source.getConnection()) {
-      return STANDING.on(connection, key.tenant(), key.key()).stream()
-          .findFirst()
-          .map(StandingRecord::of);
+      return new SqlQuery<>(SELECT, IdempotencyRecord::new)
+          .on(connection, key.tenant(), key.key()).stream().findFirst();
     } catch (SQLException e) {
       throw new PersistenceException(e);
     }
   }
 
-  @Override
-  public boolean isHeldBy(KeyClaim claim) {
-    return !database.read(OF_OWNER, claim.id().tenant(), claim.id().key(), claim.owner()).isEmpty();
-  }
-
-  /** The retention of a leased key, whose operation may run long, counts from now. */
-  SqlChange completing(KeyClaim claim, StoredAnswer answer) {
-    return SqlChange.of(
-        """
+  /**
+   * Sends the operation's postponed writes and the completed record in one round trip. Returns
+   * whether the claim still held the key.
+   */
+  static boolean update(
+      Database database, IdempotencyRecord record, KeyClaim claim, List<SqlChange> postponed) {
+    List<SqlChange> changes = new ArrayList<>(postponed);
+    changes.add(
+        SqlChange.of(
+            """
         UPDATE idempotency_record
         SET state = 'COMPLETED', owner = NULL, lease_until = NULL, status = ?, headers = ?, body = ?,
             completed_at =\s"""
-            + database.now()
-            + (claim.isLeased() ? ", expires_at = " + database.nowPlus(claim.retention()) : "")
-            + " WHERE tenant = ? AND idempotency_key = ? AND owner = ?",
-        answer.status(),
-        answer.headersAsText(),
-        answer.body(),
-        claim.id().tenant(),
-        claim.id().key(),
-        claim.owner());
+                + database.now()
+                + (claim.isLeased() ? ", expires_at = " + database.nowPlus(claim.retention()) : "")
+                + " WHERE tenant = ? AND idempotency_key = ? AND owner = ?",
+            record.status(),
+            record.headers(),
+            record.body(),
+            record.id().tenant(),
+            record.id().key(),
+            claim.owner()));
+    try {
+      return database.executeTogether(changes) == 1;
+    } catch (PersistenceException e) {
+      throw postponed.isEmpty() ? e : new OperationNotWrittenException(e);
+    }
   }
 
-  @Override
-  public boolean delete(KeyClaim claim) {
-    return database.execute(
-            "DELETE" + OF_KEY + " AND owner = ?",
-            claim.id().tenant(),
-            claim.id().key(),
-            claim.owner())
-        == 1;
+  /** Returns whether the claim still held the key. */
+  static boolean delete(Database database, KeyClaim claim) {
+    String sql = "DELETE" + OF_KEY + " AND owner = ?";
+    return database.execute(sql, claim.id().tenant(), claim.id().key(), claim.owner()) == 1;
   }
 
   /** Method and path of the request that has claimed the key; empty if they were not kept. */
@@ -107,12 +95,12 @@ record RecordRows(Database database) implements RecordAccess {
     return first(database, REQUEST, id);
   }
 
-  /** The body of the answer; empty without one. */
+  /** The body of the stored response; empty if there is none. */
   static Optional<byte[]> body(Database database, RecordId id) {
     return first(database, BODY, id);
   }
 
-  /** The headers of the answer as they are stored; empty without an answer. */
+  /** The headers of the response, as they are stored; empty if there is no response yet. */
   static Optional<String> headers(Database database, RecordId id) {
     return first(database, HEADERS, id);
   }

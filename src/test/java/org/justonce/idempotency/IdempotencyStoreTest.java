@@ -9,11 +9,13 @@ import jakarta.persistence.PersistenceException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.Product;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
+import org.justonce.platform.Database;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.TestDatabase;
 
@@ -64,7 +66,7 @@ class IdempotencyStoreTest {
   void anAnswerThatIsRolledBackWasNeverGiven() {
     database.rollBack(
         em -> {
-          claimAndComplete(em, inTransaction(key, FIRST), answer(200, "x"));
+          claimAndComplete(storeUnderTest(em), inTransaction(key, FIRST), answer(200, "x"));
           return null;
         });
     assertThat(database.number("SELECT count(*) FROM idempotency_record WHERE " + where(key)))
@@ -84,9 +86,9 @@ class IdempotencyStoreTest {
 
   private Void completeWithEffect(EntityManager em, String sku) {
     KeyClaim claim = inTransaction(key, FIRST);
-    store(em).claim(claim, CLAIM_WAIT);
+    storeUnderTest(em).claim(claim, CLAIM_WAIT);
     em.persist(new Product(sku, "EUR", 1, 1));
-    store(em).complete(claim, answer(200, "x"));
+    storeUnderTest(em).complete(claim, answer(200, "x"));
     return null;
   }
 
@@ -98,9 +100,9 @@ class IdempotencyStoreTest {
                 database.commit(
                     em -> {
                       KeyClaim claim = inTransaction(key, FIRST);
-                      store(em).claim(claim, CLAIM_WAIT);
+                      storeUnderTest(em).claim(claim, CLAIM_WAIT);
                       em.persist(new Product(UUID.randomUUID().toString(), "EUR", -1, 1));
-                      assertThatThrownBy(() -> store(em).complete(claim, answer(200, "x")))
+                      assertThatThrownBy(() -> storeUnderTest(em).complete(claim, answer(200, "x")))
                           .isInstanceOf(PersistenceException.class);
                       throw new IllegalStateException("as expected");
                     }))
@@ -112,7 +114,8 @@ class IdempotencyStoreTest {
     complete(key, answer(201, "old"));
     expire(key);
     assertThat(claim(key, OTHER)).isInstanceOf(ClaimResult.Claimed.class);
-    database.run(em -> claimAndComplete(em, inTransaction(key, OTHER), answer(409, "new")));
+    database.run(
+        em -> claimAndComplete(storeUnderTest(em), inTransaction(key, OTHER), answer(409, "new")));
     assertThat(replay(key, OTHER).fingerprint()).isEqualTo(OTHER);
     assertThat(replay(key, OTHER).answer().status()).isEqualTo(409);
     assertThat(replay(key, OTHER).answer().headers()).isEmpty();
@@ -133,7 +136,7 @@ class IdempotencyStoreTest {
         .isLessThanOrEqualTo(RETENTION.plusSeconds(1));
     RecordId brief = new RecordId("acme", UUID.randomUUID().toString());
     KeyClaim claim = KeyClaim.of(brief, FIRST, null, Duration.ofSeconds(-1));
-    database.run(em -> claimAndComplete(em, claim, answer(200, "y")));
+    database.run(em -> claimAndComplete(storeUnderTest(em), claim, answer(200, "y")));
     assertThat(claim(brief, OTHER)).isInstanceOf(ClaimResult.Claimed.class);
   }
 
@@ -143,14 +146,38 @@ class IdempotencyStoreTest {
     assertThat(complete(claim, "x")).isFalse();
     database.run(
         em -> {
-          store(em).claim(claim, CLAIM_WAIT);
-          assertThat(store(em).complete(inTransaction(key, FIRST), answer(200, "not mine")))
+          storeUnderTest(em).claim(claim, CLAIM_WAIT);
+          assertThat(
+                  storeUnderTest(em).complete(inTransaction(key, FIRST), answer(200, "not mine")))
               .isFalse();
-          assertThat(store(em).complete(claim, answer(200, "x"))).isTrue();
-          assertThat(store(em).complete(claim, answer(200, "y"))).isFalse();
+          assertThat(storeUnderTest(em).complete(claim, answer(200, "x"))).isTrue();
+          assertThat(storeUnderTest(em).complete(claim, answer(200, "y"))).isFalse();
         });
     assertThat(complete(claim, "z")).isFalse();
     assertThat(replay(key, FIRST).answer().body()).isEqualTo("x".getBytes(UTF_8));
+  }
+
+  @Test
+  void onlyTheOwnerReleasesALeasedKey() {
+    KeyClaim claim = leased(key, FIRST);
+    database.run(em -> storeUnderTest(em).claim(claim, CLAIM_WAIT));
+
+    database.run(em -> assertThat(storeUnderTest(em).release(leased(key, FIRST))).isFalse());
+    assertThat(claim(key, OTHER)).isEqualTo(new ClaimResult.Running(true));
+
+    database.run(em -> assertThat(storeUnderTest(em).release(claim)).isTrue());
+    assertThat(claim(key, OTHER)).isInstanceOf(ClaimResult.Claimed.class);
+  }
+
+  @Test
+  void completingALeasedKeyEndsItsLeaseAndRestartsItsRetention() {
+    KeyClaim claim = leased(key, FIRST);
+    database.run(em -> storeUnderTest(em).claim(claim, CLAIM_WAIT));
+    expire(key);
+
+    assertThat(complete(claim, "x")).isTrue();
+
+    assertThat(replay(key, FIRST).remaining()).isGreaterThan(RETENTION.minusMinutes(10));
   }
 
   @Test
@@ -235,26 +262,26 @@ class IdempotencyStoreTest {
   void aLookDoesNotFindARecordWithoutAnAnswer() {
     database.run(
         em -> {
-          store(em).claim(inTransaction(key, FIRST), CLAIM_WAIT);
-          assertThat(store(em).find(key)).isEmpty();
+          storeUnderTest(em).claim(inTransaction(key, FIRST), CLAIM_WAIT);
+          assertThat(storeUnderTest(em).find(key)).isEmpty();
         });
     assertThat(look(key)).isEmpty();
     RecordId leased = new RecordId("acme", UUID.randomUUID().toString());
-    database.run(em -> store(em).claim(leased(leased, FIRST), CLAIM_WAIT));
+    database.run(em -> storeUnderTest(em).claim(leased(leased, FIRST), CLAIM_WAIT));
     assertThat(look(leased)).isEmpty();
   }
 
   @Test
   void aClaimAfterALookSeesTheRecordAsItIsThen() {
-    database.run(em -> store(em).claim(leased(key, FIRST), CLAIM_WAIT));
+    database.run(em -> storeUnderTest(em).claim(leased(key, FIRST), CLAIM_WAIT));
     database.rollBack(
         em -> {
-          assertThat(store(em).find(key)).isEmpty();
+          assertThat(storeUnderTest(em).find(key)).isEmpty();
           database.execute(
               "UPDATE idempotency_record SET state = 'COMPLETED', lease_until = NULL, status = 204,"
                   + " headers = '[]' WHERE "
                   + where(key));
-          assertThat(store(em).claim(leased(key, FIRST), CLAIM_WAIT))
+          assertThat(storeUnderTest(em).claim(leased(key, FIRST), CLAIM_WAIT))
               .isInstanceOf(ClaimResult.Completed.class);
           return null;
         });
@@ -264,28 +291,29 @@ class IdempotencyStoreTest {
   void aLookTakesNothing() {
     database.run(
         em -> {
-          assertThat(store(em).find(key)).isEmpty();
+          assertThat(storeUnderTest(em).find(key)).isEmpty();
           complete(key, answer(200, "x"));
-          assertThat(store(em).find(key)).isPresent();
+          assertThat(storeUnderTest(em).find(key)).isPresent();
         });
     assertThat(replay(key, FIRST).answer().status()).isEqualTo(200);
   }
 
   private Optional<ClaimResult.Completed> look(RecordId itsKey) {
-    return database.rollBack(em -> store(em).find(itsKey));
+    return database.rollBack(em -> storeUnderTest(em).find(itsKey));
   }
 
   private void complete(RecordId itsKey, StoredAnswer answer) {
-    database.run(em -> claimAndComplete(em, inTransaction(itsKey, FIRST), answer));
+    database.run(em -> claimAndComplete(storeUnderTest(em), inTransaction(itsKey, FIRST), answer));
   }
 
   private boolean complete(KeyClaim claim, String body) {
-    return database.commit(em -> store(em).complete(claim, answer(200, body)));
+    return database.commit(em -> storeUnderTest(em).complete(claim, answer(200, body)));
   }
 
   /** In a transaction that is rolled back. */
   private ClaimResult claim(RecordId itsKey, Fingerprint request) {
-    return database.rollBack(em -> store(em).claim(inTransaction(itsKey, request), CLAIM_WAIT));
+    return database.rollBack(
+        em -> storeUnderTest(em).claim(inTransaction(itsKey, request), CLAIM_WAIT));
   }
 
   private ClaimResult.Completed replay(RecordId itsKey, Fingerprint request) {
@@ -301,9 +329,18 @@ class IdempotencyStoreTest {
     return "tenant = '%s' AND idempotency_key = '%s'".formatted(key.tenant(), key.key());
   }
 
+  IdempotencyStore storeUnderTest(EntityManager entityManager) {
+    return store(entityManager);
+  }
+
   static void claimAndComplete(EntityManager em, KeyClaim claim, StoredAnswer answer) {
-    assertThat(store(em).claim(claim, CLAIM_WAIT)).isInstanceOf(ClaimResult.Claimed.class);
-    assertThat(store(em).complete(claim, answer)).isTrue();
+    claimAndComplete(store(em), claim, answer);
+  }
+
+  private static void claimAndComplete(
+      IdempotencyStore store, KeyClaim claim, StoredAnswer answer) {
+    assertThat(store.claim(claim, CLAIM_WAIT)).isInstanceOf(ClaimResult.Claimed.class);
+    assertThat(store.complete(claim, answer)).isTrue();
   }
 
   static KeyClaim inTransaction(RecordId key, Fingerprint request) {
@@ -315,7 +352,8 @@ class IdempotencyStoreTest {
   }
 
   static IdempotencyStore store(EntityManager entityManager) {
-    return new JpaIdempotencyStore(entityManager);
+    boolean ownUnit = Set.of("postgresql", "derby").contains(new Database(entityManager).kind());
+    return new JpaIdempotencyStore(entityManager, ownUnit, Optional.empty());
   }
 
   static Fingerprint fingerprint(String body) {

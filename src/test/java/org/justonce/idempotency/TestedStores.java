@@ -11,6 +11,6 @@ public final class TestedStores {
 
   /** On the entity manager, with tombstones of this lifetime. */
   public static IdempotencyStore on(EntityManager entityManager, Duration tombstones) {
-    return new JpaIdempotencyStore(entityManager, Optional.of(tombstones));
+    return new JpaIdempotencyStore(entityManager, true, Optional.of(tombstones));
   }
 }

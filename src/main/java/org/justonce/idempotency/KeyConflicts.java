@@ -1,0 +1,60 @@
+package org.justonce.idempotency;
+
+import jakarta.enterprise.event.Event;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.Problem;
+import org.justonce.platform.ProblemException;
+
+/** Builds and reports the rejections of a request whose key is already in use. */
+@NodeSingleton
+class KeyConflicts {
+
+  @Inject private OperationTimes times;
+  @Inject private Event<KeyRefused> rejections;
+
+  /** The status for a reused key: 409, or 422 as in the IETF draft of the key header. */
+  @Inject
+  @ConfigProperty(name = "justonce.idempotency.reused-status", defaultValue = "409")
+  private int reusedStatus;
+
+  int reusedStatus() {
+    return reusedStatus;
+  }
+
+  /** Tells observers of the rejection, if it is about the key. */
+  void report(KeyClaim claim, ProblemException rejection) {
+    KeyRefused.of(claim, rejection).ifPresent(rejections::fire);
+  }
+
+  /** Rejects a request whose fingerprint differs from that of the key's first request. */
+  void requireSameRequest(Fingerprint known, Fingerprint request) {
+    if (!known.isComparableTo(request)) {
+      throw new ProblemException(
+          CommonProblem.IDEMPOTENCY_UNAVAILABLE,
+          "A node of another release stored this key in a format that this node cannot read.");
+    }
+    if (!known.isSameAs(request)) {
+      throw reused();
+    }
+  }
+
+  ProblemException inProgress(ProtectedOperation operation, Duration elapsed) {
+    return new ProblemException(
+        Problem.of(
+                IdempotencyProblem.REQUEST_IN_PROGRESS,
+                "The first request with this key is still running.")
+            .withRetryAfter(times.secondsLeft(operation, elapsed)));
+  }
+
+  ProblemException reused() {
+    return new ProblemException(
+        Problem.of(
+                IdempotencyProblem.KEY_REUSED,
+                "This key was used with another method, path, query or body. If this is a retry, send the first request unchanged: under a new key it would run again.")
+            .withStatus(reusedStatus));
+  }
+}
