@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.justonce.application.TenantScope;
-import org.justonce.catalogue.Inventory;
-import org.justonce.order.search.MetadataIndex;
+import org.justonce.messaging.WaitingEvent;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.DueResult;
 import org.justonce.order.value.DuplicateRequest;
@@ -22,14 +21,13 @@ import org.justonce.order.value.PaymentOutcome;
 import org.justonce.order.value.PlaceOrder;
 import org.justonce.order.value.ProviderWait;
 import org.justonce.order.value.Refusal;
-import org.justonce.platform.Database;
 import org.justonce.platform.Outcome;
-import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
 
 /**
- * The domain's transactions: lock, check, then change. A refusal is a result, and leaves all as it
- * was, so the transaction that carries it can be committed.
+ * The domain layer: the transactions that place, pay, cancel and expire an order. Each one locks,
+ * checks, and then changes. A rejection is a result rather than an exception, and leaves the order
+ * unchanged, so its transaction can commit.
  *
  * <p>Locks are taken in one order everywhere: products by sku, then the order. A lock that is not
  * to be had in time is a {@link PersistenceException}: 503 {@code busy} to a client, redelivery to
@@ -41,13 +39,10 @@ public class OrderService {
   private OrderStore orders;
   private OrderPlacement placement;
   private OrderSettlement settlement;
-  private Inventory inventory;
   private Reservations reservations;
   private PaymentLedger payments;
   private OrderEnding ending;
   private OrderHistory history;
-  private MetadataIndex index;
-  private Database database;
   private Event<Outcome> outcomes;
 
   /** For the container. */
@@ -58,51 +53,46 @@ public class OrderService {
       OrderStore orders,
       OrderPlacement placement,
       OrderSettlement settlement,
-      Inventory inventory,
       Reservations reservations,
       PaymentLedger payments,
       OrderEnding ending,
       OrderHistory history,
-      MetadataIndex index,
-      Database database,
       Event<Outcome> outcomes) {
     this.orders = orders;
     this.placement = placement;
     this.settlement = settlement;
-    this.inventory = inventory;
     this.reservations = reservations;
     this.payments = payments;
     this.ending = ending;
     this.history = history;
-    this.index = index;
-    this.database = database;
     this.outcomes = outcomes;
   }
 
   /**
-   * Places an order if every line can be reserved; of rivals for the last pieces those win that
-   * lock them first. An order that costs nothing is paid at once.
+   * Places an order if every line can be reserved. Of concurrent requests for the last units, the
+   * first to lock the product wins. An order that costs nothing is paid at once.
    *
-   * <p>Orders with a reference are placed once, whoever asks and however often, until they are
-   * cancelled or expired: of rivals, one places it and the others get it.
+   * <p>An order with the shop's own reference is placed once: until it is cancelled or expires,
+   * further requests with that reference get the existing order.
    *
    * <p>Transaction: required.
    *
    * @param tenant whose order it is
    */
   public PlaceResult place(String tenant, PlaceOrder command) {
-    return place(tenant, command, orders::write);
+    return place(tenant, command, orders::add);
   }
 
   /**
    * As {@link #place}, for a caller whose transaction reads no order, stock or event afterwards.
-   * Under an idempotency key the order is then written in the round trip of its answer.
+   * The store may then delay its writes until the end of the transaction.
    */
   public PlaceResult placeLast(String tenant, PlaceOrder command) {
-    return place(tenant, command, orders::writeLast);
+    return place(tenant, command, orders::addLast);
   }
 
-  private PlaceResult place(String tenant, PlaceOrder command, Consumer<List<SqlChange>> writer) {
+  private PlaceResult place(
+      String tenant, PlaceOrder command, Consumer<OrderStore.NewOrder> store) {
     OrderPlacement.Draft draft = placement.reserve(tenant, command);
     if (draft instanceof OrderPlacement.Draft.Rejected rejected) {
       return rejected.why();
@@ -114,31 +104,34 @@ public class OrderService {
     }
     OrderPlacement.Draft.Reserved reserved = (OrderPlacement.Draft.Reserved) draft;
     Order order = reserved.order();
-    List<SqlChange> events = new ArrayList<>();
-    events.addAll(orders.telling(order, "order.placed", order.createdAt()));
+    List<WaitingEvent> events = new ArrayList<>();
+    events.add(OrderStore.nextEvent(order, "order.placed", order.createdAt()));
     if (order.settleIfFree()) {
-      events.addAll(orders.telling(order, "order.paid", order.createdAt()));
+      events.add(OrderStore.nextEvent(order, "order.paid", order.createdAt()));
     }
-    List<SqlChange> all = orders.adding(order, inventory.writing(reserved.products()), events);
-    all.addAll(index.inserts(order.id(), command.details().metadata()));
-    writer.accept(all);
+    store.accept(new OrderStore.NewOrder(order, reserved.products(), events));
     return new PlaceResult.Placed(OrderView.of(order, List.of()));
   }
 
   /**
-   * Settles an order by a payment fact, once, whichever door it came through. In this order: the
-   * fact settled this order before; the fact is recorded for something else; the order's state;
-   * amount and currency.
+   * Applies a reported payment to its order once, whether it comes by API, webhook, message or
+   * operator.
    *
-   * <p>Rivals for one order wait for its row. Rivals with one reference for two orders meet at the
-   * unique index: one applies it, the other is refused. Every attempt to pay an order that exists
-   * stands in its history.
+   * <p>The order is locked pessimistically, so concurrent reports for it run one after another.
+   * {@link OrderSettlement} then inserts the payment behind the unique index on (order_id,
+   * provider_ref): a repeated report changes nothing, and gets {@code AlreadyPaid}. A second unique
+   * index, on (provider, provider_ref), keeps one payment from paying two orders.
+   *
+   * <p>The first of these checks decides: the payment was applied to this order before; it is
+   * recorded for something else; the order's state; amount and currency. Every attempt is noted in
+   * the order's history.
    *
    * <p>Transaction: required.
    *
-   * @param tenant who must own the order; all when the channel is trusted to name any
-   * @param arrival how the fact came in; a door that keeps refused money has it recorded as
-   *     unapplied
+   * @param tenant who must own the order; all tenants when the channel is trusted to name any order
+   * @param fact the reported payment
+   * @param arrival the channel of the report; a provider's payment that the order rejects is kept
+   *     as unapplied
    */
   public PaymentResult markPaid(TenantScope tenant, PaymentFact fact, Arrival arrival) {
     return markPaid(tenant, fact, arrival, false);
@@ -203,7 +196,6 @@ public class OrderService {
    */
   public void noteReplay(
       TenantScope tenant, String orderId, Optional<PaymentFact> fact, Arrival arrival) {
-    database.connect();
     orders
         .find(tenant, orderId)
         .ifPresent(order -> history.replayed(order.id(), fact, arrival, StoredInstant.now()));
@@ -218,7 +210,6 @@ public class OrderService {
    * @return whether there is such an order
    */
   public boolean note(String orderId, MoneyNote note) {
-    database.connect();
     Optional<Order> found = orders.lock(TenantScope.ALL, orderId);
     found.ifPresent(order -> history.noted(order.id(), note, StoredInstant.now()));
     return found.isPresent();
@@ -231,7 +222,6 @@ public class OrderService {
    * <p>Transaction: required.
    */
   public DueResult lockDue(TenantScope tenant, String orderId) {
-    database.connect();
     Optional<Order> found = orders.lock(tenant, orderId);
     if (found.isEmpty()) {
       return new DueResult.Refused(Refusal.orderNotFound(orderId));
@@ -295,14 +285,14 @@ public class OrderService {
    * @return whether this call expired it
    */
   public boolean expire(String orderId) {
-    database.connect();
     reservations.lockBeforeOrder(orderId);
-    Optional<Order> expiring = orders.lockOverdue(orderId).filter(order -> !isPutOff(order));
+    Optional<Order> expiring = orders.lockOverdue(orderId).filter(order -> !postponeExpiry(order));
     expiring.ifPresent(ending::expire);
     return expiring.isPresent();
   }
 
-  private boolean isPutOff(Order order) {
+  /** Gives a provider more time, once for each wait. Returns whether the order must stay open. */
+  private boolean postponeExpiry(Order order) {
     Instant from = order.holdsStock() ? order.createdAt() : order.expiresAt();
     return order.isHeld()
         || order

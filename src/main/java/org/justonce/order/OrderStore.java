@@ -9,12 +9,16 @@ import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
+import org.justonce.catalogue.Inventory;
+import org.justonce.catalogue.Product;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.order.id.EventIds;
+import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.EventAudience;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.PaymentReversalFact;
@@ -28,18 +32,33 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.recovery.Recoveries;
 
 /**
- * The order rows, and the events that tell of them. All methods join the caller's transaction. The
- * log names the order that was asked for or added last.
+ * Reads, locks and writes orders, and appends their events to the outbox. All methods join the
+ * caller's transaction. Log lines name the order that was read or added last.
+ *
+ * <p>Changes to a locked order are written by JPA. A new order is written by JDBC instead, in one
+ * round trip with its stock and events, because its products stay locked until the commit.
  */
 @NodeSingleton
 public class OrderStore {
 
-  /** Of statements: an order of six products needs as many. */
-  private static final int MOST_TOGETHER = 9;
+  /**
+   * An order that is not stored yet.
+   *
+   * @param products the locked products, from which its units have been reserved
+   */
+  record NewOrder(Order order, Collection<Product> products, List<WaitingEvent> events) {}
+
+  /**
+   * A longer list is split, because each distinct combination is prepared as a statement of its
+   * own.
+   */
+  private static final int STATEMENTS_PER_ROUND_TRIP = 9;
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
 
+  @Inject private Inventory inventory;
+  @Inject private MetadataIndex index;
   @Inject private Outbox outbox;
   @Inject private EventAudience audience;
   @Inject private Database database;
@@ -50,11 +69,15 @@ public class OrderStore {
 
   OrderStore(
       EntityManager entityManager,
+      Inventory inventory,
+      MetadataIndex index,
       Outbox outbox,
       EventAudience audience,
       Database database,
       PostponedChanges postponed) {
     this.entityManager = entityManager;
+    this.inventory = inventory;
+    this.index = index;
     this.outbox = outbox;
     this.audience = audience;
     this.database = database;
@@ -62,7 +85,7 @@ public class OrderStore {
   }
 
   /**
-   * Locks an order until the transaction ends; a rival that holds it is waited for.
+   * Locks an order until the transaction ends; it waits for a transaction that holds the lock.
    *
    * <p>Call it before writing a payment, refund or dispute, even one without an order. On Derby
    * that makes {@code MoneyByDay.check} wait for the writer; else the two can deadlock.
@@ -71,6 +94,7 @@ public class OrderStore {
    * @param orderId null for none
    */
   Optional<Order> lock(TenantScope tenant, String orderId) {
+    database.connect();
     return Optional.ofNullable(
             entityManager.find(
                 Order.class, known(orderId).orElse(""), LockModeType.PESSIMISTIC_WRITE))
@@ -92,6 +116,7 @@ public class OrderStore {
    * that holds the row is waited for, and the row is judged as it has left it.
    */
   Optional<Order> lockOverdue(String orderId) {
+    database.connect();
     return entityManager
         .createQuery(
             """
@@ -108,12 +133,13 @@ public class OrderStore {
 
   /** The order as it is committed, or as this transaction has changed it. */
   public Optional<Order> find(TenantScope tenant, String orderId) {
+    database.connect();
     return known(orderId)
         .map(id -> entityManager.find(Order.class, id))
         .filter(order -> tenant.includes(order.tenant()));
   }
 
-  /** As {@link #find}, with its lines, in one question. */
+  /** As {@link #find}, with its lines, in one query. */
   public Optional<Order> read(TenantScope tenant, String orderId) {
     return known(orderId)
         .flatMap(
@@ -128,34 +154,39 @@ public class OrderStore {
         .filter(order -> tenant.includes(order.tenant()));
   }
 
-  /**
-   * The statements that write a new order and what goes with it.
-   *
-   * @param stock what it takes out of the stock
-   * @param events that tell of it
-   */
-  List<SqlChange> adding(Order order, List<SqlChange> stock, List<SqlChange> events) {
-    CallContext.current().order(order.id());
-    List<SqlChange> all = new ArrayList<>(stock);
-    all.addAll(order.inserts());
-    all.addAll(events);
-    return all;
+  void add(NewOrder order) {
+    write(statements(order));
   }
 
-  /** As {@link #write}, or later in the transaction, which reads none of their rows any more. */
-  void writeLast(List<SqlChange> changes) {
-    if (changes.size() <= MOST_TOGETHER) {
-      postponed.postpone(changes);
+  /**
+   * As {@link #add}, but the writes may wait for the transaction's last round trip. The caller must
+   * not read the order, its stock or its events afterwards.
+   */
+  void addLast(NewOrder order) {
+    List<SqlChange> statements = statements(order);
+    if (statements.size() <= STATEMENTS_PER_ROUND_TRIP) {
+      postponed.postpone(statements);
     } else {
-      write(changes);
+      write(statements);
     }
   }
 
-  /** Runs the statements in few round trips, and with the first what was postponed. */
+  private List<SqlChange> statements(NewOrder placed) {
+    Order order = placed.order();
+    CallContext.current().order(order.id());
+    List<SqlChange> statements = new ArrayList<>(inventory.writing(placed.products()));
+    statements.addAll(order.inserts());
+    placed.events().forEach(event -> statements.addAll(eventInserts(order, event)));
+    statements.addAll(index.inserts(order.id(), order.metadata()));
+    return statements;
+  }
+
+  /** Runs the statements in few round trips, after any that were postponed. */
   void write(List<SqlChange> changes) {
-    for (int from = 0; from < changes.size(); from += MOST_TOGETHER) {
+    for (int from = 0; from < changes.size(); from += STATEMENTS_PER_ROUND_TRIP) {
       List<SqlChange> trip = new ArrayList<>(postponed.take());
-      trip.addAll(changes.subList(from, Math.min(from + MOST_TOGETHER, changes.size())));
+      trip.addAll(
+          changes.subList(from, Math.min(from + STATEMENTS_PER_ROUND_TRIP, changes.size())));
       database.executeTogether(trip);
     }
   }
@@ -189,7 +220,9 @@ public class OrderStore {
 
   private void tellOnce(String id, Order order, String type, Instant at, JsonObjectBuilder data) {
     if (!isInOutbox(id) && !audience.keeps(database, order.id(), id)) {
-      write(telling(id, order, type, at, data));
+      write(
+          eventInserts(
+              order, Outbox.event(id, order.id(), order.nextSequence(), type, at, data.build())));
     }
   }
 
@@ -207,14 +240,24 @@ public class OrderStore {
 
   /** The statements that append an event to those of an order. */
   List<SqlChange> telling(Order order, String type, Instant occurredAt) {
-    JsonObjectBuilder data = type.equals("order.paid") ? money(order) : data(order);
-    return telling(EventIds.of(order.id(), type), order, type, occurredAt, data);
+    return eventInserts(order, nextEvent(order, type, occurredAt));
   }
 
-  private List<SqlChange> telling(
-      String id, Order order, String type, Instant occurredAt, JsonObjectBuilder data) {
-    WaitingEvent event =
-        Outbox.event(id, order.id(), order.nextSequence(), type, occurredAt, data.build());
+  /**
+   * Numbers the order's next event, which shows the order as it is now. The caller has it stored.
+   */
+  static WaitingEvent nextEvent(Order order, String type, Instant occurredAt) {
+    JsonObjectBuilder data = type.equals("order.paid") ? money(order) : data(order);
+    return Outbox.event(
+        EventIds.of(order.id(), type),
+        order.id(),
+        order.nextSequence(),
+        type,
+        occurredAt,
+        data.build());
+  }
+
+  private List<SqlChange> eventInserts(Order order, WaitingEvent event) {
     return List.of(outbox.appending(event), audience.keeping(order.tenant(), event));
   }
 
@@ -232,7 +275,7 @@ public class OrderStore {
     return data;
   }
 
-  /** Writes what has been changed, so that the database's refusal comes now. */
+  /** Writes pending changes, so that the database rejects them now rather than at the commit. */
   void flush() {
     entityManager.flush();
   }

@@ -66,6 +66,8 @@ public final class TestedOrders {
     OrderStore store =
         new OrderStore(
             entities,
+            stock.inventory(),
+            new MetadataIndex("email"),
             TestedMessaging.outbox(transactions),
             TestedEndpoints.audience(),
             database,
@@ -105,13 +107,10 @@ public final class TestedOrders {
                 store,
                 placement,
                 settlement,
-                stock.inventory(),
                 reserved,
                 payments,
                 new OrderEnding(store, reserved, ledger, holds, history),
                 history,
-                new MetadataIndex("email"),
-                database,
                 Transactions.unobserved()));
     queries =
         transactions.managed(
