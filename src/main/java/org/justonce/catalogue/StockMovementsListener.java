@@ -3,26 +3,63 @@ package org.justonce.catalogue;
 import jakarta.ejb.MessageDriven;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import org.justonce.reply.MessageRequests;
+import org.justonce.messaging.ConsumedQueue;
+import org.justonce.messaging.Destinations;
+import org.justonce.messaging.QueueReader;
+import org.justonce.reply.Answer;
+import org.justonce.reply.ReplyingInbox;
 
 /**
- * The queue's door for movements of the stock: {@code justonce.stock-movements}. For the
- * transaction see {@link MessageRequests}.
+ * Applies the messages of {@code justonce.stock-movements}, once for each message id.
+ *
+ * <p>Transaction: the inbox commits its entry, the effect and the reply together. The broker's
+ * session is no part of that transaction, and acknowledges afterwards.
  */
 @MessageDriven(name = "StockMovementsListener")
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class StockMovementsListener implements MessageListener {
 
-  /** Its name in the inbox, and in the setting of its queue. */
+  /** The consumer's name in the inbox, and in the setting of its queue. */
   public static final String CONSUMER = "stock-movements";
 
-  @Inject private StockMovementsReader reader;
+  private static final int CREATED = 201;
+  private static final int OK = 200;
+
+  @Inject private ReplyingInbox inbox;
+  @Inject private Catalogue catalogue;
 
   @Override
   public void onMessage(Message message) {
-    reader.take(message);
+    inbox.executeOnce(
+        CONSUMER, message, document -> MoveStock.read(document.text("sku"), document), this::move);
+  }
+
+  private Answer move(MoveStock command) {
+    MovementResult result = catalogue.move(command, "justonce.stock-movements");
+    if (result instanceof MovementResult.Moved moved) {
+      return new Answer.Done(CREATED, moved.movement().json());
+    }
+    if (result instanceof MovementResult.MovedBefore before) {
+      return new Answer.Done(OK, before.movement().json());
+    }
+    return new Answer.Refused(((MovementResult.Refused) result).problem());
+  }
+
+  /** The same listener as a CDI bean, through which the queue is monitored, or polled. */
+  @ApplicationScoped
+  static class Reader extends StockMovementsListener implements QueueReader {
+    @Override
+    public ConsumedQueue queue() {
+      return Destinations.configured().queue(CONSUMER);
+    }
+
+    @Override
+    public void take(Message message) {
+      onMessage(message);
+    }
   }
 }

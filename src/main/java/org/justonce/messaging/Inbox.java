@@ -7,7 +7,6 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.FlushModeType;
 import jakarta.transaction.Transactional;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -20,26 +19,23 @@ import org.justonce.platform.Outcome;
 import org.justonce.platform.Outcomes;
 import org.justonce.platform.OwnApplication;
 import org.justonce.platform.SetupException;
-import org.justonce.platform.Sha256;
 
 /**
- * Makes a delivery take effect once. The inbox row and the effect commit together, so a delivery
- * that failed leaves no row and the next one tries again.
+ * The message layer: makes a message take effect once, however often it is delivered. An {@link
+ * InboxEntry} and the effect commit in one JTA transaction, so a delivery that failed leaves no
+ * entry, and the next one tries again.
  */
 @ApplicationScoped
 public class Inbox {
 
-  private static final int MOST_ROUNDS = 10;
+  private static final int MAX_ATTEMPTS = 10;
 
   @Inject @LayersUnit private EntityManager entityManager;
 
   @Inject private Database database;
 
-  /** What counts when the transaction commits. */
-  private Consumer<MessageOutcome> committed = outcome -> {};
-
-  /** What counts at once. */
-  private Consumer<MessageOutcome> refused = outcome -> {};
+  private Consumer<MessageOutcome> countAtCommit = outcome -> {};
+  private Consumer<MessageOutcome> countNow = outcome -> {};
 
   /** Runs work in a transaction that must commit. */
   private Consumer<Runnable> inTransaction = Runnable::run;
@@ -54,8 +50,8 @@ public class Inbox {
 
   @Inject
   void countIn(Event<Outcome> events, Outcomes outcomes) {
-    committed = events::fire;
-    refused = outcomes::count;
+    countAtCommit = events::fire;
+    countNow = outcomes::count;
   }
 
   @Inject
@@ -103,18 +99,19 @@ public class Inbox {
   }
 
   private void apply(Delivery delivery, Runnable effect, Runnable onDuplicate) {
-    if (!isFirst(delivery)) {
+    if (!claim(delivery)) {
       onDuplicate.run();
       return;
     }
-    // a listener's own session may be there already: what it has received comes again
+    // The effect must not enlist a resource that cannot commit atomically with the database. A
+    // listener's session that is enlisted already is harmless: its message would be redelivered.
     int before = MixedResources.count();
     effect.run();
     requireActive.run();
     MixedResources.requireNoMoreThan(before);
     // After a JDBC error that the effect has caught, the database may have rolled back without the
     // server's knowledge. Then this query fails, or no longer finds the row.
-    if (effectsMayHideErrors && bodyHashes(delivery.consumer(), delivery.messageId()).isEmpty()) {
+    if (effectsMayHideErrors && storedHash(delivery.consumer(), delivery.messageId()).isEmpty()) {
       throw CommittingTransaction.rolledBack();
     }
   }
@@ -123,51 +120,57 @@ public class Inbox {
   @Transactional(Transactional.TxType.REQUIRED)
   boolean hasTaken(String consumer, String messageId) {
     database.connect();
-    return !bodyHashes(consumer, messageId).isEmpty();
+    return storedHash(consumer, messageId).isPresent();
   }
 
   /** Whether a message with this id and this body has taken effect. Transaction: required. */
   @Transactional(Transactional.TxType.REQUIRED)
   boolean hasTaken(Delivery delivery) {
     database.connect();
-    return bodyHashes(delivery.consumer(), delivery.messageId())
-        .contains(Sha256.hex(delivery.body()));
+    return storedHash(delivery.consumer(), delivery.messageId())
+        .filter(new InboxEntry(delivery)::isDuplicateOf)
+        .isPresent();
   }
 
-  private boolean isFirst(Delivery delivery) {
-    String bodyHash = Sha256.hex(delivery.body());
-    List<String> known = List.of();
-    for (int round = 0; known.isEmpty(); round++) {
-      if (round == MOST_ROUNDS) {
-        throw new SetupException(
-            "The inbox cannot read a row that it has. Set the isolation level of the data source to read committed.");
-      }
-      if (insert(delivery, bodyHash)) {
-        committed.accept(MessageOutcome.PROCESSED);
+  /** Persists the delivery's entry. Returns false if the message is a duplicate. */
+  private boolean claim(Delivery delivery) {
+    InboxEntry entry = new InboxEntry(delivery);
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      if (insertIfAbsent(entry)) {
+        countAtCommit.accept(MessageOutcome.PROCESSED);
         return true;
       }
-      // empty when the purge has taken the row away in between
-      known = bodyHashes(delivery.consumer(), delivery.messageId());
+      Optional<String> storedHash = storedHash(entry.consumer(), entry.messageId());
+      if (storedHash.isEmpty()) {
+        continue; // The purge has deleted the entry since the insert.
+      }
+      if (!entry.isDuplicateOf(storedHash.get())) {
+        countNow.accept(MessageOutcome.ID_REUSED);
+        throw new MessageIdReusedException(delivery);
+      }
+      countAtCommit.accept(MessageOutcome.DUPLICATE);
+      return false;
     }
-    if (!known.contains(bodyHash)) {
-      refused.accept(MessageOutcome.ID_REUSED);
-      throw new MessageIdReusedException(delivery);
-    }
-    committed.accept(MessageOutcome.DUPLICATE);
-    return false;
+    throw new SetupException(
+        "The inbox cannot read a row that it has. Set the isolation level of the data source to read committed.");
   }
 
-  private boolean insert(Delivery delivery, String bodyHash) {
+  /**
+   * Inserts the entry by a native query on the entity manager's connection. The primary key decides
+   * between concurrent deliveries. With {@code persist}, JPA would mark the loser's transaction for
+   * rollback, but a duplicate must still commit its reply.
+   */
+  private boolean insertIfAbsent(InboxEntry entry) {
     return database.insertIfAbsent(
         "INSERT INTO inbox (consumer, message_id, body_hash, received_at) VALUES (?, ?, ?, %s)"
             .formatted(database.now()),
-        delivery.consumer(),
-        delivery.messageId(),
-        bodyHash);
+        entry.consumer(),
+        entry.messageId(),
+        entry.bodyHash());
   }
 
-  /** At most one. */
-  private List<String> bodyHashes(String consumer, String messageId) {
+  /** Selects the hash alone, because a whole entity could come from the application's JPA cache. */
+  private Optional<String> storedHash(String consumer, String messageId) {
     return entityManager
         .createQuery(
             """
@@ -177,6 +180,8 @@ public class Inbox {
         .setParameter("consumer", consumer)
         .setParameter("messageId", messageId)
         .setFlushMode(FlushModeType.COMMIT)
-        .getResultList();
+        .getResultList()
+        .stream()
+        .findFirst();
   }
 }

@@ -10,8 +10,12 @@ import java.io.Serializable;
 import java.time.Instant;
 import java.util.Objects;
 import org.justonce.platform.InstantConverter;
+import org.justonce.platform.Sha256;
 
-/** A message that has taken effect. */
+/**
+ * The proof that a message has taken effect for a consumer. It commits with the effect and never
+ * changes. The hash of the body tells a duplicate from a different message that reuses the id.
+ */
 @Entity
 @Table(name = "inbox")
 @IdClass(InboxEntry.Key.class)
@@ -32,6 +36,30 @@ public class InboxEntry {
 
   /** For JPA. */
   protected InboxEntry() {}
+
+  /** Creates the entry with which a delivery claims its message id. */
+  InboxEntry(Delivery delivery) {
+    consumer = delivery.consumer();
+    messageId = delivery.messageId();
+    bodyHash = Sha256.hex(delivery.body());
+  }
+
+  /** Whether the stored entry of the same id, which has this hash, is of the same message. */
+  boolean isDuplicateOf(String storedBodyHash) {
+    return bodyHash.equals(storedBodyHash);
+  }
+
+  String consumer() {
+    return consumer;
+  }
+
+  String messageId() {
+    return messageId;
+  }
+
+  String bodyHash() {
+    return bodyHash;
+  }
 
   /** The primary key, as JPA wants it. */
   public static class Key implements Serializable {

@@ -3,26 +3,139 @@ package org.justonce.order.api;
 import jakarta.ejb.MessageDriven;
 import jakarta.ejb.TransactionAttribute;
 import jakarta.ejb.TransactionAttributeType;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import org.justonce.reply.MessageRequests;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
+import org.justonce.messaging.BrokerSession;
+import org.justonce.messaging.ConsumedQueue;
+import org.justonce.messaging.Destinations;
+import org.justonce.messaging.QueueReader;
+import org.justonce.order.CaptureService;
+import org.justonce.order.DeadlineService;
+import org.justonce.order.OrderService;
+import org.justonce.order.PlaceResult;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.Refusal;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.FieldError;
+import org.justonce.platform.Problem;
+import org.justonce.platform.ProblemException;
+import org.justonce.reply.Answer;
+import org.justonce.reply.ReplyingInbox;
+import org.justonce.security.ApiKeyService;
+import org.justonce.security.SingleSignOn;
 
 /**
- * The queue's door for orders: {@code justonce.orders}. For the transaction see {@link
- * MessageRequests}.
+ * Places and changes orders for the messages of {@code justonce.orders}, once for each message id.
+ *
+ * <p>Transaction: the inbox commits its entry, the effect and the reply together. The broker's
+ * session is no part of that transaction, and acknowledges afterwards.
  */
 @MessageDriven(name = "OrdersListener")
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class OrdersListener implements MessageListener {
 
-  /** Its name in the inbox, and in the setting of its queue. */
+  /** The consumer's name in the inbox, and in the setting of its queue. */
   public static final String CONSUMER = "orders";
 
-  @Inject private OrdersReader reader;
+  private static final int CREATED = 201;
+  private static final int OK = 200;
+
+  @Inject private ReplyingInbox inbox;
+  @Inject private OrderService orders;
+  @Inject private CaptureService captures;
+  @Inject private DeadlineService deadlines;
+  @Inject private ApiKeyService keys;
+  @Inject private SingleSignOn singleSignOn;
 
   @Override
   public void onMessage(Message message) {
-    reader.take(message);
+    inbox.executeOnce(
+        CONSUMER,
+        message,
+        document -> requireSendersTenant(OrderMessage.read(document), message),
+        this::execute);
+  }
+
+  /**
+   * The broker binds a partner to its tenants by a property, which it sets on each of the partner's
+   * messages.
+   */
+  private static OrderMessage requireSendersTenant(OrderMessage order, Message message) {
+    try {
+      String tenants = message.getStringProperty("justonceTenants");
+      if (tenants != null
+          && Stream.of(tenants.split(",", -1))
+              .map(String::strip)
+              .noneMatch(order.tenant()::equals)) {
+        throw new ProblemException(
+            CommonProblem.FORBIDDEN,
+            "This sender may not order for the tenant '" + order.tenant() + "'.");
+      }
+      return order;
+    } catch (JMSException e) {
+      throw BrokerSession.unchecked(e);
+    }
+  }
+
+  private Answer execute(OrderMessage message) {
+    TenantScope tenant = TenantScope.of(message.tenant());
+    Arrival arrival = new Arrival(Door.QUEUE, null, null);
+    if (message instanceof OrderMessage.Capture request) {
+      return Changes.toReply(
+          captures.capture(tenant, request.orderId(), request.command(), arrival),
+          Response.Status.ACCEPTED);
+    }
+    if (message instanceof OrderMessage.Extend request) {
+      return Changes.toReply(
+          deadlines.extend(tenant, request.orderId(), request.command(), arrival),
+          Response.Status.OK);
+    }
+    if (message instanceof OrderMessage.Cancel request) {
+      return Changes.toReply(orders.cancel(tenant, request.orderId(), arrival), Response.Status.OK);
+    }
+    return place((OrderMessage.Place) message);
+  }
+
+  private Answer place(OrderMessage.Place order) {
+    if (!singleSignOn.tenants().contains(order.tenant())
+        && keys.list(null, TenantScope.of(order.tenant()), null, null, 1).isEmpty()) {
+      return new Answer.Refused(
+          Problem.validation(
+              List.of(new FieldError("tenant", "unknown-tenant", "is no tenant with an API key"))));
+    }
+    PlaceResult result = orders.place(order.tenant(), order.command());
+    if (result instanceof PlaceResult.Placed placed) {
+      return new Answer.Done(CREATED, placed.order().json());
+    }
+    if (result instanceof PlaceResult.PlacedBefore placed) {
+      return new Answer.Done(OK, placed.order().json());
+    }
+    if (result instanceof PlaceResult.Invalid invalid) {
+      return new Answer.Refused(Problem.validation(invalid.errors()));
+    }
+    Refusal refusal = ((PlaceResult.Refused) result).refusal();
+    return new Answer.Refused(Problem.of(refusal.problem(), refusal.detail()));
+  }
+
+  /** The same listener as a CDI bean, through which the queue is monitored, or polled. */
+  @ApplicationScoped
+  static class Reader extends OrdersListener implements QueueReader {
+    @Override
+    public ConsumedQueue queue() {
+      return Destinations.configured().queue(CONSUMER);
+    }
+
+    @Override
+    public void take(Message message) {
+      onMessage(message);
+    }
   }
 }

@@ -34,20 +34,21 @@ import org.justonce.platform.StrictJson;
 import org.justonce.setting.Setting;
 
 /**
- * What the API does with a request, for one that comes by message: its effect, its answer and the
- * note that the message was taken commit together, and whoever sends it again gets the same answer.
+ * The {@link org.justonce.messaging.Inbox} as the listeners use it: it also stores a reply with
+ * each entry and effect, so that a duplicate gets the first reply. {@link IdempotentReceiver} reads
+ * the JMS message for the inbox, and waits while the database is down.
  *
- * <p>The answer goes to {@code JMSReplyTo}. Without one a refusal fails the message, so that it
- * ends among the dead letters, where operators see why.
+ * <p>The reply goes to {@code JMSReplyTo}. Without that header, a rejection fails the message, so
+ * that it becomes a dead letter and operators see the reason.
  */
 @ApplicationScoped
-public class MessageRequests {
+public class ReplyingInbox {
 
-  private static final Log LOG = Log.of(MessageRequests.class);
+  private static final Log LOG = Log.of(ReplyingInbox.class);
   private static final int OK = 200;
 
-  /** Only the embedded broker rejects longer ones by itself. */
-  private static final int MOST_CHARACTERS = 1 << 20;
+  /** The limit of a message body. Only the embedded broker rejects longer bodies by itself. */
+  private static final int MAX_CHARACTERS = 1 << 20;
 
   @Inject private IdempotentReceiver receiver;
   @Inject private Replies replies;
@@ -61,46 +62,47 @@ public class MessageRequests {
 
   private DirectReplies direct;
 
-  /** The destinations of this application. */
-  private final Set<String> own = new HashSet<>();
+  /** The application's own queues and topic, to which no reply may go. */
+  private final Set<String> ownDestinations = new HashSet<>();
 
   @PostConstruct
   void begin() {
     direct = new DirectReplies(timer, unread);
     Destinations names = Destinations.configured();
-    names.topic().ifPresent(own::add);
+    names.topic().ifPresent(ownDestinations::add);
     for (QueueReader reader : readers) {
-      own.add(reader.queue().queue());
-      own.add(names.deadLetters(reader.queue()));
+      ownDestinations.add(reader.queue().queue());
+      ownDestinations.add(names.deadLetters(reader.queue()));
     }
   }
 
   /**
-   * Takes a message; for what it throws, and its transaction, see {@link IdempotentReceiver}.
+   * Executes a command unless its message id is in the inbox. For exceptions and the transaction,
+   * see {@link IdempotentReceiver}.
    *
-   * @param reading makes the command, or throws a {@link ProblemException} that says what is wrong
-   * @param effect what the command does, in the transaction of the answer; what it throws rolls
-   *     everything back, and the message is delivered again
+   * @param parser reads the command, or throws a {@link ProblemException} that says what is wrong
+   * @param effect executes the command; an exception rolls everything back, and the message is
+   *     delivered again
    */
-  public <C> void receive(
+  public <C> void executeOnce(
       String consumer,
       Message message,
-      Function<RequestDocument, C> reading,
+      Function<RequestDocument, C> parser,
       Function<C, Answer> effect) {
-    // the inbox cannot take such a message; if its sender cannot be told, it becomes a dead letter
+    // A message without a usable id or body is rejected by a reply, or else becomes a dead letter.
     if (IdempotentReceiver.faultOf(message)
-        .filter(fault -> reject(message, Problem.of(CommonProblem.MALFORMED_REQUEST, fault)))
+        .filter(fault -> sendRejection(message, Problem.of(CommonProblem.MALFORMED_REQUEST, fault)))
         .isPresent()) {
       return;
     }
-    take(
+    receive(
         consumer,
         message,
-        delivery -> answer(delivery, address(message), reading, effect),
+        delivery -> executeAndStoreReply(delivery, address(message), parser, effect),
         delivery -> {
           Optional<Reply> stored = replies.lock(delivery);
-          // a sender that may not make a request does not get its success either
-          if (stored.filter(Reply::isSuccess).isPresent() && isForbidden(delivery, reading)) {
+          // A sender that may not make the request must not read its stored result either.
+          if (stored.filter(Reply::isSuccess).isPresent() && isForbidden(delivery, parser)) {
             throw new Rejection(
                 Problem.of(
                     CommonProblem.FORBIDDEN,
@@ -111,25 +113,26 @@ public class MessageRequests {
   }
 
   /**
-   * Takes a message that reports a fact. It takes effect even if its reply address cannot be used,
-   * and becomes a dead letter when it is rejected, even if its sender is told.
+   * Applies an event unless its message id is in the inbox. The event takes effect even if its
+   * reply address cannot be used, and becomes a dead letter when it is rejected, even if its sender
+   * is told.
    *
    * @param effect returns the body of the reply; it rejects the message with an {@link
    *     UnusableMessageException}
-   * @param onDuplicate the same for a message that has taken effect; its body counts if no reply
-   *     was stored then
+   * @param onDuplicate runs instead for a duplicate; its result is the reply if the first delivery
+   *     stored none
    */
-  public void receiveFact(
+  public void applyOnce(
       String consumer,
       Message message,
       Function<Delivery, JsonObject> effect,
       Function<Delivery, JsonObject> onDuplicate) {
     Optional<ReplyAddress> sender = usableAddress(message);
-    take(
+    receive(
         consumer,
         message,
         delivery -> {
-          if (delivery.body().length() > MOST_CHARACTERS) {
+          if (delivery.body().length() > MAX_CHARACTERS) {
             throw new Rejection(tooLong());
           }
           JsonObject body = effect.apply(delivery);
@@ -152,7 +155,7 @@ public class MessageRequests {
   }
 
   /** For a duplicate, the function returns the reply that an earlier requester still waits for. */
-  private void take(
+  private void receive(
       String consumer,
       Message message,
       Consumer<Delivery> effect,
@@ -162,7 +165,7 @@ public class MessageRequests {
       receiver.receive(
           consumer, message, effect, delivery -> displaced.set(onDuplicate.apply(delivery)));
     } catch (DeliveryFailedException e) {
-      rejection(e.failure()).ifPresent(problem -> reject(message, problem));
+      rejection(e.failure()).ifPresent(problem -> sendRejection(message, problem));
       throw e;
     }
     displaced.get().ifPresent(reply -> direct.send(reply.to(), reply.messages()));
@@ -173,7 +176,7 @@ public class MessageRequests {
     return stored.filter(reply -> reply.isOwedToAnotherThan(to));
   }
 
-  /** Empty for a failure that a later delivery may not have. */
+  /** Returns the problem to reply with; empty if a redelivery may succeed. */
   private static Optional<Problem> rejection(Exception failure) {
     if (failure instanceof MessageIdReusedException) {
       return Optional.of(
@@ -201,13 +204,13 @@ public class MessageRequests {
     }
   }
 
-  /** Returns whether the sender has been told. */
-  private boolean reject(Message message, Problem problem) {
+  /** Sends a rejection without storing it. Returns whether it was sent. */
+  private boolean sendRejection(Message message, Problem problem) {
     return usableAddress(message).filter(to -> direct.reject(message, to, problem)).isPresent();
   }
 
   private Optional<ReplyAddress> address(Message message) {
-    return ReplyAddress.of(message, own, correlateBy);
+    return ReplyAddress.of(message, ownDestinations, correlateBy);
   }
 
   private Optional<ReplyAddress> usableAddress(Message message) {
@@ -219,43 +222,43 @@ public class MessageRequests {
     }
   }
 
-  private static boolean isForbidden(Delivery delivery, Function<RequestDocument, ?> reading) {
+  private static boolean isForbidden(Delivery delivery, Function<RequestDocument, ?> parser) {
     try {
-      Object unused = reading.apply(document(delivery.body()));
+      Object unused = parser.apply(document(delivery.body()));
       return false;
     } catch (ProblemException e) {
       return e.problem().type() == CommonProblem.FORBIDDEN;
     }
   }
 
-  private <C> void answer(
+  private <C> void executeAndStoreReply(
       Delivery delivery,
       Optional<ReplyAddress> sender,
-      Function<RequestDocument, C> reading,
+      Function<RequestDocument, C> parser,
       Function<C, Answer> effect) {
     C command;
     try {
-      command = reading.apply(document(delivery.body()));
+      command = parser.apply(document(delivery.body()));
     } catch (ProblemException e) {
-      refuse(delivery, sender, e.problem());
+      storeRejection(delivery, sender, e.problem());
       return;
     }
     Answer answer = effect.apply(command);
     if (answer instanceof Answer.Done done) {
       replies.add(delivery, sender, done.status(), done.body().toString());
     } else {
-      refuse(delivery, sender, ((Answer.Refused) answer).problem());
+      storeRejection(delivery, sender, ((Answer.Refused) answer).problem());
     }
   }
 
   private static Problem tooLong() {
     return Problem.of(
         CommonProblem.PAYLOAD_TOO_LARGE,
-        "The message has more than " + MOST_CHARACTERS + " characters.");
+        "The message has more than " + MAX_CHARACTERS + " characters.");
   }
 
   private static RequestDocument document(String body) {
-    if (body.length() > MOST_CHARACTERS) {
+    if (body.length() > MAX_CHARACTERS) {
       throw new ProblemException(tooLong());
     }
     try {
@@ -265,18 +268,18 @@ public class MessageRequests {
     }
   }
 
-  /** What may pass is no answer: the message is delivered again. */
-  private void refuse(Delivery delivery, Optional<ReplyAddress> sender, Problem problem) {
+  /** Stores a final rejection as the reply. A temporary problem causes a redelivery instead. */
+  private void storeRejection(Delivery delivery, Optional<ReplyAddress> sender, Problem problem) {
     if (problem.type().retryable()) {
       throw new ProblemException(problem);
     }
     if (sender.isEmpty()) {
-      throw new UnusableMessageException(words(problem));
+      throw new UnusableMessageException(describe(problem));
     }
     replies.add(delivery, sender, problem.status(), DirectReplies.json(problem));
   }
 
-  private static String words(Problem problem) {
+  private static String describe(Problem problem) {
     return problem.errors().isEmpty()
         ? problem.detail()
         : problem.errors().stream()
