@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.paging.ListCursor;
-import org.justonce.inquiry.OrderList;
+import org.justonce.order.query.OrderList;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyDays;
 import org.justonce.order.report.MoneyFigure;

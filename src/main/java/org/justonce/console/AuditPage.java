@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.Span;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
@@ -16,8 +18,6 @@ import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.idempotency.RecordId;
 import org.justonce.inquiry.AuditList;
-import org.justonce.inquiry.Sort;
-import org.justonce.inquiry.Span;
 import org.justonce.security.AuditAction;
 
 /** The audit log in the console. */

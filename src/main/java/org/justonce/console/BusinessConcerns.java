@@ -8,16 +8,17 @@ import java.util.stream.Stream;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.application.TenantScope;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.Span;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.console.page.Concern;
 import org.justonce.inquiry.DisputeList;
-import org.justonce.inquiry.OrderList;
-import org.justonce.inquiry.Paging;
-import org.justonce.inquiry.PaymentList;
-import org.justonce.inquiry.Sort;
-import org.justonce.inquiry.Span;
 import org.justonce.order.Payment;
+import org.justonce.order.PaymentView;
 import org.justonce.order.RefundService;
+import org.justonce.order.query.OrderList;
+import org.justonce.order.query.PaymentList;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.RefundView;
 import org.justonce.security.CurrentCaller;
@@ -42,7 +43,7 @@ class BusinessConcerns {
             overdrawn(),
             lapsing(),
             concern(
-                payments.page(unapplied, OLDEST_FIRST).stream().map(PaymentList.Row::at),
+                payments.page(unapplied, OLDEST_FIRST).stream().map(PaymentView::at),
                 "unapplied payment",
                 "Finance applies the money to an order, or refunds it.",
                 "payments.xhtml?status=UNAPPLIED"),

@@ -7,11 +7,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Selection;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.Span;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemException;
 
-/** What operators have done, as rows of a list. */
+/** Lists the audit log for the console. */
 @ApplicationScoped
 @Transactional(dontRollbackOn = ProblemException.class)
 public class AuditList {
@@ -21,7 +25,7 @@ public class AuditList {
 
   @Inject private Database database;
 
-  /** An action; what follows its name may be null. */
+  /** An audit entry. The fields after {@code action} may be null. */
   public record Row(
       String id,
       Instant at,
@@ -36,13 +40,13 @@ public class AuditList {
       String orderId)
       implements Sort.Row {}
 
-  /** Which actions are wanted: those that meet all that is not null. */
+  /** The search criteria. An entry must match every field that is not null. */
   public record Filter(String actor, String action, String target, Span span) {}
 
   /**
-   * A page of them. Transaction: required.
+   * Returns a page of the matching entries. Transaction: required.
    *
-   * @throws ProblemException 400 {@code invalid-parameter} for a cursor that is none
+   * @throws ProblemException 400 {@code invalid-parameter} for an invalid cursor
    */
   public List<Row> page(Filter filter, Paging page) {
     return new Selection(SELECT, "done_at", "COALESCE(amount_minor, -1)")
@@ -68,10 +72,7 @@ public class AuditList {
                     row.getString(11)));
   }
 
-  /**
-   * All who have done something, in the order of the alphabet: one look into the index for each.
-   * Transaction: required.
-   */
+  /** Returns all actors alphabetically, with one index lookup each. Transaction: required. */
   public List<String> actors() {
     return Stream.iterate(actorAfter(""), Objects::nonNull, this::actorAfter).toList();
   }

@@ -3,8 +3,8 @@ package org.justonce.inquiry;
 import java.time.Instant;
 
 /**
- * Things of one kind that wait for somebody.
+ * The number of items of one kind that need attention.
  *
- * @param since of the oldest; null when there is none, or it is not known
+ * @param since the time of the oldest item; null if there is none or the time is unknown
  */
 public record Backlog(long count, Instant since) {}

@@ -7,16 +7,16 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.justonce.order.query.OrderList;
+import org.justonce.order.query.PaymentList;
 import org.justonce.order.report.Movements;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Counts what is wrong or waits on all nodes. It reads little more than what it counts, and waits
- * for no lock.
- *
- * <p>Transaction: required.
+ * Counts the items that need an operator's attention, across all nodes. Each query reads few rows
+ * beyond those it counts, and waits for no lock. Transaction: required.
  */
 @ApplicationScoped
 @Transactional
@@ -25,7 +25,7 @@ public class Backlogs {
   /** A request that holds its key for longer counts as stuck. */
   public static final Duration LONGEST_HOLD = Duration.ofMinutes(2);
 
-  private static final String WITHOUT_EFFECT =
+  private static final String ONLY_IGNORED =
       " AND reason NOT IN ('webhook-missed', 'refund-doubled')";
 
   private Database database;
@@ -38,37 +38,26 @@ public class Backlogs {
     this.database = database;
   }
 
-  /** Payments of ours that no order has taken. */
+  /** Counts unapplied payments, except those of other applications. */
   public Backlog unappliedPayments() {
     return count("recorded_at", "payment WHERE " + PaymentList.WAITING);
   }
 
-  /** Requests that wait for a second person. */
+  /** Counts the requests that await approval. */
   public Backlog approvals() {
     return count("requested_at", "approval WHERE status = 'WAITING'");
   }
 
-  /** Holds that are not captured, and lapse within a day. */
+  /** Counts uncaptured holds that lapse within a day. */
   public Backlog lapsingAuthorizations() {
-    return count("recorded_at", lapsing(database));
+    return count("recorded_at", OrderList.lapsingHolds(database));
   }
 
-  /**
-   * SQL for their rows {@code h}. One without a deadline is taken to last a week, as most cards do.
-   */
-  static String lapsing(Database database) {
-    return """
-        payment_authorization h WHERE h.due_at IS NOT NULL AND h.status IN ('HELD', 'CAPTURING')
-        AND (h.capture_before <= %s OR h.capture_before IS NULL AND h.recorded_at <= %s)"""
-        .formatted(database.nowPlus(Duration.ofDays(1)), database.nowPlus(Duration.ofDays(-6)));
-  }
-
-  /** Disputes that are not decided. */
   public Backlog openDisputes() {
     return count("told_at", "money_back b WHERE state = 'OPEN' AND " + Movements.isOurs("b"));
   }
 
-  /** Providers whose reconciliation has failed since then at least, and is still tried. */
+  /** Counts providers whose reconciliation began failing before the time and is still retried. */
   public Backlog failingProviders(Instant since) {
     return count(
         "failing_since",
@@ -77,7 +66,7 @@ public class Backlogs {
         Timestamp.from(since));
   }
 
-  /** Events of providers since then that were kept for this reason. */
+  /** Counts the provider events that were stored for this reason since the given time. */
   public Backlog keptEvents(String reason, Instant since) {
     return count(
         "received_at",
@@ -86,12 +75,12 @@ public class Backlogs {
         reason);
   }
 
-  /** Messages and callbacks that have failed, and not taken effect since. */
+  /** Counts messages and inbound webhooks that failed and have not succeeded since. */
   public Backlog failedMessages() {
     return count("failed_at", "message_failure");
   }
 
-  /** Payment results and callbacks that have failed since then, and not taken effect. */
+  /** Counts payment results and inbound webhooks that failed after the time and still fail. */
   public Backlog failedPayments(Instant since) {
     return count(
         "failed_at",
@@ -99,7 +88,7 @@ public class Backlogs {
         Timestamp.from(since));
   }
 
-  /** Leased keys that are held for more than {@link #LONGEST_HOLD}. */
+  /** Counts idempotency keys that have been leased for more than {@link #LONGEST_HOLD}. */
   public Backlog stuckKeys() {
     Instant now = StoredInstant.now();
     return count(
@@ -109,29 +98,29 @@ public class Backlogs {
         Timestamp.from(now.minus(LONGEST_HOLD)));
   }
 
-  /** Events that operators keep back. */
+  /** Counts unsent outbox events that an operator has parked. */
   public Backlog parkedEvents() {
     return count(
         "parked_at",
         "outbox WHERE parked_at IS NOT NULL AND CASE WHEN sent_at IS NULL THEN 1 ELSE 0 END = 1");
   }
 
-  /** Webhook endpoints that fail, or that this application has switched off. */
+  /** Counts webhook endpoints that are failing or were disabled automatically. */
   public Backlog troubledEndpoints() {
     return count(
         "COALESCE(failing_since, off_since)",
         "webhook_endpoint WHERE state IN ('GONE', 'GIVEN_UP') OR state = 'ENABLED' AND failures > 0");
   }
 
-  /** What providers have sent since then and nobody has understood. */
+  /** Counts the provider events that were ignored or rejected since the given time. */
   public Backlog providerEvents(Instant since) {
     return count(
         "received_at",
-        "provider_event WHERE repeated_at > ?" + WITHOUT_EFFECT,
+        "provider_event WHERE repeated_at > ?" + ONLY_IGNORED,
         Timestamp.from(since));
   }
 
-  /** Callbacks since then that were refused for their signature or its time. */
+  /** Counts inbound webhooks rejected for their signature or timestamp since the given time. */
   public Backlog refusedCallbacks(Instant since) {
     return count(
         "received_at",
@@ -139,11 +128,11 @@ public class Backlogs {
         Timestamp.from(since));
   }
 
-  /** The ids of the first provider events since then that have the order's id in their body. */
+  /** Returns the ids of the oldest ignored provider events whose body contains the order's id. */
   public List<String> providerEventsNaming(String orderId, Instant since, int limit) {
     String sql =
         "SELECT id FROM provider_event WHERE received_at >= ? AND body LIKE ?"
-            + WITHOUT_EFFECT
+            + ONLY_IGNORED
             + " ORDER BY received_at FETCH FIRST "
             + limit
             + " ROWS ONLY";
@@ -153,9 +142,10 @@ public class Backlogs {
         "%" + orderId + "%");
   }
 
-  private Backlog count(String time, String rows, Object... values) {
+  private Backlog count(String timeColumn, String fromClause, Object... values) {
     String sql =
-        "SELECT COUNT(*), MIN(%s) FROM %s%s".formatted(time, rows, database.withoutWaiting());
+        "SELECT COUNT(*), MIN(%s) FROM %s%s"
+            .formatted(timeColumn, fromClause, database.withoutWaiting());
     return database
         .read(
             new SqlQuery<>(

@@ -9,29 +9,34 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import org.justonce.application.TenantScope;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Selection;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.Span;
+import org.justonce.order.ownership.Owned;
 import org.justonce.order.report.Movements;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.security.CurrentCaller;
 
-/** The disputes at all providers as rows of a list. */
+/** Lists the disputes of all providers for the console. */
 @ApplicationScoped
 @Transactional(dontRollbackOn = ProblemException.class)
 public class DisputeList {
 
-  /** One in another currency than its order's is tied to it by its payment alone. */
+  /** A dispute in another currency than its order has no order id, so its payment's is used. */
   private static final String SELECT =
       """
       SELECT id, told_at, provider, back_ref, COALESCE(order_id, (
           SELECT p.order_id FROM payment p WHERE p.provider = money_back.provider AND p.provider_ref = money_back.provider_ref)),
         amount_minor, currency, state, due_by, reason FROM money_back""";
 
-  private static final int MOST_OF_AN_ORDER = 100;
+  private static final int MAX_PER_ORDER = 100;
 
   @Inject private Database database;
 
-  /** How a dispute stands. */
+  /** The state of a dispute. */
   public enum State {
     OPEN,
     WON,
@@ -56,7 +61,7 @@ public class DisputeList {
       String reason)
       implements Sort.Row {}
 
-  /** A page of them; the state is null for any. Transaction: required. */
+  /** Returns a page of disputes; a null state matches all. Transaction: required. */
   public List<Row> page(TenantScope tenant, State state, Span span, Paging page) {
     return visible(
         tenant,
@@ -68,11 +73,11 @@ public class DisputeList {
                 .within(span));
   }
 
-  /** Those of an order, the first ones first. Transaction: required. */
+  /** Returns the disputes of an order, oldest first. Transaction: required. */
   public List<Row> ofOrder(String orderId) {
     return visible(
         CurrentCaller.scope(),
-        new Paging(Sort.OLDEST, null, MOST_OF_AN_ORDER),
+        new Paging(Sort.OLDEST, null, MAX_PER_ORDER),
         () ->
             all()
                 .and("kind = 'DISPUTE'")
@@ -88,9 +93,14 @@ public class DisputeList {
     return new Selection(SELECT, "told_at", "amount_minor");
   }
 
-  private List<Row> visible(TenantScope tenant, Paging page, Supplier<Selection> wanted) {
-    return Selection.readVisible(
-        Owned.MONEY_BACK, tenant, wanted, database, page, DisputeList::row);
+  private List<Row> visible(TenantScope tenant, Paging page, Supplier<Selection> query) {
+    return Owned.MONEY_BACK.page(
+        database,
+        tenant,
+        ownership ->
+            query.get().and(ownership, tenant.only()).read(database, page, DisputeList::row),
+        page.sort().comparator(),
+        page.limit());
   }
 
   private static Row row(ResultSet row) throws SQLException {

@@ -4,17 +4,15 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Something that a search has found.
+ * A search result. The fields after {@code id} are null where the item has no such value.
  *
- * @param id what it is known by among its kind
- * @param owner its tenant, provider or consumer; null for none
- * @param name what people know it by beside its id; null for nothing
- * @param state null for none
- * @param at when it came about; null if that is not kept
+ * @param owner the item's tenant, provider or message consumer
+ * @param name a readable label, such as an order's reference
+ * @param at when the item was created
  */
 public record Hit(Kind kind, String id, String owner, String name, String state, Instant at) {
 
-  /** What can be found. */
+  /** The type of the item. */
   public enum Kind {
     ORDER,
     PAYMENT,
@@ -30,7 +28,7 @@ public record Hit(Kind kind, String id, String owner, String name, String state,
     WEBHOOK_ENDPOINT
   }
 
-  /** Equal for hits that lead to the same thing. */
+  /** Returns a key that is equal for hits of the same item, to remove duplicates. */
   List<Object> identity() {
     return List.of(kind, id, kind == Kind.ORDER ? "" : String.valueOf(owner));
   }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.platform.Outcomes;
 
-/** What is counted by hour: rows of a table that keeps them all, or outcomes on the nodes. */
+/** An hourly statistic, computed from a table's rows or from the nodes' outcome counters. */
 public enum HourlyFigure {
   ORDERS_PLACED("customer_order WHERE created_at >= ? AND created_at < ?"),
   PAYMENTS_RECEIVED("payment WHERE recorded_at >= ? AND recorded_at < ?"),
@@ -17,24 +17,25 @@ public enum HourlyFigure {
   REQUESTS_FAILED(null),
   DELIVERIES_FAILED(null);
 
-  private final String rows;
+  private final String fromClause;
 
-  HourlyFigure(String rows) {
-    this.rows = rows;
+  HourlyFigure(String fromClause) {
+    this.fromClause = fromClause;
   }
 
-  /** SQL for its rows from one instant until before another; empty for a figure of outcomes. */
-  Optional<String> rows() {
-    return Optional.ofNullable(rows);
+  /** Returns the SQL after FROM, with start and end parameters; empty for an outcome counter. */
+  Optional<String> fromClause() {
+    return Optional.ofNullable(fromClause);
   }
 
-  /** In which figures an outcome counts. */
+  /** Returns the statistics that an outcome increments. */
   static Stream<HourlyFigure> of(Outcomes.Count outcome) {
     return Stream.concat(
-        Stream.of(DUPLICATES_CAUGHT).filter(any -> outcome.repeat()), own(outcome).stream());
+        Stream.of(DUPLICATES_CAUGHT).filter(any -> outcome.repeat()),
+        specificFigure(outcome).stream());
   }
 
-  private static Optional<HourlyFigure> own(Outcomes.Count outcome) {
+  private static Optional<HourlyFigure> specificFigure(Outcomes.Count outcome) {
     if (outcome.repeat()) {
       return Optional.of(
           switch (outcome.layer()) {

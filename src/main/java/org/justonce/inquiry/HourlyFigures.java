@@ -18,18 +18,18 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
-/** The figures of all nodes by hour, in the business time zone. */
+/** Stores and reads the hourly statistics of all nodes, in the business time zone. */
 @ApplicationScoped
 @Transactional
 public class HourlyFigures {
 
-  /** For how long they are kept. */
+  /** The retention period of the statistics. */
   public static final Duration KEPT = Duration.ofDays(42);
 
   private static final Duration HOUR = Duration.ofHours(1);
 
-  /** By then the last transaction of an hour has ended. */
-  private static final Duration SETTLING = Duration.ofMinutes(10);
+  /** The time after the end of an hour by which its last transaction has finished. */
+  private static final Duration GRACE_PERIOD = Duration.ofMinutes(10);
 
   private static final String INSERT =
       "INSERT INTO hourly_figure (begins_at, figure, amount) VALUES (?, ?, ?)";
@@ -45,33 +45,35 @@ public class HourlyFigures {
   }
 
   /**
-   * A figure in each hour of a day that has begun, by the clock: a repeated hour has the sum of
-   * both, a skipped one 0. Rows of a table are counted when they are first asked for, and the count
-   * is kept once their hour is over.
+   * Returns a value for each hour of the day so far, indexed by the local hour. When daylight
+   * saving time changes, a repeated hour has the sum of both and a skipped hour has 0. Table rows
+   * are counted on demand, and the count is stored once the hour is over.
    *
-   * <p>Transaction: required. Rivals keep the same count.
+   * <p>Transaction: required. Concurrent callers store the same count.
    */
   public List<Long> ofDay(HourlyFigure figure, LocalDate day) {
     Instant now = StoredInstant.now();
     Instant end = BusinessTime.start(day.plusDays(1));
-    Map<Instant, Long> kept = kept(figure, BusinessTime.start(day), end);
-    List<Long> byClock = new ArrayList<>();
+    Map<Instant, Long> storedCounts = storedCounts(figure, BusinessTime.start(day), end);
+    List<Long> counts = new ArrayList<>();
     for (Instant hour = BusinessTime.start(day);
         hour.isBefore(end) && !hour.isAfter(now);
         hour = hour.plus(HOUR)) {
-      int place = hour.atZone(BusinessTime.zone()).getHour();
-      while (byClock.size() <= place) {
-        byClock.add(0L);
+      int localHour = hour.atZone(BusinessTime.zone()).getHour();
+      while (counts.size() <= localHour) {
+        counts.add(0L);
       }
-      byClock.set(
-          place,
-          byClock.get(place)
-              + (kept.containsKey(hour) ? kept.get(hour) : count(figure, hour, now)));
+      counts.set(
+          localHour,
+          counts.get(localHour)
+              + (storedCounts.containsKey(hour)
+                  ? storedCounts.get(hour)
+                  : count(figure, hour, now)));
     }
-    return byClock;
+    return counts;
   }
 
-  private Map<Instant, Long> kept(HourlyFigure figure, Instant from, Instant until) {
+  private Map<Instant, Long> storedCounts(HourlyFigure figure, Instant from, Instant until) {
     String sql =
         "SELECT begins_at, amount FROM hourly_figure WHERE begins_at >= ? AND begins_at < ? AND figure = ?";
     return database
@@ -87,10 +89,10 @@ public class HourlyFigures {
   }
 
   private long count(HourlyFigure figure, Instant hour, Instant now) {
-    if (figure.rows().isEmpty()) {
+    if (figure.fromClause().isEmpty()) {
       return 0;
     }
-    String sql = "SELECT COUNT(*) FROM " + figure.rows().get() + database.withoutWaiting();
+    String sql = "SELECT COUNT(*) FROM " + figure.fromClause().get() + database.withoutWaiting();
     long count =
         database
             .read(
@@ -98,21 +100,21 @@ public class HourlyFigures {
                 Timestamp.from(hour),
                 Timestamp.from(hour.plus(HOUR)))
             .get(0);
-    if (count > 0 && hour.plus(HOUR).plus(SETTLING).isBefore(now)) {
+    if (count > 0 && hour.plus(HOUR).plus(GRACE_PERIOD).isBefore(now)) {
       database.insertIfAbsent(INSERT, Timestamp.from(hour), figure.name(), count);
     }
     return count;
   }
 
-  /** Adds to the figures of this hour. Transaction: required. Rivals wait, and all count. */
-  void add(SortedMap<HourlyFigure, Long> more) {
+  /** Increments the current hour. Transaction: required; concurrent increments are not lost. */
+  void add(SortedMap<HourlyFigure, Long> increments) {
     Timestamp hour =
         Timestamp.from(
             StoredInstant.now()
                 .atZone(BusinessTime.zone())
                 .truncatedTo(ChronoUnit.HOURS)
                 .toInstant());
-    more.forEach(
+    increments.forEach(
         (figure, amount) -> {
           String update =
               "UPDATE hourly_figure SET amount = amount + ? WHERE begins_at = ? AND figure = ?";

@@ -15,8 +15,9 @@ import org.justonce.platform.Purge;
 import org.justonce.platform.PurgeRule;
 
 /**
- * Adds the outcomes of this node to the figures by hour, and deletes old figures. What the database
- * does not take counts in the hour in which it takes it; a node that ends loses its last seconds.
+ * Periodic jobs that add this node's outcome counters to the hourly statistics and purge old ones.
+ * Counts that cannot be written go into the hour of the next successful write. A node that stops
+ * loses the counts of its last seconds.
  */
 @ApplicationScoped
 public class HourlyTally {
@@ -28,7 +29,7 @@ public class HourlyTally {
   @Inject private HourlyFigures figures;
   @Inject private Purge purge;
 
-  private Map<HourlyFigure, Long> added = Map.of();
+  private Map<HourlyFigure, Long> savedTotals = Map.of();
 
   void schedule(@Observes JobSchedule jobs) {
     PurgeRule old =
@@ -46,19 +47,19 @@ public class HourlyTally {
   }
 
   private void add() {
-    Map<HourlyFigure, Long> all = new EnumMap<>(HourlyFigure.class);
+    Map<HourlyFigure, Long> totals = new EnumMap<>(HourlyFigure.class);
     outcomes
         .counts()
         .forEach(
             outcome ->
                 HourlyFigure.of(outcome)
-                    .forEach(figure -> all.merge(figure, outcome.count(), Long::sum)));
-    SortedMap<HourlyFigure, Long> more = new TreeMap<>(all);
-    more.replaceAll((figure, count) -> count - added.getOrDefault(figure, 0L));
-    more.values().removeIf(count -> count == 0);
-    if (!more.isEmpty()) {
-      figures.add(more);
-      added = all;
+                    .forEach(figure -> totals.merge(figure, outcome.count(), Long::sum)));
+    SortedMap<HourlyFigure, Long> increments = new TreeMap<>(totals);
+    increments.replaceAll((figure, count) -> count - savedTotals.getOrDefault(figure, 0L));
+    increments.values().removeIf(count -> count == 0);
+    if (!increments.isEmpty()) {
+      figures.add(increments);
+      savedTotals = totals;
     }
   }
 }

@@ -4,11 +4,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import org.justonce.application.TenantScope;
+import org.justonce.order.ownership.Owned;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 
-/** Tells what an operator may see who is bound to a tenant. */
+/** Checks whether a row belongs to the tenant to which an operator is restricted. */
 @ApplicationScoped
 public class Ownership {
   private Database database;
@@ -21,14 +22,14 @@ public class Ownership {
     this.database = database;
   }
 
-  /** Whether the scope has such a row; that of all tenants has any. Transaction: required. */
+  /** Whether the tenant owns the row; always true for all tenants. Transaction: required. */
   @Transactional
   public boolean has(TenantScope tenant, Owned kind, String id) {
     if (tenant.isAll()) {
       return true;
     }
-    String stored = Identifiers.inSmallLetters(id);
-    return Identifiers.isWellFormed(stored)
+    String storedId = Identifiers.inSmallLetters(id);
+    return Identifiers.isWellFormed(storedId)
         && kind.conditions().stream()
             .map(
                 condition ->
@@ -37,7 +38,8 @@ public class Ownership {
             .anyMatch(
                 sql ->
                     !database
-                        .read(new SqlQuery<>(sql, row -> true), stored, tenant.only().orElseThrow())
+                        .read(
+                            new SqlQuery<>(sql, row -> true), storedId, tenant.only().orElseThrow())
                         .isEmpty());
   }
 }

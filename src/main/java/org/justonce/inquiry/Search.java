@@ -20,7 +20,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.Span;
 import org.justonce.order.Payment;
+import org.justonce.order.ownership.Owned;
+import org.justonce.order.query.OrderList;
+import org.justonce.order.query.PaymentList;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
@@ -29,32 +35,32 @@ import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
 /**
- * Finds things by what somebody has pasted. It asks the cheapest first, and stops at the first step
- * that finds something: the whole text as an id, reference or metadata value; an amount; the
- * beginning of an id of this application; a part of any id, in any case.
+ * The console's global search. It tries the cheapest step first and stops at the first with a hit:
+ * an exact id, reference or metadata value; an amount; a prefix of a UUID; a case-insensitive
+ * substring of any id.
  */
 @ApplicationScoped
 public class Search {
 
-  /** A shorter text is no part of an id. */
+  /** The minimum length of a substring search. */
   public static final int SHORTEST_PART = 4;
 
-  /** Of each kind; no index finds a part, so these rows are read. */
+  /** A substring search has no index, so it scans only this many newest rows of each table. */
   public static final int NEWEST_ROWS = 100_000;
 
-  /** Of each kind. */
+  /** The maximum number of hits per table. */
   public static final int MOST_HITS = 10;
 
-  private static final int LONGEST = 255;
-  private static final int SHORTEST_BEGINNING = 8;
+  private static final int MAX_LENGTH = 255;
+  private static final int MIN_PREFIX_LENGTH = 8;
   private static final String LOWEST_ID = "00000000-0000-0000-0000-000000000000";
   private static final String HIGHEST_ID = "ffffffff-ffff-ffff-ffff-ffffffffffff";
 
-  /** What tickets and mails put around an id. */
-  private static final Pattern AROUND =
+  /** Quotes, brackets and spaces that are copied along with an id from a ticket or email. */
+  private static final Pattern PADDING =
       Pattern.compile("^[\\s\\p{Z}\\p{Cf}\"'`“„‘<(\\[#….]+|[\\s\\p{Z}\\p{Cf}\"'`”“’>)\\],;:….]+$");
 
-  /** As mail programs copy an address. */
+  /** An email address with a display name or "mailto:". */
   private static final Pattern MAILBOX =
       Pattern.compile("(?i)(?:.*<|mailto:)([^<>\\s]+@[^<>\\s]+)>?");
 
@@ -63,32 +69,32 @@ public class Search {
   @Inject private PaymentList payments;
 
   /**
-   * What a search has found.
+   * The result of a search.
    *
-   * @param isWhole whether the text is a whole id or value of the hits, and not a part
+   * @param isWhole whether the match is exact, rather than a prefix or substring
    * @param metadata the metadata value by which orders were found; null for none
    * @param total the amount by which orders or payments were found; null for none
    */
   public record Result(List<Hit> hits, boolean isWhole, String metadata, BigDecimal total) {}
 
   /**
-   * What there is with this text. Waits for no lock. Transaction: required.
+   * Searches for the operator's input. Waits for no lock. Transaction: required.
    *
-   * @param pasted without control characters; more than 255 characters find nothing
+   * @param input without control characters; more than 255 characters find nothing
    */
   @Transactional
-  public Result find(String pasted) {
-    if (pasted.length() > LONGEST) {
+  public Result find(String input) {
+    if (input.length() > MAX_LENGTH) {
       return new Result(List.of(), false, null, null);
     }
     database.limitStatements();
-    String bare = AROUND.matcher(pasted).replaceAll("");
-    String small = Nfc.of(bare).toLowerCase(Locale.ROOT);
-    List<Hit> hits = new ArrayList<>(whole(pasted, bare));
-    Matcher mailbox = MAILBOX.matcher(pasted);
+    String trimmed = PADDING.matcher(input).replaceAll("");
+    String lowerCase = Nfc.of(trimmed).toLowerCase(Locale.ROOT);
+    List<Hit> hits = new ArrayList<>(findExact(input, trimmed));
+    Matcher mailbox = MAILBOX.matcher(input);
     for (String value :
-        new LinkedHashSet<>(List.of(pasted, mailbox.matches() ? mailbox.group(1) : bare))) {
-      if (hits.addAll(newest(null, value))) {
+        new LinkedHashSet<>(List.of(input, mailbox.matches() ? mailbox.group(1) : trimmed))) {
+      if (hits.addAll(findOrders(null, value))) {
         return new Result(distinct(hits.stream()), true, value, null);
       }
     }
@@ -96,46 +102,49 @@ public class Search {
       return new Result(distinct(hits.stream()), true, null, null);
     }
     BigDecimal total = null;
-    for (BigDecimal amount : TypedAmount.readings(bare)) {
-      if (hits.addAll(Stream.concat(newest(amount, null).stream(), unapplied(amount)).toList())) {
+    for (BigDecimal amount : TypedAmount.readings(trimmed)) {
+      if (hits.addAll(
+          Stream.concat(findOrders(amount, null).stream(), unapplied(amount)).toList())) {
         total = amount;
         break;
       }
     }
     // digits alone may also be a part of a reference
-    if (total != null && !bare.matches("[0-9]+")) {
+    if (total != null && !trimmed.matches("[0-9]+")) {
       return new Result(hits, true, null, total);
     }
-    hits.addAll(0, parts(small));
+    hits.addAll(0, findPartial(lowerCase));
     boolean isWhole =
         hits.stream()
-            .anyMatch(hit -> bare.equalsIgnoreCase(hit.name()) || bare.equalsIgnoreCase(hit.id()));
+            .anyMatch(
+                hit -> trimmed.equalsIgnoreCase(hit.name()) || trimmed.equalsIgnoreCase(hit.id()));
     return new Result(distinct(hits.stream()), isWhole, null, total);
   }
 
-  private List<Hit> whole(String pasted, String bare) {
-    List<Hit> hits = inAll(table -> whole(table, pasted));
-    if (hits.isEmpty() && !bare.equals(pasted)) {
-      hits = inAll(table -> whole(table, bare));
+  private List<Hit> findExact(String input, String trimmed) {
+    List<Hit> hits = inAllTables(table -> findExact(table, input));
+    if (hits.isEmpty() && !trimmed.equals(input)) {
+      hits = inAllTables(table -> findExact(table, trimmed));
     }
-    // nobody hears capitals on the telephone
-    String capitals = bare.toUpperCase(Locale.ROOT);
-    return hits.isEmpty() && !capitals.equals(bare)
-        ? inAll(table -> table.kind() == Hit.Kind.ORDER ? whole(table, capitals) : Stream.empty())
+    // An order reference that was dictated is often typed in lower case.
+    String upperCase = trimmed.toUpperCase(Locale.ROOT);
+    return hits.isEmpty() && !upperCase.equals(trimmed)
+        ? inAllTables(
+            table -> table.kind() == Hit.Kind.ORDER ? findExact(table, upperCase) : Stream.empty())
         : hits;
   }
 
-  private List<Hit> parts(String text) {
+  private List<Hit> findPartial(String text) {
     List<Hit> hits =
-        isBeginningOfAnId(text)
-            ? withoutEventsOfOthers(inAll(table -> beginning(table, text)))
+        isUuidPrefix(text)
+            ? preferNonEvents(inAllTables(table -> findPrefix(table, text)))
             : List.of();
     return hits.isEmpty() && text.length() >= SHORTEST_PART
-        ? inAll(table -> part(table, text))
+        ? inAllTables(table -> findSubstring(table, text))
         : hits;
   }
 
-  /** A customer who has paid another amount than the total quotes that one. */
+  /** Finds unapplied payments, since a customer who paid a wrong amount quotes that amount. */
   private Stream<Hit> unapplied(BigDecimal amount) {
     return payments
         .page(
@@ -149,13 +158,13 @@ public class Search {
                     Hit.Kind.PAYMENT,
                     row.id(),
                     row.provider(),
-                    row.providerRef(),
+                    row.storedRef(),
                     row.status().name(),
                     row.at()));
   }
 
-  /** The newest orders with a total or a metadata value; the other is null. */
-  private List<Hit> newest(BigDecimal total, String metadata) {
+  /** Finds the newest orders by total or by metadata value; pass null for the other. */
+  private List<Hit> findOrders(BigDecimal total, String metadata) {
     return orders
         .page(
             new OrderList.Filter(TenantScope.ALL, null, null, null, total, metadata, Span.ALWAYS),
@@ -173,20 +182,20 @@ public class Search {
         .toList();
   }
 
-  /** The id of an event begins like that of its order. */
-  private static List<Hit> withoutEventsOfOthers(List<Hit> hits) {
+  /** Drops events if there are other hits, since an event's id starts like its order's id. */
+  private static List<Hit> preferNonEvents(List<Hit> hits) {
     List<Hit> others = hits.stream().filter(hit -> hit.kind() != Hit.Kind.EVENT).toList();
     return others.isEmpty() ? hits : others;
   }
 
-  private static List<Hit> inAll(Function<Searched, Stream<Hit>> look) {
+  private static List<Hit> inAllTables(Function<Searched, Stream<Hit>> search) {
     return distinct(
         Searched.ALL.stream()
             .filter(
                 table ->
                     CurrentCaller.get().isAtLeast(Roles.OPS)
                         || Owned.ofTable(table.table()).isPresent())
-            .flatMap(table -> look.apply(table).limit(MOST_HITS))
+            .flatMap(table -> search.apply(table).limit(MOST_HITS))
             .filter(hit -> hit.id() != null));
   }
 
@@ -196,25 +205,25 @@ public class Search {
     return List.copyOf(hits.values());
   }
 
-  private Stream<Hit> whole(Searched table, String text) {
+  private Stream<Hit> findExact(Searched table, String text) {
     Set<String> forms = new LinkedHashSet<>(Nfc.stored(text));
     forms.add(Identifiers.inSmallLetters(text));
-    return table.whole().stream()
+    return table.exactConditions().stream()
         .flatMap(
             condition ->
                 forms.stream()
                     .flatMap(form -> read(table, rows -> rows + " AND " + condition, form)));
   }
 
-  private static boolean isBeginningOfAnId(String text) {
-    return text.length() >= SHORTEST_BEGINNING
+  private static boolean isUuidPrefix(String text) {
+    return text.length() >= MIN_PREFIX_LENGTH
         && text.length() < LOWEST_ID.length()
         && Identifiers.isWellFormed(text + LOWEST_ID.substring(text.length()));
   }
 
-  /** Both bounds are whole ids, since a collation may pass over hyphens. */
-  private Stream<Hit> beginning(Searched table, String text) {
-    return table.whole().contains(Searched.BY_ID)
+  /** Both bounds are complete UUIDs, because a collation may ignore hyphens. */
+  private Stream<Hit> findPrefix(Searched table, String text) {
+    return table.exactConditions().contains(Searched.BY_ID)
         ? read(
             table,
             rows -> rows + " AND id >= ? AND id <= ?",
@@ -223,23 +232,24 @@ public class Search {
         : Stream.empty();
   }
 
-  private Stream<Hit> part(Searched table, String text) {
+  private Stream<Hit> findSubstring(Searched table, String text) {
     String pattern = "%" + text.replaceAll("[!%_]", "!$0") + "%";
     UnaryOperator<String> rows =
         visible ->
             "(SELECT %s FROM %s ORDER BY %s DESC FETCH FIRST %s ROWS ONLY) newest WHERE %s"
                 .formatted(
-                    table.names(),
+                    table.columnNames(),
                     visible,
-                    table.newest(),
+                    table.recencyColumn(),
                     NEWEST_ROWS,
-                    table.parts().stream()
+                    table.substringColumns().stream()
                         .map("LOWER(%s) LIKE ? ESCAPE '!'"::formatted)
                         .collect(Collectors.joining(" OR ")));
-    return read(table, rows, Collections.nCopies(table.parts().size(), pattern).toArray());
+    return read(
+        table, rows, Collections.nCopies(table.substringColumns().size(), pattern).toArray());
   }
 
-  /** The table with a first condition, for each way in which a row can be the caller's. */
+  /** Returns "table WHERE condition" for each way in which the caller can own a row. */
   private static Stream<String> visible(Searched table) {
     List<String> conditions =
         CurrentCaller.scope().isAll()

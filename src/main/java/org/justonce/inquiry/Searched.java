@@ -6,27 +6,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A table in which a search looks. All but the kind is SQL.
+ * A table that the global search covers. All fields but the kind are SQL.
  *
- * @param columns for the members of a {@link Hit} from its id on
- * @param newest the column, with an index, by which the newest rows are found
- * @param whole conditions with one parameter, each answered by an index or by a small table
- * @param parts the columns in which parts of a text are looked for
+ * @param columns the select list for the fields of a {@link Hit}, from {@code id} on
+ * @param recencyColumn an indexed column that orders the rows by age
+ * @param exactConditions each has one parameter, and uses an index unless the table is small
  */
 record Searched(
     Hit.Kind kind,
     String table,
     String columns,
-    String newest,
-    List<String> whole,
-    List<String> parts) {
+    String recencyColumn,
+    List<String> exactConditions,
+    List<String> substringColumns) {
 
-  /** The condition for an id that this application has given. */
+  /** The condition for a table whose key is a UUID that Justonce generates. */
   static final String BY_ID = "id = ?";
 
   private static final String NONE = "CAST(NULL AS VARCHAR(1))";
 
-  /** What people look for most comes first. */
+  /** The most frequently searched tables come first. */
   static final List<Searched> ALL =
       List.of(
           new Searched(
@@ -130,10 +129,10 @@ record Searched(
               List.of(BY_ID),
               List.of("id", "url")));
 
-  /** The columns that a search reads, so that no long text is sorted with them. */
-  String names() {
+  /** Returns only the columns that a search needs, so that no large column is sorted. */
+  String columnNames() {
     return Pattern.compile("[a-z_]+")
-        .matcher(columns + " " + String.join(" ", parts))
+        .matcher(columns + " " + String.join(" ", substringColumns))
         .results()
         .map(MatchResult::group)
         .distinct()

@@ -23,7 +23,7 @@ final class TypedAmount {
 
   private TypedAmount() {}
 
-  /** What it can mean, in no certain currency: "1.290" has two readings, and "W-1" has none. */
+  /** Returns the possible values: "1.290" may be 1290 or 1.290, and "W-1" is not an amount. */
   static List<BigDecimal> readings(String text) {
     Matcher amount =
         AMOUNT.matcher(

@@ -1,5 +1,5 @@
 /**
- * What operators ask of the database across all tenants: a search for any id, sorted lists, what
- * waits for them, and figures by hour. It changes no business data.
+ * Queries for operators: the global search, the lists of disputes and audit entries, backlog
+ * counts, and hourly statistics. Nothing here changes business data.
  */
 package org.justonce.inquiry;

@@ -133,10 +133,29 @@ public class Payment {
     id = row.getString("id");
     provider = row.getString("provider");
     providerRef = row.getString("provider_ref");
-    amountMinor = row.getLong("amount_minor");
+    amountMinor = row.getObject("amount_minor", Long.class);
     currency = row.getString("currency");
     recordedAt = row.getTimestamp("recorded_at").toInstant();
     resolvedAt = StoredInstant.of(row.getTimestamp("resolved_at"));
+  }
+
+  /** Reads a row of {@link PaymentView#SELECT} into a copy that JPA does not manage. */
+  static Payment copyOf(ResultSet row) throws SQLException {
+    Payment copy = new Payment(row);
+    copy.status = Status.valueOf(row.getString("status"));
+    copy.door = Door.valueOf(row.getString("door"));
+    copy.sharedRef = row.getString("shared_ref");
+    copy.splitId = row.getString("split_id");
+    copy.orderId = row.getString("order_id");
+    copy.claimedOrderId = row.getString("claimed_order_id");
+    copy.reason = row.getString("reason");
+    copy.resolvedBy = row.getString("resolved_by");
+    copy.resolutionNote = row.getString("resolution_note");
+    if (row.getString("settled_as") != null) {
+      copy.settledAs = new Payment();
+      copy.settledAs.id = row.getString("settled_as");
+    }
+    return copy;
   }
 
   boolean isAppliedTo(Order order) {

@@ -5,9 +5,12 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.Sort;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.ResolutionAction;
 
@@ -38,7 +41,14 @@ public record PaymentView(
     Instant recordedAt,
     Resolution resolution,
     String splitFrom,
-    String rawEvent) {
+    String rawEvent)
+    implements Sort.Row {
+
+  /** Selects the columns that {@link #read} needs. */
+  public static final String SELECT =
+      """
+      SELECT id, status, provider, provider_ref, shared_ref, split_id, order_id, claimed_order_id, amount_minor,
+        currency, reason, door, recorded_at, resolved_at, resolved_by, resolution_note, settled_as FROM payment""";
 
   /**
    * How an unapplied payment was resolved.
@@ -91,6 +101,25 @@ public record PaymentView(
     String settledAs = payment.settledAs() == null ? null : payment.settledAs().id();
     return new Resolution(
         action, payment.resolvedBy(), payment.resolvedAt(), payment.resolutionNote(), settledAs);
+  }
+
+  public static PaymentView read(ResultSet row) throws SQLException {
+    return of(Payment.copyOf(row));
+  }
+
+  /** Returns the reference that is unique among the provider's payments. */
+  public String storedRef() {
+    return bookedRef == null ? providerRef : bookedRef;
+  }
+
+  /** Returns the id of the order that the payment has paid, else the order that it names. */
+  public String order() {
+    return orderId == null ? claimedOrderId : orderId;
+  }
+
+  @Override
+  public Instant at() {
+    return recordedAt;
   }
 
   public ListCursor cursor() {

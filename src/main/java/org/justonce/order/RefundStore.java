@@ -9,10 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.TimeSlice;
+import org.justonce.order.ownership.Owned;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.ReportedRefund;
@@ -40,19 +40,6 @@ class RefundStore {
                   row.getString(2),
                   row.getLong(3),
                   RefundStatus.valueOf(row.getString(4))));
-
-  private static final String BY_ORDER_OF_TENANT =
-      "EXISTS (SELECT o FROM Order o WHERE o.tenant = ? AND o.id = r.orderId)";
-
-  private static final String BY_PAYMENT_OF_TENANT =
-      """
-      r.orderId IS NULL AND EXISTS (SELECT p FROM Payment p, Order c WHERE p.provider = r.provider
-        AND p.providerRef = r.providerRef AND c.id = COALESCE(p.orderId, p.claimedOrderId) AND c.tenant = ?)""";
-
-  private static final String BY_PROVIDER_OF_TENANT =
-      """
-      r.orderId IS NULL AND EXISTS (SELECT p FROM Payment p WHERE p.provider = r.provider
-        AND p.providerRef = r.providerRef AND p.tenant = ?)""";
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -121,20 +108,17 @@ class RefundStore {
     database.limitStatements();
     Comparator<Refund> oldestFirst =
         Comparator.comparing(Refund::askedAt).thenComparing(Refund::id);
-    // These are separate queries, because with OR PostgreSQL reads all the tenant's orders first.
-    return Stream.of(BY_ORDER_OF_TENANT, BY_PAYMENT_OF_TENANT, BY_PROVIDER_OF_TENANT)
-        .limit(tenant.isAll() ? 1 : 3)
-        .map(
-            ofTenant ->
-                new ListQuery("SELECT r FROM Refund r")
-                    .and(ofTenant, tenant.only())
-                    .and("r.status = ?", status))
-        .map(query -> slice.applyTo(query, "r.askedAt", "r.id"))
-        .flatMap(query -> query.entities(entityManager, Refund.class, limit).stream())
-        .distinct()
-        .sorted(slice.isNewestFirst() ? oldestFirst.reversed() : oldestFirst)
-        .limit(limit)
-        .toList();
+    return Owned.REFUND.page(
+        database,
+        tenant,
+        ownership ->
+            slice
+                .applyTo(new ListQuery("SELECT * FROM refund"), "asked_at", "id")
+                .and(ownership, tenant.only())
+                .and("status = ?", status)
+                .nativeEntities(entityManager, database, Refund.class, limit),
+        slice.isNewestFirst() ? oldestFirst.reversed() : oldestFirst,
+        limit);
   }
 
   /** Leaves a refund to an operator. Transaction: a new one. */

@@ -141,13 +141,28 @@ public final class ListQuery {
   public List<Object[]> columns(
       EntityManager entityManager, Database database, int limit, String suffix) {
     database.connect();
-    Query query = entityManager.createNativeQuery(sql(database, limit) + suffix);
+    return results(entityManager.createNativeQuery(sql(database, limit) + suffix), Object[].class);
+  }
+
+  /** Reads a page of an SQL query that selects all columns of an entity. */
+  public <T> List<T> nativeEntities(
+      EntityManager entityManager, Database database, Class<T> type, int limit) {
+    database.connect();
+    return results(entityManager.createNativeQuery(sql(database, limit), type), type);
+  }
+
+  /** Reads a page of an SQL query without uncommitted rows. On Derby this waits for locks. */
+  public <T> List<T> committedRows(Database database, SqlQuery.RowReader<T> reader, int limit) {
+    return database.read(new SqlQuery<>(sql(database, limit), reader), sqlValues());
+  }
+
+  private <T> List<T> results(Query query, Class<T> type) {
     Object[] bound = sqlValues();
     for (int i = 0; i < bound.length; i++) {
       query.setParameter(i + 1, bound[i]);
     }
     List<?> rows = query.getResultList();
-    return rows.stream().map(Object[].class::cast).toList();
+    return rows.stream().map(type::cast).toList();
   }
 
   private String text() {

@@ -27,16 +27,16 @@ import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.TestDatabase;
 import org.justonce.spreadsheet.TableWriter;
 
-/** Days of the business time zone, which the whole JVM shares. */
+/** Tests days in the business time zone. It runs isolated because that zone is JVM-wide. */
 @Isolated
 @OnEachDatabase
 class BusinessDaysTest {
   @AfterEach
-  void backToUtc() {
+  void resetZone() {
     BusinessTime.use("UTC");
   }
 
-  /** With one payment in each hour, from the hour before the day to the hour after it. */
+  /** Inserts one payment in each hour, from the hour before the day to the hour after it. */
   @ParameterizedTest
   @CsvSource({
     "Europe/Berlin,2021-03-28,2021-03-27T23:00:00Z,23,+01:00",
@@ -62,7 +62,7 @@ class BusinessDaysTest {
           assertThat(
                   new MoneyDays(day.minusDays(1), day.plusDays(1), TenantScope.ALL)
                       .list(new MoneyByDay(entities)))
-              .extracting(one -> one.sum(MoneyFigure.WAITING).longValue())
+              .extracting(row -> row.sum(MoneyFigure.WAITING).longValue())
               .containsExactly(1L, hours, 1L);
           List<Long> byHour = new HourlyFigures(sql).ofDay(HourlyFigure.PAYMENTS_RECEIVED, day);
           assertThat(byHour).hasSize(24).startsWith(1L, 1L, hours - 23, 1L);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.catalogue.Product;
-import org.justonce.order.query.OrderPage;
+import org.justonce.order.query.OrderList;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.OrderDetails;
@@ -62,7 +62,7 @@ abstract class OrderPageContract {
   void ordersOfOneInstantAreOrderedByTheirId() {
     database.run(
         em -> {
-          List<Order> page = OrderPage.query(em, ofTenant(null), null, 100);
+          List<Order> page = OrderList.entities(em, ofTenant(null), null, 100);
           assertThat(page)
               .isSortedAccordingTo(
                   Comparator.comparing(Order::createdAt).thenComparing(Order::id).reversed());
@@ -98,7 +98,7 @@ abstract class OrderPageContract {
   void everyOrderComesWithAllItsLinesInOrder() {
     database.run(
         em -> {
-          for (Order order : OrderPage.query(em, ofTenant(null), null, 2)) {
+          for (Order order : OrderList.entities(em, ofTenant(null), null, 2)) {
             assertThat(order.lines()).extracting(OrderLine::lineNumber).containsExactly(1, 2, 3);
             assertThat(order.lines()).extracting(OrderLine::sku).containsExactly(skus);
           }
@@ -110,7 +110,7 @@ abstract class OrderPageContract {
     ListCursor cursor = null;
     while (true) {
       ListCursor after = cursor;
-      List<Order> page = database.commit(em -> OrderPage.query(em, ofTenant(null), after, size));
+      List<Order> page = database.commit(em -> OrderList.entities(em, ofTenant(null), after, size));
       if (page.isEmpty()) {
         return seen;
       }
@@ -125,7 +125,7 @@ abstract class OrderPageContract {
   private ListCursor cursorAfter(int count) {
     return database.commit(
         em -> {
-          Order last = OrderPage.query(em, ofTenant(null), null, count).get(count - 1);
+          Order last = OrderList.entities(em, ofTenant(null), null, count).get(count - 1);
           return new ListCursor(last.createdAt(), last.id());
         });
   }
@@ -140,7 +140,7 @@ abstract class OrderPageContract {
 
   private List<String> found(OrderFilter filter, ListCursor after, int limit) {
     return database.commit(
-        em -> OrderPage.query(em, filter, after, limit).stream().map(Order::id).toList());
+        em -> OrderList.entities(em, filter, after, limit).stream().map(Order::id).toList());
   }
 
   @Test

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
-import org.justonce.order.query.OrderPage;
+import org.justonce.order.query.OrderList;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.Database;
@@ -79,7 +79,7 @@ class OrderPagePostgresTest extends OrderPageContract {
         .rollBack(
             em -> {
               new Database(em).connect();
-              OrderPage.query(em, search, after, LIMIT);
+              OrderList.entities(em, search, after, LIMIT);
               return rowsRead(em);
             });
   }

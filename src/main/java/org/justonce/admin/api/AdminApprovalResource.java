@@ -24,7 +24,7 @@ import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListParameters;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.inquiry.Owned;
+import org.justonce.order.ownership.Owned;
 import org.justonce.platform.Problem;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;

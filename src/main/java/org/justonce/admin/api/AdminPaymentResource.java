@@ -25,12 +25,13 @@ import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListParameters;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.inquiry.Owned;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
 import org.justonce.order.ResolutionResult;
 import org.justonce.order.api.RefundResource;
 import org.justonce.order.api.Refusals;
+import org.justonce.order.ownership.Owned;
+import org.justonce.order.query.PaymentList;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.RefundView;
@@ -47,6 +48,7 @@ import org.justonce.security.Roles;
 public class AdminPaymentResource {
 
   @Inject private PaymentQueries payments;
+  @Inject private PaymentList paymentList;
   @Inject private DualControl money;
 
   @Context private HttpServletRequest request;
@@ -62,7 +64,8 @@ public class AdminPaymentResource {
     ListParameters<Payment.Status> page =
         ListParameters.read(Payment.Status.class, status, limit, after);
     List<PaymentView> found =
-        payments.list(CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1);
+        paymentList.oldestFirst(
+            CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1);
     return ListAnswer.of(
         uri, found, page.limit(), PaymentView::json, last -> last.cursor().encode());
   }

@@ -5,7 +5,7 @@ import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.justonce.inquiry.Owned;
+import org.justonce.order.ownership.Owned;
 
 /**
  * Declares which kind of row the {@code id} path parameter of a resource refers to, so that {@code

@@ -4,8 +4,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.stream.Stream;
-import org.justonce.inquiry.OrderList;
 import org.justonce.order.PaymentView;
+import org.justonce.order.query.OrderList;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.StoredText;
 

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.justonce.application.BusinessTime;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Sort;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.inquiry.DisputeList;
-import org.justonce.inquiry.Paging;
-import org.justonce.inquiry.Sort;
 
 /** The console's list of disputes: oldest first for open disputes, otherwise newest first. */
 @Named("disputes")

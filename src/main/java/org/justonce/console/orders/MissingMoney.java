@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.admin.ConsumedQueues;
 import org.justonce.admin.NamedOrder;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.Span;
 import org.justonce.console.messages.DeadLettersPage;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.Amounts;
 import org.justonce.inquiry.Backlogs;
-import org.justonce.inquiry.Paging;
-import org.justonce.inquiry.PaymentList;
-import org.justonce.inquiry.Sort;
-import org.justonce.inquiry.Span;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.messaging.OutboxRelay;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
+import org.justonce.order.query.PaymentList;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
@@ -124,7 +124,7 @@ public class MissingMoney {
                     payment));
   }
 
-  private Clue paymentClue(String sentence, PaymentList.Row payment) {
+  private Clue paymentClue(String sentence, PaymentView payment) {
     return new Clue(
         sentence,
         "Check this payment",
@@ -182,7 +182,7 @@ public class MissingMoney {
                     "%s, which is what is due, arrived with the reference %s and is unapplied. It names the unknown order “%s”."
                         .formatted(
                             Amounts.written(due, payment.currency()),
-                            payment.providerRef(),
+                            payment.storedRef(),
                             payment.order()),
                     payment));
   }

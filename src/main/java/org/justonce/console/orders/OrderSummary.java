@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.console.page.Amounts;
-import org.justonce.inquiry.OrderList;
 import org.justonce.order.OrderView;
+import org.justonce.order.query.OrderList;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.Adjustment;
 

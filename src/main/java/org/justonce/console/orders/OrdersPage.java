@@ -7,14 +7,14 @@ import java.math.BigDecimal;
 import java.util.List;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.Span;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.ListedPage;
-import org.justonce.inquiry.OrderList;
-import org.justonce.inquiry.Sort;
-import org.justonce.inquiry.Span;
+import org.justonce.order.query.OrderList;
 import org.justonce.order.search.MetadataIndex;
 
 /** The console's list of orders. */

@@ -8,19 +8,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.justonce.application.BusinessTime;
+import org.justonce.application.paging.Span;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
-import org.justonce.inquiry.PaymentList;
-import org.justonce.inquiry.Span;
 import org.justonce.order.Payment;
+import org.justonce.order.PaymentView;
+import org.justonce.order.query.PaymentList;
 import org.justonce.security.CurrentCaller;
 
 /** The console's list of payments. */
 @Named("payments")
 @RequestScoped
-public class PaymentsPage extends ListPage<PaymentList.Row> {
+public class PaymentsPage extends ListPage<PaymentView> {
 
   @Inject private PaymentList payments;
 
@@ -30,7 +31,7 @@ public class PaymentsPage extends ListPage<PaymentList.Row> {
   }
 
   @Override
-  protected List<PaymentList.Row> read(String after, int limit) {
+  protected List<PaymentView> read(String after, int limit) {
     Payment.Status status = Asked.name("status", Payment.Status.class);
     String provider = Asked.text("provider");
     String providerRef = Asked.text("providerRef");
@@ -55,25 +56,25 @@ public class PaymentsPage extends ListPage<PaymentList.Row> {
   }
 
   @Override
-  protected String cursor(PaymentList.Row row) {
+  protected String cursor(PaymentView row) {
     return Asked.sort().cursor(row);
   }
 
   @Override
-  protected Optional<Function<PaymentList.Row, String>> orderOfRow() {
-    return Optional.of(PaymentList.Row::order);
+  protected Optional<Function<PaymentView, String>> orderOfRow() {
+    return Optional.of(PaymentView::order);
   }
 
   @Override
-  protected List<FileColumn<PaymentList.Row>> columns() {
+  protected List<FileColumn<PaymentView>> columns() {
     return List.of(
-        new FileColumn<>(BusinessTime.titled("Received"), PaymentList.Row::at),
-        new FileColumn<>("Payment", PaymentList.Row::id),
-        new FileColumn<>("Provider", PaymentList.Row::provider),
-        new FileColumn<>("Reference", PaymentList.Row::providerRef),
-        new FileColumn<>("Order", PaymentList.Row::order),
+        new FileColumn<>(BusinessTime.titled("Received"), PaymentView::at),
+        new FileColumn<>("Payment", PaymentView::id),
+        new FileColumn<>("Provider", PaymentView::provider),
+        new FileColumn<>("Reference", PaymentView::storedRef),
+        new FileColumn<>("Order", PaymentView::order),
         new FileColumn<>("Status", row -> new Labels().of(row.status())),
-        new FileColumn<>("Currency", PaymentList.Row::currency),
+        new FileColumn<>("Currency", PaymentView::currency),
         new FileColumn<>("Amount", row -> Amounts.decimal(row.amountMinor(), row.currency())));
   }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
-import org.justonce.inquiry.OrderList;
+import org.justonce.order.query.OrderList;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
 

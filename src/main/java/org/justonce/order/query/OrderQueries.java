@@ -30,8 +30,11 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.recovery.Recoveries;
 
 /**
- * What there is to read of orders. Changes nothing, locks nothing. What the database throws reaches
- * the caller as it is: whoever asks again and again while it is down decides what is logged.
+ * Reads orders and their history. This is not an EJB, so database exceptions reach the caller
+ * unwrapped and unlogged, and a polling job decides what to log during an outage.
+ *
+ * <p>Transaction: required; takes no locks. In paged methods, {@code after} is the last item of the
+ * previous page, or null for the first page, and {@code limit} is at least 1.
  */
 @ApplicationScoped
 @Transactional
@@ -55,11 +58,7 @@ public class OrderQueries {
     this.database = database;
   }
 
-  /**
-   * The order with this id, if there is one. Transaction: required.
-   *
-   * @param tenant who must own it
-   */
+  /** Returns the order, or empty if it does not exist or belongs to another tenant. */
   public Optional<OrderView> find(TenantScope tenant, String orderId) {
     database.connect();
     return orders.read(tenant, orderId).map(this::view);
@@ -69,31 +68,22 @@ public class OrderQueries {
     return OrderView.of(order, payments.of(order));
   }
 
-  /**
-   * A page of orders, newest first.
-   *
-   * <p>Transaction: required.
-   *
-   * @param after the last order of the page before; null for the first page
-   * @param limit at least 1
-   */
+  /** Returns a page of orders, newest first. */
   public List<OrderView> list(OrderFilter filter, ListCursor after, int limit) {
     database.connect();
-    List<Order> page = OrderPage.query(entityManager, filter, after, limit);
-    Map<String, List<Payment>> paid = payments.applied(page.stream().map(Order::id).toList());
+    List<Order> page = OrderList.entities(entityManager, filter, after, limit);
+    Map<String, List<Payment>> paymentsByOrder =
+        payments.applied(page.stream().map(Order::id).toList());
     return page.stream()
-        .map(order -> OrderView.of(order, paid.getOrDefault(order.id(), List.of())))
+        .map(order -> OrderView.of(order, paymentsByOrder.getOrDefault(order.id(), List.of())))
         .toList();
   }
 
   /**
-   * What has happened to an order, oldest first; empty when there is no such order.
+   * Returns a page of an order's history, oldest first; empty if there is no such order.
    *
-   * <p>Transaction: required.
-   *
-   * @param tenant with all tenants come the notes of operators
-   * @param after the last entry of the page before; null for the first page
-   * @param limit of entries beside the order's being placed, at least 1
+   * @param tenant only the scope of all tenants sees the operators' names and notes
+   * @param limit does not count the first entry, "placed"
    */
   public Optional<List<HistoryView>> history(
       TenantScope tenant, String orderId, String after, int limit) {
@@ -104,16 +94,16 @@ public class OrderQueries {
   private List<HistoryView> history(Order order, String after, int limit, boolean withNotes) {
     List<HistoryView> views =
         HistoryView.of(
-            order, behind(HistoryEntry.class, order, after, limit), after == null, withNotes);
-    List<OrderNote> notes = behind(OrderNote.class, order, after, limit);
-    int most = limit + (after == null ? 1 : 0);
+            order, entriesAfter(HistoryEntry.class, order, after, limit), after == null, withNotes);
+    List<OrderNote> notes = entriesAfter(OrderNote.class, order, after, limit);
+    int pageSize = limit + (after == null ? 1 : 0);
     return Stream.concat(views.stream(), notes.stream().map(note -> note.view(withNotes)))
         .sorted(Comparator.comparing(HistoryView::entryId))
-        .limit(most)
+        .limit(pageSize)
         .toList();
   }
 
-  private <T> List<T> behind(Class<T> type, Order order, String after, int limit) {
+  private <T> List<T> entriesAfter(Class<T> type, Order order, String after, int limit) {
     return new ListQuery("SELECT h FROM " + type.getSimpleName() + " h")
         .and("h.orderId = ?", order.id())
         .orderBy("h.id")
@@ -122,38 +112,34 @@ public class OrderQueries {
   }
 
   /**
-   * Orders that wait for a payment and whose time is over by the database's clock, those that wait
-   * longest first. Those that may have lost their payment in a recovery are left out.
-   *
-   * <p>Transaction: required.
-   *
-   * @param after the last of those seen before; null for the first
-   * @param limit at least 1
+   * Returns unpaid orders that are past their expiry by the database's clock, earliest expiry
+   * first. Omits orders whose payment may have been lost in a database recovery.
    */
   public List<Overdue> overdue(Overdue after, int limit) {
     ListQuery expiring =
-        past("o.deadlines.expiresAt", after)
+        pastDeadline("o.deadlines.expiresAt", after)
             .and("o.status = ?", OrderStatus.INVENTORY_RESERVED)
             .and("(o.deadlines.heldUntil IS NULL OR o.deadlines.heldUntil <= CURRENT_TIMESTAMP)");
     return expiring.entities(entityManager, Overdue.class, limit);
   }
 
-  /** As {@link #overdue}, the invoices whose due date has passed without {@code order.overdue}. */
+  /** Returns the invoices past their due date that have no {@code order.overdue} event yet. */
   public List<Overdue> pastDue(Overdue after, int limit) {
-    return past("o.deadlines.overdueAt", after).entities(entityManager, Overdue.class, limit);
+    return pastDeadline("o.deadlines.overdueAt", after)
+        .entities(entityManager, Overdue.class, limit);
   }
 
-  private ListQuery past(String time, Overdue after) {
+  private ListQuery pastDeadline(String deadlineField, Overdue after) {
     database.connect();
     return new ListQuery(
-            "SELECT NEW org.justonce.order.value.Overdue(o.id, " + time + ") FROM Order o")
-        .and(time + " <= CURRENT_TIMESTAMP")
+            "SELECT NEW org.justonce.order.value.Overdue(o.id, " + deadlineField + ") FROM Order o")
+        .and(deadlineField + " <= CURRENT_TIMESTAMP")
         .and("o.createdAt > ?", new Recoveries(database).holdOrdersUpTo())
-        .orderBy(time, "o.id")
+        .orderBy(deadlineField, "o.id")
         .after(after, last -> List.of(last.since(), last.orderId()));
   }
 
-  /** Whether it is an invoice, or is captured manually. Transaction: required. */
+  /** Whether the order is an invoice, or is captured manually. */
   public boolean isBilledLater(String orderId) {
     String sql =
         "SELECT 1 FROM customer_order WHERE id = ? AND (due_at IS NOT NULL OR manual_capture = 1)";

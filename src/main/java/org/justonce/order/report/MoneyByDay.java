@@ -23,24 +23,23 @@ import org.justonce.application.paging.ListCursor;
 import org.justonce.platform.Database;
 
 /**
- * The money of one tenant, or of all, by day, provider and currency, to be compared with what
- * providers have settled. Days are in the business time zone. Changes nothing.
+ * The daily reconciliation report: sums by provider and currency, to compare with the providers'
+ * settlements. Days are in the business time zone.
  *
  * <ul>
- *   <li>A payment counts once, on the day on which it was first told, as what it is now: it pays an
- *       order, waits for an operator, or was returned. When an operator has booked it anew, under
- *       another name or with data that he has found, the new payment's state and amount count on
- *       the old one's day.
- *   <li>A payment without readable data has no amount and is counted apart, until it is booked or
- *       dismissed. A dismissed one brought no money and counts nowhere.
- *   <li>A refund counts on the day on which it was first told, unless it has failed. Where an
- *       operator has noted that an unapplied payment was sent back, that day counts, with what no
- *       provider has told of it.
- *   <li>Another application's payment counts nowhere, nor do its refunds and disputes.
- *   <li>A dispute counts on the day on which it was first told, unless it was won.
+ *   <li>A payment counts once, on the day it was first reported, in its current state: applied,
+ *       unapplied or refunded. If an operator has rebooked it with another reference or corrected
+ *       data, the new payment's state and amount count on the original day.
+ *   <li>An unreadable payment has no amount and is counted separately until it is rebooked or
+ *       dismissed. A dismissed payment does not count.
+ *   <li>A refund counts on the day it was first reported, unless it failed. If an operator marks an
+ *       unapplied payment as refunded, the amount that no provider has reported counts that day.
+ *   <li>Payments of other applications do not count, nor do their refunds and disputes.
+ *   <li>A dispute counts on the day it was first reported, unless it was won.
  * </ul>
  *
- * <p>What counts is kept in {@link MoneyState} and {@link MoneyFigure}.
+ * <p>{@link MoneyState} maps each state to its sum. Transaction: required. All methods only read,
+ * and throw {@link PersistenceException} when the database fails.
  */
 @ApplicationScoped
 @Transactional
@@ -52,7 +51,7 @@ public class MoneyByDay {
         SUM(CAST(m.amount_minor AS DECIMAL(31)))
       FROM %s WHERE 1 = 1%s GROUP BY m.provider, m.currency, m.state""";
 
-  private static final String DAY =
+  private static final String MOVEMENTS_PAGE =
       """
       SELECT m.id, m.moved_at, m.state, m.provider, m.provider_ref, m.back_ref, m.order_id,
         m.amount_minor, m.currency
@@ -88,19 +87,12 @@ public class MoneyByDay {
   /** For the container. */
   MoneyByDay() {}
 
-  /** On the given entity manager. */
   public MoneyByDay(EntityManager entityManager) {
     this.entityManager = entityManager;
     this.database = new Database(entityManager);
   }
 
-  /**
-   * The sums of a day, by provider and currency. It reads what happened on this day alone.
-   *
-   * <p>Transaction: required.
-   *
-   * @throws PersistenceException when the database fails
-   */
+  /** Returns the sums of a day by provider and currency, reading only that day's movements. */
   public List<MoneyOfDay> sums(TenantScope tenant, LocalDate day) {
     database.limitStatements();
     Map<String, MoneyOfDay> found = new TreeMap<>();
@@ -115,30 +107,24 @@ public class MoneyByDay {
       String provider = (String) row[0];
       String currency = (String) row[1];
       String key = provider + " " + currency;
-      MoneyOfDay known = found.getOrDefault(key, new MoneyOfDay(day, provider, currency));
+      MoneyOfDay subtotal = found.getOrDefault(key, new MoneyOfDay(day, provider, currency));
       found.put(
           key,
           currency == null
-              ? known.plus(Map.of(), ((Number) row[3]).longValue())
-              : known.plus(counted((String) row[2], integer(row[4])), 0));
+              ? subtotal.plus(Map.of(), ((Number) row[3]).longValue())
+              : subtotal.plus(asFigure((String) row[2], integer(row[4])), 0));
     }
     return List.copyOf(found.values());
   }
 
-  private static Map<MoneyFigure, BigInteger> counted(String state, BigInteger sum) {
+  private static Map<MoneyFigure, BigInteger> asFigure(String state, BigInteger sum) {
     return MoneyState.valueOf(state).figure().map(figure -> Map.of(figure, sum)).orElse(Map.of());
   }
 
   /**
-   * A page of the movements of a day, the first ones first.
+   * Returns a page of a day's movements, oldest first. A null provider or currency matches all.
    *
-   * <p>Transaction: required.
-   *
-   * @param provider null for any
-   * @param currency null for any
-   * @param after the last movement of the page before; null for the first page
-   * @param limit at least 1
-   * @throws PersistenceException when the database fails
+   * @param after the last movement of the previous page; null for the first page
    */
   public List<MoneyMovement> ofDay(
       TenantScope tenant,
@@ -151,7 +137,7 @@ public class MoneyByDay {
     Instant start = start(day);
     boolean isFirst = after == null || after.createdAt().isBefore(start);
     String sql =
-        DAY.formatted(
+        MOVEMENTS_PAGE.formatted(
             Movements.BETWEEN,
             provider == null ? "" : " AND m.provider = ?4",
             currency == null ? "" : " AND m.currency = ?5",
@@ -187,13 +173,9 @@ public class MoneyByDay {
   }
 
   /**
-   * What the orders that were placed on a day say, beside their movements of whichever day, at one
-   * moment. Movements without an order count on their own day. So each order and each movement is
-   * in the check of exactly one day. On Derby, whoever changes money or a product waits for it.
-   *
-   * <p>Transaction: required.
-   *
-   * @throws PersistenceException when the database fails
+   * Compares the balances of the orders placed on a day with their movements of any day, in one
+   * snapshot. Movements without an order count on their own day, so each order and movement is
+   * checked on exactly one day. On Derby, changes to money and products wait for the check.
    */
   public List<MoneyCheck> check(LocalDate day) {
     return check(start(day), start(day.plusDays(1)));
@@ -230,12 +212,11 @@ public class MoneyByDay {
   }
 
   /**
-   * All who write money hold the table of orders, so behind its lock the check waits for none of
-   * them.
+   * Every transaction that writes money locks an order, so once the check has locked the order
+   * table it waits for no writer.
    *
-   * <p>Products come first: even readers of orders queue up behind a check that waits for their
-   * table. One of them may hold a product, which the writer that the check waits for is about to
-   * change.
+   * <p>Products are locked first to avoid a deadlock: readers of orders queue behind the waiting
+   * check, and one of them may hold a product that the writer ahead of the check needs.
    */
   private void awaitWriters() {
     database.holdStill("product", "customer_order");

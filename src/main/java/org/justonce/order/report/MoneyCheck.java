@@ -10,12 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A sum of {@link MoneyByDay} beside that of the orders of some days, in minor units.
+ * A comparison of one sum of the daily report with the orders' balances, in minor units.
  *
- * @param listed the sum of the movements of these orders, and of the days' movements without an
- *     order
- * @param withoutOrder of it, what belongs to no order
- * @param ofOrders what the orders say
+ * @param listed the sum of the checked orders' movements and of the movements without an order
+ * @param withoutOrder the part of {@code listed} that belongs to no order
+ * @param ofOrders the same sum according to the orders' balances
  */
 public record MoneyCheck(
     String currency,
@@ -24,7 +23,7 @@ public record MoneyCheck(
     BigInteger withoutOrder,
     BigInteger ofOrders) {
 
-  /** One for each currency and figure. */
+  /** Adds up the checks by currency and figure. */
   static List<MoneyCheck> totals(List<MoneyCheck> parts) {
     Map<String, Map<MoneyFigure, MoneyCheck>> totals = new TreeMap<>();
     for (MoneyCheck part : parts) {
@@ -35,21 +34,20 @@ public record MoneyCheck(
     return totals.values().stream().flatMap(ofCurrency -> ofCurrency.values().stream()).toList();
   }
 
-  private MoneyCheck plus(MoneyCheck more) {
+  private MoneyCheck plus(MoneyCheck other) {
     return new MoneyCheck(
         currency,
         figure,
-        listed.add(more.listed),
-        withoutOrder.add(more.withoutOrder),
-        ofOrders.add(more.ofOrders));
+        listed.add(other.listed),
+        withoutOrder.add(other.withoutOrder),
+        ofOrders.add(other.ofOrders));
   }
 
-  /** Nothing, unless somebody has changed the database by hand, or the application is wrong. */
+  /** Returns zero, unless the database was edited by hand or the application has a bug. */
   public BigInteger difference() {
     return listed.subtract(withoutOrder).subtract(ofOrders);
   }
 
-  /** As the API shows it. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("currency", currency)

@@ -9,21 +9,15 @@ import org.justonce.application.paging.QueryParameter;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
-/**
- * Days in the business time zone, one after the other.
- *
- * @param from the first
- * @param to the last
- * @param tenant whose money counts
- */
+/** The tenant and the days of a reconciliation report, in the business time zone, inclusive. */
 public record MoneyDays(LocalDate from, LocalDate to, TenantScope tenant) {
 
-  private static final int USUAL = 31;
-  private static final int MOST = 366;
+  private static final int DEFAULT_DAYS = 31;
+  private static final int MAX_DAYS = 366;
 
   /**
-   * Reads the query parameters {@code from} and {@code to}: without a last day it is today, without
-   * a first one there are 31 days.
+   * Reads the query parameters {@code from} and {@code to}. By default the period ends today and is
+   * 31 days long.
    *
    * @throws ProblemException 400 {@code invalid-parameter}, also for more than 366 days
    */
@@ -34,24 +28,24 @@ public record MoneyDays(LocalDate from, LocalDate to, TenantScope tenant) {
       last = BusinessTime.today();
     }
     if (first == null) {
-      first = last.minusDays(USUAL - 1);
+      first = last.minusDays(DEFAULT_DAYS - 1);
     }
     if (first.isAfter(last)) {
       throw invalid("'from' must not be after 'to', which is today if it is left out.");
     }
-    if (first.plusDays(MOST).compareTo(last) <= 0) {
-      throw invalid("'from' must be at most " + (MOST - 1) + " days before 'to'.");
+    if (first.plusDays(MAX_DAYS).compareTo(last) <= 0) {
+      throw invalid("'from' must be at most " + (MAX_DAYS - 1) + " days before 'to'.");
     }
     return new MoneyDays(first, last, tenant);
   }
 
   /**
-   * The money of these days, the last day first.
+   * Returns the sums of each day, latest day first.
    *
-   * <p>Transaction: one for each day, so that a year of a large shop takes none too long.
+   * <p>Transaction: one for each day, so that a report for a whole year does not time out.
    */
   public List<MoneyOfDay> list(MoneyByDay money) {
-    return lastFirst().flatMap(day -> money.sums(tenant, day).stream()).toList();
+    return daysDescending().flatMap(day -> money.sums(tenant, day).stream()).toList();
   }
 
   /**
@@ -60,10 +54,10 @@ public record MoneyDays(LocalDate from, LocalDate to, TenantScope tenant) {
    * <p>Transaction: one for each day.
    */
   public List<MoneyCheck> check(MoneyByDay money) {
-    return MoneyCheck.totals(lastFirst().flatMap(day -> money.check(day).stream()).toList());
+    return MoneyCheck.totals(daysDescending().flatMap(day -> money.check(day).stream()).toList());
   }
 
-  private Stream<LocalDate> lastFirst() {
+  private Stream<LocalDate> daysDescending() {
     return Stream.iterate(to, day -> !day.isBefore(from), day -> day.minusDays(1));
   }
 

@@ -1,18 +1,18 @@
 package org.justonce.order.report;
 
-/** The sums that {@link MoneyByDay} makes of the money of a day. */
+/** The columns of the daily reconciliation report. */
 public enum MoneyFigure {
-  /** What came on the day: the next three together. */
+  /** All payments received on the day: the sum of the next three figures. */
   ARRIVED("arrived", "Received"),
-  /** Of what came on the day: it pays orders. */
+  /** The day's payments that are applied to orders. */
   APPLIED("applied", "Applied"),
-  /** Of what came on the day: no order could take it, and an operator decides. */
+  /** The day's payments that are unapplied and wait for an operator. */
   WAITING("waiting", "Unapplied"),
-  /** Of what came on the day: it paid no order, and the customers have it back. */
+  /** The day's payments that were refunded without paying an order. */
   RETURNED("returned", "Not applied, refunded"),
-  /** What customers got back on the day, whenever they had paid it. */
+  /** The refunds reported on the day, whenever their payments arrived. */
   GIVEN_BACK("givenBack", "Refunds"),
-  /** What customers' banks have wanted back since the day, and may get or have got. */
+  /** The disputes reported on the day that are open or lost. */
   DISPUTED("disputed", "Disputes");
 
   private final String wireName;
@@ -23,12 +23,11 @@ public enum MoneyFigure {
     this.wireName = wireName;
   }
 
-  /** As people call it. */
   public String title() {
     return title;
   }
 
-  /** As the API calls it. */
+  /** Returns the figure's name in JSON. */
   public String wireName() {
     return wireName;
   }

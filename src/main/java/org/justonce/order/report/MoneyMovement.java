@@ -9,16 +9,13 @@ import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
 
 /**
- * A payment that arrived, a refund or a dispute.
+ * A payment, refund or dispute in the daily report. The payment's reference, the amount and the
+ * currency are null if the provider's event was unreadable.
  *
- * @param id of the payment, refund or dispute
- * @param at when it was first told
- * @param state as it is now
- * @param providerRef the provider's name of the payment; null when it is not readable
- * @param backRef the provider's name of the refund or dispute; null for none
- * @param orderId the order whose money it is; null for none
- * @param amountMinor null when it is not readable
- * @param currency null when it is not readable
+ * @param at when the movement was first reported
+ * @param state the current state
+ * @param backRef the provider's id of the refund or dispute; null for none
+ * @param orderId null if the money belongs to no order
  */
 public record MoneyMovement(
     String id,
@@ -31,17 +28,15 @@ public record MoneyMovement(
     Long amountMinor,
     String currency) {
 
-  /** Its place in the list of its day. */
   public ListCursor cursor() {
     return new ListCursor(at, id);
   }
 
-  /** The sum in which it counts, as the API calls it; null for none. */
+  /** Returns the JSON name of the figure that includes this movement; null for none. */
   public String countsAs() {
     return amountMinor == null ? null : state.figure().map(MoneyFigure::wireName).orElse(null);
   }
 
-  /** As the API shows it. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("id", id)

@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import org.justonce.application.json.NullableText;
 
 /**
- * The money of one provider in one currency on one day, or of several together.
+ * A row of the daily report: the sums of one day, provider and currency, or a total of rows.
  *
  * @param day in the business time zone; null in a total
  * @param provider null in a total
  * @param currency null for payments without readable data
  * @param sums in minor units
- * @param unreadable how many payments may have brought money of which nobody knows how much
+ * @param unreadable the number of payments whose amount is unknown
  */
 public record MoneyOfDay(
     LocalDate day,
@@ -33,39 +33,37 @@ public record MoneyOfDay(
     this(day, provider, currency, Map.of(), 0);
   }
 
-  /** In minor units. */
   public BigInteger sum(MoneyFigure figure) {
     return figure == MoneyFigure.ARRIVED
         ? sum(MoneyFigure.APPLIED).add(sum(MoneyFigure.WAITING)).add(sum(MoneyFigure.RETURNED))
         : sums.getOrDefault(figure, BigInteger.ZERO);
   }
 
-  /** What was received, less refunds and disputes, in minor units. */
+  /** Returns the payments received minus refunds and disputes, in minor units. */
   public BigInteger net() {
     return sum(MoneyFigure.ARRIVED)
         .subtract(sum(MoneyFigure.GIVEN_BACK))
         .subtract(sum(MoneyFigure.DISPUTED));
   }
 
-  MoneyOfDay plus(Map<MoneyFigure, BigInteger> more, long moreUnreadable) {
-    Map<MoneyFigure, BigInteger> all = new EnumMap<>(MoneyFigure.class);
-    all.putAll(sums);
-    more.forEach((figure, sum) -> all.merge(figure, sum, BigInteger::add));
-    return new MoneyOfDay(day, provider, currency, all, unreadable + moreUnreadable);
+  MoneyOfDay plus(Map<MoneyFigure, BigInteger> moreSums, long moreUnreadable) {
+    Map<MoneyFigure, BigInteger> newSums = new EnumMap<>(MoneyFigure.class);
+    newSums.putAll(sums);
+    moreSums.forEach((figure, sum) -> newSums.merge(figure, sum, BigInteger::add));
+    return new MoneyOfDay(day, provider, currency, newSums, unreadable + moreUnreadable);
   }
 
   /** The totals, one for each currency. */
   public static List<MoneyOfDay> totals(List<MoneyOfDay> days) {
     Map<String, MoneyOfDay> totals = new TreeMap<>();
-    for (MoneyOfDay one : days) {
-      String key = one.currency == null ? "" : one.currency;
-      MoneyOfDay known = totals.getOrDefault(key, new MoneyOfDay(null, null, one.currency));
-      totals.put(key, known.plus(one.sums, one.unreadable));
+    for (MoneyOfDay row : days) {
+      String key = row.currency == null ? "" : row.currency;
+      MoneyOfDay subtotal = totals.getOrDefault(key, new MoneyOfDay(null, null, row.currency));
+      totals.put(key, subtotal.plus(row.sums, row.unreadable));
     }
     return new ArrayList<>(totals.values());
   }
 
-  /** As the API shows it. */
   public JsonObject json() {
     JsonObjectBuilder json =
         JSON.createObjectBuilder()

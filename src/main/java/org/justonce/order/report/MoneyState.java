@@ -2,7 +2,7 @@ package org.justonce.order.report;
 
 import java.util.Optional;
 
-/** What has become of a movement of money, and in which sum it counts. */
+/** The state of a payment, refund or dispute, and the report figure that includes it. */
 public enum MoneyState {
   /** A payment that pays an order. */
   APPLIED("payment", MoneyFigure.APPLIED),
@@ -10,9 +10,9 @@ public enum MoneyState {
   UNAPPLIED("payment", MoneyFigure.WAITING),
   /** A payment that paid no order and was sent back. */
   REFUNDED("payment", MoneyFigure.RETURNED),
-  /** A refund that its provider has told. */
+  /** A refund that its provider has reported. */
   DONE("refund", MoneyFigure.GIVEN_BACK),
-  /** A refund that an operator has noted and no provider has told. */
+  /** A refund that an operator has recorded and no provider has reported. */
   NOTED("refund", MoneyFigure.GIVEN_BACK),
   /** A refund that could not be made, or came back. */
   FAILED("refund", null),
@@ -29,12 +29,12 @@ public enum MoneyState {
     this.figure = figure;
   }
 
-  /** What moved: a payment, a refund or a dispute. */
+  /** Returns "payment", "refund" or "dispute". */
   public String type() {
     return type;
   }
 
-  /** The sum in which it counts; empty for none. */
+  /** Returns empty if movements in this state are in no sum. */
   public Optional<MoneyFigure> figure() {
     return Optional.ofNullable(figure);
   }

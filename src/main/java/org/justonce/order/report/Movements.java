@@ -3,18 +3,22 @@ package org.justonce.order.report;
 import org.justonce.application.TenantScope;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentReversalLedger;
+import org.justonce.order.ownership.Owned;
 
-/** SQL for the movements of money. */
+/**
+ * SQL for the payments, refunds and disputes in the daily report. A payment is "rebooked" when it
+ * is dismissed in favour of another row, {@code settled_as}, that has the corrected data.
+ */
 public final class Movements {
-  /** The payment p is not booked anew, and holds no money that an earlier one has brought. */
-  private static final String COUNTS_ITSELF =
+  /** The payment p is ours, is not dismissed, and is not the rebooking of an earlier payment. */
+  private static final String IS_ORDINARY =
       """
       p.status <> 'DISMISSED' AND NOT %s AND NOT EXISTS (
         SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at)"""
           .formatted(ofOtherApplication("p"));
 
-  /** The payment p is the first one that was booked anew as s. */
-  private static final String IS_BOOKED_ANEW =
+  /** The payment p is the earliest payment that was rebooked as s. */
+  private static final String IS_REBOOKED =
       """
       p.status = 'DISMISSED' AND p.recorded_at <= s.recorded_at
       AND NOT EXISTS (
@@ -24,10 +28,10 @@ public final class Movements {
           AND (e.recorded_at < p.recorded_at OR (e.recorded_at = p.recorded_at AND e.id < p.id)))""";
 
   /**
-   * Each movement from ?1 until before ?2. The parts are: payments that are not booked anew; such
-   * as are, with the payment that holds their money; refunds and disputes; refunds that only an
-   * operator has noted. A payment that was found can be booked anew once more, under its provider's
-   * name, and two events can be booked as one payment: the first one counts.
+   * All movements from ?1 until before ?2. The parts of the union are: ordinary payments; rebooked
+   * payments, with the state and amount of their replacement; refunds and disputes; refunds that
+   * only an operator has recorded. A payment can be rebooked twice. If two payments were rebooked
+   * as the same payment, only the earlier counts.
    */
   static final String BETWEEN =
       """
@@ -66,13 +70,12 @@ public final class Movements {
               PaymentReversalLedger.BY_PROVIDER,
               "NOT " + ofOtherApplication("p"),
               isOurs("b"),
-              COUNTS_ITSELF,
-              IS_BOOKED_ANEW);
+              IS_ORDINARY,
+              IS_REBOOKED);
 
   /**
-   * Those movements of {@link #BETWEEN} that belong to the orders placed from ?1 until before ?2,
-   * whenever they happened. Payments that are booked anew once and twice are a part each, so that
-   * indexes lead from the order to them.
+   * The movements, at any time, of the orders placed from ?1 until before ?2. Payments rebooked
+   * once and twice have separate parts in the union, so that each join can use an index.
    */
   static final String OF_ORDERS =
       """
@@ -92,10 +95,7 @@ public final class Movements {
       FROM customer_order o JOIN money_back b ON b.order_id = o.id WHERE %1$s AND %4$s)
       m (state, amount_minor, currency)"""
           .formatted(
-              "o.created_at >= ?1 AND o.created_at < ?2",
-              COUNTS_ITSELF,
-              IS_BOOKED_ANEW,
-              isOurs("b"));
+              "o.created_at >= ?1 AND o.created_at < ?2", IS_ORDINARY, IS_REBOOKED, isOurs("b"));
 
   private Movements() {}
 
@@ -104,38 +104,14 @@ public final class Movements {
         .formatted(payments, Payment.OTHER_APPLICATION);
   }
 
-  /** The condition that a refund or dispute in this table is not of another application's money. */
+  /** Returns SQL that excludes the refunds and disputes of other applications' payments. */
   public static String isOurs(String table) {
     return "NOT EXISTS (SELECT 1 FROM payment x WHERE x.provider = %1$s.provider AND x.provider_ref = %1$s.provider_ref AND %2$s)"
         .formatted(table, ofOtherApplication("x"));
   }
 
-  /**
-   * The condition for those of the tenant ?6; nothing for all. An unreadable payment has no
-   * reference, and is found by its id.
-   */
+  /** Returns SQL that restricts the movements to the tenant ?6; empty for all tenants. */
   static String ofTenant(TenantScope tenant) {
-    return tenant.isAll()
-        ? ""
-        : " AND COALESCE(%s, (SELECT %s FROM payment u WHERE u.id = m.id)) = ?6"
-            .formatted(tenantOf("m"), tenantOfPayment("u"));
-  }
-
-  /**
-   * The tenant of a refund or dispute in this table: that of its order, else that of its payment.
-   */
-  private static String tenantOf(String table) {
-    return """
-        COALESCE((SELECT own.tenant FROM customer_order own WHERE own.id = %1$s.order_id),
-          (SELECT %2$s FROM payment its WHERE its.provider = %1$s.provider AND its.provider_ref = %1$s.provider_ref))"""
-        .formatted(table, tenantOfPayment("its"));
-  }
-
-  /**
-   * The tenant of the order that a payment in this table has paid or names, else of its provider.
-   */
-  private static String tenantOfPayment(String table) {
-    return "COALESCE((SELECT own.tenant FROM customer_order own WHERE own.id = COALESCE(%1$s.order_id, %1$s.claimed_order_id)), %1$s.tenant)"
-        .formatted(table);
+    return tenant.isAll() ? "" : " AND " + Owned.tenantOfMovement("m") + " = ?6";
   }
 }

@@ -23,7 +23,6 @@ import org.justonce.admin.ResolvePayment;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.TimeSlice;
-import org.justonce.inquiry.Owned;
 import org.justonce.inquiry.Ownership;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.OrderView;
@@ -32,6 +31,8 @@ import org.justonce.order.PlaceResult;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.ownership.Owned;
+import org.justonce.order.query.PaymentList;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Decision;
@@ -350,7 +351,11 @@ class InvoicePaymentsTest {
     TenantScope scope = TenantScope.of(tenant);
     Transactions container = shop.books.transactions;
 
-    assertThat(shop.books.paymentQueries.list(scope, Payment.Status.UNAPPLIED, null, 9))
+    assertThat(
+            container.commit(
+                () ->
+                    new PaymentList(container.database)
+                        .oldestFirst(scope, Payment.Status.UNAPPLIED, null, 9)))
         .hasSize(isVisible ? 1 : 0);
     assertThat(shop.books.refunds.list(scope, null, TimeSlice.oldestFirst(null), 9))
         .hasSize(isVisible ? 1 : 0);

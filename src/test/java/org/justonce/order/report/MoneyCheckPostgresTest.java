@@ -17,16 +17,16 @@ class MoneyCheckPostgresTest {
   @ParameterizedTest
   @CsvSource({"0,15s", "1min,15s", "12s,12s"})
   void theDatabaseEndsACheckBeforeTheDriverGivesUp(
-      String ofAdministrator, String effective, TestDatabase database) {
+      String configuredTimeout, String expectedTimeout, TestDatabase database) {
     List<String> limit =
         database.rollBack(
             entities -> {
               Database sql = new Database(entities);
-              sql.execute("SET LOCAL statement_timeout = '" + ofAdministrator + "'");
+              sql.execute("SET LOCAL statement_timeout = '" + configuredTimeout + "'");
               new MoneyByDay(entities).check(LocalDate.EPOCH);
               return sql.read(new SqlQuery<>("SHOW statement_timeout", row -> row.getString(1)));
             });
 
-    assertThat(limit).containsExactly(effective);
+    assertThat(limit).containsExactly(expectedTimeout);
   }
 }

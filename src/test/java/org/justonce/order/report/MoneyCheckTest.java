@@ -11,16 +11,14 @@ import org.justonce.platform.Database;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.TestDatabase;
 
-/** The check of an order's day sees all the money of the order, however late it has moved. */
+/** The check of the day on which an order was placed includes its later payments and refunds. */
 @OnEachDatabase
 class MoneyCheckTest {
 
-  private static final LocalDate PLACED = LocalDate.parse("2019-03-10");
+  private static final LocalDate ORDER_DAY = LocalDate.parse("2019-03-10");
 
-  /**
-   * Paid in three parts: 1 directly, 2 booked anew, 4 booked anew twice. Two refunds of 5 and 9.
-   */
-  private static final List<String> BOOKS =
+  /** An order paid with 1 directly, 2 rebooked and 4 rebooked twice; refunds of 5 and 9. */
+  private static final List<String> INSERTS =
       List.of(
           """
           INSERT INTO customer_order (id, tenant, status, currency, total_minor, refunded_minor, last_sequence, version, created_at, expires_at)
@@ -55,22 +53,24 @@ class MoneyCheckTest {
           UPDATE money_back SET state = 'FAILED' WHERE id = 'late'              | 7 - 0 - 7  | 9 - 9 - 5
           UPDATE customer_order SET status = 'CANCELLED' WHERE id = 'checked'   | 7 - 0 - 0  | 14 - 9 - 5
           """)
-  void aChangeByHandShows(String change, String applied, String givenBack, TestDatabase database) {
+  void theCheckRevealsAManualEdit(
+      String change, String applied, String refunded, TestDatabase database) {
     List<MoneyCheck> checks =
         database.rollBack(
             entities -> {
-              BOOKS.forEach(new Database(entities)::execute);
+              INSERTS.forEach(new Database(entities)::execute);
               new Database(entities).execute(change);
               MoneyByDay money = new MoneyByDay(entities);
               assertThat(money.check(LocalDate.parse("2019-06-01"))).isEmpty();
               List<MoneyCheck> byDay =
-                  new MoneyDays(PLACED, PLACED.plusDays(1), TenantScope.ALL).check(money);
+                  new MoneyDays(ORDER_DAY, ORDER_DAY.plusDays(1), TenantScope.ALL).check(money);
               assertThat(money.checkAllTime()).isEqualTo(byDay);
               return byDay;
             });
 
     assertThat(checks)
-        .extracting(one -> one.listed() + " - " + one.withoutOrder() + " - " + one.ofOrders())
-        .containsExactly(applied, givenBack, "0 - 0 - 0");
+        .extracting(
+            check -> check.listed() + " - " + check.withoutOrder() + " - " + check.ofOrders())
+        .containsExactly(applied, refunded, "0 - 0 - 0");
   }
 }

@@ -1,7 +1,8 @@
-package org.justonce.inquiry;
+package org.justonce.order.query;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
 import jakarta.transaction.Transactional;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
@@ -16,7 +17,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
+import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Selection;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.Span;
+import org.justonce.order.Order;
 import org.justonce.order.search.MetadataIndex;
+import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -25,25 +33,33 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.security.CurrentCaller;
 
-/** The orders that the caller may see as rows of a list. */
+/** Lists orders for API and console. Rows are limited to the current caller's tenant. */
 @ApplicationScoped
 @Transactional(dontRollbackOn = ProblemException.class)
 public class OrderList {
 
-  private static final String SELECT =
+  static final String SELECT =
       """
       SELECT id, created_at, tenant, reference, status, currency, total_minor, paid_minor,
         refunded_minor, disputed_minor, partial_payments, authorization_status, due_at FROM customer_order""";
 
   private static final Duration RECENT = Duration.ofDays(30);
 
-  /** Of the ids in one statement. */
-  private static final int IDS_AT_ONCE = 500;
+  private static final int MAX_IDS_PER_QUERY = 500;
 
-  @Inject private Database database;
-  @Inject private MetadataIndex index;
+  private Database database;
+  private MetadataIndex index;
 
-  /** The statuses of an order, and what may have become of its money. */
+  /** For the container. */
+  OrderList() {}
+
+  @Inject
+  OrderList(Database database, MetadataIndex index) {
+    this.database = database;
+    this.index = index;
+  }
+
+  /** A filter by an order's status, or by its refunds, disputes, due date or hold. */
   public enum State {
     INVENTORY_RESERVED,
     PAID,
@@ -55,35 +71,35 @@ public class OrderList {
     HELD,
     LAPSING;
 
-    /** Whether few orders have it, so that the index of totals would lead to many others. */
+    /** Whether so few orders match that the state is more selective than the total. */
     public boolean isRare() {
       return this != PAID;
     }
 
-    /** Whether only unpaid orders have it, of which there are never many. */
+    /** Whether only unpaid orders match, of which there are never many. */
     public boolean isUnpaid() {
       return this == INVENTORY_RESERVED || this == OVERDUE || this == HELD || this == LAPSING;
     }
 
-    /** Without parameters, so that any plan can use the partial indexes. */
+    /** Returns SQL without parameters, so that a generic plan can use the partial indexes. */
     private String condition(Database database) {
       return switch (this) {
         case REFUNDED -> "refunded_minor > 0";
         case DISPUTED -> "disputed_minor > 0";
         case OVERDUE -> "status = 'INVENTORY_RESERVED' AND due_at <= CURRENT_TIMESTAMP";
         case HELD -> "authorization_status IN ('HELD', 'CAPTURING')";
-        case LAPSING -> "id IN (SELECT h.order_id FROM " + Backlogs.lapsing(database) + ")";
+        case LAPSING -> "id IN (SELECT h.order_id FROM " + lapsingHolds(database) + ")";
         default -> "status = '" + name() + "'";
       };
     }
   }
 
   /**
-   * An order.
+   * An order without its lines and payments.
    *
    * @param reference the shop's number; null for none
    * @param amountMinor its total
-   * @param marks what stands beside the status of an unpaid one
+   * @param marks the badges of an unpaid order: the status of its hold, and OVERDUE
    */
   public record Row(
       String id,
@@ -101,10 +117,10 @@ public class OrderList {
       implements Sort.Row {}
 
   /**
-   * Which orders are wanted: those that meet all that is not null.
+   * The search criteria. An order must match every field that is not null.
    *
-   * @param providerRef of a payment that has paid the order, or names it
-   * @param total as people write it
+   * @param providerRef the reference of a payment that has paid the order, or names it
+   * @param total in major units, such as 12.90
    * @param metadata a value under a searchable key
    */
   public record Filter(
@@ -117,18 +133,18 @@ public class OrderList {
       Span span) {}
 
   /**
-   * A page of them. Transaction: required.
+   * Returns a page of the matching orders. Transaction: required.
    *
-   * @throws ProblemException 400 {@code invalid-parameter} for a cursor that is none
+   * @throws ProblemException 400 {@code invalid-parameter} for an invalid cursor
    */
   public List<Row> page(Filter filter, Paging page) {
     if (filter.total() == null || (filter.state() != null && filter.state().isRare())) {
       return matching(filter).andAmount(filter.total()).read(database, page, OrderList::row);
     }
     database.limitStatements();
-    TenantScope own = CurrentCaller.scope();
+    TenantScope callerScope = CurrentCaller.scope();
     return new OrderTotals(database)
-        .ranges(filter.total(), own.isAll() ? filter.tenant() : own).stream()
+        .ranges(filter.total(), callerScope.isAll() ? filter.tenant() : callerScope).stream()
             .map(
                 range ->
                     matching(filter)
@@ -143,28 +159,29 @@ public class OrderList {
 
   /** A tenant's newest orders with this value under one searchable key. Transaction: required. */
   public List<Row> withMetadata(String tenant, String key, String value, int limit) {
-    return all()
-        .and("tenant = ?", tenant)
-        .andMetadata(new MetadataIndex(key), value)
-        .read(database, new Paging(Sort.NEWEST, null, limit), OrderList::row);
+    Selection orders = callersOrders().and("tenant = ?", tenant);
+    new MetadataIndex(key).narrow(orders.query(), value);
+    return orders.read(database, new Paging(Sort.NEWEST, null, limit), OrderList::row);
   }
 
   /** The orders with these ids, by id; unknown ones are left out. Transaction: required. */
   public Map<String, Row> byId(Collection<String> ids) {
-    List<String> possible =
+    List<String> validIds =
         ids.stream().filter(Objects::nonNull).filter(Identifiers::isWellFormed).distinct().toList();
     Map<String, Row> found = new HashMap<>();
-    for (int from = 0; from < possible.size(); from += IDS_AT_ONCE) {
+    for (int from = 0; from < validIds.size(); from += MAX_IDS_PER_QUERY) {
       new ListQuery(SELECT)
-          .and("id IN (?)", possible.subList(from, Math.min(from + IDS_AT_ONCE, possible.size())))
-          .rows(database, OrderList::row, IDS_AT_ONCE)
+          .and(
+              "id IN (?)",
+              validIds.subList(from, Math.min(from + MAX_IDS_PER_QUERY, validIds.size())))
+          .rows(database, OrderList::row, MAX_IDS_PER_QUERY)
           .forEach(row -> found.put(row.id(), row));
     }
     found.values().removeIf(row -> !CurrentCaller.scope().includes(row.tenant()));
     return found;
   }
 
-  /** The references of those of the orders that have one, by id. Transaction: required. */
+  /** Maps order ids to references, omitting orders without one. Transaction: required. */
   public Map<String, String> references(Collection<String> ids) {
     Map<String, String> references = new HashMap<>();
     byId(ids).forEach((id, row) -> references.put(id, row.reference()));
@@ -172,8 +189,58 @@ public class OrderList {
     return references;
   }
 
+  /**
+   * Returns a page of committed orders with their lines for the API, newest first. Transaction:
+   * mandatory.
+   *
+   * @param after the last order of the previous page; null for the first page
+   */
+  public static List<Order> entities(
+      EntityManager entityManager, OrderFilter parameters, ListCursor after, int limit) {
+    Database database = new Database(entityManager);
+    Filter filter =
+        new Filter(
+            parameters.tenant(),
+            parameters.onlyOverdue() ? State.OVERDUE : null,
+            parameters.reference(),
+            parameters.providerRef(),
+            null,
+            null,
+            new Span(parameters.createdAfter(), parameters.createdBefore()));
+    List<Object> ids =
+        narrow(select("SELECT id, created_at FROM customer_order"), filter, database)
+            .query()
+            .and("status = ?", parameters.status())
+            .orderBy("created_at DESC", "id DESC")
+            .after(after, ListCursor::keys)
+            .columns(entityManager, database, limit, "")
+            .stream()
+            .map(columns -> columns[0])
+            .toList();
+    if (ids.isEmpty()) {
+      return List.of();
+    }
+    // The join repeats an order for each line, and Derby cannot apply DISTINCT to long strings.
+    return entityManager
+        .createQuery(
+            "SELECT o FROM Order o JOIN FETCH o.lines WHERE o.id IN :ids ORDER BY o.createdAt DESC, o.id DESC",
+            Order.class)
+        .setParameter("ids", ids)
+        .getResultStream()
+        .distinct()
+        .toList();
+  }
+
   private Selection matching(Filter filter) {
-    return all()
+    Selection orders = narrow(callersOrders(), filter, database);
+    if (filter.metadata() != null) {
+      index.narrow(orders.query(), filter.metadata());
+    }
+    return orders;
+  }
+
+  private static Selection narrow(Selection orders, Filter filter, Database database) {
+    return orders
         .and("tenant = ?", filter.tenant().only())
         .and(filter.state() == null ? null : filter.state().condition(database))
         .andText(
@@ -182,17 +249,12 @@ public class OrderList {
         .andText(
             "id IN (SELECT COALESCE(p.order_id, p.claimed_order_id) FROM payment p WHERE p.provider_ref IN (?))",
             filter.providerRef())
-        .andMetadata(index, filter.metadata())
         .within(filter.span());
   }
 
-  /**
-   * The newest orders that wait for exactly this amount. Transaction: required.
-   *
-   * @param limit at least 1
-   */
+  /** Returns the newest unpaid orders with exactly this amount due. Transaction: required. */
   public List<Row> waitingFor(long amountMinor, String currency, int limit) {
-    return all()
+    return callersOrders()
         .and("status = ?", OrderStatus.INVENTORY_RESERVED)
         .and("currency = ?", currency)
         .and("total_minor - COALESCE(paid_minor, 0) = ?", amountMinor)
@@ -200,11 +262,11 @@ public class OrderList {
   }
 
   /**
-   * Those of which more has gone back or is disputed than was paid, with a refund or dispute in the
-   * last 30 days. Transaction: required.
+   * Returns the orders whose refunds and disputes exceed their payments, if one of these was
+   * reported in the last 30 days. Transaction: required.
    */
   public List<Row> overdrawn(Paging page) {
-    return all()
+    return callersOrders()
         .and(
             """
             id IN (SELECT b.order_id FROM money_back b WHERE b.told_at > ?) AND refunded_minor + disputed_minor
@@ -213,23 +275,39 @@ public class OrderList {
         .read(database, page, OrderList::row);
   }
 
-  /** The orders with this id, or else with this number of a shop. Transaction: required. */
+  /** Finds orders by id or, failing that, by the shop's reference. Transaction: required. */
   public List<Row> named(String text, int limit) {
     Paging page = new Paging(Sort.NEWEST, null, limit);
     List<Row> byId =
-        all().and("id = ?", Identifiers.inSmallLetters(text)).read(database, page, OrderList::row);
+        callersOrders()
+            .and("id = ?", Identifiers.inSmallLetters(text))
+            .read(database, page, OrderList::row);
     return byId.isEmpty()
         ? page(new Filter(TenantScope.ALL, null, text, null, null, null, Span.ALWAYS), page)
         : byId;
   }
 
-  /** A sort by amount must not walk the index of totals, which has the orders of all time. */
-  private static Selection all() {
-    return new Selection(SELECT, "created_at", "total_minor + 0")
-        .and("tenant = ?", CurrentCaller.scope().only());
+  /**
+   * Returns the SQL after FROM for the holds {@code h} that lapse within a day. A hold without a
+   * deadline is assumed to last a week, as it does for most cards.
+   */
+  public static String lapsingHolds(Database database) {
+    return """
+        payment_authorization h WHERE h.due_at IS NOT NULL AND h.status IN ('HELD', 'CAPTURING')
+        AND (h.capture_before <= %s OR h.capture_before IS NULL AND h.recorded_at <= %s)"""
+        .formatted(database.nowPlus(Duration.ofDays(1)), database.nowPlus(Duration.ofDays(-6)));
   }
 
-  private static Row row(ResultSet row) throws SQLException {
+  private static Selection callersOrders() {
+    return select(SELECT).and("tenant = ?", CurrentCaller.scope().only());
+  }
+
+  /** The "+ 0" keeps a sort by amount off the index of totals, which spans all time. */
+  private static Selection select(String sql) {
+    return new Selection(sql, "created_at", "total_minor + 0");
+  }
+
+  static Row row(ResultSet row) throws SQLException {
     OrderStatus status = OrderStatus.valueOf(row.getString("status"));
     long total = row.getLong("total_minor");
     return new Row(

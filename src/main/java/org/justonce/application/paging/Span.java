@@ -1,4 +1,4 @@
-package org.justonce.inquiry;
+package org.justonce.application.paging;
 
 import static org.justonce.application.BusinessTime.start;
 
@@ -6,30 +6,19 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 
-/**
- * A span of time.
- *
- * @param after exclusive; null for no beginning
- * @param before exclusive; null for no end
- */
+/** A time range with exclusive bounds. A null bound leaves that side open. */
 public record Span(Instant after, Instant before) {
 
-  /** All time. */
   public static final Span ALWAYS = new Span(null, null);
 
-  /**
-   * Whole days in the business time zone.
-   *
-   * @param first null for no beginning
-   * @param last null for no end
-   */
+  /** Returns whole days in the business time zone. Both days are included; null is open. */
   public static Span ofDays(LocalDate first, LocalDate last) {
     return new Span(
         first == null ? null : start(first).minus(1, ChronoUnit.MICROS),
         last == null ? null : start(last.plusDays(1)));
   }
 
-  /** The time that is in both. */
+  /** Returns the intersection of the two ranges. */
   public Span and(Span other) {
     return new Span(
         after == null || (other.after != null && other.after.isAfter(after)) ? other.after : after,

@@ -1,4 +1,4 @@
-package org.justonce.inquiry;
+package org.justonce.application.paging;
 
 import java.math.BigInteger;
 import java.sql.Timestamp;
@@ -18,23 +18,23 @@ public enum Sort {
   LARGEST,
   SMALLEST;
 
-  private static final Pattern PLACE = Pattern.compile("(-?[0-9]{1,19})_([0-9a-f-]{36})");
+  private static final Pattern CURSOR_FORMAT = Pattern.compile("(-?[0-9]{1,19})_([0-9a-f-]{36})");
 
-  /** What a sorted list has. */
+  /** The fields by which a row can be sorted. */
   public interface Row {
 
-    /** Decides between rows that are otherwise equal. */
+    /** Breaks ties between rows. */
     String id();
 
-    /** When it came about. */
+    /** Returns when the row was created. */
     Instant at();
 
-    /** Null for none, which is less than any. */
+    /** Returns null for an unknown amount, which sorts below all others. */
     Long amountMinor();
   }
 
-  /** Behind the row with this id, and this value in the sorted column. */
-  record Place(Object value, String id) {}
+  /** A decoded cursor: the sort value and the id of the last row of a page. */
+  record Cursor(Object value, String id) {}
 
   /** Only a sort by time has an index. */
   public boolean isByTime() {
@@ -45,13 +45,13 @@ public enum Sort {
     return this == NEWEST || this == LARGEST;
   }
 
-  /** Where the page behind the row begins. */
+  /** Returns the cursor of the page that follows the row. */
   public String cursor(Row row) {
     return keyOf(row) + "_" + row.id();
   }
 
   /** Sorts rows as the database does. */
-  Comparator<Row> comparator() {
+  public Comparator<Row> comparator() {
     Comparator<Row> ascending = Comparator.comparingLong(this::keyOf).thenComparing(Row::id);
     return isDescending() ? ascending.reversed() : ascending;
   }
@@ -62,18 +62,18 @@ public enum Sort {
         : Objects.requireNonNullElse(row.amountMinor(), -1L);
   }
 
-  /** Reads what {@link #cursor} wrote; empty for anything else. */
-  Optional<Place> place(String cursor) {
-    Matcher parts = PLACE.matcher(cursor);
+  /** Parses a {@link #cursor}; returns empty if the string is not one. */
+  Optional<Cursor> parseCursor(String cursor) {
+    Matcher parts = CURSOR_FORMAT.matcher(cursor);
     if (!parts.matches() || new BigInteger(parts.group(1)).bitLength() >= Long.SIZE) {
       return Optional.empty();
     }
     long value = Long.parseLong(parts.group(1));
     if (!isByTime()) {
-      return Optional.of(new Place(value, parts.group(2)));
+      return Optional.of(new Cursor(value, parts.group(2)));
     }
     return Optional.of(Instant.EPOCH.plus(value, ChronoUnit.MICROS))
         .filter(StoredInstant::isStorable)
-        .map(time -> new Place(Timestamp.from(time), parts.group(2)));
+        .map(time -> new Cursor(Timestamp.from(time), parts.group(2)));
   }
 }

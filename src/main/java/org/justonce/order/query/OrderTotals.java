@@ -1,4 +1,4 @@
-package org.justonce.inquiry;
+package org.justonce.order.query;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
+import org.justonce.application.paging.Selection;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 
@@ -21,10 +22,10 @@ record OrderTotals(Database database) {
   /** The orders of one tenant with one total. */
   record Range(long totalMinor, String currency, String tenant) {}
 
-  /** Those with orders, for an amount as people write it, in whichever currency. */
+  /** Returns the ranges for an amount in major units, such as 12.90, in any currency. */
   List<Range> ranges(BigDecimal total, TenantScope tenants) {
     List<Range> ranges = new ArrayList<>();
-    Selection.codesByDecimals()
+    Selection.currenciesByDecimals()
         .forEach(
             (decimals, codes) ->
                 Selection.minorUnits(total, decimals)
@@ -43,7 +44,7 @@ record OrderTotals(Database database) {
         .toList();
   }
 
-  /** One look into the index for each value of the column. */
+  /** Returns the distinct values of a column, at the cost of one index lookup per value. */
   private Stream<String> distinct(String column, long minor, String currency) {
     UnaryOperator<String> next =
         last ->

@@ -1,0 +1,143 @@
+package org.justonce.order.query;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.function.Supplier;
+import org.justonce.application.TenantScope;
+import org.justonce.application.json.Nfc;
+import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Selection;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.Span;
+import org.justonce.application.paging.TimeSlice;
+import org.justonce.order.Payment;
+import org.justonce.order.PaymentView;
+import org.justonce.order.ownership.Owned;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.ProblemException;
+import org.justonce.security.CurrentCaller;
+
+/** Lists payments for the admin API and the console. */
+@ApplicationScoped
+@Transactional(dontRollbackOn = ProblemException.class)
+public class PaymentList {
+
+  /** SQL for payments that need an operator. It has no parameters, to match a partial index. */
+  public static final String WAITING =
+      "status = 'UNAPPLIED' AND reason <> '" + Payment.OTHER_APPLICATION + "'";
+
+  private Database database;
+
+  /** For the container. */
+  PaymentList() {}
+
+  @Inject
+  public PaymentList(Database database) {
+    this.database = database;
+  }
+
+  /**
+   * The search criteria. A payment must match every field that is not null.
+   *
+   * @param order the id or the shop's number of an order that the payment has paid or names
+   * @param amount in major units, such as 12.90
+   * @param otherApplications true lists only payments of other applications on the same provider
+   *     account; false omits them from the status UNAPPLIED
+   */
+  public record Filter(
+      Payment.Status status,
+      String provider,
+      String providerRef,
+      String order,
+      BigDecimal amount,
+      Span span,
+      boolean otherApplications) {}
+
+  /**
+   * Returns a page of the matching payments that the caller may see. Transaction: required.
+   *
+   * @throws ProblemException 400 {@code invalid-parameter} for an invalid cursor
+   */
+  public List<PaymentView> page(Filter filter, Paging page) {
+    return readVisible(
+        page,
+        () ->
+            all()
+                .and("status = ?", filter.status())
+                .and("reason = ?", filter.otherApplications() ? Payment.OTHER_APPLICATION : null)
+                .and(
+                    filter.status() == Payment.Status.UNAPPLIED && !filter.otherApplications()
+                        ? WAITING
+                        : null)
+                .and("provider = ?", filter.provider())
+                .andText("provider_ref IN (?)", filter.providerRef())
+                .and(
+                    """
+            id IN (SELECT p.id FROM payment p WHERE p.order_id = ?
+              UNION SELECT p.id FROM payment p WHERE p.claimed_order_id = ?
+              UNION SELECT p.id FROM order_reference r, payment p
+                WHERE r.reference = ? AND p.order_id = r.order_id
+              UNION SELECT p.id FROM order_reference r, payment p
+                WHERE r.reference = ? AND p.claimed_order_id = r.order_id)""",
+                    Identifiers.inSmallLetters(Nfc.of(filter.order())))
+                .andAmount(filter.amount())
+                .within(filter.span()));
+  }
+
+  /** Returns the newest payments of this amount for an unknown order. Transaction: required. */
+  public List<PaymentView> unapplied(long amountMinor, String currency, Span span, int limit) {
+    return readVisible(
+        new Paging(Sort.NEWEST, null, limit),
+        () ->
+            all()
+                .and(WAITING)
+                .and("reason = ?", "order-not-found")
+                .and("currency = ?", currency)
+                .and("amount_minor = ?", amountMinor)
+                .within(span));
+  }
+
+  /**
+   * Returns a page of committed payments for the admin API, including those of other applications.
+   * A client that follows the pages also sees payments that arrive meanwhile, but can miss one that
+   * commits late until its next pass. Transaction: required.
+   *
+   * @param status null for any
+   * @param after the last payment of the previous page; null for the first page
+   */
+  public List<PaymentView> oldestFirst(
+      TenantScope tenant, Payment.Status status, ListCursor after, int limit) {
+    database.limitStatements();
+    return Owned.PAYMENT.page(
+        database,
+        tenant,
+        ownership ->
+            TimeSlice.oldestFirst(after)
+                .applyTo(all().query(), "recorded_at", "id")
+                .and(ownership, tenant.only())
+                .and("status = ?", status)
+                .committedRows(database, PaymentView::read, limit),
+        Sort.OLDEST.comparator(),
+        limit);
+  }
+
+  private static Selection all() {
+    return new Selection(PaymentView.SELECT, "recorded_at", "COALESCE(amount_minor, -1)");
+  }
+
+  private List<PaymentView> readVisible(Paging page, Supplier<Selection> query) {
+    TenantScope tenant = CurrentCaller.scope();
+    return Owned.PAYMENT.page(
+        database,
+        tenant,
+        ownership ->
+            query.get().and(ownership, tenant.only()).read(database, page, PaymentView::read),
+        page.sort().comparator(),
+        page.limit());
+  }
+}

@@ -1,0 +1,134 @@
+package org.justonce.order.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.persistence.EntityManager;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.application.TenantScope;
+import org.justonce.order.Order;
+import org.justonce.order.OrderView;
+import org.justonce.order.Payment;
+import org.justonce.order.PaymentView;
+import org.justonce.order.ownership.Owned;
+import org.justonce.order.report.MoneyByDay;
+import org.justonce.order.report.MoneyMovement;
+import org.justonce.platform.Database;
+import org.justonce.platform.ListQuery;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.TestDatabase;
+
+/** The lists, the daily report and the entities agree about the same rows. */
+@OnEachDatabase
+class ReadModelTest {
+
+  private static final List<String> ROWS =
+      List.of(
+          """
+          INSERT INTO customer_order (id, tenant, reference, status, currency, total_minor, last_sequence, version, created_at, expires_at)
+          VALUES ('order', 'acme', 'W-1', 'PAID', 'EUR', 9, 1, 1, '2019-03-10 12:00:00', '2019-03-10 13:00:00')""",
+          """
+          INSERT INTO payment (id, provider, provider_ref, status, amount_minor, currency, reason, door, recorded_at, tenant)
+          VALUES ('payment', 'bank', 'ref', 'UNAPPLIED', 9, 'EUR', 'order-not-found', 'API', '2019-03-10 12:00:00', 'globex')""",
+          """
+          INSERT INTO money_back (id, kind, provider, back_ref, provider_ref, amount_minor, currency, state, told_at)
+          VALUES ('refund', 'REFUND', 'bank', 'back', 'ref', 5, 'EUR', 'DONE', '2019-03-10 13:00:00')""");
+
+  private static Database fill(EntityManager entities, String update) {
+    Database sql = new Database(entities);
+    ROWS.forEach(sql::execute);
+    sql.execute("UPDATE " + update);
+    return sql;
+  }
+
+  /** The order belongs to acme, and the payment's provider serves globex alone. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "payment SET claimed_order_id = 'unknown' | [] | [payment, refund]",
+        "payment SET claimed_order_id = 'order' | [payment, refund] | []",
+        "payment SET status = 'APPLIED', order_id = 'order', reason = NULL | [payment, refund] | []",
+        "payment SET tenant = NULL | [] | []",
+        "money_back SET order_id = 'order' | [refund] | [payment]"
+      })
+  void theListsAndTheReportGiveMoneyToTheSameSingleOwner(
+      String update, String acme, String globex, TestDatabase database) {
+    database.rollBack(
+        entities -> {
+          fill(entities, update);
+          assertOwns(entities, TenantScope.of("acme"), acme);
+          assertOwns(entities, TenantScope.of("globex"), globex);
+          return null;
+        });
+  }
+
+  private static void assertOwns(EntityManager entities, TenantScope tenant, String ids) {
+    Database sql = new Database(entities);
+    List<String> listed = new ArrayList<>();
+    for (Owned table : List.of(Owned.PAYMENT, Owned.MONEY_BACK)) {
+      Function<String, List<String>> query =
+          ownership ->
+              new ListQuery("SELECT id FROM " + table.table())
+                  .and(ownership, tenant.only())
+                  .rows(sql, row -> row.getString(1), 9);
+      listed.addAll(table.page(sql, tenant, query, String::compareTo, 9));
+    }
+    assertThat(listed).hasToString(ids);
+    assertThat(
+            new MoneyByDay(entities).ofDay(tenant, LocalDate.of(2019, 3, 10), null, null, null, 9))
+        .extracting(MoneyMovement::id)
+        .isEqualTo(listed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "refunded_minor = 2, disputed_minor = 3",
+        "status = 'EXPIRED'",
+        "status = 'INVENTORY_RESERVED', partial_payments = 1, paid_minor = 4, due_at = created_at"
+      })
+  void aListedOrderAgreesWithItsEntity(String columns, TestDatabase database) {
+    database.rollBack(
+        entities -> {
+          Database sql = fill(entities, "customer_order SET " + columns);
+          OrderView order = OrderView.of(entities.find(Order.class, "order"), List.of());
+          return assertThat(new ListQuery(OrderList.SELECT).rows(sql, OrderList::row, 9))
+              .containsExactly(
+                  new OrderList.Row(
+                      order.id(),
+                      order.createdAt(),
+                      order.tenant(),
+                      order.reference(),
+                      order.status(),
+                      order.currency(),
+                      order.totalMinor(),
+                      order.paidMinor(),
+                      order.refundedMinor(),
+                      order.disputedMinor(),
+                      order.partialPayments(),
+                      order.overdue() ? List.of("OVERDUE") : List.of()));
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "provider_ref = NULL, amount_minor = NULL, currency = NULL, reason = 'unreadable-data'",
+        "status = 'APPLIED', reason = NULL, order_id = 'order', claimed_order_id = 'W-1', shared_ref = 'first', split_id = 'whole'",
+        "status = 'DISMISSED', settled_as = id, resolved_at = recorded_at, resolved_by = 'ops', resolution_note = 'found'"
+      })
+  void aListedPaymentAgreesWithItsEntity(String columns, TestDatabase database) {
+    database.rollBack(
+        entities -> {
+          PaymentList list = new PaymentList(fill(entities, "payment SET " + columns));
+          return assertThat(list.oldestFirst(TenantScope.ALL, null, null, 9))
+              .containsExactly(PaymentView.of(entities.find(Payment.class, "payment")));
+        });
+  }
+}
