@@ -17,7 +17,7 @@ import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.TestDatabase;
 import org.justonce.platform.Transactions;
 
-/** Nodes find a split of the brokers together, on any database. */
+/** Nodes detect together that both brokers of a pair are active (a split brain). */
 @OnEachDatabase
 class SplitDetectorTest {
 
@@ -44,8 +44,8 @@ class SplitDetectorTest {
   void failoversAreNoSplitHoweverFastTheyCome() {
     startNode(BOTH);
     startNode(BOTH);
-    for (int looks : List.of(3, 1, 1, 2, 20, 20)) {
-      run(looks, active.contains("mq1") ? "mq2" : "mq1");
+    for (int checks : List.of(3, 1, 1, 2, 20, 20)) {
+      runChecks(checks, active.contains("mq1") ? "mq2" : "mq1");
       send(now);
       assertThat(nodes).allMatch(node -> node.split().isEmpty());
     }
@@ -54,41 +54,41 @@ class SplitDetectorTest {
   }
 
   @Test
-  void allThatWasSentSinceTheLoserTookOverIsSentAgainOnce() {
+  void theEventsOfTheStoppedBrokersTermAreResentOnce() {
     startNode(BOTH);
     startNode(BOTH);
-    run(3, "mq1");
+    runChecks(3, "mq1");
     send(now);
     now = now.plus(HOUR);
-    run(20, "mq2");
+    runChecks(20, "mq2");
     Instant waitedForLong = now.minus(HOUR.dividedBy(2));
     send(waitedForLong);
     now = now.plus(HOUR);
 
-    run(4, "mq1", "mq2");
+    runChecks(4, "mq1", "mq2");
     assertThat(nodes).allMatch(node -> node.split().orElseThrow().newer().equals("mq1"));
-    run(20, "mq1", "mq2");
+    runChecks(20, "mq1", "mq2");
     assertThat(resentFrom).isEmpty();
-    run(20, "mq1");
+    runChecks(20, "mq1");
 
     assertThat(resentFrom).containsExactly(waitedForLong);
     assertThat(nodes).allMatch(node -> node.split().isEmpty());
   }
 
   @Test
-  void aPrimaryThatWakesUpSoonIsTheOneToStopAndItsPastIsNotSentAgain() {
+  void aPrimaryThatReturnsSoonCountsAsNewerAndItsEarlierEventsAreNotResent() {
     startNode(BOTH);
-    run(3, "mq1");
+    runChecks(3, "mq1");
     send(now);
     now = now.plus(HOUR);
-    run(1, "mq1");
-    run(1, "mq2");
-    run(4, "mq1", "mq2");
+    runChecks(1, "mq1");
+    runChecks(1, "mq2");
+    runChecks(4, "mq1", "mq2");
     Instant created = now;
     send(created);
     assertThat(nodes.get(0).split().orElseThrow().newer()).isEqualTo("mq1");
 
-    run(20, "mq2");
+    runChecks(20, "mq2");
 
     assertThat(resentFrom).containsExactly(created);
   }
@@ -97,29 +97,29 @@ class SplitDetectorTest {
   void aSplitIsFoundThoughEachNodeReachesOnlyOneBroker() {
     startNode(List.of("mq1"));
     startNode(List.of("mq2"));
-    run(3, "mq1");
-    run(20, "mq1", "mq2");
+    runChecks(3, "mq1");
+    runChecks(20, "mq1", "mq2");
     Instant created = now;
     send(created);
     assertThat(nodes).allMatch(node -> node.split().isPresent());
     assertThat(resentFrom).isEmpty();
 
-    run(20, "mq1");
+    runChecks(20, "mq1");
 
     assertThat(resentFrom).containsExactly(created);
   }
 
   @Test
-  void aSplitThatEndsWhileNoNodeRunsIsMadeGoodByTheNextOne() {
+  void theNextNodeResendsAfterASplitThatEndedWhileNoNodeRan() {
     startNode(BOTH);
-    run(4, "mq1", "mq2");
+    runChecks(4, "mq1", "mq2");
     Instant created = now;
     send(created);
     nodes.clear();
     now = now.plus(HOUR);
 
     startNode(BOTH);
-    run(20, "mq2");
+    runChecks(20, "mq2");
 
     assertThat(resentFrom).containsExactly(created);
   }
@@ -128,11 +128,11 @@ class SplitDetectorTest {
   void anOutageOfTheDatabaseDoesNotEndASplit() {
     startNode(List.of("mq1"));
     startNode(List.of("mq2"));
-    run(4, "mq1", "mq2");
+    runChecks(4, "mq1", "mq2");
     send(now);
     now = now.plus(HOUR);
 
-    run(4, "mq1", "mq2");
+    runChecks(4, "mq1", "mq2");
 
     assertThat(resentFrom).isEmpty();
   }
@@ -146,11 +146,11 @@ class SplitDetectorTest {
             () -> now));
   }
 
-  /** Each node looks so often while these brokers are active. */
-  private void run(int looks, String... brokers) {
+  /** Lets each node check this many times while exactly these brokers are active. */
+  private void runChecks(int checks, String... brokers) {
     active.clear();
     active.addAll(List.of(brokers));
-    for (int i = 0; i < looks; i++) {
+    for (int i = 0; i < checks; i++) {
       for (SplitDetector node : nodes) {
         now = now.plusSeconds(2);
         node.look();
