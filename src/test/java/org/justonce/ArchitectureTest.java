@@ -331,6 +331,19 @@ class ArchitectureTest {
         .check(main);
   }
 
+  /** The libraries keep their startup beans, because hosts may depend on them by name. */
+  @Test
+  void theApplicationDeclaresPeriodicJobsOnlyOnTheJobSchedule() {
+    assertThat(main.get(ROOT + "platform.PeriodicWork").getDirectDependenciesToSelf())
+        .extracting(use -> use.getOriginClass().getPackageName().substring(ROOT.length()))
+        .containsOnly("application.job", "platform", "idempotency", "messaging");
+    noClasses()
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("jakarta.ejb.(Schedules?|TimerService)|java.util.Timer")
+        .check(main);
+  }
+
   @Test
   void onlyTheBrokerKnowsArtemis() {
     ArchRule rule =
