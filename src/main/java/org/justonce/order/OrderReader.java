@@ -1,6 +1,6 @@
 package org.justonce.order;
 
-import jakarta.annotation.Resource;
+import jakarta.inject.Inject;
 import jakarta.persistence.PersistenceException;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -9,17 +9,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.justonce.platform.LayersUnit;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Reads an order for a shop, which asks again and again whether it is paid: one round trip while it
- * is not, without a transaction and without JPA.
+ * The JDBC shortcut behind {@link OrderStore#findCommitted}. Shops poll their orders, so it reads
+ * an unpaid order in one round trip, without a transaction. {@code OrderMappingsTest} compares it
+ * with the JPA mapping.
  */
 @NodeSingleton
-public class OrderReader {
+class OrderReader {
 
-  private static final SqlQuery<Row> WITH_LINES =
+  static final SqlQuery<Row> WITH_LINES =
       new SqlQuery<>(
           """
           SELECT o.id, o.tenant, o.status, o.last_sequence, o.version, o.created_at, o.expires_at,
@@ -37,29 +39,21 @@ public class OrderReader {
           FROM payment WHERE order_id = ? ORDER BY recorded_at, id""",
           Payment::new);
 
-  private record Row(Order order, OrderLine line) {
+  record Row(Order order, OrderLine line) {
 
     Row(ResultSet row) throws SQLException {
       this(new Order(row), new OrderLine(row));
     }
   }
 
-  @Resource(name = "jdbc/justonce")
-  private DataSource database;
+  private final DataSource database;
 
-  /**
-   * The tenant's order with this id, as {@link org.justonce.order.query.OrderQueries#find} shows
-   * it.
-   *
-   * <p>Transaction: none may be active.
-   *
-   * @throws PersistenceException when the database fails: 503
-   */
-  public Optional<OrderView> find(String tenant, String orderId) {
-    return OrderStore.known(orderId).flatMap(id -> read(tenant, id));
+  @Inject
+  OrderReader(@LayersUnit DataSource database) {
+    this.database = database;
   }
 
-  private Optional<OrderView> read(String tenant, String id) {
+  Optional<OrderView> read(String tenant, String id) {
     try (Connection connection = database.getConnection()) {
       List<Row> rows = WITH_LINES.on(connection, id);
       if (rows.isEmpty() || !rows.get(0).order().belongsTo(tenant)) {

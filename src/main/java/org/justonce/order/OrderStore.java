@@ -32,7 +32,7 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.recovery.Recoveries;
 
 /**
- * Reads, locks and writes orders, and appends their events to the outbox. All methods join the
+ * Reads, locks and writes orders, and appends their events to the outbox. Its methods join the
  * caller's transaction. Log lines name the order that was read or added last.
  *
  * <p>Changes to a locked order are written by JPA. A new order is written by JDBC instead, in one
@@ -57,6 +57,7 @@ public class OrderStore {
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
 
+  @Inject private OrderReader reader;
   @Inject private Inventory inventory;
   @Inject private MetadataIndex index;
   @Inject private Outbox outbox;
@@ -69,6 +70,7 @@ public class OrderStore {
 
   OrderStore(
       EntityManager entityManager,
+      OrderReader reader,
       Inventory inventory,
       MetadataIndex index,
       Outbox outbox,
@@ -76,6 +78,7 @@ public class OrderStore {
       Database database,
       PostponedChanges postponed) {
     this.entityManager = entityManager;
+    this.reader = reader;
     this.inventory = inventory;
     this.index = index;
     this.outbox = outbox;
@@ -152,6 +155,11 @@ public class OrderStore {
                     .stream()
                     .findFirst())
         .filter(order -> tenant.includes(order.tenant()));
+  }
+
+  /** Returns the tenant's order with its lines and payments. Transaction: none may be active. */
+  public Optional<OrderView> findCommitted(String tenant, String orderId) {
+    return known(orderId).flatMap(id -> reader.read(tenant, id));
   }
 
   void add(NewOrder order) {

@@ -66,6 +66,7 @@ public final class TestedOrders {
     OrderStore store =
         new OrderStore(
             entities,
+            new OrderReader(rows.dataSource()),
             stock.inventory(),
             new MetadataIndex("email"),
             TestedMessaging.outbox(transactions),

@@ -29,8 +29,8 @@ import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.CaptureService;
 import org.justonce.order.DeadlineService;
-import org.justonce.order.OrderReader;
 import org.justonce.order.OrderService;
+import org.justonce.order.OrderStore;
 import org.justonce.order.OrderView;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.query.OrderQueries;
@@ -58,7 +58,7 @@ public class OrderResource {
   @Inject private DeadlineService deadlines;
   @Inject private ApprovalThresholds thresholds;
   @Inject private OrderQueries queries;
-  @Inject private OrderReader reader;
+  @Inject private OrderStore store;
 
   @Context private HttpServletRequest request;
   @Context private UriInfo uri;
@@ -98,8 +98,8 @@ public class OrderResource {
   @GET
   @Path("{id}")
   public Response read(@PathParam("id") String id, @Context Request conditions) {
-    return reader
-        .find(CallerTenant.require(request), id)
+    return store
+        .findCommitted(CallerTenant.require(request), id)
         .map(order -> conditionalResponse(order, conditions))
         .orElseGet(() -> Refusals.orderNotFound(id));
   }

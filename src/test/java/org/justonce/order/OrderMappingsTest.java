@@ -1,0 +1,123 @@
+package org.justonce.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
+import org.justonce.order.value.Adjustment;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.OrderDetails;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PlaceOrder;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.StoredInstant;
+import org.justonce.platform.TestDatabase;
+
+/** Checks that the JDBC shortcuts write and read an order as its JPA annotations do. */
+@OnEachDatabase
+class OrderMappingsTest {
+
+  /** Only the expiry jobs use these fields, so {@link OrderReader} leaves them out. */
+  private static final String[] UNREAD_FIELDS = {"deadlines.overdueAt", "deadlines.heldUntil"};
+
+  private TestDatabase database;
+  private TestedOrders shop;
+  private Order order;
+
+  @BeforeEach
+  void insertAnOrderWithAllDetails(TestDatabase testDatabase) {
+    database = testDatabase;
+    shop = new TestedOrders(database);
+    Instant now = StoredInstant.now();
+    OrderDetails details =
+        new OrderDetails(
+            "shop-1",
+            TestedOrders.json("{'note':'gift'}"),
+            List.of(new Adjustment("postage", 7)),
+            null,
+            true,
+            now.plusSeconds(3600),
+            true);
+    List<OrderLine> lines =
+        List.of(
+            new OrderLine(1, shop.product(9), 3, 100),
+            new OrderLine(2, new PlaceOrder.Line(shop.product(0), 4, "wrapping", 5L), null));
+    order =
+        new Order(
+            Identifiers.next(),
+            TestedOrders.TENANT,
+            "EUR",
+            lines,
+            details,
+            now,
+            now.plusSeconds(7200));
+    order.nextSequence();
+    order.nextSequence();
+    database.run(em -> new Database(em).executeTogether(order.inserts()));
+  }
+
+  @Test
+  void jpaReadsEveryFieldThatTheInsertsWrote() {
+    database.run(
+        em ->
+            assertThat(em.find(Order.class, order.id()))
+                .usingRecursiveComparison()
+                .ignoringCollectionOrder()
+                .isEqualTo(order));
+  }
+
+  @Test
+  void theReaderReadsEveryFieldThatJpaReads() {
+    database.execute(
+        """
+    UPDATE customer_order SET paid_minor = 30, refunded_minor = 20, disputed_minor = 10,
+      provider_wait = 'PAGE', authorization_status = 'HELD', authorization_json = '{}'
+    WHERE id = '%s'"""
+            .formatted(order.id()));
+
+    database.run(
+        em -> {
+          Order mapped = em.find(Order.class, order.id());
+          List<OrderReader.Row> rows = new Database(em).read(OrderReader.WITH_LINES, order.id());
+
+          assertThat(mapped)
+              .usingRecursiveAssertion()
+              .as("a new field needs a value in this test")
+              .ignoringFields("lines")
+              .ignoringFields(UNREAD_FIELDS)
+              .allFieldsSatisfy(
+                  value -> !Set.of("null", "0", "false").contains(String.valueOf(value)));
+          assertThat(rows.get(0).order())
+              .usingRecursiveComparison()
+              .ignoringFields("lines")
+              .ignoringFields(UNREAD_FIELDS)
+              .isEqualTo(mapped);
+          assertThat(rows)
+              .map(OrderReader.Row::line)
+              .usingRecursiveFieldByFieldElementComparatorIgnoringFields("order")
+              .containsExactlyInAnyOrderElementsOf(mapped.lines());
+        });
+  }
+
+  @Test
+  void theReaderShowsThePaymentsThatJpaShows() {
+    String id = shop.place(shop.product(1), 1, true);
+    for (long amountMinor : List.of(40L, 60L)) {
+      shop.orders.markPaid(
+          TenantScope.ALL,
+          new PaymentFact("demo", id + amountMinor, id, amountMinor, "EUR"),
+          Arrival.byApi());
+    }
+    OrderView mapped = shop.queries.find(TenantScope.ALL, id).orElseThrow();
+
+    assertThat(mapped.payments()).hasSize(2);
+    assertThat(new OrderReader(database.dataSource()).read(TestedOrders.TENANT, id))
+        .contains(mapped);
+  }
+}
