@@ -67,7 +67,7 @@ public class PaymentPage {
     return payment;
   }
 
-  /** Which field of the payment's event cannot be read; null for none. */
+  /** Describes the unreadable field of the payment's event, or returns null. */
   public String getFault() {
     return Optional.ofNullable(payment)
         .map(PaymentView::rawEvent)
@@ -76,7 +76,7 @@ public class PaymentPage {
   }
 
   /** Returns the reason why the payment was not applied on arrival, or a dash. */
-  public String getWhy() {
+  public String getUnappliedReason() {
     return payment.reason() == null ? "–" : Timeline.why(payment.reason());
   }
 
@@ -107,7 +107,7 @@ public class PaymentPage {
   }
 
   /** Whether the payment is unapplied and has the same provider reference as another payment. */
-  public boolean isShare() {
+  public boolean isReferenceShared() {
     return isUnapplied() && payment.bookedRef() != null && payment.splitFrom() == null;
   }
 
@@ -120,11 +120,11 @@ public class PaymentPage {
   }
 
   /** Whether the payment's order exists but cannot accept it, such as an order already paid. */
-  public boolean isOfAnotherOrder() {
+  public boolean isRejectedByItsOrder() {
     return isUnapplied()
         && isReadable()
         && !isOfOtherApplication()
-        && !isShare()
+        && !isReferenceShared()
         && payment.splitFrom() == null
         && !"order-not-found".equals(payment.reason())
         && candidates.stream().noneMatch(Candidates.Candidate::isNamed);

@@ -40,12 +40,12 @@ public class OrderNames {
   /** Returns an order's name. An unknown id is shown whole, since it may be mistyped. */
   public String of(String id) {
     return find(id)
-        .map(order -> known(order.id(), order.reference()))
+        .map(order -> displayName(order.id(), order.reference()))
         .orElse(id == null || id.isEmpty() ? "–" : id);
   }
 
   /** Returns an order's name without a query. The reference may be null or empty. */
-  public String known(String id, String reference) {
+  public String displayName(String id, String reference) {
     return reference == null || reference.isEmpty() ? new Labels().shortId(id) : reference;
   }
 
