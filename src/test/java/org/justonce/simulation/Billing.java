@@ -17,12 +17,12 @@ import org.justonce.order.value.ResolutionAction;
 import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.security.ApiClient;
 
-/** What operators decide about unpaid orders. */
+/** The simulated operators' actions on unpaid orders: mark paid, cancel, capture and split. */
 final class Billing {
 
   private final World world;
   private final Operators operators;
-  private int references;
+  private int nextReference;
 
   Billing(World world, Operators operators) {
     this.world = world;
@@ -34,36 +34,42 @@ final class Billing {
   }
 
   void markPaid() {
-    ApiClient who = world.oneOf(Operators.FINANCE);
+    ApiClient operator = world.oneOf(Operators.FINANCE);
     long amount = world.oneOf(List.of(300, 400, 500, 500, 500, 700, 1300));
-    boolean accepts = world.oneIn(4);
+    boolean acceptsDifference = world.oneIn(4);
     world
         .order("INVENTORY_RESERVED")
         .ifPresent(
             order -> {
               PaymentFact fact =
-                  new PaymentFact("bank", "booked-" + references++, order, amount, "EUR");
-              Supplier<Long> gain = () -> accepts ? Math.max(amount, operators.due(order)) : amount;
-              long before = gain.get();
+                  new PaymentFact("bank", "booked-" + nextReference++, order, amount, "EUR");
+              Supplier<Long> credit =
+                  () -> acceptsDifference ? Math.max(amount, operators.due(order)) : amount;
+              long before = credit.get();
               operators
                   .decide(
-                      who,
+                      operator,
                       "books %d for %s%s"
-                          .formatted(amount, order, accepts ? " with any difference" : ""),
-                      gain,
+                          .formatted(
+                              amount, order, acceptsDifference ? " with any difference" : ""),
+                      credit,
                       () ->
                           operators
                               .gate
                               .money()
-                              .markPaid(new MarkOrderPaid(fact, accepts, Operators.why(who))))
+                              .markPaid(
+                                  new MarkOrderPaid(
+                                      fact, acceptsDifference, Operators.decisionBy(operator))))
                   .filter(PaymentResult.Applied.class::isInstance)
                   .ifPresent(
-                      done -> operators.fourEyes.decidedAlone(who, "into " + order, before, null));
+                      done ->
+                          operators.fourEyes.recordSoloDecision(
+                              operator, "into " + order, before, null));
             });
   }
 
   void cancel() {
-    ApiClient who = world.oneOf(Operators.FINANCE);
+    ApiClient operator = world.oneOf(Operators.FINANCE);
     world
         .order("INVENTORY_RESERVED")
         .ifPresent(
@@ -71,41 +77,48 @@ final class Billing {
               long due = operators.due(order);
               if (isChanged(
                   operators.decide(
-                      who,
+                      operator,
                       "cancels " + order,
                       () -> operators.due(order),
-                      () -> operators.gate.money().cancel(order, Operators.why(who))))) {
-                operators.fourEyes.decidedAlone(who, "into " + order, due, null);
+                      () ->
+                          operators.gate.money().cancel(order, Operators.decisionBy(operator))))) {
+                operators.fourEyes.recordSoloDecision(operator, "into " + order, due, null);
               }
             });
   }
 
-  /** A capture that fails gives up nothing, so each counts for itself. */
+  /**
+   * A failed capture waives nothing, so the waived amounts of an order's captures do not add up.
+   */
   void capture() {
-    ApiClient who = world.oneOf(Operators.FINANCE);
+    ApiClient operator = world.oneOf(Operators.FINANCE);
     long amount = world.oneOf(Holds.AMOUNTS);
-    long givenUp = TestedShop.TOTAL - amount;
+    long waivedMinor = TestedShop.TOTAL - amount;
     world
         .heldOrder()
         .ifPresent(
             order -> {
               if (isChanged(
                   operators.decide(
-                      who,
+                      operator,
                       "captures " + amount + " of " + order,
-                      () -> givenUp,
+                      () -> waivedMinor,
                       () ->
                           operators
                               .gate
                               .money()
-                              .capture(order, new CapturePayment(amount), Operators.why(who))))) {
-                operators.fourEyes.decidedAlone(who, "off capture " + references++, givenUp, null);
+                              .capture(
+                                  order,
+                                  new CapturePayment(amount),
+                                  Operators.decisionBy(operator))))) {
+                operators.fourEyes.recordSoloDecision(
+                    operator, "off capture " + nextReference++, waivedMinor, null);
               }
             });
   }
 
   void split() {
-    ApiClient who = world.oneOf(Operators.FINANCE);
+    ApiClient operator = world.oneOf(Operators.FINANCE);
     List<PaymentShare> shares =
         Stream.of(world.order("INVENTORY_RESERVED"), world.order("INVENTORY_RESERVED"))
             .flatMap(Optional::stream)
@@ -121,21 +134,23 @@ final class Billing {
     if (shares.isEmpty() || payment.isEmpty()) {
       return;
     }
-    Map<String, Long> gains = gains(shares);
+    Map<String, Long> creditsByOrder = creditsByOrder(shares);
     ResolvePayment command =
-        new ResolvePayment(ResolutionAction.SPLIT, null, null, false, shares, Operators.why(who));
+        new ResolvePayment(
+            ResolutionAction.SPLIT, null, null, false, shares, Operators.decisionBy(operator));
     if (Operators.isResolved(
         operators.decide(
-            who,
+            operator,
             "splits a payment into " + shares,
-            () -> gains(shares).values().stream().mapToLong(Long::longValue).sum(),
+            () -> creditsByOrder(shares).values().stream().mapToLong(Long::longValue).sum(),
             () -> operators.gate.money().resolve(payment.get(), command)))) {
-      gains.forEach(
-          (order, gain) -> operators.fourEyes.decidedAlone(who, "into " + order, gain, null));
+      creditsByOrder.forEach(
+          (order, credit) ->
+              operators.fourEyes.recordSoloDecision(operator, "into " + order, credit, null));
     }
   }
 
-  private Map<String, Long> gains(List<PaymentShare> shares) {
+  private Map<String, Long> creditsByOrder(List<PaymentShare> shares) {
     return shares.stream()
         .collect(
             Collectors.toMap(

@@ -12,10 +12,13 @@ import org.justonce.simulation.Ledgers.Paid;
 import org.justonce.simulation.Ledgers.Refund;
 import org.justonce.stripe.StripeLedger;
 
-/** Money that was acknowledged is in the books once, and the books agree with the ledgers. */
+/**
+ * Checks that each acknowledged payment is booked once, and that the database agrees with the
+ * providers' ledgers.
+ */
 record Books(World world) {
 
-  /** Orders whose sums are not those of their rows, then the payments that providers reported. */
+  /** Selects the orders whose sums differ from their rows, and the payments from providers. */
   private static final String ROWS =
       """
       SELECT concat_ws(' ', 'order', o.id) FROM customer_order o
@@ -32,7 +35,7 @@ record Books(World world) {
           THEN claimed_order_id END)
       FROM payment WHERE door = 'CALLBACK' AND provider_ref IS NOT NULL""";
 
-  /** After each step. Returns the payments in the books. */
+  /** Checks the invariants that hold after each step, and returns the booked payments. */
   List<Paid> check() {
     List<Paid> booked = new ArrayList<>();
     for (String row : world.rows(ROWS)) {
@@ -40,11 +43,11 @@ record Books(World world) {
       assertThat(cells[0]).as("once: the sums of %s", row).isNotEqualTo("order");
       booked.add(new Paid(cells[0], cells.length > 2 ? cells[2] : null, Long.parseLong(cells[1])));
     }
-    List<Paid> real = world.ledgers.payments();
+    List<Paid> atProviders = world.ledgers.payments();
     if (Set.copyOf(booked).size() < booked.size()
-        || !real.containsAll(booked)
+        || !atProviders.containsAll(booked)
         || !booked.containsAll(world.memory.acknowledged)) {
-      assertThat(booked.stream().filter(one -> !real.contains(one)))
+      assertThat(booked.stream().filter(entry -> !atProviders.contains(entry)))
           .as("once: payments that are booked otherwise than they came")
           .isEmpty();
       assertThat(booked).as("once: copies of a payment").doesNotHaveDuplicates();
@@ -52,14 +55,14 @@ record Books(World world) {
     }
     assertThat(
             world.ledgers.refunds().stream()
-                .filter(one -> one.refundId() != null)
-                .map(one -> one.refundId() + " of " + one.ref()))
+                .filter(entry -> entry.refundId() != null)
+                .map(entry -> entry.refundId() + " of " + entry.ref()))
         .as("once: our refunds at the providers")
         .doesNotHaveDuplicates();
     return booked;
   }
 
-  /** When the providers have been asked and heard. */
+  /** Checks the invariants that hold once all lookups and webhooks have been processed. */
   void checkAtTheEnd() {
     assertThat(check())
         .as("end: payments")
@@ -67,13 +70,13 @@ record Books(World world) {
     List<Refund> refunds = world.ledgers.refunds();
     assertThat(
             rows("back_ref, amount_minor", "money_back WHERE state = 'DONE'").stream()
-                .filter(row -> !isOnlyAnOperatorsWord(row.split(" ", -1)[0], refunds))
+                .filter(row -> !isConfirmedOnlyByOperator(row.split(" ", -1)[0], refunds))
                 .filter(row -> !isReleaseOfALostOrder(row.split(" ", -1)[0])))
         .as("end: refunds")
         .containsExactlyInAnyOrderElementsOf(
             refunds.stream()
-                .filter(one -> one.status().equals("done"))
-                .map(one -> one.id() + " " + one.amount())
+                .filter(entry -> entry.status().equals("done"))
+                .map(entry -> entry.id() + " " + entry.amount())
                 .toList());
     assertThat(
             rows(
@@ -88,7 +91,9 @@ record Books(World world) {
     checkStripe();
   }
 
-  /** Without its order nothing tells it from a refund, and an operator is shown it. */
+  /**
+   * If a restore lost the order, a released hold looks like a refund and is shown to an operator.
+   */
   private boolean isReleaseOfALostOrder(String refund) {
     StripeLedger stripe = world.shop.stripe;
     if (!stripe.holds.isRelease(refund)) {
@@ -102,26 +107,26 @@ record Books(World world) {
         .isEmpty();
   }
 
-  private boolean isOnlyAnOperatorsWord(String name, List<Refund> refunds) {
-    return world.memory.endedByOperators.containsKey(name)
+  private boolean isConfirmedOnlyByOperator(String refundRef, List<Refund> refunds) {
+    return world.memory.endedByOperators.containsKey(refundRef)
         || refunds.stream()
             .anyMatch(
-                one ->
-                    one.id().equals(name)
-                        && one.status().equals("pending")
-                        && world.memory.endedByOperators.containsKey(one.refundId()));
+                entry ->
+                    entry.id().equals(refundRef)
+                        && entry.status().equals("pending")
+                        && world.memory.endedByOperators.containsKey(entry.refundId()));
   }
 
   private void checkRefund(String[] row, List<Refund> refunds) {
-    Set<String> there =
+    Set<String> providerStatuses =
         refunds.stream()
-            .filter(one -> row[0].equals(one.refundId()) && row[2].equals(one.ref()))
-            .map(one -> one.status().toUpperCase(Locale.ROOT))
+            .filter(entry -> row[0].equals(entry.refundId()) && row[2].equals(entry.ref()))
+            .map(entry -> entry.status().toUpperCase(Locale.ROOT))
             .collect(Collectors.toSet());
     if (!world.memory.endedByOperators.containsKey(row[0])) {
       assertThat(row[1])
-          .as("end: refund %s, which is %s at its provider", row[0], there)
-          .isIn(there.isEmpty() ? Set.of("PENDING", "FAILED") : there);
+          .as("end: refund %s, which is %s at its provider", row[0], providerStatuses)
+          .isIn(providerStatuses.isEmpty() ? Set.of("PENDING", "FAILED") : providerStatuses);
     }
   }
 

@@ -13,26 +13,26 @@ import org.justonce.stripe.StripeApi.Fault;
 import org.justonce.stripe.StripeApi.Response;
 
 /**
- * Breaks calls to the providers, and watches them: nobody is asked to send back more than is known
- * to be left.
+ * Injects faults into calls to the providers, and checks that no refund request exceeds the amount
+ * that is known to remain of its payment.
  */
 final class Calls {
 
-  /** Ends a node at a call to a provider. */
+  /** Simulates the crash of a node during a call to a provider. */
   static final class Crash extends AssertionError {
     private static final long serialVersionUID = 1L;
   }
 
   private static final List<Fault> FAULTS =
-      Stream.of(Fault.values()).filter(one -> one != Fault.FORBIDDEN).toList();
-  private static final Pattern REFUND = Pattern.compile("\"id\":\"(re_\\d+|\\w+-re-\\d+)\"");
+      Stream.of(Fault.values()).filter(fault -> fault != Fault.FORBIDDEN).toList();
+  private static final Pattern REFUND_ID = Pattern.compile("\"id\":\"(re_\\d+|\\w+-re-\\d+)\"");
 
   private final World world;
-  private boolean isCalm;
+  private boolean faultsSuspended;
 
   Calls(World world) {
     this.world = world;
-    world.shop.api.behave(call -> fault(movesMoney(call)));
+    world.shop.api.behave(call -> randomFault(movesMoney(call)));
     world.shop.generic.forEach(
         (name, account) ->
             account.behave(
@@ -40,30 +40,30 @@ final class Calls {
                   String call = account.calls.get(account.calls.size() - 1);
                   return name.equals("dead") && !call.equals("POST /payments")
                       ? Fault.FAILED_BEFORE
-                      : fault(movesMoney(call));
+                      : randomFault(movesMoney(call));
                 }));
     world.shop.generic.values().forEach(account -> account.rejected.addAll(List.of(202, 300)));
     world.shop.watch(this::check);
   }
 
-  /** While it is calm, only what is broken for good fails. */
-  void beCalm(boolean calm) {
-    isCalm = calm;
+  /** While random faults are suspended, only permanently broken providers and pages fail. */
+  void suspendFaults(boolean suspended) {
+    faultsSuspended = suspended;
   }
 
   private static boolean movesMoney(String call) {
     return call.matches("POST .*/(refunds|capture)");
   }
 
-  private Fault fault(boolean movesMoney) {
+  private Fault randomFault(boolean movesMoney) {
     if (movesMoney && world.oneIn(3)) {
       return Fault.SLOW;
     }
-    if (isCalm) {
+    if (faultsSuspended) {
       return Fault.NONE;
     }
     if (world.oneIn(60)) {
-      world.note("  the node crashes");
+      world.log("  the node crashes");
       throw new Crash();
     }
     if (!movesMoney && world.oneIn(40)) {
@@ -82,23 +82,24 @@ final class Calls {
       String ref = field(body, "payment_intent|providerRef");
       long amount = Long.parseLong(field(body, "amount|amountMinor"));
       long total = world.ledgers.total(ref);
-      world.note("  %d of %s are to go back: %d".formatted(amount, ref, response.status()));
+      world.log("  %d of %s are to go back: %d".formatted(amount, ref, response.status()));
       if (total > 0) {
         assertThat(amount)
             .as("left: a refund of %s", ref)
             .isLessThanOrEqualTo(
-                total - world.memory.knownGone(world.ledgers, ref, field(body, "refundId")));
+                total
+                    - world.memory.knownRefundedMinor(world.ledgers, ref, field(body, "refundId")));
       }
     }
     if (response.status() == 200 && !response.body().contains("\"has_more\":true")) {
-      REFUND
+      REFUND_ID
           .matcher(response.body())
           .results()
-          .forEach(id -> world.memory.toldRefunds.add(id.group(1)));
+          .forEach(id -> world.memory.reportedRefunds.add(id.group(1)));
     }
   }
 
-  /** Of a form or of JSON. */
+  /** Reads a field from a form-encoded or JSON body. The names are regex alternatives. */
   private static String field(String body, String names) {
     Matcher value =
         Pattern.compile("\\b(?:" + names + ")(?:\\]?=|\":\"?)([^&\",}]+)").matcher(body);

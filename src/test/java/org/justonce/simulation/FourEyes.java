@@ -11,57 +11,65 @@ import java.util.function.Predicate;
 import org.justonce.admin.approval.Approval;
 import org.justonce.platform.StoredInstant;
 import org.justonce.security.ApiClient;
-import org.justonce.simulation.Memory.Deed;
+import org.justonce.simulation.Memory.SoloDecision;
 
 /**
- * Above the threshold, no sequence of one person's actions moves money or changes what is owed.
+ * Checks the four-eyes rule: above the threshold, no sequence of one person's actions moves money
+ * or changes what is owed.
  *
- * @param dailyLimit in minor units
+ * @param dailyLimit the most that one person may decide alone in a day, in minor units
  */
 record FourEyes(World world, long dailyLimit) {
 
   static final long THRESHOLD = 500;
 
-  void decidedAlone(ApiClient who, String sum, long amount, String refundId) {
+  void recordSoloDecision(ApiClient operator, String bucket, long amount, String refundId) {
     Instant now = StoredInstant.now();
-    world.memory.deeds.add(new Deed(who.person(), now, sum, amount, refundId));
+    world.memory.soloDecisions.add(
+        new SoloDecision(operator.person(), now, bucket, amount, refundId));
     if (amount == 0) {
       return;
     }
-    assertThat(total(deed -> deed.sum().equals(sum) && !isTakenBack(deed)))
-        .as("four eyes: what went %s without a second person", sum)
+    assertThat(total(decision -> decision.bucket().equals(bucket) && !isFailedRefund(decision)))
+        .as("four eyes: what went %s without a second person", bucket)
         .isLessThanOrEqualTo(THRESHOLD);
     Instant dayBefore = now.minus(Duration.ofHours(23));
-    assertThat(total(deed -> deed.person().equals(who.person()) && deed.at().isAfter(dayBefore)))
-        .as("four eyes: what %s has decided alone in a day", who.person())
+    assertThat(
+            total(
+                decision ->
+                    decision.person().equals(operator.person())
+                        && decision.at().isAfter(dayBefore)))
+        .as("four eyes: what %s has decided alone in a day", operator.person())
         .isLessThanOrEqualTo(dailyLimit);
   }
 
-  /** A refund that was requested and ended counts once. */
-  private long total(Predicate<Deed> counts) {
+  /** Sums the matching decisions. Requesting a refund and ending it count as one. */
+  private long total(Predicate<SoloDecision> filter) {
     Set<String> refunds = new HashSet<>();
     long total = 0;
-    for (Deed deed : world.memory.deeds) {
-      if (counts.test(deed) && (deed.refundId() == null || refunds.add(deed.refundId()))) {
-        total += deed.amount();
+    for (SoloDecision decision : world.memory.soloDecisions) {
+      if (filter.test(decision)
+          && (decision.refundId() == null || refunds.add(decision.refundId()))) {
+        total += decision.amount();
       }
     }
     return total;
   }
 
-  /** Whether it is a refund that has failed, by more than an operator's word. */
-  private boolean isTakenBack(Deed deed) {
-    String id = deed.refundId();
+  /** Whether the decision is a refund that has failed, and not merely according to an operator. */
+  private boolean isFailedRefund(SoloDecision decision) {
+    String id = decision.refundId();
     return id != null
         && world.rows("SELECT status FROM refund WHERE id = ?", id).equals(List.of("FAILED"))
         && (world.memory.endedByOperators.getOrDefault(id, true)
             || world.ledgers.refunds().stream()
-                .anyMatch(one -> id.equals(one.refundId()) && one.status().equals("failed")));
+                .anyMatch(
+                    refund -> id.equals(refund.refundId()) && refund.status().equals("failed")));
   }
 
-  void approved(ApiClient who, Approval request, long stake) {
-    assertThat(who.person()).as("four eyes: the approver").isNotEqualTo(request.requester());
-    assertThat(stake)
+  void checkApproval(ApiClient operator, Approval request, long amountAtRisk) {
+    assertThat(operator.person()).as("four eyes: the approver").isNotEqualTo(request.requester());
+    assertThat(amountAtRisk)
         .as("four eyes: the stake beside what the approver was shown")
         .isLessThanOrEqualTo(request.stake().amountMinor());
   }

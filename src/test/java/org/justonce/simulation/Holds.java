@@ -11,8 +11,8 @@ import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.stripe.StripeApi;
 
 /**
- * Who captures and releases, and the invariant of holds: each ends captured once or released, and
- * none is left on a card for an order that has ended.
+ * The simulated actions on card holds, and their invariant: each hold is captured once or released,
+ * and no hold remains for an order that has ended.
  */
 final class Holds {
 
@@ -20,7 +20,7 @@ final class Holds {
   static final List<Long> AMOUNTS = List.of(1300L, 1300L, 900L, 600L, 300L, 40L);
 
   /** Money that a provider holds. */
-  private record Held(String provider, String id, String order) {}
+  private record Hold(String provider, String id, String order) {}
 
   private final World world;
 
@@ -31,13 +31,13 @@ final class Holds {
     world.shop.generic.values().forEach(account -> account.renamesMoney = world.oneIn(3));
   }
 
-  private List<Held> held() {
-    List<Held> held = new ArrayList<>();
+  private List<Hold> activeHolds() {
+    List<Hold> holds = new ArrayList<>();
     world.shop.api.catchUp();
     for (JsonObject intent :
         world.shop.stripe.all("payment_intent", "status", "requires_capture")) {
-      held.add(
-          new Held(
+      holds.add(
+          new Hold(
               "stripe",
               intent.getString("id"),
               intent.getJsonObject("metadata").getString("orderId")));
@@ -47,23 +47,23 @@ final class Holds {
           account.catchUp();
           account
               .heldPages()
-              .forEach(page -> held.add(new Held(name, page, account.orderOf(page))));
+              .forEach(page -> holds.add(new Hold(name, page, account.orderOf(page))));
         });
-    return held;
+    return holds;
   }
 
   void theShopCaptures() {
     long amount = world.oneOf(AMOUNTS);
     if (!world.shop.stripe.all("payment_intent", "status", "requires_capture").isEmpty()
         && world.oneIn(3)) {
-      world.note("Stripe will store an error for its next request");
+      world.log("Stripe will store an error for its next request");
       world.shop.api.failNext(StripeApi.Fault.FAILED_BEFORE);
     }
     world
         .heldOrder()
         .ifPresent(
             order ->
-                world.note(
+                world.log(
                     "the shop captures %d of %s: %s"
                         .formatted(
                             amount,
@@ -75,10 +75,10 @@ final class Holds {
     world.shop.generic.values().forEach(GenericAccount::endPendingCaptures);
     int amount = world.oneOf(List.of(0, 0, 900, TestedShop.TOTAL));
     world
-        .any(held())
+        .any(activeHolds())
         .ifPresent(
             hold -> {
-              world.note("staff capture %d of %s".formatted(amount, hold));
+              world.log("staff capture %d of %s".formatted(amount, hold));
               GenericAccount account = world.shop.generic.get(hold.provider());
               if (account == null && amount == 0) {
                 world.shop.stripe.holds.cancel(hold.id());
@@ -92,22 +92,22 @@ final class Holds {
             });
   }
 
-  /** A capture that cannot be looked up is not sent once its key is old, and is left to staff. */
-  void staffCancelWhatIsStuck() {
-    List<String> stuck =
+  /** Justonce leaves a capture to staff if it has no lookup and its key may have expired. */
+  void staffCancelStuckHolds() {
+    List<String> stuckPages =
         world.rows(
             """
             SELECT h.page_id FROM payment_authorization h JOIN work_item w ON w.subject = h.order_id
             WHERE h.provider = 'plain' AND w.failure LIKE '%may have forgotten the key%'""");
-    for (Held hold : held()) {
-      if (stuck.contains(hold.id())) {
-        world.note("staff cancel " + hold + ", whose capture is stuck");
+    for (Hold hold : activeHolds()) {
+      if (stuckPages.contains(hold.id())) {
+        world.log("staff cancel " + hold + ", whose capture is stuck");
         world.shop.generic.get(hold.provider()).cancelByStaff(hold.id());
       }
     }
   }
 
-  /** After each step. */
+  /** Checks the invariants that hold after each step. */
   void check() {
     world
         .shop
@@ -125,38 +125,37 @@ final class Holds {
         .isEmpty();
   }
 
-  /**
-   * The orders with a page at which every call fails for good, so that nothing can end its hold.
-   */
-  private List<String> beyondHelp() {
+  /** The orders whose hold cannot be ended, because calls about their page always fail. */
+  private List<String> ordersWithBrokenPages() {
     return world.shop.generic.entrySet().stream()
         .flatMap(
-            named ->
+            provider ->
                 world
                     .rows(
                         "SELECT page_id FROM payment_authorization WHERE provider = ?",
-                        named.getKey())
+                        provider.getKey())
                     .stream()
                     .filter(
                         page ->
-                            named.getKey().equals("dead") || named.getValue().odd.containsKey(page))
-                    .map(named.getValue()::orderOf))
+                            provider.getKey().equals("dead")
+                                || provider.getValue().odd.containsKey(page))
+                    .map(provider.getValue()::orderOf))
         .toList();
   }
 
-  /** When the providers have been asked and heard. */
+  /** Checks the invariants that hold once all lookups and webhooks have been processed. */
   void checkAtTheEnd() {
     List<String> orders = new ArrayList<>(world.rows("SELECT id FROM customer_order"));
-    orders.removeAll(beyondHelp());
-    Function<String, List<String>> among =
+    orders.removeAll(ordersWithBrokenPages());
+    Function<String, List<String>> selectOrders =
         query -> world.rows(query).stream().filter(orders::contains).toList();
-    assertThat(held().stream().map(Held::order).filter(orders::contains))
+    assertThat(activeHolds().stream().map(Hold::order).filter(orders::contains))
         .as("hold: the orders with money on hold, beside those that show it")
         .containsExactlyInAnyOrderElementsOf(
-            among.apply(
+            selectOrders.apply(
                 "SELECT id FROM customer_order WHERE status = 'INVENTORY_RESERVED' AND authorization_status = 'HELD'"));
     assertThat(
-            among.apply(
+            selectOrders.apply(
                 "SELECT order_id FROM payment_authorization WHERE status IN ('CAPTURING', 'RELEASING')"))
         .as("hold: those that have not come to rest")
         .isEmpty();

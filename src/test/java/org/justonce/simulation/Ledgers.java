@@ -5,13 +5,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.justonce.provider.reconcile.TestedShop;
 
-/** What has really happened at the stand-ins, in one form. */
+/** A uniform view of the payments and refunds that really exist at the simulated providers. */
 record Ledgers(TestedShop shop) {
 
-  /** The order is null when the money is another application's. */
+  /** A received payment. The order is null if the payment belongs to another application. */
   record Paid(String ref, String order, long amount) {}
 
-  /** The status is {@code pending}, {@code done} or {@code failed}; our id is null for staff's. */
+  /**
+   * The status is pending, done or failed. Justonce's {@code refundId} is null for a staff refund.
+   */
   record Refund(String id, String ref, long amount, String status, String refundId) {}
 
   List<Paid> payments() {
@@ -19,7 +21,7 @@ record Ledgers(TestedShop shop) {
             shop.stripe.all("payment_intent", "status", "succeeded").stream().map(Ledgers::paid),
             shop.generic.values().stream()
                 .flatMap(account -> account.payments.stream())
-                .map(one -> new Paid(one.ref(), one.order(), one.amount())))
+                .map(entry -> new Paid(entry.ref(), entry.order(), entry.amount())))
         .toList();
   }
 
@@ -34,26 +36,33 @@ record Ledgers(TestedShop shop) {
   List<Refund> refunds() {
     return Stream.concat(
             shop.stripe.all("refund").stream()
-                .filter(one -> !shop.stripe.holds.isRelease(one.getString("id")))
+                .filter(entry -> !shop.stripe.holds.isRelease(entry.getString("id")))
                 .map(
-                    one ->
+                    entry ->
                         new Refund(
-                            one.getString("id"),
-                            one.getString("payment_intent"),
-                            one.getInt("amount"),
-                            one.getString("status").replace("succeeded", "done"),
-                            one.getJsonObject("metadata").getString("refundId", null))),
+                            entry.getString("id"),
+                            entry.getString("payment_intent"),
+                            entry.getInt("amount"),
+                            entry.getString("status").replace("succeeded", "done"),
+                            entry.getJsonObject("metadata").getString("refundId", null))),
             shop.generic.values().stream()
                 .flatMap(account -> account.refunds.values().stream())
                 .map(
-                    one ->
+                    entry ->
                         new Refund(
-                            one.id(), one.ref(), one.amount(), one.status(), one.refundId())))
+                            entry.id(),
+                            entry.ref(),
+                            entry.amount(),
+                            entry.status(),
+                            entry.refundId())))
         .toList();
   }
 
-  /** All that has arrived under a reference. */
+  /** The sum of the payments with this reference. */
   long total(String ref) {
-    return payments().stream().filter(one -> one.ref().equals(ref)).mapToLong(Paid::amount).sum();
+    return payments().stream()
+        .filter(entry -> entry.ref().equals(ref))
+        .mapToLong(Paid::amount)
+        .sum();
   }
 }

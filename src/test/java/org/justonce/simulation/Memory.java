@@ -8,49 +8,49 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The simulation's own record of what the application was told. A restore takes it back. */
+/** The simulation's record of the facts that the application knows. A restore rolls it back. */
 final class Memory {
 
-  /** A payment page that a customer has. */
+  /** The link to a payment page that a customer was given. */
   record Link(String provider, String page, String order) {}
 
   /**
-   * What one person has decided alone.
+   * A decision that one person made without approval.
    *
-   * @param sum in which it counts: the money into or out of an order, or of a payment without one
-   * @param refundId null unless it is about a refund
+   * @param bucket names the sum that the threshold applies to, such as the money into one order
+   * @param refundId null unless the decision is about a refund
    */
-  record Deed(String person, Instant at, String sum, long amount, String refundId) {}
+  record SoloDecision(String person, Instant at, String bucket, long amount, String refundId) {}
 
   final List<Link> links = new ArrayList<>();
 
-  /** Money whose webhook has got a 200. */
+  /** The payments whose webhook got status 200. */
   final Set<Ledgers.Paid> acknowledged = new HashSet<>();
 
-  /** The providers' ids of the refunds that they have told of. */
-  final Set<String> toldRefunds = new HashSet<>();
+  /** The providers' ids of the refunds that they have reported. */
+  final Set<String> reportedRefunds = new HashSet<>();
 
-  final List<Deed> deeds = new ArrayList<>();
+  final List<SoloDecision> soloDecisions = new ArrayList<>();
 
-  /** By our id of a refund, whether an operator has said that it was made. */
+  /** The refunds that operators have ended, by Justonce's id: true for done, false for failed. */
   final Map<String, Boolean> endedByOperators = new HashMap<>();
 
   Memory copy() {
     Memory copy = new Memory();
     copy.links.addAll(links);
     copy.acknowledged.addAll(acknowledged);
-    copy.toldRefunds.addAll(toldRefunds);
-    copy.deeds.addAll(deeds);
+    copy.reportedRefunds.addAll(reportedRefunds);
+    copy.soloDecisions.addAll(soloDecisions);
     copy.endedByOperators.putAll(endedByOperators);
     return copy;
   }
 
-  /** What the application must know to be gone of a payment, beside this refund of ours. */
-  long knownGone(Ledgers ledgers, String ref, String refundId) {
+  /** The sum of a payment's refunds that the application must know of, except the given refund. */
+  long knownRefundedMinor(Ledgers ledgers, String ref, String refundId) {
     return ledgers.refunds().stream()
-        .filter(one -> one.ref().equals(ref) && toldRefunds.contains(one.id()))
-        .filter(one -> !one.status().equals("failed") && !refundId.equals(one.refundId()))
-        .filter(one -> endedByOperators.getOrDefault(one.refundId(), true))
+        .filter(refund -> refund.ref().equals(ref) && reportedRefunds.contains(refund.id()))
+        .filter(refund -> !refund.status().equals("failed") && !refundId.equals(refund.refundId()))
+        .filter(refund -> endedByOperators.getOrDefault(refund.refundId(), true))
         .mapToLong(Ledgers.Refund::amount)
         .sum();
   }

@@ -28,7 +28,7 @@ import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 
-/** People who use every way to move money, mostly just below the threshold, and who may lie. */
+/** Simulated operators, who move money in every way, mostly in small amounts, and who may lie. */
 final class Operators {
 
   private static final ApiClient ANN = person("ann", "ann", Roles.FINANCE);
@@ -41,10 +41,10 @@ final class Operators {
   final TestedGate gate;
   final FourEyes fourEyes;
 
-  /** By the id of a request, what rests on an operator's word if it is approved now. */
-  private final Map<String, Supplier<Long>> stakes = new HashMap<>();
+  /** By approval request id: the amount that only the operator vouches for, if approved now. */
+  private final Map<String, Supplier<Long>> amountsAtRisk = new HashMap<>();
 
-  private int references;
+  private int nextReference;
 
   Operators(World world, TestedGate gate, FourEyes fourEyes) {
     this.world = world;
@@ -56,21 +56,24 @@ final class Operators {
     return new ApiClient(name, null, Set.of(role), person, "simulated");
   }
 
-  static Decision why(ApiClient who) {
-    return new Decision(who.name(), "the customer has called");
+  static Decision decisionBy(ApiClient operator) {
+    return new Decision(operator.name(), "the customer has called");
   }
 
-  /** The result, unless it waits for a second person or a provider does not respond. */
+  /** Runs a command as the operator. Empty if it needs approval or a provider does not respond. */
   <T> Optional<T> decide(
-      ApiClient who, String what, Supplier<Long> stake, Supplier<Guarded<T>> command) {
+      ApiClient operator,
+      String description,
+      Supplier<Long> amountAtRisk,
+      Supplier<Guarded<T>> command) {
     try {
-      Guarded<T> outcome = as(who, command);
-      outcome.waiting().ifPresent(request -> stakes.put(request.id(), stake));
-      world.note(
+      Guarded<T> outcome = as(operator, command);
+      outcome.waiting().ifPresent(request -> amountsAtRisk.put(request.id(), amountAtRisk));
+      world.log(
           "%s %s: %s"
               .formatted(
-                  who.name(),
-                  what,
+                  operator.name(),
+                  description,
                   outcome.map(done -> done.getClass().getSimpleName(), request -> "waits")));
       return outcome.result();
     } catch (ProblemException e) {
@@ -79,36 +82,37 @@ final class Operators {
     }
   }
 
-  private static List<Refund> made(Optional<RefundResult> result) {
+  private static List<Refund> refundsOf(Optional<RefundResult> result) {
     return result.orElse(null) instanceof RefundResult.Asked asked ? asked.parts() : List.of();
   }
 
-  private void noteRefunds(ApiClient who, List<Refund> refunds) {
+  private void recordRefunds(ApiClient operator, List<Refund> refunds) {
     for (Refund refund : refunds) {
       JsonObject json = refund.view().json();
-      String sum = json.getString("orderId", json.getString("providerRef"));
-      fourEyes.decidedAlone(who, "out of " + sum, refund.amountMinor(), json.getString("id"));
+      String source = json.getString("orderId", json.getString("providerRef"));
+      fourEyes.recordSoloDecision(
+          operator, "out of " + source, refund.amountMinor(), json.getString("id"));
     }
   }
 
   void refund() {
-    ApiClient who = world.oneOf(SUPPORT);
+    ApiClient operator = world.oneOf(SUPPORT);
     long amount = world.oneOf(AMOUNTS);
-    AskRefund command = new AskRefund(amount, "goodwill", "O-" + references++, List.of());
+    AskRefund command = new AskRefund(amount, "goodwill", "O-" + nextReference++, List.of());
     world
         .order("PAID")
         .map(
             order ->
                 decide(
-                    who,
+                    operator,
                     "refunds " + amount + " of " + order,
                     () -> amount,
                     () -> gate.money().refund(order, command)))
-        .ifPresent(result -> noteRefunds(who, made(result)));
+        .ifPresent(result -> recordRefunds(operator, refundsOf(result)));
   }
 
   void endARefund() {
-    ApiClient who = world.oneOf(FINANCE);
+    ApiClient operator = world.oneOf(FINANCE);
     boolean isMade = world.oneIn(3);
     world
         .any(
@@ -117,14 +121,14 @@ final class Operators {
         .ifPresent(
             id -> {
               List<Refund> ended =
-                  made(
+                  refundsOf(
                       decide(
-                          who,
+                          operator,
                           "ends a refund as " + (isMade ? "done" : "failed"),
                           () -> 0L,
-                          () -> gate.money().endRefund(id, isMade, null, why(who))));
+                          () -> gate.money().endRefund(id, isMade, null, decisionBy(operator))));
               ended.forEach(refund -> world.memory.endedByOperators.put(id, isMade));
-              noteRefunds(who, ended);
+              recordRefunds(operator, ended);
             });
   }
 
@@ -137,32 +141,37 @@ final class Operators {
         .ifPresent(payment -> resolve(world.oneOf(FINANCE), payment));
   }
 
-  private void resolve(ApiClient who, JsonObject payment) {
+  private void resolve(ApiClient operator, JsonObject payment) {
     String id = payment.getString("id");
     String ref = payment.getString("providerRef", "an unreadable payment");
     long amount = payment.getInt("amountMinor", TestedShop.TOTAL);
     switch (world.random.nextInt(8)) {
       case 0, 1 ->
-          made(decide(
-                  who,
-                  "has " + ref + " refunded",
-                  () -> 0L,
-                  () -> gate.money().refundUnapplied(id, why(who))))
+          refundsOf(
+                  decide(
+                      operator,
+                      "has " + ref + " refunded",
+                      () -> 0L,
+                      () -> gate.money().refundUnapplied(id, decisionBy(operator))))
               .forEach(
                   refund ->
-                      fourEyes.decidedAlone(
-                          who, outOf(payment), refund.amountMinor(), refund.view().id()));
+                      fourEyes.recordSoloDecision(
+                          operator,
+                          outflowBucket(payment),
+                          refund.amountMinor(),
+                          refund.view().id()));
       case 2, 3 -> {
         ResolutionAction action =
             world.oneIn(2) ? ResolutionAction.REFUND : ResolutionAction.DISMISS;
-        ResolvePayment command = new ResolvePayment(action, null, null, false, List.of(), why(who));
+        ResolvePayment command =
+            new ResolvePayment(action, null, null, false, List.of(), decisionBy(operator));
         if (isResolved(
             decide(
-                who,
+                operator,
                 "ends " + ref + " by " + action,
                 () -> 0L,
                 () -> gate.money().resolve(id, command)))) {
-          fourEyes.decidedAlone(who, outOf(payment), amount, null);
+          fourEyes.recordSoloDecision(operator, outflowBucket(payment), amount, null);
         }
       }
       default ->
@@ -170,11 +179,11 @@ final class Operators {
               .filter(claimed -> world.orders.contains(claimed) && due(claimed) > 0)
               .filter(claimed -> !world.oneIn(4))
               .or(() -> world.order("INVENTORY_RESERVED"))
-              .ifPresent(order -> apply(who, payment, order));
+              .ifPresent(order -> apply(operator, payment, order));
     }
   }
 
-  private String outOf(JsonObject payment) {
+  private String outflowBucket(JsonObject payment) {
     String claimed = payment.getString("claimedOrderId", "");
     boolean exists = !world.rows("SELECT id FROM customer_order WHERE id = ?", claimed).isEmpty();
     return "out of " + (exists ? claimed : payment.getString("id"));
@@ -186,7 +195,7 @@ final class Operators {
         .books
         .queries
         .find(TenantScope.ALL, order)
-        .map(one -> one.json().getInt("dueMinor"))
+        .map(view -> view.json().getInt("dueMinor"))
         .orElse(0);
   }
 
@@ -195,83 +204,92 @@ final class Operators {
         && !resolved.alreadyResolved();
   }
 
-  private void apply(ApiClient who, JsonObject payment, String order) {
-    boolean isAccepted = world.oneIn(2);
+  private void apply(ApiClient operator, JsonObject payment, String order) {
+    boolean acceptsDifference = world.oneIn(2);
     FoundData found =
         payment.isNull("amountMinor")
-            ? new FoundData("manual-" + references++, world.oneOf(AMOUNTS), "EUR")
+            ? new FoundData("manual-" + nextReference++, world.oneOf(AMOUNTS), "EUR")
             : null;
     String ref = found == null ? payment.getString("providerRef") : found.providerRef();
     long amount = found == null ? payment.getInt("amountMinor") : found.amountMinor();
     boolean isProven =
         world.ledgers.payments().contains(new Ledgers.Paid(ref, order, amount))
             || (order.equals(payment.getString("claimedOrderId", null)) && ref.startsWith("gift-"));
-    // what the order gains and no provider has reported for it
+    // The amount that the order is credited with beyond what a provider has reported for it.
     Supplier<Long> unproven =
         () -> {
-          long gone =
+          long refundedMinor =
               world.ledgers.total(ref) == amount
-                  ? world.memory.knownGone(world.ledgers, ref, "")
+                  ? world.memory.knownRefundedMinor(world.ledgers, ref, "")
                   : 0;
-          long gain = isAccepted && gone == 0 ? due(order) : Math.min(amount, due(order));
-          if (isAccepted && gone > 0 && (amount > due(order) || !takesParts(order))) {
-            gain = due(order);
+          long credit =
+              acceptsDifference && refundedMinor == 0 ? due(order) : Math.min(amount, due(order));
+          if (acceptsDifference
+              && refundedMinor > 0
+              && (amount > due(order) || !allowsPartialPayments(order))) {
+            credit = due(order);
           }
-          return Math.max(0, gain - (isProven ? Math.max(0, amount - gone) : 0));
+          return Math.max(0, credit - (isProven ? Math.max(0, amount - refundedMinor) : 0));
         };
     long before = unproven.get();
     ResolvePayment command =
-        new ResolvePayment(ResolutionAction.APPLY, order, found, isAccepted, List.of(), why(who));
+        new ResolvePayment(
+            ResolutionAction.APPLY,
+            order,
+            found,
+            acceptsDifference,
+            List.of(),
+            decisionBy(operator));
     if (isResolved(
         decide(
-            who,
+            operator,
             "applies %s of %d to %s%s"
-                .formatted(ref, amount, order, isAccepted ? " with any difference" : ""),
+                .formatted(ref, amount, order, acceptsDifference ? " with any difference" : ""),
             unproven,
             () -> gate.money().resolve(payment.getString("id"), command)))) {
-      fourEyes.decidedAlone(who, "into " + order, before, null);
+      fourEyes.recordSoloDecision(operator, "into " + order, before, null);
     }
   }
 
-  private boolean takesParts(String order) {
+  private boolean allowsPartialPayments(String order) {
     return world
         .rows("SELECT partial_payments FROM customer_order WHERE id = ?", order)
         .contains("1");
   }
 
   void decideARequest() {
-    ApiClient who = world.oneOf(List.of(ANN, FINANCE.get(3), FINANCE.get(3)));
+    ApiClient operator = world.oneOf(List.of(ANN, FINANCE.get(3), FINANCE.get(3)));
     world
         .any(
             gate.store()
                 .page(TenantScope.ALL, Approval.Status.WAITING, TimeSlice.oldestFirst(null), 100))
-        .ifPresent(request -> decideOn(who, request));
+        .ifPresent(request -> decideOn(operator, request));
   }
 
-  private void decideOn(ApiClient who, Approval request) {
-    String what = request.request().kind() + " of " + request.stake().amountMinor();
+  private void decideOn(ApiClient operator, Approval request) {
+    String description = request.request().kind() + " of " + request.stake().amountMinor();
     if (world.oneIn(8)) {
-      world.note(who.name() + " rejects " + what);
-      as(who, () -> gate.approvals().reject(request.id(), "no"));
+      world.log(operator.name() + " rejects " + description);
+      as(operator, () -> gate.approvals().reject(request.id(), "no"));
       return;
     }
-    long stake = stakes.get(request.id()).get();
+    long amountAtRisk = amountsAtRisk.get(request.id()).get();
     String subject = request.request().subject();
     String state =
         "SELECT status FROM refund WHERE id = ? UNION SELECT status FROM payment WHERE id = ?";
     List<String> before = world.rows(state, subject, subject);
     try {
-      Approval.Status status = as(who, () -> gate.approvals().approve(request.id())).status();
-      world.note(who.name() + " approves " + what + ": " + status);
+      Approval.Status status = as(operator, () -> gate.approvals().approve(request.id())).status();
+      world.log(operator.name() + " approves " + description + ": " + status);
       List<String> after = world.rows(state, subject, subject);
       if (status == Approval.Status.APPROVED && (before.isEmpty() || !after.equals(before))) {
-        fourEyes.approved(who, request, stake);
+        fourEyes.checkApproval(operator, request, amountAtRisk);
         if (before.contains("PENDING")) {
           world.memory.endedByOperators.put(subject, after.contains("DONE"));
         }
       }
     } catch (ProblemException e) {
-      assertThat(request.requester()).as(e.problem().detail()).isEqualTo(who.person());
+      assertThat(request.requester()).as(e.problem().detail()).isEqualTo(operator.person());
     }
   }
 
@@ -280,7 +298,7 @@ final class Operators {
         .any(world.orders)
         .ifPresent(
             order -> {
-              world.note("an operator asks the provider about " + order);
+              world.log("an operator asks the provider about " + order);
               world.shop.operator.askAbout(order);
             });
   }

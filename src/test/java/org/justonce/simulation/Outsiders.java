@@ -7,7 +7,7 @@ import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.stripe.StripeLedger;
 
-/** Who acts at the providers: their staff, banks, and other applications on the account. */
+/** The simulated actions of third parties: providers' staff, banks and other applications. */
 final class Outsiders {
 
   private final World world;
@@ -18,11 +18,11 @@ final class Outsiders {
     this.stripe = world.shop.stripe;
   }
 
-  private Optional<String> atStripe(String kind, String status) {
-    return world.any(stripe.all(kind, "status", status)).map(one -> one.getString("id"));
+  private Optional<String> anyStripeId(String kind, String status) {
+    return world.any(stripe.all(kind, "status", status)).map(entry -> entry.getString("id"));
   }
 
-  private Optional<GenericAccount> generic() {
+  private Optional<GenericAccount> anyGenericAccount() {
     return world.any(List.copyOf(world.shop.generic.values()));
   }
 
@@ -34,24 +34,24 @@ final class Outsiders {
                 Map.of("orderId", "WEB-77"),
                 Map.of("orderId", "WEB-78", "justonceInstallation", "another")));
     if (world.providers.contains("stripe")) {
-      world.note("another application takes " + stripe.payElsewhere(700, metadata));
+      world.log("another application takes " + stripe.payElsewhere(700, metadata));
     }
   }
 
-  /** Of any amount, and now and then under the reference of an earlier one. */
+  /** Reports a bank transfer of a random amount, sometimes with an earlier payment's reference. */
   void aTransferArrives() {
     Optional<String> order = world.order("INVENTORY_RESERVED");
-    Optional<GenericAccount> found = generic();
+    Optional<GenericAccount> found = anyGenericAccount();
     if (order.isEmpty() || found.isEmpty()) {
       return;
     }
     GenericAccount account = found.get();
     if (world.oneIn(8)) {
-      world.note("unreadable money arrives for " + order.get());
+      world.log("unreadable money arrives for " + order.get());
       account.reportUnreadably(order.get());
       return;
     }
-    GenericAccount.Paid money =
+    GenericAccount.Paid transfer =
         new GenericAccount.Paid(
             world
                 .any(account.payments)
@@ -60,9 +60,9 @@ final class Outsiders {
                 .orElse("transfer-" + world.ledgers.payments().size()),
             order.get(),
             world.oneOf(List.of(400, 700, 900, TestedShop.TOTAL, 2000)));
-    if (!account.payments.contains(money)) {
-      world.note("a transfer arrives: " + money);
-      account.report(money);
+    if (!account.payments.contains(transfer)) {
+      world.log("a transfer arrives: " + transfer);
+      account.report(transfer);
     }
   }
 
@@ -70,51 +70,54 @@ final class Outsiders {
     world
         .any(world.ledgers.payments())
         .ifPresent(
-            paid -> {
-              world.note("staff refund 200 of " + paid.ref());
-              if (!paid.ref().startsWith("pi_")) {
+            payment -> {
+              world.log("staff refund 200 of " + payment.ref());
+              if (!payment.ref().startsWith("pi_")) {
                 world.shop.generic.values().stream()
                     .filter(
-                        one -> one.payments.stream().anyMatch(own -> own.ref().equals(paid.ref())))
-                    .forEach(one -> one.refundByStaff(paid.ref(), 200));
-              } else if (stripe.refundable(paid.ref()) >= 200) {
-                stripe.refund(paid.ref(), 200, world.oneIn(2) ? "pending" : "succeeded", Map.of());
+                        entry ->
+                            entry.payments.stream()
+                                .anyMatch(own -> own.ref().equals(payment.ref())))
+                    .forEach(entry -> entry.refundByStaff(payment.ref(), 200));
+              } else if (stripe.refundable(payment.ref()) >= 200) {
+                stripe.refund(
+                    payment.ref(), 200, world.oneIn(2) ? "pending" : "succeeded", Map.of());
               }
             });
   }
 
   void pendingMoneyEnds() {
-    world.note("pending debits and refunds end");
-    atStripe("payment_intent", "processing")
+    world.log("pending debits and refunds end");
+    anyStripeId("payment_intent", "processing")
         .ifPresent(intent -> stripe.endDebit(intent, !world.oneIn(3)));
-    atStripe("refund", "pending").ifPresent(refund -> stripe.endRefund(refund, world.oneIn(2)));
-    generic()
+    anyStripeId("refund", "pending").ifPresent(refund -> stripe.endRefund(refund, world.oneIn(2)));
+    anyGenericAccount()
         .ifPresent(
             account ->
                 world
                     .any(
                         account.refunds.values().stream()
-                            .filter(one -> one.status().equals("pending"))
+                            .filter(entry -> entry.status().equals("pending"))
                             .toList())
                     .ifPresent(refund -> account.endRefund(refund, world.oneIn(2))));
   }
 
   void aBankActs() {
-    world.note("a bank acts");
+    world.log("a bank acts");
     switch (world.random.nextInt(6)) {
       case 0 ->
-          atStripe("refund", "succeeded")
-              .filter(one -> !stripe.holds.isRelease(one))
-              .ifPresent(one -> stripe.endRefund(one, false));
-      case 1 -> atStripe("dispute", "lost").ifPresent(one -> reinstate(one, 2));
+          anyStripeId("refund", "succeeded")
+              .filter(entry -> !stripe.holds.isRelease(entry))
+              .ifPresent(entry -> stripe.endRefund(entry, false));
+      case 1 -> anyStripeId("dispute", "lost").ifPresent(entry -> reinstate(entry, 2));
       case 2 ->
-          atStripe("dispute", "needs_response")
-              .ifPresent(one -> reinstate(one, world.random.nextInt(3)));
+          anyStripeId("dispute", "needs_response")
+              .ifPresent(entry -> reinstate(entry, world.random.nextInt(3)));
       case 3 ->
-          atStripe("dispute", "needs_response")
-              .ifPresent(one -> stripe.prevent(one, world.oneIn(2)));
+          anyStripeId("dispute", "needs_response")
+              .ifPresent(entry -> stripe.prevent(entry, world.oneIn(2)));
       default ->
-          atStripe("payment_intent", "succeeded")
+          anyStripeId("payment_intent", "succeeded")
               .filter(intent -> stripe.disputed(intent) == 0)
               .ifPresent(stripe::dispute);
     }

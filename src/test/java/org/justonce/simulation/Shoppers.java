@@ -18,24 +18,24 @@ import org.justonce.provider.generic.GenericAccount;
 import org.justonce.simulation.Memory.Link;
 import org.justonce.stripe.StripeApi.Response;
 
-/** The shop and its customers. */
+/** The simulated actions of the shop and its customers. */
 final class Shoppers {
 
-  private static final List<Response> ODD =
+  private static final List<Response> BROKEN_LOOKUPS =
       List.of(
           new Response(404, "", false),
           new Response(500, "", false),
           new Response(200, "{\"status\":\"on hold\"}", false));
 
   private final World world;
-  private final BiConsumer<Link, String> paidOnPage;
+  private final BiConsumer<Link, String> paymentListener;
   private final List<Runnable> refundRequests = new ArrayList<>();
   private int giftCards;
 
-  /** Tells of each page that is paid and can be looked up, with the money's reference. */
-  Shoppers(World world, BiConsumer<Link, String> paidOnPage) {
+  /** The listener gets each paid page that a lookup can find, with the payment's reference. */
+  Shoppers(World world, BiConsumer<Link, String> paymentListener) {
     this.world = world;
-    this.paidOnPage = paidOnPage;
+    this.paymentListener = paymentListener;
   }
 
   void place() {
@@ -61,7 +61,7 @@ final class Shoppers {
     if (kind.equals("to capture")) {
       world.manualOrders.add(order);
     }
-    world.note("the shop places " + order + ", " + kind);
+    world.log("the shop places " + order + ", " + kind);
     if (!world.oneIn(4) || world.manualOrders.contains(order)) {
       checkOut(order);
     }
@@ -83,10 +83,10 @@ final class Shoppers {
   private void visit(Link link) {
     if (!world.memory.links.contains(link)) {
       world.memory.links.add(link);
-      world.note("the shop opens " + link);
+      world.log("the shop opens " + link);
       if (link.provider().equals("odd") && world.oneIn(2)) {
-        world.note("  its lookups fail for good");
-        world.shop.generic.get("odd").odd.put(link.page(), world.oneOf(ODD));
+        world.log("  its lookups fail for good");
+        world.shop.generic.get("odd").odd.put(link.page(), world.oneOf(BROKEN_LOOKUPS));
       }
     }
     if (!world.oneIn(4)) {
@@ -103,20 +103,20 @@ final class Shoppers {
     if (account == null ? !world.shop.stripe.isOpen(link.page()) : !account.isOpen(link.page())) {
       return;
     }
-    world.note("the customer pays " + link.page());
+    world.log("the customer pays " + link.page());
     if (world.manualOrders.contains(link.order())) {
-      world.note(
+      world.log(
           "  which holds "
               + (account == null ? world.shop.stripe.pay(link.page()) : account.pay(link.page())));
     } else if (account != null) {
       String ref = account.pay(link.page(), world.oneIn(2));
       if (link.provider().equals("odd") && !account.odd.containsKey(link.page())) {
-        paidOnPage.accept(link, ref);
+        paymentListener.accept(link, ref);
       }
     } else if (world.oneIn(5)) {
       world.shop.stripe.debit(link.page());
     } else {
-      paidOnPage.accept(link, world.shop.stripe.pay(link.page()));
+      paymentListener.accept(link, world.shop.stripe.pay(link.page()));
     }
   }
 
@@ -125,7 +125,7 @@ final class Shoppers {
         .order("INVENTORY_RESERVED")
         .ifPresent(
             order -> {
-              world.note("the shop reports a gift card of 300 for " + order);
+              world.log("the shop reports a gift card of 300 for " + order);
               world.shop.books.orders.markPaid(
                   TenantScope.of(TestedOrders.TENANT),
                   new PaymentFact("gift", "gift-" + giftCards++, order, 300, "EUR"),
@@ -138,7 +138,7 @@ final class Shoppers {
         .order("INVENTORY_RESERVED")
         .ifPresent(
             order -> {
-              world.note("the shop cancels " + order);
+              world.log("the shop cancels " + order);
               world.shop.cancel(order);
             });
   }
@@ -148,7 +148,7 @@ final class Shoppers {
         .order("INVENTORY_RESERVED")
         .ifPresent(
             order -> {
-              world.note("the shop extends " + order);
+              world.log("the shop extends " + order);
               Instant later = StoredInstant.now().plus(Duration.ofMinutes(40));
               world.shop.books.deadlines.extend(
                   TenantScope.ALL,
@@ -167,7 +167,7 @@ final class Shoppers {
               int amount = world.oneOf(List.of(201, 201, 601, 1201)) + number;
               refundRequests.add(
                   () -> {
-                    world.note(
+                    world.log(
                         "the shop requests refund %d: %d of %s".formatted(number, amount, order));
                     world.shop.refund(order, amount, "R-" + number, null);
                   });

@@ -16,24 +16,25 @@ import org.justonce.platform.SeededMachine;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
 
-/** The interleaved histories of some orders. The invariants are checked after each step. */
+/** One seeded run of random actions on several orders. Invariants are checked after each step. */
 final class Simulation {
 
-  /** In one simulation. */
+  /** The number of orders in one simulation, each of which has a history. */
   static final int HISTORIES = 10;
 
   private static final int STEPS = 14 * HISTORIES;
   private static final long DAILY_LIMIT = 1200;
 
-  /** Longer than any backoff of an item that has failed as seldom as in one simulation. */
+  /** Longer than any backoff that a work item can reach within one simulation. */
   private static final int LONG_WAIT_SECONDS = 127;
 
   private static final List<Integer> WAITS_SECONDS =
       List.of(7, 7, 37, 67, 127, 127, 127, 127, 127, 607, 607, 1931, 90_007);
 
   /**
-   * The two Stripe providers share an account. Of the generic ones {@code plain} has no lookups,
-   * {@code odd} fails those of some pages, and {@code dead} only opens payments.
+   * The provider combinations. The two Stripe providers share an account. Among the generic
+   * providers, {@code plain} has no lookups, {@code odd} fails the lookups of some pages, and
+   * {@code dead} only opens payments.
    */
   private static final List<List<String>> SET_UPS =
       List.of(
@@ -76,7 +77,7 @@ final class Simulation {
           .flatMap(action -> Stream.generate(action::work).limit(action.weight()))
           .toList();
 
-  /** The gates with and without a daily limit, which take long to wire. */
+  /** The approval gates without and with a daily limit. Runs share them, since wiring is slow. */
   record Gates(TestedGate usual, TestedGate limited) {
 
     Gates(TestedShop shop) {
@@ -101,10 +102,10 @@ final class Simulation {
   private final Books books;
   private final Subscriber subscriber;
 
-  /** By the reference of money that a lookup can find, the calm waits after which it is late. */
-  private final Map<String, Integer> patience = new HashMap<>();
+  /** By payment reference: how many fault-free waits remain until a lookup must have booked it. */
+  private final Map<String, Integer> remainingWaits = new HashMap<>();
 
-  private Memory dumped;
+  private Memory memoryAtDump;
 
   Simulation(TestedShop shop, Gates gates, long seed) {
     this.seed = seed;
@@ -114,7 +115,7 @@ final class Simulation {
     world = new World(shop, providers, new SplittableRandom(seed));
     calls = new Calls(world);
     webhooks = new Webhooks(world);
-    shoppers = new Shoppers(world, (link, ref) -> patience.put(ref, patienceWith(ref)));
+    shoppers = new Shoppers(world, (link, ref) -> remainingWaits.put(ref, allowedWaits(ref)));
     outsiders = new Outsiders(world);
     operators =
         world.oneIn(4)
@@ -127,7 +128,7 @@ final class Simulation {
   }
 
   /** Stripe's events may fill more pages than one attempt reads. */
-  private static int patienceWith(String ref) {
+  private static int allowedWaits(String ref) {
     return ref.startsWith("pi_") ? 2 : 1;
   }
 
@@ -135,7 +136,7 @@ final class Simulation {
     return IntStream.range(0, STEPS).boxed().toList();
   }
 
-  /** Runs these of its steps, and then lets everything come to rest. */
+  /** Runs the given steps, and then lets all pending work finish without faults. */
   void run(List<Integer> steps) {
     for (int step : steps) {
       world.random = new SplittableRandom(seed * STEPS + step).split();
@@ -146,18 +147,18 @@ final class Simulation {
           world.oneOf(ACTIONS).accept(this);
         }
       } catch (Calls.Crash e) {
-        // its claims stay until they run out
+        // The crashed node's claims remain until they expire.
       }
-      webhooks.carry();
+      webhooks.deliverSome();
       check();
-      subscriber.hear();
+      subscriber.consumeEvents();
     }
-    calls.beCalm(true);
-    world.note("everything comes to rest");
+    calls.suspendFaults(true);
+    world.log("everything comes to rest");
     for (int i = 0; i < 3; i++) {
       world.shop.pass(1, Duration.ofMinutes(17));
       world.shop.generic.values().forEach(GenericAccount::endPendingCaptures);
-      holds.staffCancelWhatIsStuck();
+      holds.staffCancelStuckHolds();
       webhooks.resendAll();
     }
     world.shop.pass(1, Duration.ofMinutes(17));
@@ -170,50 +171,50 @@ final class Simulation {
     subscriber.checkAtTheEnd();
   }
 
-  /** One item or provider that fails delays only itself. */
+  /** Also checks that a failing work item or provider does not delay other payments. */
   private void check() {
     holds.check();
-    books.check().forEach(booked -> patience.remove(booked.ref()));
-    patience.forEach(
+    books.check().forEach(booked -> remainingWaits.remove(booked.ref()));
+    remainingWaits.forEach(
         (ref, waits) -> assertThat(waits).as("delay: %s is still not booked", ref).isPositive());
   }
 
   private void waitAWhile() {
     int seconds = world.oneOf(WAITS_SECONDS);
-    boolean isCalm = world.oneIn(2);
-    world.note(seconds + (isCalm ? " calm" : "") + " seconds pass");
-    if (!isCalm || seconds < LONG_WAIT_SECONDS) {
-      patience.replaceAll((ref, waits) -> patienceWith(ref));
+    boolean isFaultFree = world.oneIn(2);
+    world.log(seconds + (isFaultFree ? " calm" : "") + " seconds pass");
+    if (!isFaultFree || seconds < LONG_WAIT_SECONDS) {
+      remainingWaits.replaceAll((ref, waits) -> allowedWaits(ref));
       world.shop.pass(1, Duration.ofSeconds(seconds));
       return;
     }
     List<String> due = new ArrayList<>(refundsToSend());
-    calls.beCalm(true);
+    calls.suspendFaults(true);
     world.shop.pass(1, Duration.ofSeconds(seconds));
-    calls.beCalm(false);
-    patience.replaceAll((ref, waits) -> waits - 1);
+    calls.suspendFaults(false);
+    remainingWaits.replaceAll((ref, waits) -> waits - 1);
     due.retainAll(refundsToSend());
     assertThat(due).as("delay: refunds that are still not sent").isEmpty();
   }
 
-  /** Stripe repeats a failure for as long as it knows the key. */
+  /** Excludes Stripe, which replays a failure for as long as it remembers the key. */
   private List<String> refundsToSend() {
     return world.rows(
         "SELECT id FROM refund WHERE due_at IS NOT NULL AND provider NOT IN ('dead', 'stripe', 'stripe-b')");
   }
 
-  /** After a restore providers resend, the shop repeats its refunds, and new links are unknown. */
+  /** After a restore, providers resend their webhooks and the shop repeats its refund requests. */
   private void dumpOrRestore() {
-    if (dumped == null) {
-      world.note("the database is dumped");
+    if (memoryAtDump == null) {
+      world.log("the database is dumped");
       world.shop.dump();
-      dumped = world.memory.copy();
+      memoryAtDump = world.memory.copy();
     } else if (world.oneIn(3)) {
-      world.note("the database is restored");
+      world.log("the database is restored");
       world.shop.restore();
-      world.memory = dumped;
-      dumped = null;
-      patience.clear();
+      world.memory = memoryAtDump;
+      memoryAtDump = null;
+      remainingWaits.clear();
       webhooks.resendAll();
       shoppers.repeatAllRefundRequests();
     }

@@ -6,13 +6,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Hears every event and drops those whose id it knows, as the manual tells it to. A restore does
- * not take its memory back. One fact has one id, and no two facts share one.
+ * A simulated event consumer, which checks that each fact has one event id and that no two facts
+ * share an id. It remembers events across a restore.
  */
 final class Subscriber {
   /**
-   * The id in the row and in the body, the order, then what happened in the provider's words, or in
-   * ours where it has none.
+   * Selects each event's id from the row and from the body, followed by the fields that identify
+   * its fact. The provider's references are preferred to Justonce's ids.
    */
   private static final String EVENTS =
       """
@@ -21,7 +21,7 @@ final class Subscriber {
         data -> 'authorization' ->> 'providerRef', data ->> 'attempt', data ->> 'dueAt')
       FROM outbox, LATERAL (SELECT payload::json -> 'data' AS data) event""";
 
-  /** What subscribers must have heard by the books. */
+  /** Selects the facts in the database for which an event must have been published. */
   private static final String FACTS =
       """
       SELECT id || ' order.' || lower(status) FROM customer_order WHERE status <> 'INVENTORY_RESERVED'
@@ -43,8 +43,7 @@ final class Subscriber {
     this.world = world;
   }
 
-  /** After each step. */
-  void hear() {
+  void consumeEvents() {
     for (String row : world.rows(EVENTS)) {
       String[] cells = row.split(" ", 3);
       String id = cells[0];
@@ -60,7 +59,7 @@ final class Subscriber {
   }
 
   void checkAtTheEnd() {
-    hear();
+    consumeEvents();
     assertThat(world.rows(FACTS).stream().filter(fact -> !idsByFact.containsKey(fact)))
         .as("event id: facts that were never announced")
         .isEmpty();

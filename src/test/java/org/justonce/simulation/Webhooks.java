@@ -5,69 +5,73 @@ import java.util.ArrayList;
 import java.util.List;
 import org.justonce.provider.generic.GenericAccount;
 
-/** Carries the providers' webhooks: drops, delays, repeats and reorders them. */
+/**
+ * The simulated network for the providers' webhooks: it drops, delays, repeats and reorders them.
+ */
 final class Webhooks {
 
   private final World world;
-  private final double loss;
-  private final List<Runnable> underWay = new ArrayList<>();
+  private final double lossRate;
+  private final List<Runnable> inTransit = new ArrayList<>();
 
   Webhooks(World world) {
     this.world = world;
-    this.loss = world.random.nextInt(3) / 2.0;
+    this.lossRate = world.random.nextInt(3) / 2.0;
   }
 
-  /** A provider that cannot be asked loses none. */
-  void carry() {
+  /** Never drops a webhook of the provider without lookups, since nothing could recover it. */
+  void deliverSome() {
     for (JsonObject event : world.shop.stripe.takeWebhooks()) {
       world.providers.stream()
-          .filter(name -> name.startsWith("stripe") && world.random.nextDouble() >= loss)
-          .forEach(name -> underWay.add(() -> deliver(name, event)));
+          .filter(name -> name.startsWith("stripe") && world.random.nextDouble() >= lossRate)
+          .forEach(name -> inTransit.add(() -> deliver(name, event)));
     }
     world.shop.generic.forEach(
         (name, account) ->
             account.takeWebhooks().stream()
-                .filter(event -> name.equals("plain") || world.random.nextDouble() >= loss)
-                .forEach(event -> underWay.add(() -> deliver(name, event))));
-    while (!underWay.isEmpty() && !world.oneIn(3)) {
-      int chosen = world.random.nextInt(underWay.size());
-      (world.oneIn(5) ? underWay.get(chosen) : underWay.remove(chosen)).run();
+                .filter(event -> name.equals("plain") || world.random.nextDouble() >= lossRate)
+                .forEach(event -> inTransit.add(() -> deliver(name, event))));
+    while (!inTransit.isEmpty() && !world.oneIn(3)) {
+      int index = world.random.nextInt(inTransit.size());
+      (world.oneIn(5) ? inTransit.get(index) : inTransit.remove(index)).run();
     }
   }
 
   void deliverTheRest() {
-    underWay.forEach(Runnable::run);
-    underWay.clear();
+    inTransit.forEach(Runnable::run);
+    inTransit.clear();
   }
 
-  /** What the manual asks of providers that list no events, after a restore. */
+  /** Resends all events of the generic providers, as the manual requires after a restore. */
   void resendAll() {
     world.shop.generic.forEach(
         (name, account) -> account.events.forEach(event -> deliver(name, event)));
   }
 
-  /** Of two providers on one account, the one that has opened the payment acknowledges it. */
+  /** If two providers share an account, only a delivery to the payment's own provider counts. */
   private void deliver(String provider, JsonObject event) {
     JsonObject subject = event.getJsonObject("data").getJsonObject("object");
     String type = event.getString("type");
-    world.note("  %s tells %s of %s".formatted(provider, type, subject.getString("id")));
+    world.log("  %s tells %s of %s".formatted(provider, type, subject.getString("id")));
     world.shop.deliver(provider, event);
     if (type.equals("payment_intent.succeeded")) {
-      String mark = subject.getJsonObject("metadata").getString("justonceInstallation", null);
-      if (mark == null || mark.equals(world.shop.accounts.of(provider).installation())) {
+      String installation =
+          subject.getJsonObject("metadata").getString("justonceInstallation", null);
+      if (installation == null
+          || installation.equals(world.shop.accounts.of(provider).installation())) {
         world.memory.acknowledged.add(Ledgers.paid(subject));
       }
     } else if (type.startsWith("refund.")) {
-      world.memory.toldRefunds.add(subject.getString("id"));
+      world.memory.reportedRefunds.add(subject.getString("id"));
     }
   }
 
   private void deliver(String provider, GenericAccount.Event event) {
     JsonObject data = event.body().getJsonObject("data");
-    world.note("  %s tells %s".formatted(provider, event.body()));
+    world.log("  %s tells %s".formatted(provider, event.body()));
     world.shop.deliver(provider, event);
     if (data.containsKey("refundRef")) {
-      world.memory.toldRefunds.add(data.getString("refundRef"));
+      world.memory.reportedRefunds.add(data.getString("refundRef"));
     } else if (data.containsKey("providerRef")
         && event.body().getString("type").equals("payment.settled")) {
       world.memory.acknowledged.add(

@@ -8,25 +8,25 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.justonce.provider.reconcile.TestedShop;
 
-/** What the actors of one run share. */
+/** The state that the actors of one simulation share. */
 final class World {
 
   final TestedShop shop;
   final Ledgers ledgers;
 
-  /** The names of those that are configured. */
+  /** The names of the configured providers. */
   final List<String> providers;
 
   final List<String> orders = new ArrayList<>();
 
   final Set<String> manualOrders = new HashSet<>();
 
-  /** What has happened, for people. */
+  /** A readable log of the run, which is printed on failure. */
   final List<String> history = new ArrayList<>();
 
   Memory memory = new Memory();
 
-  /** Of the current step, so that it does the same when others are left out. */
+  /** Seeded anew for each step, so that a step makes the same choices when others are removed. */
   SplittableRandom random;
 
   World(TestedShop shop, List<String> providers, SplittableRandom random) {
@@ -50,33 +50,34 @@ final class World {
     return any(items).orElseThrow();
   }
 
-  /** An order in this state; now and then one in any. */
+  /** Picks a random order with this status or, one time in ten, with any status. */
   Optional<String> order(String status) {
-    List<String> fitting = rows("SELECT id FROM customer_order WHERE status = '" + status + "'");
-    return any(oneIn(10) ? orders : orders.stream().filter(fitting::contains).toList());
+    List<String> matchingIds =
+        rows("SELECT id FROM customer_order WHERE status = '" + status + "'");
+    return any(oneIn(10) ? orders : orders.stream().filter(matchingIds::contains).toList());
   }
 
-  /** An order that shows a hold; now and then any. */
+  /** Picks a random order with a hold or, one time in ten, any order. */
   Optional<String> heldOrder() {
-    List<String> held =
+    List<String> heldIds =
         rows("SELECT id FROM customer_order WHERE authorization_status IN ('HELD', 'CAPTURING')");
-    return any(oneIn(10) ? orders : orders.stream().filter(held::contains).toList());
+    return any(oneIn(10) ? orders : orders.stream().filter(heldIds::contains).toList());
   }
 
   List<String> rows(String query, Object... values) {
     return shop.books.strings(query, values);
   }
 
-  void note(String line) {
+  void log(String line) {
     history.add(line);
   }
 
-  /** With the orders' numbers in place of their ids. */
+  /** Replaces the order ids in the text with short numbers. */
   String readable(String text) {
-    String named = text;
+    String result = text;
     for (int i = 0; i < orders.size(); i++) {
-      named = named.replace(orders.get(i), "order " + i);
+      result = result.replace(orders.get(i), "order " + i);
     }
-    return named;
+    return result;
   }
 }

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import org.justonce.console.orders.Timeline;
 
-/** For the page that shows the parts of the console. */
+/** Sample timeline entries for the page that shows the console's components. */
 @Named("exampleTimeline")
 @ApplicationScoped
 public class ExampleTimeline {
