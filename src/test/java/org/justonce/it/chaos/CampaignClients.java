@@ -480,7 +480,7 @@ final class CampaignClients implements AutoCloseable {
           return;
         } catch (JMSRuntimeException e) {
           disconnect();
-          sender.rest(begin, "letter " + id);
+          sender.backOff(begin, "letter " + id);
         }
       }
     }
