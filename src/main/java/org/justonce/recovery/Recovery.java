@@ -5,7 +5,6 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.justonce.application.json.NullableText;
 
 /**
@@ -62,7 +61,7 @@ public record Recovery(
         .add("completeUntil", completeUntil.toString())
         .add("noticedAt", noticedAt.toString())
         .add("holdUntil", holdUntil.toString())
-        .add("checkedAt", NullableText.of(Objects.toString(checkedAt, null)))
+        .add("checkedAt", NullableText.of(checkedAt))
         .add("checkedBy", NullableText.of(checkedBy))
         .add("checklist", JSON.createArrayBuilder(CHECKLIST))
         .build();

@@ -91,8 +91,7 @@ public final class TestedOrders {
     OrderSettlement settlement =
         new OrderSettlement(store, payments, ledger, history, holds, accounts);
     paymentQueries =
-        transactions.managed(
-            PaymentQueries.class, new PaymentQueries(entities, payments, ledger, database));
+        transactions.managed(PaymentQueries.class, new PaymentQueries(payments, ledger, database));
     OrderPlacement placement =
         new OrderPlacement(
             stock.inventory(),

@@ -4,7 +4,6 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
-import java.time.Instant;
 import org.justonce.admin.NamedOrder;
 import org.justonce.application.json.NullableText;
 import org.justonce.messaging.DeadLetter;
@@ -22,7 +21,7 @@ final class DeadLetterView {
         .add("brokersId", NullableText.of(message.brokersId()))
         .add("queue", message.queue())
         .add("sentAt", message.sentAt().toString())
-        .add("expiredAt", orNull(message.expiredAt()))
+        .add("expiredAt", NullableText.of(message.expiredAt()))
         .add("failure", letter.failure().map(DeadLetterView::json).orElse(JsonValue.NULL))
         .add("orderId", NullableText.of(NamedOrder.in(message.text())))
         .add("type", NullableText.of(message.type()))
@@ -40,9 +39,5 @@ final class DeadLetterView {
         .add("deliveryCount", failure.deliveryCount())
         .add("failedAt", failure.failedAt().toString())
         .build();
-  }
-
-  private static JsonValue orNull(Instant instant) {
-    return NullableText.of(instant == null ? null : instant.toString());
   }
 }

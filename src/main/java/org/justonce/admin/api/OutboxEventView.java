@@ -4,8 +4,6 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonValue;
-import java.time.Instant;
 import org.justonce.application.json.NullableText;
 import org.justonce.messaging.StoredEvent;
 
@@ -39,13 +37,9 @@ final class OutboxEventView {
         .add("type", event.type())
         .add("state", event.state().name())
         .add("claimedBy", NullableText.of(event.claimedBy()))
-        .add("claimedUntil", instant(event.claimedUntil()))
+        .add("claimedUntil", NullableText.of(event.claimedUntil()))
         .add("createdAt", event.createdAt().toString())
-        .add("sentAt", instant(event.sentAt()))
-        .add("parkedAt", instant(event.parkedAt()));
-  }
-
-  private static JsonValue instant(Instant instant) {
-    return NullableText.of(instant == null ? null : instant.toString());
+        .add("sentAt", NullableText.of(event.sentAt()))
+        .add("parkedAt", NullableText.of(event.parkedAt()));
   }
 }

@@ -5,7 +5,6 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
-import java.time.Instant;
 import org.justonce.application.json.NullableText;
 import org.justonce.idempotency.StoredRecord;
 
@@ -31,16 +30,12 @@ final class RecordView {
         .add("state", record.state().name())
         .add("fingerprint", record.fingerprint())
         .add("owner", NullableText.of(record.owner()))
-        .add("leaseUntil", instant(record.leaseUntil()))
+        .add("leaseUntil", NullableText.of(record.leaseUntil()))
         .add("status", number(record.status()))
         .add("bodyBytes", number(record.bodyBytes()))
         .add("createdAt", record.createdAt().toString())
-        .add("completedAt", instant(record.completedAt()))
+        .add("completedAt", NullableText.of(record.completedAt()))
         .add("expiresAt", record.expiresAt().toString());
-  }
-
-  private static JsonValue instant(Instant instant) {
-    return NullableText.of(instant == null ? null : instant.toString());
   }
 
   private static JsonValue number(Number number) {

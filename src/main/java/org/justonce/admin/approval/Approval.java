@@ -4,7 +4,6 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.time.Instant;
-import java.util.Objects;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.security.ApiClient;
@@ -72,7 +71,7 @@ public record Approval(
         .add("requestedBy", requestedBy)
         .add("requestedAt", requestedAt.toString())
         .add("decidedBy", NullableText.of(decidedBy))
-        .add("decidedAt", NullableText.of(Objects.toString(decidedAt, null)))
+        .add("decidedAt", NullableText.of(decidedAt))
         .add("note", NullableText.of(note))
         .build();
   }

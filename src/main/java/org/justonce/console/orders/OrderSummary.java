@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.console.page.Amounts;
@@ -28,16 +29,8 @@ public class OrderSummary {
   @Inject private OrderList orders;
   @Inject private MetadataIndex index;
 
-  private List<Item> items;
+  private Map<String, Product> productsBySku;
   private List<OrderList.Row> related;
-
-  /**
-   * A line of the order.
-   *
-   * @param name the product's current name, or else the line's own name or its SKU
-   * @param sku null for a line without a product
-   */
-  public record Item(String name, String sku, int quantity, String unitPrice, String total) {}
 
   /** A row of the totals below the items. A main row is emphasized. */
   public record Sum(String label, String amount, boolean isMain) {}
@@ -45,33 +38,16 @@ public class OrderSummary {
   /** A key of the metadata with its value. */
   public record Field(String key, String value) {}
 
-  /** Returns the order's lines. The list is empty until the order is loaded. */
-  public List<Item> getItems() {
-    if (items == null && page.getOrder() != null) {
-      List<OrderView.Line> lines = page.getOrder().lines();
-      Map<String, Product> productsBySku =
-          products.named(lines.stream().map(OrderView.Line::sku).filter(Objects::nonNull).toList());
-      items =
-          lines.stream().map(line -> item(line, productsBySku, page.currencyOfOrder())).toList();
+  /** Returns the current name of the line's product, or else the line's own name or its SKU. */
+  public String nameOf(OrderView.Line line) {
+    if (line.sku() == null) {
+      return line.name();
     }
-    return items == null ? List.of() : items;
-  }
-
-  private static Item item(OrderView.Line line, Map<String, Product> products, String currency) {
-    String sku = line.sku();
-    String name =
-        Optional.ofNullable(sku)
-            .map(products::get)
-            .map(Product::name)
-            .orElse(sku == null ? line.name() : sku);
-    long price = line.unitPriceMinor();
-    int quantity = line.quantity();
-    return new Item(
-        name,
-        sku,
-        quantity,
-        Amounts.written(price, currency),
-        Amounts.written(price * quantity, currency));
+    if (productsBySku == null) {
+      Stream<String> skus = page.getOrder().lines().stream().map(OrderView.Line::sku);
+      productsBySku = products.named(skus.filter(Objects::nonNull).toList());
+    }
+    return Optional.ofNullable(productsBySku.get(line.sku())).map(Product::name).orElse(line.sku());
   }
 
   public List<Sum> getSums() {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.Guarded;
 import org.justonce.application.TenantScope;
@@ -15,6 +16,7 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
+import org.justonce.order.OrderView;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
 import org.justonce.order.RefundService;
@@ -35,7 +37,6 @@ public class RefundForm {
   @Inject private RefundService refunds;
   @Inject private OrderPage order;
 
-  @Inject private OrderSummary summary;
   @Inject private Address address;
 
   private List<RefundView> requestedRefunds;
@@ -171,7 +172,7 @@ public class RefundForm {
   }
 
   /** How many units of a product have not been returned yet. */
-  public int unitsLeft(OrderSummary.Item item) {
+  public int unitsLeft(OrderView.Line item) {
     return item.quantity()
         - getItems().stream()
             .flatMap(refund -> refund.returnLines().stream())
@@ -181,8 +182,9 @@ public class RefundForm {
   }
 
   /** Returns the product lines that still have units to return. */
-  public List<OrderSummary.Item> getReturnable() {
-    return summary.getItems().stream()
+  public List<OrderView.Line> getReturnable() {
+    return Stream.ofNullable(order.getOrder())
+        .flatMap(view -> view.lines().stream())
         .filter(item -> item.sku() != null && unitsLeft(item) > 0)
         .toList();
   }

@@ -2,8 +2,6 @@ package org.justonce.order.query;
 
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
-import jakarta.persistence.EntityManager;
-import jakarta.persistence.PersistenceContext;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.order.Payment;
@@ -18,22 +16,17 @@ import org.justonce.platform.SqlQuery;
 @Stateless
 public class PaymentQueries {
 
-  @PersistenceContext(unitName = "justonce")
-  private EntityManager entityManager;
-
-  @Inject private PaymentLedger payments;
-  @Inject private PaymentReversalLedger reversals;
-  @Inject private Database database;
+  private PaymentLedger payments;
+  private PaymentReversalLedger reversals;
+  private Database database;
 
   /** For the container. */
   public PaymentQueries() {}
 
+  @Inject
   public PaymentQueries(
-      EntityManager entityManager,
-      PaymentLedger payments,
-      PaymentReversalLedger reversals,
-      Database database) {
-    this.entityManager = entityManager;
+      PaymentLedger payments, PaymentReversalLedger reversals, Database database) {
+
     this.payments = payments;
     this.reversals = reversals;
     this.database = database;
