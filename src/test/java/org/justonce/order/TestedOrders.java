@@ -31,7 +31,7 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.platform.TestDatabase;
 import org.justonce.platform.Transactions;
 
-/** The order and refund services on the store harness, wired as the container wires them. */
+/** The order and refund services on a test database, wired as the container wires them. */
 public final class TestedOrders {
 
   public static final String TENANT = "acme";
@@ -182,14 +182,14 @@ public final class TestedOrders {
     stakes = new Stakes(store, payments, refundables, refunds, answers, splits, reserved, database);
   }
 
-  /** The sku of a new product that costs 100 minor units of EUR. */
+  /** Creates a product that costs 100 minor units of EUR, and returns its SKU. */
   public String product(int available) {
     String sku = UUID.randomUUID().toString();
     rows.run(entities -> entities.persist(new Product(sku, "EUR", 100, available)));
     return sku;
   }
 
-  /** The id of a new order. */
+  /** Places an order, and returns its id. */
   public String place(String sku, int quantity, boolean partialPayments) {
     return ((PlaceResult.Placed)
             orders.place(TENANT, command(sku, quantity, null, partialPayments)))
@@ -197,13 +197,13 @@ public final class TestedOrders {
         .id();
   }
 
-  /** The id of a new order, of the body that the API takes. Single quotes stand for double ones. */
+  /** Places an order from an API request body in the form of {@link #json}, and returns its id. */
   public String place(String tenant, String body) {
     PlaceResult result = orders.place(tenant, PlaceOrder.read(new RequestDocument(json(body))));
     return ((PlaceResult.Placed) result).order().id();
   }
 
-  /** Single quotes stand for double ones. */
+  /** Parses JSON in which single quotes stand for double quotes. */
   public static JsonObject json(String text) {
     try (JsonReader reader = Json.createReader(new StringReader(text.replace('\'', '"')))) {
       return reader.readObject();
