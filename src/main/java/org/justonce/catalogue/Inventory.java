@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlChange;
 
-/** The stock rows, always locked in the order of their skus, so that no two callers deadlock. */
+/** Locks products and writes their stock. Rows are locked in SKU order to avoid deadlocks. */
 @ApplicationScoped
 public class Inventory {
 
@@ -28,10 +28,10 @@ public class Inventory {
   }
 
   /**
-   * Locks the products with these skus until the transaction ends; unknown skus are left out. What
-   * the caller changes in them is written by {@link #writing} alone.
+   * Locks the products with these skus until the transaction ends; unknown skus are left out.
+   * Changes to the products are saved only through {@link #writing}.
    *
-   * <p>Transaction: mandatory. A rival that holds a row is waited for.
+   * <p>Transaction: mandatory. It waits for any transaction that has locked a product.
    *
    * @throws jakarta.persistence.PersistenceException on a lock timeout: 503 {@code busy}
    */
@@ -49,24 +49,26 @@ public class Inventory {
   public Map<String, Product> lockForSale(Collection<String> skus) {
     SortedMap<String, Product> found = new TreeMap<>();
     for (String sku : new TreeSet<>(skus)) {
-      forSale(sku).forEach(product -> found.put(sku, product));
+      lockIfTracked(sku).forEach(product -> found.put(sku, product));
     }
     return found;
   }
 
-  private List<Product> forSale(String sku) {
+  private List<Product> lockIfTracked(String sku) {
     List<Product> tracked = database.lockMatching(Product.TRACKED_BY_SKU, sku);
     if (!tracked.isEmpty()) {
       return tracked;
     }
-    List<Product> read = database.read(Product.BY_SKU, sku);
-    // it may have been made or changed just now
-    return read.stream().anyMatch(Product::tracksStock) ? database.lock(Product.BY_SKU, sku) : read;
+    List<Product> unlocked = database.read(Product.BY_SKU, sku);
+    // The product may have been created, or begun to track stock, since the first query.
+    return unlocked.stream().anyMatch(Product::tracksStock)
+        ? database.lock(Product.BY_SKU, sku)
+        : unlocked;
   }
 
   /**
-   * The statements that write how many pieces are left of products that were locked here, for a
-   * caller that runs them in this transaction together with others. None for a row that is right.
+   * Returns an UPDATE for each locked product whose available quantity has changed. The caller runs
+   * the statements in the same transaction.
    */
   public List<SqlChange> writing(Collection<Product> products) {
     List<SqlChange> changes = new ArrayList<>();

@@ -17,31 +17,32 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Shares permits among tenants. Each kind of request has a lane with permits of its own. All lanes
- * share the places in the queue, since each waiting request occupies a thread.
+ * Shares permits to run requests fairly among tenants. Each kind of request has its own pool of
+ * permits, called a lane. All lanes share the queue's capacity, since each waiting request occupies
+ * a thread.
  *
- * <p>A free permit goes to the tenant that holds the fewest in its lane. A full queue sheds a
- * request of the tenant that has most in one lane.
+ * <p>A free permit goes to the tenant that holds the fewest in its lane. A full queue sheds
+ * (rejects) a request of the tenant with the most waiting requests in one lane.
  *
- * <p>The last third of a lane is its reserve. It is not for requests that would only wait behind
- * others for a row. Only a tenant that has next to nothing running may borrow from it for those, or
- * others could keep its rows busy and the rest of the lane full for ever.
+ * <p>The last third of a lane's permits is reserved for requests that need no hot (contended)
+ * database row. A tenant with at most one running request may borrow from the reserve even for a
+ * hot row, because other tenants could otherwise starve it.
  */
 final class FairQueue {
 
-  /** One has the row's lock, and the next is ready to take it. */
-  private static final int USEFUL_PER_ROW = 2;
+  /** A row is hot when one request holds its lock and a second is waiting for it. */
+  private static final int HOT_ROW_REQUESTS = 2;
 
-  /** A burst sheds fewer before its queue is empty again. */
-  private static final int SHED_IN_A_FLOOD = 100;
+  /** A tenant is flooding once this many requests were shed without its queue becoming empty. */
+  private static final int FLOOD_THRESHOLD = 100;
 
-  private final int places;
+  private final int capacity;
   private final ReentrantLock lock = new ReentrantLock();
   private final List<Lane> lanes = new ArrayList<>();
-  private int waiting;
+  private int waitingCount;
 
-  FairQueue(int places) {
-    this.places = places;
+  FairQueue(int capacity) {
+    this.capacity = capacity;
   }
 
   /** Adds a lane. Call it before the queue is used. */
@@ -57,7 +58,7 @@ final class FairQueue {
     final String name;
     final Deque<Permit> queue = new ArrayDeque<>();
     int running;
-    long shed;
+    long shedCount;
 
     Tenant(Lane lane, String name) {
       this.lane = lane;
@@ -81,17 +82,17 @@ final class FairQueue {
     }
 
     boolean isWaiting() {
-      return locked(() -> isWaiting);
+      return withLock(() -> isWaiting);
     }
 
-    /** Waits for its turn. False when it was shed, or its turn did not come in time. */
-    boolean await(Duration wait) {
-      return locked(
+    /** Waits for the permit. Returns false if the request was shed or the wait timed out. */
+    boolean await(Duration timeout) {
+      return withLock(
           () -> {
             try {
-              long left = wait.toNanos();
-              while (isWaiting && left > 0) {
-                left = decided.awaitNanos(left);
+              long remainingNanos = timeout.toNanos();
+              while (isWaiting && remainingNanos > 0) {
+                remainingNanos = decided.awaitNanos(remainingNanos);
               }
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
@@ -103,7 +104,7 @@ final class FairQueue {
           });
     }
 
-    /** Whether no other tenant had more requests in the lane when it was granted. */
+    /** Whether no other tenant had more requests in the lane when this permit was granted. */
     boolean isOfBusiest() {
       return isOfBusiest;
     }
@@ -122,24 +123,24 @@ final class FairQueue {
   final class Lane {
     private final int permits;
 
-    /** Those that run or wait; the one that was served last is at the end. */
+    /** The tenants with running or waiting requests, the most recently served last. */
     private final Map<String, Tenant> tenants = new LinkedHashMap<>();
 
     private final Map<String, Integer> runningByRow = new HashMap<>();
     private int running;
-    private int borrowed;
+    private int borrowedCount;
 
     private Lane(int permits) {
       this.permits = permits;
     }
 
     /**
-     * A permit that is granted, queued or shed. The caller must {@link Permit#await} it.
+     * Returns a granted, queued or shed permit. The caller must {@link Permit#await} it.
      *
-     * @param rows that the request will lock
+     * @param rows the database rows that the request will lock
      */
     Permit request(String tenant, Set<String> rows) {
-      return locked(
+      return withLock(
           () -> {
             Permit permit =
                 new Permit(tenants.computeIfAbsent(tenant, name -> new Tenant(this, name)), rows);
@@ -152,9 +153,10 @@ final class FairQueue {
           });
     }
 
-    /** Whether the tenant goes on sending though it is shed. */
+    /** Whether the tenant keeps sending although its requests are being shed. */
     boolean isFlooding(String name) {
-      return locked(() -> tenants.containsKey(name) && tenants.get(name).shed >= SHED_IN_A_FLOOD);
+      return withLock(
+          () -> tenants.containsKey(name) && tenants.get(name).shedCount >= FLOOD_THRESHOLD);
     }
 
     private boolean canRun(Permit permit) {
@@ -165,39 +167,39 @@ final class FairQueue {
       return running >= permits - permits / 3 && isForHotRow(permit);
     }
 
-    /** Half the reserve at most. */
+    /** At most half of the reserve may be borrowed. */
     private boolean mayBorrow(Tenant tenant) {
-      return tenant.running < USEFUL_PER_ROW && borrowed < Math.max(1, permits / 6);
+      return tenant.running < HOT_ROW_REQUESTS && borrowedCount < Math.max(1, permits / 6);
     }
 
     private boolean isForHotRow(Permit permit) {
       return permit.rows.stream()
-          .anyMatch(row -> runningByRow.getOrDefault(row, 0) >= USEFUL_PER_ROW);
+          .anyMatch(row -> runningByRow.getOrDefault(row, 0) >= HOT_ROW_REQUESTS);
     }
 
     private void grant(Permit permit) {
-      Tenant own = permit.tenant;
+      Tenant tenant = permit.tenant;
       permit.isGranted = true;
       permit.isBorrowed = mustBorrow(permit);
-      borrowed += permit.isBorrowed ? 1 : 0;
+      borrowedCount += permit.isBorrowed ? 1 : 0;
       running++;
-      own.running++;
+      tenant.running++;
       permit.rows.forEach(row -> runningByRow.merge(row, 1, Integer::sum));
       permit.isOfBusiest =
           tenants.values().stream()
               .allMatch(
-                  other -> other.running + other.queue.size() <= own.running + own.queue.size());
-      tenants.put(own.name, tenants.remove(own.name));
+                  other ->
+                      other.running + other.queue.size() <= tenant.running + tenant.queue.size());
+      tenants.put(tenant.name, tenants.remove(tenant.name));
     }
 
     private void release(Permit permit) {
       running--;
-      borrowed -= permit.isBorrowed ? 1 : 0;
+      borrowedCount -= permit.isBorrowed ? 1 : 0;
       permit.tenant.running--;
       permit.rows.forEach(
-          row ->
-              runningByRow.computeIfPresent(row, (same, count) -> count == 1 ? null : count - 1));
-      forgetIfQuiet(permit.tenant);
+          row -> runningByRow.computeIfPresent(row, (key, count) -> count == 1 ? null : count - 1));
+      resetIfQueueEmpty(permit.tenant);
       for (Optional<Permit> next = next(); next.isPresent(); next = next()) {
         grant(next.get());
         dequeue(next.get());
@@ -205,7 +207,7 @@ final class FairQueue {
     }
 
     private Optional<Permit> next() {
-      return running == permits || waiting == 0
+      return running == permits || waitingCount == 0
           ? Optional.empty()
           : tenants.values().stream()
               .flatMap(tenant -> first(tenant.queue.iterator(), this::canRun).stream())
@@ -216,22 +218,22 @@ final class FairQueue {
   private void enqueue(Permit permit) {
     permit.isWaiting = true;
     permit.tenant.queue.add(permit);
-    waiting++;
-    if (waiting > places) {
+    waitingCount++;
+    if (waitingCount > capacity) {
       shedOneOf(longestQueue(permit.tenant));
     }
   }
 
-  private Tenant longestQueue(Tenant amongEquals) {
+  private Tenant longestQueue(Tenant tieWinner) {
     return lanes.stream()
         .flatMap(lane -> lane.tenants.values().stream())
         .reduce(
-            amongEquals,
+            tieWinner,
             (longest, other) -> other.queue.size() > longest.queue.size() ? other : longest);
   }
 
   private void shedOneOf(Tenant tenant) {
-    tenant.shed++;
+    tenant.shedCount++;
     dequeue(
         first(tenant.queue.descendingIterator(), tenant.lane::isForHotRow)
             .orElse(tenant.queue.getLast()));
@@ -240,21 +242,21 @@ final class FairQueue {
   private void dequeue(Permit permit) {
     permit.isWaiting = false;
     permit.tenant.queue.remove(permit);
-    waiting--;
+    waitingCount--;
     permit.decided.signal();
-    forgetIfQuiet(permit.tenant);
+    resetIfQueueEmpty(permit.tenant);
   }
 
-  private static void forgetIfQuiet(Tenant tenant) {
+  private static void resetIfQueueEmpty(Tenant tenant) {
     if (tenant.queue.isEmpty()) {
-      tenant.shed = 0;
+      tenant.shedCount = 0;
       if (tenant.running == 0) {
         tenant.lane.tenants.remove(tenant.name);
       }
     }
   }
 
-  private <T> T locked(Supplier<T> work) {
+  private <T> T withLock(Supplier<T> work) {
     lock.lock();
     try {
       return work.get();
@@ -263,10 +265,10 @@ final class FairQueue {
     }
   }
 
-  private static Optional<Permit> first(Iterator<Permit> queue, Predicate<Permit> wanted) {
+  private static Optional<Permit> first(Iterator<Permit> queue, Predicate<Permit> filter) {
     while (queue.hasNext()) {
       Permit permit = queue.next();
-      if (wanted.test(permit)) {
+      if (filter.test(permit)) {
         return Optional.of(permit);
       }
     }

@@ -11,9 +11,9 @@ import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 
 /**
- * A replay, or the problem of a failed commit, whose bytes the application must not change any
- * more. Its response filters and writer interceptors still run, because they add headers that are
- * not stored. What they do to the status, the stored headers and the body is undone.
+ * A response that the application must not change: a replay, or the error of a failed commit. The
+ * application's response filters and writer interceptors still run, because they add headers that
+ * are not stored. Their changes to the status, the stored headers and the body are undone.
  *
  * @param verbatim false for a record of 1.1.0 or earlier, which lacks the work of the outer filters
  *     and interceptors. They do that work again, and only a replaced entity is undone
@@ -35,18 +35,18 @@ record FinishedResponse(
   }
 
   /** Undoes the work of the response filters. */
-  void restore(ContainerResponseContext response, Set<String> storedNames) {
+  void restore(ContainerResponseContext response, Set<String> storedHeaderNames) {
     if (verbatim) {
       response.setStatus(status);
       response.setEntity(body.length == 0 ? null : body);
-      restoreHeaders(response.getHeaders(), storedNames);
+      restoreHeaders(response.getHeaders(), storedHeaderNames);
     } else if (body.length > 0 && response.getHeaders().containsKey(StoredAnswer.REPLAYED)) {
       response.setEntity(body);
     }
   }
 
   /** Runs the writer interceptors, undoes their work, and sends the body. */
-  void write(WriterInterceptorContext context, Set<String> storedNames) throws IOException {
+  void write(WriterInterceptorContext context, Set<String> storedHeaderNames) throws IOException {
     Object entity = context.getEntity();
     BoundedBuffer written = new BoundedBuffer(Integer.MAX_VALUE);
     try {
@@ -54,37 +54,40 @@ record FinishedResponse(
     } catch (RuntimeException e) {
       LOG.trace("A writer interceptor does not accept the bytes of a stored response", e);
       context.getHeaders().remove(HttpHeaders.CONTENT_ENCODING);
-      sendInPlaceOf(new byte[0], context, storedNames);
+      sendInPlaceOf(new byte[0], context, storedHeaderNames);
       return;
     }
     if (verbatim || (body.length > 0 && !entity.equals(context.getEntity()))) {
-      sendInPlaceOf(written.bytes(), context, storedNames);
+      sendInPlaceOf(written.bytes(), context, storedHeaderNames);
     } else {
       context.getOutputStream().write(written.bytes());
     }
   }
 
-  /** Sends the body, compressed if the application has compressed what it has written. */
-  void sendInPlaceOf(byte[] written, WriterInterceptorContext context, Set<String> storedNames)
+  /** Sends the body, compressed if the application has compressed its own output. */
+  void sendInPlaceOf(
+      byte[] written, WriterInterceptorContext context, Set<String> storedHeaderNames)
       throws IOException {
-    restoreHeaders(context.getHeaders(), storedNames);
+    restoreHeaders(context.getHeaders(), storedHeaderNames);
     context
         .getOutputStream()
         .write(
             hasNegotiatedGzip(context.getHeaders()) ? GzipCoding.encodeLike(written, body) : body);
   }
 
-  private void restoreHeaders(MultivaluedMap<String, Object> sent, Set<String> storedNames) {
-    boolean gzip = hasNegotiatedGzip(sent);
-    storedNames.forEach(sent::remove);
-    sent.remove(HttpHeaders.CONTENT_LENGTH);
-    headers.forEach((name, values) -> sent.put(name, new ArrayList<>(values)));
+  private void restoreHeaders(
+      MultivaluedMap<String, Object> responseHeaders, Set<String> storedHeaderNames) {
+    boolean gzip = hasNegotiatedGzip(responseHeaders);
+    storedHeaderNames.forEach(responseHeaders::remove);
+    responseHeaders.remove(HttpHeaders.CONTENT_LENGTH);
+    headers.forEach((name, values) -> responseHeaders.put(name, new ArrayList<>(values)));
     if (gzip) {
-      sent.putSingle(HttpHeaders.CONTENT_ENCODING, "gzip");
+      responseHeaders.putSingle(HttpHeaders.CONTENT_ENCODING, "gzip");
     }
   }
 
-  private boolean hasNegotiatedGzip(MultivaluedMap<String, Object> sent) {
-    return GzipCoding.isDeclaredIn(sent) && !headers.containsKey(HttpHeaders.CONTENT_ENCODING);
+  private boolean hasNegotiatedGzip(MultivaluedMap<String, Object> responseHeaders) {
+    return GzipCoding.isDeclaredIn(responseHeaders)
+        && !headers.containsKey(HttpHeaders.CONTENT_ENCODING);
   }
 }

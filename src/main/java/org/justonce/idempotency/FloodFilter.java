@@ -17,10 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends the 503 of a tenant that floods the queue a second later, and takes no thread meanwhile: a
- * client that ignores {@code Retry-After} would else spend the node's time on rejections. Which
- * request is rejected is decided as ever, so the tenant's other products and routes are served. Has
- * its place in web.xml.
+ * Delays the 503 responses of a tenant that floods the queue by one second, without blocking a
+ * thread. Otherwise a client that ignores {@code Retry-After} would keep the node busy with
+ * rejections. The filter rejects nothing itself, so the tenant's other products and routes are
+ * still served. It is registered in web.xml.
  */
 public class FloodFilter implements Filter {
 
@@ -29,34 +29,34 @@ public class FloodFilter implements Filter {
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
       throws IOException, ServletException {
-    HeldResponse held = new HeldResponse(request, (HttpServletResponse) response);
-    chain.doFilter(request, held);
-    if (held.body != null) {
-      AsyncContext later = request.startAsync(request, response);
-      byte[] body = held.body.bytes.toByteArray();
-      // not by a timeout of the request, of which Weld would warn each time
-      CompletableFuture.delayedExecutor(DELAY.toMillis(), TimeUnit.MILLISECONDS, later::start)
-          .execute(() -> send(body, later));
+    DelayedResponse wrapper = new DelayedResponse(request, (HttpServletResponse) response);
+    chain.doFilter(request, wrapper);
+    if (wrapper.body != null) {
+      AsyncContext async = request.startAsync(request, response);
+      byte[] body = wrapper.body.bytes.toByteArray();
+      // An async timeout is not used for the delay, because Weld logs a warning for each one.
+      CompletableFuture.delayedExecutor(DELAY.toMillis(), TimeUnit.MILLISECONDS, async::start)
+          .execute(() -> send(body, async));
     }
   }
 
-  private static void send(byte[] body, AsyncContext later) {
+  private static void send(byte[] body, AsyncContext async) {
     try {
-      later.getResponse().setContentLength(body.length);
-      later.getResponse().getOutputStream().write(body);
+      async.getResponse().setContentLength(body.length);
+      async.getResponse().getOutputStream().write(body);
     } catch (IOException e) {
-      // the client has hung up
+      // The client has disconnected.
     } finally {
-      later.complete();
+      async.complete();
     }
   }
 
-  /** Keeps back the body of a rejection in a flood, and passes on all others. */
-  private static final class HeldResponse extends HttpServletResponseWrapper {
+  /** Buffers the body of a rejection during a flood. Other bodies are written through. */
+  private static final class DelayedResponse extends HttpServletResponseWrapper {
     private final ServletRequest request;
-    private HeldBody body;
+    private BufferedBody body;
 
-    HeldResponse(ServletRequest request, HttpServletResponse response) {
+    DelayedResponse(ServletRequest request, HttpServletResponse response) {
       super(response);
       this.request = request;
     }
@@ -66,7 +66,7 @@ public class FloodFilter implements Filter {
       if (body == null
           && ProtectedRequest.of(request).isRejectedInFlood
           && request.isAsyncSupported()) {
-        body = new HeldBody();
+        body = new BufferedBody();
       }
       return body == null ? super.getOutputStream() : body;
     }
@@ -79,17 +79,17 @@ public class FloodFilter implements Filter {
     }
   }
 
-  private static final class HeldBody extends ServletOutputStream {
+  private static final class BufferedBody extends ServletOutputStream {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
     @Override
-    public void write(int one) {
-      bytes.write(one);
+    public void write(int value) {
+      bytes.write(value);
     }
 
     @Override
-    public void write(byte[] some, int offset, int length) {
-      bytes.write(some, offset, length);
+    public void write(byte[] source, int offset, int length) {
+      bytes.write(source, offset, length);
     }
 
     @Override

@@ -9,8 +9,9 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
 
 /**
- * Keeps a retry from running again whose first attempt reached version 1.0.0. That version claimed
- * keys before a login filter without a priority had run, and so under another scope.
+ * Prevents a second execution of a request whose first attempt was handled by version 1.0.0. That
+ * version claimed keys before a login filter without a priority had run, and so stored them under a
+ * different scope (the caller's key namespace).
  */
 @NodeSingleton
 class FormerScope {

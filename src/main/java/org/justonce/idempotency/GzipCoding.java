@@ -12,8 +12,8 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The compression that an application negotiates for each request. It is left out of the record,
- * because a retry may accept other codings than the first request.
+ * Handles the gzip compression that an application negotiates per request. Responses are stored
+ * uncompressed, because a retry may accept other codings than the first request.
  */
 final class GzipCoding {
 
@@ -31,7 +31,7 @@ final class GzipCoding {
     return body.length > 1 && body[0] == 0x1f && body[1] == (byte) 0x8b;
   }
 
-  /** Returns bytes that are not compressed as they are. */
+  /** Decompresses the body. An uncompressed body is returned unchanged. */
   static byte[] decode(byte[] body) throws IOException {
     if (!isAppliedTo(body)) {
       return body;

@@ -2,14 +2,12 @@ package org.justonce.idempotency;
 
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Lets {@code justonce-layers} tell the API layer what it has learned about a request. */
+/** Passes facts about a host application's request from the library to the idempotency layer. */
 public final class HostRequest {
 
   private HostRequest() {}
 
-  /**
-   * Names the scope that version 1.0.0 would have given to the caller's key, if it is another one.
-   */
+  /** Sets the scope that version 1.0.0 used for the caller's keys, if it differs from today's. */
   public static void setFormerScope(HttpServletRequest request, String scope) {
     ProtectedRequest.of(request).formerScope = scope;
   }

@@ -10,25 +10,29 @@ import java.util.stream.Stream;
 import org.justonce.platform.KeyHeader;
 
 /**
- * Finds operations whose {@link Idempotent} stands where a server does not look for it, so that
- * they would run twice without a word. A server looks at the resource's own class, and at the
- * declaration that has the HTTP method, which may be an interface's or a superclass's.
+ * Finds operations whose {@link Idempotent} annotation is where a server does not look for it, so
+ * that a retry would silently run them again. A server looks at the resource's own class, and at
+ * the declaration that has the HTTP method, which may be an interface's or a superclass's.
  */
 final class InheritedOperations {
 
   private InheritedOperations() {}
 
-  /** A sentence for each; none if the class is no resource. */
+  /** Returns an error message for each unprotected operation of a resource class. */
   static List<String> unprotectedIn(Class<?> type) {
     if (Modifier.isAbstract(type.getModifiers())
-        || isMarked(type)
-        || (ancestry(type).noneMatch(one -> one.isAnnotationPresent(Path.class))
-            && Stream.of(type.getDeclaredMethods()).noneMatch(InheritedOperations::isMarked))) {
+        || hasIdempotent(type)
+        || (typeHierarchy(type).noneMatch(candidate -> candidate.isAnnotationPresent(Path.class))
+            && Stream.of(type.getDeclaredMethods())
+                .noneMatch(InheritedOperations::hasIdempotent))) {
       return List.of();
     }
     return Stream.of(type.getMethods())
         .filter(
-            method -> routed(type, method).filter(routed -> isMissed(method, routed)).isPresent())
+            method ->
+                routedDeclaration(type, method)
+                    .filter(routed -> isAnnotationMissed(method, routed))
+                    .isPresent())
         .map(
             method ->
                 ("%s.%s would run unprotected. Put @Idempotent on the class %s, or on both this method"
@@ -37,31 +41,34 @@ final class InheritedOperations {
         .toList();
   }
 
-  private static boolean isMissed(Method method, Method routed) {
-    boolean wanted = isMarked(method) || isMarked(routed) || isMarked(routed.getDeclaringClass());
-    return wanted
-        && !(isMarked(method) && isMarked(routed))
+  private static boolean isAnnotationMissed(Method method, Method routed) {
+    boolean wantsProtection =
+        hasIdempotent(method) || hasIdempotent(routed) || hasIdempotent(routed.getDeclaringClass());
+    return wantsProtection
+        && !(hasIdempotent(method) && hasIdempotent(routed))
         && !KeyHeader.isSafe(ProtectedOperationCheck.httpMethod(routed).orElseThrow());
   }
 
   /** The nearest declaration of the method that has an HTTP method. */
-  private static Optional<Method> routed(Class<?> type, Method method) {
-    return ancestry(type)
-        .flatMap(one -> Stream.of(one.getDeclaredMethods()))
-        .filter(one -> one.getName().equals(method.getName()))
-        .filter(one -> List.of(one.getParameterTypes()).equals(List.of(method.getParameterTypes())))
-        .filter(one -> ProtectedOperationCheck.httpMethod(one).isPresent())
+  private static Optional<Method> routedDeclaration(Class<?> type, Method method) {
+    return typeHierarchy(type)
+        .flatMap(candidate -> Stream.of(candidate.getDeclaredMethods()))
+        .filter(candidate -> candidate.getName().equals(method.getName()))
+        .filter(
+            candidate ->
+                List.of(candidate.getParameterTypes()).equals(List.of(method.getParameterTypes())))
+        .filter(candidate -> ProtectedOperationCheck.httpMethod(candidate).isPresent())
         .findFirst();
   }
 
-  private static Stream<Class<?>> ancestry(Class<?> type) {
+  private static Stream<Class<?>> typeHierarchy(Class<?> type) {
     Stream<Class<?>> parents =
         Stream.<Class<?>>concat(
             Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
-    return Stream.concat(Stream.of(type), parents.flatMap(InheritedOperations::ancestry));
+    return Stream.concat(Stream.of(type), parents.flatMap(InheritedOperations::typeHierarchy));
   }
 
-  private static boolean isMarked(AnnotatedElement element) {
+  private static boolean hasIdempotent(AnnotatedElement element) {
     return element.isAnnotationPresent(Idempotent.class);
   }
 }

@@ -31,13 +31,13 @@ class KeyConflicts {
   }
 
   /** Rejects a request whose fingerprint differs from that of the key's first request. */
-  void requireSameRequest(Fingerprint known, Fingerprint request) {
-    if (!known.isComparableTo(request)) {
+  void requireSameRequest(Fingerprint stored, Fingerprint request) {
+    if (!stored.isComparableTo(request)) {
       throw new ProblemException(
           CommonProblem.IDEMPOTENCY_UNAVAILABLE,
           "A node of another release stored this key in a format that this node cannot read.");
     }
-    if (!known.isSameAs(request)) {
+    if (!stored.isSameAs(request)) {
       throw reused();
     }
   }

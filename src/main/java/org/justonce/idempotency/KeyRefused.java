@@ -6,11 +6,11 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.ProblemType;
 
 /**
- * A CDI event: a request was refused because of what its key was used for before. Observers must
- * neither wait nor fail. No part of what the library promises to other applications.
+ * A CDI event: a request was rejected because of an earlier use of its idempotency key. Observers
+ * must neither block nor throw. This type is not part of the library's supported API.
  *
- * @param code of the problem
- * @param request its method and path
+ * @param code the problem code of the rejection
+ * @param request the method and path of the request
  */
 public record KeyRefused(RecordId id, String code, String request) {
 
@@ -20,9 +20,9 @@ public record KeyRefused(RecordId id, String code, String request) {
           IdempotencyProblem.REQUEST_IN_PROGRESS,
           IdempotencyProblem.KEY_EXPIRED);
 
-  /** Empty for a refusal that has another cause, and for a claim that names no request. */
-  static Optional<KeyRefused> of(KeyClaim claim, ProblemException refusal) {
-    ProblemType cause = refusal.problem().type();
+  /** Returns empty if the rejection has another cause, or the claim names no request. */
+  static Optional<KeyRefused> of(KeyClaim claim, ProblemException rejection) {
+    ProblemType cause = rejection.problem().type();
     return claim.request() != null && CAUSES.contains(cause)
         ? Optional.of(new KeyRefused(claim.id(), cause.code(), claim.request()))
         : Optional.empty();

@@ -12,8 +12,8 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
 
 /**
- * What keys mean on this server, for a door that is no resource method and has a store of its own:
- * the gateway. No part of what the library promises to other applications.
+ * Exposes this server's rules for idempotency keys to the gateway, which has its own store and no
+ * resource methods. This type is not part of the library's supported API.
  */
 @NodeSingleton
 public class KeyRules {
@@ -22,14 +22,14 @@ public class KeyRules {
   @Inject private Fingerprints fingerprints;
   @Inject private ProtectedOperations operations;
   @Inject private KeyConflicts conflicts;
-  @Inject private WaitingCallers waiting;
+  @Inject private WaitingCallers waitingCallers;
   @Inject private StoredHeaders storedHeaders;
   @Inject private Tombstones tombstones;
 
   /**
-   * A leased claim of the request's key, with a new owner.
+   * Builds a leased claim for the request's key, with a new owner token.
    *
-   * @param scope of the key, 1 to 64 characters
+   * @param scope the namespace of the key, 1 to 64 characters
    * @param body as received
    * @param required whether a key is needed even if the setting demands none
    * @return empty for a request without a key
@@ -41,15 +41,15 @@ public class KeyRules {
   }
 
   /**
-   * The same for a request that is known by its content.
+   * Builds a claim for a request that is identified by digests of its content.
    *
-   * @param contents digests, any of which tells a retry; the first is stored
-   * @param body as received, for records that were stored by their bytes
+   * @param contentDigests a match of any digest identifies a retry; the first digest is stored
+   * @param body as received, for records that have a fingerprint of the raw bytes
    */
   public Optional<KeyClaim> claimOf(
       HttpServletRequest request,
       String scope,
-      List<byte[]> contents,
+      List<byte[]> contentDigests,
       Optional<byte[]> body,
       boolean required) {
     ProtectedOperation operation =
@@ -66,52 +66,53 @@ public class KeyRules {
     String path = request.getRequestURI();
     String query = request.getQueryString();
     List<String> values = new ArrayList<>();
-    contents.forEach(content -> values.add(Fingerprint.ofContent(method, path, query, content)));
+    contentDigests.forEach(
+        content -> values.add(Fingerprint.ofContent(method, path, query, content)));
     body.ifPresent(bytes -> values.addAll(fingerprints.of(method, path, query, bytes).values()));
     return Optional.of(
         operations.claim(operation, key, new Fingerprint(List.copyOf(values)), method, path));
   }
 
-  /** Tells operators of a refusal, if it is about what the key was used for before. */
-  public void note(KeyClaim claim, ProblemException refusal) {
-    conflicts.report(claim, refusal);
+  /** Reports a rejection to operators, if an earlier use of the key caused it. */
+  public void note(KeyClaim claim, ProblemException rejection) {
+    conflicts.report(claim, rejection);
   }
 
   /**
-   * Returns if both are of the same request.
+   * Checks that both fingerprints belong to the same request.
    *
-   * @throws ProblemException {@link #reused}; 503 if another release has stored the known one
+   * @throws ProblemException {@link #reused}; 503 if the stored one has another release's format
    */
-  public void requireSame(Fingerprint known, Fingerprint request) {
-    conflicts.requireSameRequest(known, request);
+  public void requireSame(Fingerprint stored, Fingerprint request) {
+    conflicts.requireSameRequest(stored, request);
   }
 
-  /** {@code idempotency-key-reused}, with the status that the setting gives it. */
+  /** Returns the problem {@code idempotency-key-reused}, with the configured status. */
   public ProblemException reused() {
     return conflicts.reused();
   }
 
-  /** How long the sender waits for a running twin. The caller closes it. */
+  /** Returns the time budget to wait for a concurrent request. The caller closes it. */
   public Patience patience(HttpServletRequest request) {
-    return waiting.patience(request);
+    return waitingCallers.patience(request);
   }
 
-  /** Whether an answer with this status is the result of its request. */
+  /** Whether a response with this status is stored and replayed. */
   public boolean isStored(int status) {
     return ProtectedCalls.isStored(status);
   }
 
-  /** The answer with only those headers that a record keeps. */
-  public StoredAnswer toStore(StoredAnswer answer) {
+  /** Returns the response with only the headers that are stored. */
+  public StoredAnswer toStore(StoredAnswer response) {
     return new StoredAnswer(
-        answer.status(),
-        answer.headers().stream()
-            .filter(one -> storedHeaders.names().contains(one.name()))
+        response.status(),
+        response.headers().stream()
+            .filter(header -> storedHeaders.names().contains(header.name()))
             .toList(),
-        answer.body());
+        response.body());
   }
 
-  /** For how long after its retention an answered key is refused; empty if it is new then. */
+  /** How long a completed key is rejected after its retention; empty if it may be reused. */
   public Optional<Duration> tombstones() {
     return tombstones.lifetime();
   }

@@ -3,8 +3,8 @@ package org.justonce.idempotency;
 import jakarta.persistence.PersistenceException;
 
 /**
- * The round trip that had the operation's own statements beside its answer has failed. The driver
- * does not say which one.
+ * Thrown when the batch that writes both an operation's changes and its stored response fails. The
+ * driver does not say which statement failed.
  */
 final class OperationNotWrittenException extends PersistenceException {
 

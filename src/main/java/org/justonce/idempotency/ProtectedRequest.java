@@ -3,43 +3,41 @@ package org.justonce.idempotency;
 import jakarta.servlet.ServletRequest;
 import java.util.OptionalInt;
 
-/** All that the API layer knows of one request, in one attribute. One thread at a time uses it. */
+/** The idempotency layer's state for one request, kept in an attribute. Not thread-safe. */
 final class ProtectedRequest {
 
   private static final String ATTRIBUTE = ProtectedRequest.class.getName();
 
-  /**
-   * Whether it has passed {@link ProtectedCallGuard}, which a server does not find in each archive.
-   */
+  /** Whether the request passed {@link ProtectedCallGuard}, which not every deployment runs. */
   boolean isGuarded;
 
-  /** Null unless it was routed to a protected operation. */
+  /** The protected operation that the request was routed to; null for other requests. */
   ProtectedOperation operation;
 
-  /** Null before its admission, and after its end. */
+  /** The running call; null before the request is admitted and after it ends. */
   ProtectedCall call;
 
   /** The stored response that the request gets; null unless it is a retry. */
   StoredAnswer replayed;
 
-  /** What is sent whatever the application's filters do; null for nothing. */
+  /** The response to send regardless of the application's filters; null for none. */
   FinishedResponse finished;
 
   /** The scope in which 1.0.0 has stored this caller's keys; null unless that is another scope. */
   String formerScope;
 
-  /** Null unless it has its turn among the {@link UnprotectedCalls}. */
+  /** The permit that the request holds from {@link UnprotectedCalls}; null for none. */
   FairQueue.Permit unprotected;
 
-  /** Whether it got no permit, and its tenant goes on sending all the same. */
+  /** Whether the request was rejected while its tenant was flooding the queue. */
   boolean isRejectedInFlood;
 
-  /** The longest that it was made to wait for a concurrent request; empty if it has not waited. */
+  /** The time limit of the wait for a concurrent request; empty if there was no wait. */
   OptionalInt waitedSeconds = OptionalInt.empty();
 
   static ProtectedRequest of(ServletRequest request) {
-    if (request.getAttribute(ATTRIBUTE) instanceof ProtectedRequest known) {
-      return known;
+    if (request.getAttribute(ATTRIBUTE) instanceof ProtectedRequest existing) {
+      return existing;
     }
     ProtectedRequest state = new ProtectedRequest();
     request.setAttribute(ATTRIBUTE, state);

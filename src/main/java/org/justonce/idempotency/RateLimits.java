@@ -14,16 +14,16 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
 
 /**
- * The optional limit of protected operations a second, for each tenant on this node. A second's
- * worth may come at once.
+ * Optionally limits each tenant's protected operations per second on this node. It is a token
+ * bucket that allows a burst of one second's requests.
  */
 @NodeSingleton
 class RateLimits {
 
-  private static final String ONE = " *([^,]+=)?[1-9][0-9]{0,5} *";
-  static final Pattern FORM = Pattern.compile(ONE + "(," + ONE + ")*");
-  private static final long SECOND = Duration.ofSeconds(1).toNanos();
-  private static final String OTHERS = "";
+  private static final String ENTRY = " *([^,]+=)?[1-9][0-9]{0,5} *";
+  static final Pattern FORM = Pattern.compile(ENTRY + "(," + ENTRY + ")*");
+  private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final String DEFAULT_TENANT = "";
 
   private final Map<String, Integer> limits = new HashMap<>();
 
@@ -38,10 +38,10 @@ class RateLimits {
         .map(String::strip)
         .forEach(
             limit -> {
-              int sign = limit.lastIndexOf('=');
+              int separator = limit.lastIndexOf('=');
               limits.put(
-                  sign < 0 ? OTHERS : limit.substring(0, sign).strip(),
-                  Integer.valueOf(limit.substring(sign + 1)));
+                  separator < 0 ? DEFAULT_TENANT : limit.substring(0, separator).strip(),
+                  Integer.valueOf(limit.substring(separator + 1)));
             });
   }
 
@@ -54,20 +54,22 @@ class RateLimits {
    *
    * @throws ProblemException 429 {@code rate-limited}; the request does not count then
    */
-  void require(String tenant, long now) {
-    Integer limit = limits.getOrDefault(tenant, limits.get(OTHERS));
+  void require(String tenant, long nowNanos) {
+    Integer limit = limits.getOrDefault(tenant, limits.get(DEFAULT_TENANT));
     if (limit != null) {
       fullAt
           .asMap()
           .compute(
               tenant,
-              (same, full) -> {
-                long debt = (full == null ? 0 : Math.max(0, full - now)) + SECOND / limit;
-                if (debt > SECOND) {
+              (key, fullAtNanos) -> {
+                long refillNanos =
+                    (fullAtNanos == null ? 0 : Math.max(0, fullAtNanos - nowNanos))
+                        + SECOND_NANOS / limit;
+                if (refillNanos > SECOND_NANOS) {
                   throw new ProblemException(
                       IdempotencyProblem.RATE_LIMITED, "The limit is " + limit + " a second.");
                 }
-                return now + debt;
+                return nowNanos + refillNanos;
               });
     }
   }

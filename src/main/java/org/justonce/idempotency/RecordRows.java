@@ -12,29 +12,30 @@ import org.justonce.platform.SqlChange;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Reads and writes one record by JDBC, where {@link JpaIdempotencyStore} cannot use the entity's
- * mapping.
+ * Reads and writes one idempotency record by JDBC, where {@link JpaIdempotencyStore} cannot use the
+ * entity's mapping.
  *
  * <p>Transaction: mandatory.
  */
 final class RecordRows {
-  private static final String OF_KEY =
+  private static final String FROM_WHERE_KEY =
       " FROM idempotency_record WHERE tenant = ? AND idempotency_key = ?";
 
   private static final String SELECT =
       "SELECT fingerprint, state, owner, lease_until, expires_at, status, headers, body,"
           + " CURRENT_TIMESTAMP AS read_at"
-          + OF_KEY;
+          + FROM_WHERE_KEY;
   private static final SqlQuery<byte[]> BODY =
-      new SqlQuery<>("SELECT body" + OF_KEY + " AND body IS NOT NULL", row -> row.getBytes(1));
+      new SqlQuery<>(
+          "SELECT body" + FROM_WHERE_KEY + " AND body IS NOT NULL", row -> row.getBytes(1));
 
   private static final SqlQuery<String> HEADERS =
       new SqlQuery<>(
-          "SELECT headers" + OF_KEY + " AND headers IS NOT NULL", row -> row.getString(1));
+          "SELECT headers" + FROM_WHERE_KEY + " AND headers IS NOT NULL", row -> row.getString(1));
 
   private static final SqlQuery<String> REQUEST =
       new SqlQuery<>(
-          "SELECT first_request" + OF_KEY + " AND first_request IS NOT NULL",
+          "SELECT first_request" + FROM_WHERE_KEY + " AND first_request IS NOT NULL",
           row -> row.getString(1));
 
   private RecordRows() {}
@@ -43,9 +44,7 @@ final class RecordRows {
     return first(database, new SqlQuery<>(database.exact(SELECT), IdempotencyRecord::new), key);
   }
 
-  /**
-   * Reads on a connection of its own, from PostgreSQL or Derby. Transaction: none may be active.
-   */
+  /** Reads on its own connection, from PostgreSQL or Derby. Transaction: none may be active. */
   static Optional<IdempotencyRecord> read(DataSource source, RecordId key) {
     try (Connection connection = source.getConnection()) {
       return new SqlQuery<>(SELECT, IdempotencyRecord::new)
@@ -86,7 +85,7 @@ final class RecordRows {
 
   /** Returns whether the claim still held the key. */
   static boolean delete(Database database, KeyClaim claim) {
-    String sql = "DELETE" + OF_KEY + " AND owner = ?";
+    String sql = "DELETE" + FROM_WHERE_KEY + " AND owner = ?";
     return database.execute(sql, claim.id().tenant(), claim.id().key(), claim.owner()) == 1;
   }
 

@@ -12,13 +12,13 @@ import org.justonce.platform.SqlChange;
 import org.justonce.platform.SqlQuery;
 
 /**
- * The hashes of answered keys, kept beyond their records, so that a late retry is refused and does
- * not run as a new request. While they are switched off, their table is not touched.
+ * Keeps the hashes of completed idempotency keys longer than their records, so that a late retry is
+ * rejected instead of running again. While tombstones are disabled, their table is not used.
  *
- * <p>A tombstone commits with its answer. Only the holder of a key reads or writes it, so neither
- * races with another request or with the purge of records.
+ * <p>A tombstone commits with the stored response. Only the request that holds a key reads or
+ * writes its tombstone, so there is no race with other requests or with the purge of records.
  *
- * <p>Transaction: mandatory, for all that touches the table.
+ * <p>Transaction: mandatory, for all methods that use the table.
  */
 @NodeSingleton
 class Tombstones {
@@ -40,23 +40,23 @@ class Tombstones {
     this.lifetime = lifetime;
   }
 
-  /** For how long after its retention a key is refused; empty when they are switched off. */
+  /** How long a key is rejected after its retention; empty if tombstones are disabled. */
   Optional<Duration> lifetime() {
     return lifetime;
   }
 
-  /** Whether the key was answered before. */
+  /** Whether the key has an unexpired tombstone. */
   boolean has(RecordId key) {
     if (lifetime.isEmpty()) {
       return false;
     }
-    String live =
+    String sql =
         "SELECT key_hash FROM idempotency_tombstone WHERE key_hash = ? AND expires_at > "
             + database.now();
-    return !database.read(new SqlQuery<>(live, row -> true), DownstreamKey.of(key)).isEmpty();
+    return !database.read(new SqlQuery<>(sql, row -> true), DownstreamKey.of(key)).isEmpty();
   }
 
-  /** Notes that the key is answered now, in place of a tombstone that is over. */
+  /** Stores a tombstone for the key, replacing an expired one. */
   void set(KeyClaim claim) {
     if (lifetime.isEmpty()) {
       return;
@@ -68,7 +68,6 @@ class Tombstones {
     database.executeTogether(List.of(SqlChange.of(DELETE, hash), SqlChange.of(insert, hash)));
   }
 
-  /** Forgets that the key was answered. */
   void remove(RecordId key) {
     if (lifetime.isPresent()) {
       database.execute(DELETE, DownstreamKey.of(key));

@@ -4,7 +4,7 @@ import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 
-/** Ends the call of a request that has not passed {@link ProtectedCallGuard}. */
+/** Ends a protected call with the request scope, if {@link ProtectedCallGuard} did not run. */
 @RequestScoped
 class UnguardedCall {
 
@@ -12,9 +12,9 @@ class UnguardedCall {
 
   private ProtectedCall call;
 
-  /** Takes the call itself: the request may be gone at the end of its scope. */
-  void endWithTheRequest(ProtectedCall begun) {
-    call = begun;
+  /** Keeps the call rather than the request, which may be gone when the scope ends. */
+  void endWithTheRequest(ProtectedCall startedCall) {
+    call = startedCall;
   }
 
   @PreDestroy

@@ -6,9 +6,9 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Outcomes;
 
 /**
- * Gives reads, reports, exports and whatever else is no protected operation a bounded share of the
- * node, which tenants divide fairly. The application says where such a call begins; the library
- * limits none by itself.
+ * Limits the concurrency of requests without idempotency protection, such as reads, reports and
+ * exports, and shares it fairly among tenants. Only calls that the application passes to this class
+ * are limited.
  */
 @NodeSingleton
 public class UnprotectedCalls {
@@ -23,8 +23,8 @@ public class UnprotectedCalls {
   }
 
   /**
-   * Waits for the turn of the request, unless it has it. A caller that is not logged in takes none:
-   * strangers could use up the share of providers' webhooks, or of the login page.
+   * Waits for a permit, unless the request has one. Anonymous requests take no permit, because
+   * strangers could otherwise use up the permits of provider webhooks and the login page.
    *
    * @throws ProblemException 503 {@code overloaded}
    */
@@ -35,7 +35,7 @@ public class UnprotectedCalls {
     }
   }
 
-  /** As {@link #begin}, for work that may be left out. False if it gets no turn. */
+  /** As {@link #begin}, for optional work. Returns false if the request gets no permit. */
   public boolean tryBegin(HttpServletRequest request) {
     ProtectedRequest state = ProtectedRequest.of(request);
     String tenant = Permits.tenantOf(request);
@@ -46,7 +46,7 @@ public class UnprotectedCalls {
     return state.unprotected != null;
   }
 
-  /** Ends the turn of the request, if it has one. */
+  /** Releases the request's permit, if it has one. */
   public void end(HttpServletRequest request) {
     ProtectedRequest state = ProtectedRequest.of(request);
     FairQueue.Permit permit = state.unprotected;

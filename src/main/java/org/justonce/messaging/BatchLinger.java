@@ -3,38 +3,40 @@ package org.justonce.messaging;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** The pause in which a busy relay lets events gather. It ends early when no more come. */
+/** Delays a busy outbox relay so that more events join its batch, while events keep coming. */
 final class BatchLinger {
 
-  /** So long without an event, and the rush counts as over. */
+  /** The wait ends early after this long without a new event. */
   static final Duration LULL = Duration.ofMillis(10);
 
-  /** Lets time pass. */
+  /** Sleeps the calling thread; tests replace it. */
   interface Sleep {
     void nanos(long nanos) throws InterruptedException;
   }
 
-  private final LongSupplier events;
+  private final LongSupplier eventCount;
   private final LongSupplier nanos;
   private final Sleep sleep;
 
   /**
-   * @param events how many have been committed on this node so far
+   * @param eventCount the number of events committed on this node so far
    * @param nanos a clock as {@link System#nanoTime()}
    */
-  BatchLinger(LongSupplier events, LongSupplier nanos, Sleep sleep) {
+  BatchLinger(LongSupplier eventCount, LongSupplier nanos, Sleep sleep) {
     this.nanos = nanos;
-    this.events = events;
+    this.eventCount = eventCount;
     this.sleep = sleep;
   }
 
-  /** Waits so long, or until a {@link #LULL} has brought no event. */
-  void await(Duration longest) throws InterruptedException {
-    long end = nanos.getAsLong() + longest.toNanos();
-    for (long left = longest.toNanos(); left > 0; left = end - nanos.getAsLong()) {
-      long before = events.getAsLong();
-      sleep.nanos(Math.min(left, LULL.toNanos()));
-      if (events.getAsLong() == before) {
+  /** Waits for the given time, or until no event has arrived for {@link #LULL}. */
+  void await(Duration maxWait) throws InterruptedException {
+    long end = nanos.getAsLong() + maxWait.toNanos();
+    for (long remainingNanos = maxWait.toNanos();
+        remainingNanos > 0;
+        remainingNanos = end - nanos.getAsLong()) {
+      long before = eventCount.getAsLong();
+      sleep.nanos(Math.min(remainingNanos, LULL.toNanos()));
+      if (eventCount.getAsLong() == before) {
         return;
       }
     }

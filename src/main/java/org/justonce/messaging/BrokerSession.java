@@ -27,7 +27,7 @@ public final class BrokerSession implements AutoCloseable {
     this.session = session;
   }
 
-  /** Takes a connection of the pool, which says nothing of the broker behind it yet. */
+  /** Takes a pooled connection. Success does not prove that the broker is reachable. */
   public static BrokerSession open(ConnectionFactory broker) throws JMSException {
     Connection connection = broker.createConnection();
     try {
@@ -40,24 +40,22 @@ public final class BrokerSession implements AutoCloseable {
     }
   }
 
-  /** Its session, which is closed with it. */
+  /** Returns the JMS session, which {@link #close} closes. */
   public Session session() {
     return session;
   }
 
-  /** A look at the messages of a queue that match the selector. */
   QueueBrowser browse(String queue, String selector) throws JMSException {
     connection.start();
     return session.createBrowser(session.createQueue(queue), selector);
   }
 
-  /** A consumer of the messages of a queue that match the selector. */
   MessageConsumer consume(String queue, String selector) throws JMSException {
     connection.start();
     return session.createConsumer(session.createQueue(queue), selector);
   }
 
-  /** Lets the message carry a trace. */
+  /** Writes the trace context into the message's properties. */
   public static void trace(Message message, TraceContext trace) throws JMSException {
     Map<String, String> properties = new HashMap<>();
     trace.passTo(properties::put);
@@ -66,7 +64,7 @@ public final class BrokerSession implements AutoCloseable {
     }
   }
 
-  /** The same failure, for callers that cannot declare it. */
+  /** Wraps a checked exception, and returns an unchecked one unchanged. */
   public static RuntimeException unchecked(Exception failure) {
     return failure instanceof RuntimeException unchecked
         ? unchecked

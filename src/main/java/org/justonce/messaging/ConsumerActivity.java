@@ -9,7 +9,7 @@ import java.util.Map;
 @ApplicationScoped
 public class ConsumerActivity {
 
-  /** A caller may pass null for the consumer, and is then told so by the delivery. */
+  /** The map allows a null consumer, so that the delivery itself reports that mistake. */
   private final Map<String, Count> counts = Collections.synchronizedMap(new HashMap<>());
 
   /** How many deliveries are in progress, and how many have ended since the start. */
@@ -19,7 +19,7 @@ public class ConsumerActivity {
     }
   }
 
-  /** Of a consumer such as {@code orders}. */
+  /** Returns the counts of a consumer such as {@code orders}. */
   public Count of(String consumer) {
     return counts.getOrDefault(consumer, new Count(0, 0));
   }

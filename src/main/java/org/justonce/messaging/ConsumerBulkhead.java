@@ -8,24 +8,25 @@ import java.util.concurrent.Semaphore;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * Lets messages of all queues together take no more connections of the database than one queue may.
- * The others wait without one. An application that does not set a number has no limit.
+ * Limits concurrent deliveries, so that all queues together use no more database connections than
+ * one queue may. Further deliveries wait without a connection. Without the setting there is no
+ * limit.
  */
 @ApplicationScoped
 class ConsumerBulkhead {
 
   @Inject
   @ConfigProperty(name = "justonce.messages.sessions")
-  private Optional<Integer> most;
+  private Optional<Integer> maxSessions;
 
   private Semaphore permits;
 
   @PostConstruct
-  void begin() {
-    permits = new Semaphore(most.orElse(Integer.MAX_VALUE), true);
+  void createPermits() {
+    permits = new Semaphore(maxSessions.orElse(Integer.MAX_VALUE), true);
   }
 
-  /** Does the work when it is its turn. Transaction: none; that of the work begins in it. */
+  /** Runs the work once a permit is free. Transaction: none; the work begins its own. */
   void run(Runnable work) {
     permits.acquireUninterruptibly();
     try {

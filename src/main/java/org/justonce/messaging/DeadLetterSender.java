@@ -19,18 +19,17 @@ import java.util.TreeMap;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.Identifiers;
 
-/** Sends a dead letter as its sender has made it, without what the broker has noted on it. */
+/** Resends a dead letter in its original form, without the properties that the broker added. */
 @ApplicationScoped
 class DeadLetterSender {
 
-  /** Properties that a broker has set or reads, none of the sender's own. */
-  private static final List<String> PREFIXES_OF_BROKERS =
+  private static final List<String> BROKER_PROPERTY_PREFIXES =
       List.of("JMS", "_AMQ", "__AMQ", "dlqDeliveryFailureCause", "originalExpiration");
 
   private static final int HIGHEST_PRIORITY = 9;
 
-  /** An operator waits for it. */
-  private static final Duration LONGEST_SEND = Duration.ofSeconds(10);
+  /** The timeout is short because an operator is waiting for the result. */
+  private static final Duration SEND_TIMEOUT = Duration.ofSeconds(10);
 
   @Resource private ManagedScheduledExecutorService timer;
 
@@ -51,40 +50,38 @@ class DeadLetterSender {
     try (MessageProducer producer = jms.createProducer(null)) {
       producer.setDeliveryMode(message.getJMSDeliveryMode());
       producer.setPriority(Math.min(message.getJMSPriority(), HIGHEST_PRIORITY));
-      SendLimit.run(LONGEST_SEND, timer, () -> producer.send(jms.createQueue(queue), message));
+      SendLimit.run(SEND_TIMEOUT, timer, () -> producer.send(jms.createQueue(queue), message));
     }
   }
 
-  /**
-   * Leaves what the sender has said, and makes sure that the message keeps its ids and encoding.
-   */
+  /** Removes the broker's properties, and preserves the message's ids and charset. */
   private void prepare(Message message) throws JMSException {
-    Map<String, Object> kept = sendersProperties(message);
-    String brokersId = message.getJMSMessageID();
-    if (!kept.containsKey(MessageOrigin.AMQP_ID)) {
-      kept.putIfAbsent(
+    Map<String, Object> properties = sendersProperties(message);
+    String jmsMessageId = message.getJMSMessageID();
+    if (!properties.containsKey(MessageOrigin.AMQP_ID)) {
+      properties.putIfAbsent(
           IdempotentReceiver.MESSAGE_ID,
-          brokersId != null ? brokersId : "redriven-" + Identifiers.next());
+          jmsMessageId != null ? jmsMessageId : "redriven-" + Identifiers.next());
     }
     if (message.getJMSReplyTo() != null) {
-      kept.put(MessageOrigin.FIRST_ID, Objects.toString(MessageOrigin.nativeId(message), ""));
+      properties.put(MessageOrigin.FIRST_ID, Objects.toString(MessageOrigin.nativeId(message), ""));
     }
     if (message instanceof BytesMessage) {
       DeclaredCharset.of(message)
-          .ifPresent(charset -> kept.put(DeclaredCharset.PROPERTY, charset.name()));
+          .ifPresent(charset -> properties.put(DeclaredCharset.PROPERTY, charset.name()));
     }
     message.clearProperties();
-    for (Map.Entry<String, Object> property : kept.entrySet()) {
+    for (Map.Entry<String, Object> property : properties.entrySet()) {
       message.setObjectProperty(property.getKey(), property.getValue());
     }
   }
 
   private Map<String, Object> sendersProperties(Message message) throws JMSException {
     Map<String, Object> properties = new TreeMap<>();
-    for (Object each : Collections.list((Enumeration<?>) message.getPropertyNames())) {
-      String property = (String) each;
+    for (Object name : Collections.list((Enumeration<?>) message.getPropertyNames())) {
+      String property = (String) name;
       if (!property.isEmpty()
-          && PREFIXES_OF_BROKERS.stream().noneMatch(property::startsWith)
+          && BROKER_PROPERTY_PREFIXES.stream().noneMatch(property::startsWith)
           && !property.equals(duplicateIdProperty)) {
         properties.put(property, message.getObjectProperty(property));
       }

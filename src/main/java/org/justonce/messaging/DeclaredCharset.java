@@ -13,16 +13,17 @@ import java.util.regex.Pattern;
 /**
  * The encoding that a bytes message declares. JMS has no header for it, so each client and bridge
  * has its own property: {@code contentType}, {@code Content_HYPHEN_Type}, {@code CamelCharsetName},
- * {@code MM_MESSAGE_ENCODING}, {@code JMS_IBM_Character_Set}. They are told by how their names end.
+ * {@code MM_MESSAGE_ENCODING}, {@code JMS_IBM_Character_Set}. These properties are recognised by
+ * the ends of their names.
  */
 final class DeclaredCharset {
-  /** The one that the manual advises. It counts before all others. */
+  /** The property that the manual recommends. It takes precedence over all others. */
   static final String PROPERTY = "charset";
 
-  /** IBM's providers set it whether or not the sender did, so it counts last. It may be a CCSID. */
-  private static final String OF_IBM = "JMS_IBM_Character_Set";
+  /** IBM's providers always set this property, so it has the lowest precedence. */
+  private static final String IBM_PROPERTY = "JMS_IBM_Character_Set";
 
-  /** The CCSIDs of Unicode, which Java does not know by number. */
+  /** IBM's charset numbers (CCSIDs) for Unicode, which Java does not know. */
   private static final Map<String, String> UNICODE_CCSIDS =
       Map.of(
           "1200",
@@ -38,45 +39,50 @@ final class DeclaredCharset {
           "17584",
           "UTF-16");
 
-  private static final Pattern NAMES_A_TYPE = Pattern.compile("(?i).*content.{0,8}type");
-  private static final Pattern NAMES_A_CHARSET = Pattern.compile("(?i).*(charset(name)?|encoding)");
-  private static final Pattern PARAMETER =
+  private static final Pattern CONTENT_TYPE_PROPERTY = Pattern.compile("(?i).*content.{0,8}type");
+  private static final Pattern CHARSET_PROPERTY =
+      Pattern.compile("(?i).*(charset(name)?|encoding)");
+  private static final Pattern CHARSET_PARAMETER =
       Pattern.compile("(?i);\\s*charset\\s*=\\s*\"?([^\\s\";]+)");
 
   private DeclaredCharset() {}
 
-  /** Empty if it declares none that Java knows. */
+  /** Returns empty if the message declares no charset that Java supports. */
   static Optional<Charset> of(Message message) throws JMSException {
-    Optional<Charset> charset = named(message.getObjectProperty(PROPERTY));
-    for (String name : names(message)) {
+    Optional<Charset> charset = charsetNamed(message.getObjectProperty(PROPERTY));
+    for (String name : propertyNames(message)) {
       if (charset.isEmpty() && message.getObjectProperty(name) instanceof String value) {
         charset = declaredBy(name, value);
       }
     }
-    if (charset.isPresent() || !message.propertyExists(OF_IBM)) {
+    if (charset.isPresent() || !message.propertyExists(IBM_PROPERTY)) {
       return charset;
     }
-    String ibm = String.valueOf(message.getObjectProperty(OF_IBM));
-    return named(UNICODE_CCSIDS.getOrDefault(ibm, ibm))
-        .or(() -> named((ibm.length() < 3 ? "cp0" : "cp") + ibm));
+    String ibm = String.valueOf(message.getObjectProperty(IBM_PROPERTY));
+    return charsetNamed(UNICODE_CCSIDS.getOrDefault(ibm, ibm))
+        .or(() -> charsetNamed((ibm.length() < 3 ? "cp0" : "cp") + ibm));
   }
 
-  private static List<String> names(Message message) throws JMSException {
+  private static List<String> propertyNames(Message message) throws JMSException {
     Enumeration<?> names = message.getPropertyNames();
     return Collections.list(names).stream().map(String::valueOf).sorted().toList();
   }
 
   private static Optional<Charset> declaredBy(String property, String value) {
-    if (NAMES_A_TYPE.matcher(property).matches()) {
-      return PARAMETER.matcher(value).results().findFirst().flatMap(found -> named(found.group(1)));
+    if (CONTENT_TYPE_PROPERTY.matcher(property).matches()) {
+      return CHARSET_PARAMETER
+          .matcher(value)
+          .results()
+          .findFirst()
+          .flatMap(found -> charsetNamed(found.group(1)));
     }
-    // a number there is the encoding of integers, as in JMS_IBM_Encoding
-    return NAMES_A_CHARSET.matcher(property).matches() && !value.matches("[0-9]+")
-        ? named(value)
+    // A numeric value describes the encoding of integers, as in JMS_IBM_Encoding.
+    return CHARSET_PROPERTY.matcher(property).matches() && !value.matches("[0-9]+")
+        ? charsetNamed(value)
         : Optional.empty();
   }
 
-  private static Optional<Charset> named(Object name) {
+  private static Optional<Charset> charsetNamed(Object name) {
     try {
       return name instanceof String text
           ? Optional.of(Charset.forName(text.strip()))

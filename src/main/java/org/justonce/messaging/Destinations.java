@@ -6,26 +6,26 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * The names of queues and topic at the broker: each its own setting, after {@code
- * justonce.messages.prefix}.
+ * Resolves the names of the queues and the topic. Each name has its own setting, and is prefixed
+ * with {@code justonce.messages.prefix}.
  */
 public final class Destinations {
   private final Function<String, Optional<String>> settings;
 
-  /** By these settings. */
+  /** Uses the given function to look up settings by name. */
   public Destinations(Function<String, Optional<String>> settings) {
     this.settings = settings;
   }
 
-  /** By the settings of the application. */
+  /** Uses the application's configuration. */
   public static Destinations configured() {
     Config config = ConfigProvider.getConfig();
     return new Destinations(name -> config.getOptionalValue(name, String.class));
   }
 
   /**
-   * Of a consumer such as {@code orders}: {@code justonce.messages.orders-queue}, by default {@code
-   * justonce.orders}.
+   * Returns the queue of a consumer such as {@code orders}: {@code justonce.messages.orders-queue},
+   * by default {@code justonce.orders}.
    */
   public ConsumedQueue queue(String consumer) {
     return new ConsumedQueue(
@@ -36,15 +36,12 @@ public final class Destinations {
                 .orElse("justonce." + consumer));
   }
 
-  /** Of the events; empty when none are sent. */
+  /** Returns the topic for events; empty if no events are published. */
   public Optional<String> topic() {
     return settings.apply("justonce.outbox.topic").map(prefix()::concat);
   }
 
-  /**
-   * Where the dead letters of a queue are. A name that is made from the queue's has the prefix in
-   * that.
-   */
+  /** Returns a queue's dead-letter queue. The prefix is not repeated in a derived name. */
   public String deadLetters(ConsumedQueue queue) {
     String pattern = settings.apply("justonce.messages.dead-letter-queue").orElse("DLQ");
     return pattern.contains("{queue}") ? queue.deadLetters(pattern) : prefix() + pattern;

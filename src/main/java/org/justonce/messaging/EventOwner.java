@@ -17,14 +17,14 @@ import org.justonce.platform.Sha256;
  * Tells this application's events from those of others that share the table {@code outbox}.
  *
  * <p>An event is appended with a reservation in {@code claimed_by}: {@code @}, a hash of the topic
- * and a hash of the application's name. It belongs to an application that has either, so the topic
- * or the archive can be renamed while events wait. A relay's claim adds its token to the
- * reservation. Released tables have this column, and released relays ignore it without a {@code
- * claimed_until}.
+ * and a hash of the application's name. The event belongs to an application that matches either
+ * hash, so the topic or the archive can be renamed while events wait. A relay's claim adds its
+ * token to the reservation. Released tables have this column, and released relays ignore it without
+ * a {@code claimed_until}.
  */
 @ApplicationScoped
 class EventOwner {
-  /** Takes the place of topic and name, for applications that have one of them in common. */
+  /** An explicit owner name, for applications that share a topic or an application name. */
   static final String SETTING = "justonce.outbox.owner";
 
   private static final int HASH_LENGTH = 8;
@@ -50,7 +50,7 @@ class EventOwner {
 
   private String reservation;
 
-  /** For the container. Without it, this owner reserves nothing. */
+  /** For the container. This owner reserves nothing until {@link #configure} has run. */
   EventOwner() {}
 
   EventOwner(Optional<String> topic, Optional<String> name, Optional<String> setting) {
@@ -76,11 +76,11 @@ class EventOwner {
 
   private void identify(Optional<String> topic, Optional<String> name, Optional<String> setting) {
     if (topic.isPresent()) {
-      String ofTopic = hash("topic " + topic.get());
-      String ofName = name.map(it -> hash("name " + it)).orElse(ofTopic);
-      reservation = "@" + ofTopic + ofName;
-      patterns.add("@" + ofTopic + "%");
-      patterns.add("@" + "_".repeat(HASH_LENGTH) + ofName + "%");
+      String topicHash = hash("topic " + topic.get());
+      String nameHash = name.map(it -> hash("name " + it)).orElse(topicHash);
+      reservation = "@" + topicHash + nameHash;
+      patterns.add("@" + topicHash + "%");
+      patterns.add("@" + "_".repeat(HASH_LENGTH) + nameHash + "%");
     }
     if (setting.isPresent()) {
       reservation = "@" + hash("owner " + setting.get()).repeat(2);
@@ -93,7 +93,8 @@ class EventOwner {
   }
 
   /**
-   * For a new event. It is null without topic and setting: another application may be the relay.
+   * The reservation for a new event. It is null if neither a topic nor an owner is configured,
+   * because another application may then relay the event.
    */
   String reservation() {
     return reservation;
@@ -119,7 +120,7 @@ class EventOwner {
     return claimedBy != null && claimedBy.startsWith("@");
   }
 
-  /** What {@code claimed_by} becomes when the relay claims an event that has this value there. */
+  /** Returns the new value of {@code claimed_by} when the relay claims an event. */
   String claim(String claimedBy, String relay) {
     if (!isReserved(claimedBy)) {
       return relay;

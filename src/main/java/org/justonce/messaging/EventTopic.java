@@ -5,14 +5,14 @@ import jakarta.jms.TextMessage;
 import java.util.Map;
 
 /**
- * Where events go, and how they look there.
+ * The topic to which events are published, and the format of their messages.
  *
  * @param name of the topic
- * @param duplicateIdProperty in which the broker looks for what it has taken before
+ * @param duplicateIdProperty the message property by which the broker detects duplicates
  */
 public record EventTopic(String name, String duplicateIdProperty) {
 
-  /** Writes the event into an empty message, and returns that. */
+  /** Writes the event into an empty message, and returns the message. */
   public TextMessage fill(TextMessage message, WaitingEvent event) throws JMSException {
     message.setText(event.payload());
     for (Map.Entry<String, String> property : properties(event).entrySet()) {

@@ -3,7 +3,7 @@ package org.justonce.messaging;
 import java.util.List;
 
 /**
- * A way on which a broker takes many events at once. For one thread.
+ * A channel that sends batches of events to a broker. Not thread-safe.
  *
  * @deprecated events are sent by a {@link TransactedSender}
  */
@@ -18,12 +18,12 @@ public interface EventWire extends AutoCloseable {
    *
    * @param events of different streams
    * @param deadline by {@link System#nanoTime()}
-   * @return those that the broker has stored in time, or had before; others may have arrived too
-   * @throws RuntimeException when the broker fails; any of them may have arrived
+   * @return the events that the broker confirmed in time; others may have arrived too
+   * @throws RuntimeException when the broker fails; any of the events may have arrived
    */
   List<WaitingEvent> send(List<WaitingEvent> events, long deadline) throws InterruptedException;
 
-  /** Gives back the connection, if there is one. */
+  /** Releases the connection, if there is one. */
   @Override
   default void close() {}
 }

@@ -7,46 +7,48 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Why an attempt has failed, in the words of the database where it has said any.
+ * The cause of a failed delivery attempt, with the database's error message if there is one.
  *
- * @param kind equal for the failures that one log line stands for
+ * @param kind a grouping key: failures of the same kind are logged once
  * @param text one line, without the details that may quote a row
  * @param isMissingPrivilege whether the database user may not use a table
  */
 record FailureCause(String kind, String text, boolean isMissingPrivilege) {
 
-  /** SQLStates of PostgreSQL, of Derby for a table and a column, and of H2. */
-  private static final Set<String> DENIED = Set.of("42501", "42500", "42502", "90096");
+  /** The "permission denied" states of PostgreSQL, Derby (table and column) and H2. */
+  private static final Set<String> DENIED_STATES = Set.of("42501", "42500", "42502", "90096");
 
-  /** MariaDB and MySQL, for a table and a column; their SQLState is that of a syntax error. */
+  /** The "permission denied" codes of MariaDB and MySQL, whose SQLState means a syntax error. */
   private static final Set<Integer> DENIED_CODES = Set.of(1142, 1143);
 
-  /** By the innermost exception with a SQLState, else by the innermost of all. */
+  /** Describes the innermost exception that has a SQLState, or else the root cause. */
   static FailureCause of(Throwable failure) {
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     Throwable innermost = failure;
-    SQLException stated = null;
-    for (Throwable t = failure; t != null && seen.add(t); t = behind(t)) {
+    SQLException sqlFailure = null;
+    for (Throwable t = failure; t != null && seen.add(t); t = nextCause(t)) {
       innermost = t;
       if (t instanceof SQLException e && e.getSQLState() != null) {
-        stated = e;
+        sqlFailure = e;
       }
     }
-    if (stated == null) {
+    if (sqlFailure == null) {
       return new FailureCause(
           innermost.getClass().getName(), firstLine(innermost.toString()), false);
     }
-    String state = stated.getSQLState();
-    String text = firstLine(stated.getMessage()) + " (SQLState " + state + ")";
-    boolean denied = DENIED.contains(state) || DENIED_CODES.contains(stated.getErrorCode());
-    // Class 42 names a table; other texts differ by port or process. A policy rejects one row only.
+    String state = sqlFailure.getSQLState();
+    String text = firstLine(sqlFailure.getMessage()) + " (SQLState " + state + ")";
+    boolean denied =
+        DENIED_STATES.contains(state) || DENIED_CODES.contains(sqlFailure.getErrorCode());
+    // Class 42 is grouped by its text, which names the table; other texts vary by port or process.
+    // A row-level security policy rejects only one row, so it is not a missing privilege.
     return new FailureCause(
         state.startsWith("42") ? text : state,
         text,
         denied && !text.contains("row-level security"));
   }
 
-  private static Throwable behind(Throwable failure) {
+  private static Throwable nextCause(Throwable failure) {
     return failure instanceof SQLException e && e.getNextException() != null
         ? e.getNextException()
         : failure.getCause();

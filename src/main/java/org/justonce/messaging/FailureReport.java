@@ -12,22 +12,22 @@ record FailureReport(MessageFailures failures, Outcomes outcomes) {
 
   DeliveryFailedException report(
       String consumer, Message message, int deliveryCount, Exception failure) {
-    MessageIdentity failed = IdempotentReceiver.identity(message);
-    CallContext.current().message(failed.name());
-    note(consumer, failed, deliveryCount, failure);
+    MessageIdentity identity = IdempotentReceiver.identity(message);
+    CallContext.current().message(identity.name());
+    store(consumer, identity, deliveryCount, failure);
     if (!(failure instanceof MessageIdReusedException)) {
       outcomes.count(MessageOutcome.FAILED);
     }
-    DeliveryFailedException told =
+    DeliveryFailedException exception =
         new DeliveryFailedException(
             consumer,
-            failed.name(),
+            identity.name(),
             deliveryCount,
             innermostCause(failure).getClass().getSimpleName(),
             failure);
-    // other reasons may quote the sender
+    // Only our own reasons are logged, because others may quote the message's content.
     LOG.warn(
-        told.getMessage()
+        exception.getMessage()
             + IdempotentReceiver.faultOf(message)
                 .filter(fault -> failure instanceof UnusableMessageException)
                 .or(
@@ -36,11 +36,11 @@ record FailureReport(MessageFailures failures, Outcomes outcomes) {
                             .filter(CommittingTransaction.ROLLED_BACK::equals))
                 .map(": "::concat)
                 .orElse(""));
-    LOG.trace(told.getMessage(), failure);
-    return told;
+    LOG.trace(exception.getMessage(), failure);
+    return exception;
   }
 
-  private void note(
+  private void store(
       String consumer, MessageIdentity message, int deliveryCount, Exception failure) {
     try {
       failures.note(consumer, message, deliveryCount, reason(failure));
@@ -54,7 +54,6 @@ record FailureReport(MessageFailures failures, Outcomes outcomes) {
     return Optional.ofNullable(innermost.getMessage()).orElse(innermost.getClass().getSimpleName());
   }
 
-  /** It says most. */
   private static Throwable innermostCause(Throwable failure) {
     Throwable innermost = failure;
     while (innermost.getCause() != null && innermost.getCause() != innermost) {

@@ -3,7 +3,7 @@ package org.justonce.messaging;
 import java.util.Optional;
 
 /**
- * The broker behind {@code jms/justonce}, where that may run in this JVM.
+ * The broker behind {@code jms/justonce}, which may run in this JVM.
  *
  * @deprecated events reach every broker by a {@link TransactedSender}
  */
@@ -11,8 +11,8 @@ import java.util.Optional;
 public interface LocalBroker {
 
   /**
-   * The way to a topic that needs no connection, and lasts as long as the application; empty when
-   * the broker runs elsewhere.
+   * Returns a channel to the topic that needs no connection, and lasts as long as the application;
+   * empty when the broker runs elsewhere.
    */
   Optional<EventWire> wireTo(EventTopic topic);
 }

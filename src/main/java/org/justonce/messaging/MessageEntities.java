@@ -8,8 +8,8 @@ import java.util.List;
 import org.justonce.platform.LayersUnit;
 
 /**
- * Tells which entities of this layer the application's persistence unit has. An application that
- * has none uses no messages, and nothing looks for their tables.
+ * Tells which messaging entities the application's persistence unit has. An application that has
+ * none uses no messages, and nothing looks for their tables.
  *
  * <p>Transaction: required. A provider that has not started yet may need the database.
  */
@@ -22,12 +22,12 @@ public class MessageEntities {
 
   @Inject @LayersUnit private EntityManager entityManager;
 
-  /** Whether the unit has any of them. */
+  /** Whether the persistence unit has any messaging entity. */
   public boolean areInUse() {
     return missing().size() < ALL.size();
   }
 
-  /** The class names of those that the unit lacks. */
+  /** Returns the class names of the messaging entities that the persistence unit lacks. */
   public List<String> missing() {
     List<Class<?>> known =
         entityManager.getMetamodel().getEntities().stream()

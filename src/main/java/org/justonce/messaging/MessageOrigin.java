@@ -5,18 +5,18 @@ import jakarta.jms.Message;
 import java.util.List;
 
 /**
- * Who has sent a message, and under which id.
+ * The sender of a message and the id that the sender gave it.
  *
- * @param sender as the broker has stamped it in the property {@code justonceSender}; null for none
- * @param id as its sender has given it; null for none
- * @param correlationId the same as a reply must carry it
+ * @param sender the property {@code justonceSender}, which the broker sets; null for none
+ * @param id the sender's id for the message; null for none
+ * @param correlationId the same id in the form that a reply must carry
  */
 public record MessageOrigin(String sender, String id, String correlationId) {
 
-  /** Where Artemis keeps the {@code message-id} of AMQP, with its type in front. */
+  /** The property in which Artemis keeps AMQP's {@code message-id}, prefixed with its type. */
   static final String AMQP_ID = "NATIVE_MESSAGE_ID";
 
-  /** Where a redriven request keeps its first {@code JMSMessageID}. */
+  /** The property in which a redriven request keeps its first {@code JMSMessageID}. */
   static final String FIRST_ID = "justonceFirstMessageId";
 
   /**
@@ -25,21 +25,21 @@ public record MessageOrigin(String sender, String id, String correlationId) {
    */
   public static MessageOrigin of(Message message) throws JMSException {
     String sender = message.getStringProperty("justonceSender");
-    String own = message.getStringProperty(IdempotentReceiver.MESSAGE_ID);
-    String amqp = message.getStringProperty(AMQP_ID);
-    if (own == null && amqp != null) {
-      // a UUID is in inboxes as its JMSMessageID
+    String explicitId = message.getStringProperty(IdempotentReceiver.MESSAGE_ID);
+    String amqpId = message.getStringProperty(AMQP_ID);
+    if (explicitId == null && amqpId != null) {
+      // Existing inbox entries have an AMQP UUID in the form of its JMSMessageID.
       return new MessageOrigin(
-          sender, amqp.replaceFirst("^ID:AMQP_NO_PREFIX:|(?<=^ID:)AMQP_UUID:", ""), amqp);
+          sender, amqpId.replaceFirst("^ID:AMQP_NO_PREFIX:|(?<=^ID:)AMQP_UUID:", ""), amqpId);
     }
-    String id = own != null ? own : message.getJMSMessageID();
+    String id = explicitId != null ? explicitId : message.getJMSMessageID();
     return new MessageOrigin(sender, id, id);
   }
 
   /**
-   * The id by which its sender's client knows it, whatever the property {@link
-   * IdempotentReceiver#MESSAGE_ID} says: AMQP's, else the {@code JMSMessageID} that it had before
-   * any redrive. Null for none.
+   * Returns the id by which the sender's client library knows the message, whatever the property
+   * {@link IdempotentReceiver#MESSAGE_ID} says: AMQP's, else the {@code JMSMessageID} that it had
+   * before any redrive. Null for none.
    */
   public static String nativeId(Message message) throws JMSException {
     for (String property : List.of(AMQP_ID, FIRST_ID)) {
@@ -47,11 +47,11 @@ public record MessageOrigin(String sender, String id, String correlationId) {
         return message.getStringProperty(property);
       }
     }
-    // Artemis makes one up for an AMQP message without an id
+    // Artemis generates a JMSMessageID for an AMQP message that has no id.
     return message.propertyExists("JMS_AMQP_ORIGINAL_ENCODING") ? null : message.getJMSMessageID();
   }
 
-  /** Its id in the inbox, where those of different senders differ; null for none. */
+  /** The message's id in the inbox, prefixed with the sender if there is one; null for none. */
   String inboxId() {
     return sender == null || id == null || id.isBlank()
         ? id

@@ -13,23 +13,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The text of a message, whichever way its sender has put it in. */
+/** Reads the body of a text message or a bytes message as a string. */
 final class MessageText {
-  /** Of a text of the permitted length, in UTF-8. */
-  private static final long MOST_BYTES = 4L << 20;
+  /** The largest UTF-8 size of a text of the permitted length. */
+  private static final long MAX_BYTES = 4L << 20;
 
   private static final String NO_TEXT = "The message is not a text message.";
   private static final String BYTE_ORDER_MARK = "\ufeff";
 
-  /** The mark of UTF-32LE begins with that of UTF-16LE. */
-  private static final List<Charset> WITH_A_MARK =
+  /** The order matters: the byte order mark of UTF-32LE begins with that of UTF-16LE. */
+  private static final List<Charset> BOM_CHARSETS =
       Stream.of("UTF-8", "UTF-32LE", "UTF-32BE", "UTF-16LE", "UTF-16BE")
           .map(Charset::forName)
           .toList();
 
   private MessageText() {}
 
-  /** Empty for a message that has none. */
+  /** Returns empty if the message has no readable text. */
   static Optional<String> of(Message message) throws JMSException {
     try {
       return Optional.of(read(message));
@@ -38,35 +38,35 @@ final class MessageText {
     }
   }
 
-  /** Throws an {@link UnusableMessageException} that says why there is none. */
+  /** Returns the text, or throws an {@link UnusableMessageException} with the reason. */
   static String read(Message message) throws JMSException {
     if (message instanceof BytesMessage bytes && bytes.getBodyLength() > 0) {
-      return decoded(bytes);
+      return decode(bytes);
     }
-    String text = message instanceof TextMessage given ? given.getText() : null;
+    String text = message instanceof TextMessage textMessage ? textMessage.getText() : null;
     if (text == null) {
       throw new UnusableMessageException(NO_TEXT);
     }
     return text;
   }
 
-  private static String decoded(BytesMessage message) throws JMSException {
-    if (message.getBodyLength() > MOST_BYTES) {
-      throw new UnusableMessageException("The message has more than " + MOST_BYTES + " bytes.");
+  private static String decode(BytesMessage message) throws JMSException {
+    if (message.getBodyLength() > MAX_BYTES) {
+      throw new UnusableMessageException("The message has more than " + MAX_BYTES + " bytes.");
     }
     byte[] bytes = new byte[(int) message.getBodyLength()];
     message.reset();
     message.readBytes(bytes);
     message.reset();
-    Optional<Charset> declared = marked(bytes);
+    Optional<Charset> declared = charsetFromBom(bytes);
     if (declared.isEmpty()) {
       declared = DeclaredCharset.of(message);
     }
-    // providers stamp such a charset on whatever bytes they get, and its text is hardly ever valid
-    // UTF-8 unless it is ASCII
+    // UTF-8 is tried before a single-byte charset, which JMS providers declare for any bytes. Real
+    // single-byte text is hardly ever valid UTF-8 unless it is ASCII.
     Optional<String> utf8 =
         declared.isEmpty() || isSingleByte(declared.get())
-            ? decoded(bytes, StandardCharsets.UTF_8)
+            ? decode(bytes, StandardCharsets.UTF_8)
             : Optional.empty();
     if (utf8.isPresent()) {
       return utf8.get();
@@ -76,7 +76,7 @@ final class MessageText {
             () ->
                 new UnusableMessageException(
                     "The message is not a text message, and its bytes are not UTF-8. Declare their encoding in the property charset, by a name such as ISO-8859-1."));
-    return decoded(bytes, charset)
+    return decode(bytes, charset)
         .orElseThrow(
             () ->
                 new UnusableMessageException(
@@ -85,8 +85,8 @@ final class MessageText {
                         + ", which it declares."));
   }
 
-  private static Optional<Charset> marked(byte[] bytes) {
-    return WITH_A_MARK.stream()
+  private static Optional<Charset> charsetFromBom(byte[] bytes) {
+    return BOM_CHARSETS.stream()
         .filter(
             charset -> {
               byte[] mark = BYTE_ORDER_MARK.getBytes(charset);
@@ -100,10 +100,10 @@ final class MessageText {
     return charset.canEncode() && charset.newEncoder().maxBytesPerChar() == 1;
   }
 
-  private static Optional<String> decoded(byte[] bytes, Charset charset) {
+  private static Optional<String> decode(byte[] bytes, Charset charset) {
     try {
       String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      // the inbox has the hashes of UTF-8 texts with their marks
+      // UTF-8 keeps its byte order mark, because existing inbox hashes include the mark.
       boolean dropsMark =
           text.startsWith(BYTE_ORDER_MARK) && !charset.equals(StandardCharsets.UTF_8);
       return Optional.of(dropsMark ? text.substring(1) : text).filter(read -> read.indexOf(0) < 0);

@@ -5,7 +5,8 @@ import jakarta.jms.Message;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Id and text of a message, as the inbox can keep them. Throws {@link UnusableMessageException}.
+ * Reads the id and text of a message, and throws {@link UnusableMessageException} if the inbox
+ * cannot store them.
  */
 final class MessageValidator {
 
@@ -35,7 +36,7 @@ final class MessageValidator {
     return text;
   }
 
-  /** What cannot be read is none: a trace is no reason to fail. */
+  /** Returns null for an unreadable property, because tracing must not fail a delivery. */
   static String traceField(Message message, String name) {
     try {
       return message.getStringProperty(name);

@@ -5,47 +5,52 @@ import java.time.Instant;
 import org.justonce.platform.Identifiers;
 
 /**
- * Where a relay's look at the outbox begins. Most events wait for a moment only, so most looks
- * begin at ids that are a minute old; now and then one begins at the first. An id may be older than
- * its event, so the looks also go back to what this node has appended.
+ * Chooses the time-ordered event id at which a relay's scan of the outbox starts. Most events are
+ * sent at once, so most scans cover only the last minute; a full scan runs periodically. An id may
+ * be older than its event, so scans also reach back to the events that this node has appended.
  *
- * <p>While any transaction of the database is open for long, whatever was sent since stays in the
- * index as waiting, and a look from the first id walks over all of it.
+ * <p>Full scans can be slow: while any long transaction is open, the events sent since it began
+ * stay in the index of waiting events, and a full scan reads them all.
  */
 final class OutboxScanCursor {
 
   private static final Duration RECENT = Duration.ofMinutes(1);
 
-  private static final Duration FROM_THE_FIRST = Duration.ofSeconds(10);
+  private static final Duration FULL_SCAN_INTERVAL = Duration.ofSeconds(10);
 
-  /** Of a UUID, up to the dash before its version. */
+  /** The length of a UUID's timestamp prefix, including the dash before its version. */
   private static final int TIME_LENGTH = 14;
 
-  private volatile boolean isFromTheFirst = true;
-  private long lastFromTheFirst;
-  private String appended;
+  private volatile boolean isFullScanDue = true;
+  private long lastFullScanNanos;
+  private String oldestAppendedId;
 
-  /** The next look begins at the first id: something that waits may be old. */
+  /** Makes the next scan a full one, because an old event may be waiting. */
   void fromTheFirst() {
-    isFromTheFirst = true;
+    isFullScanDue = true;
   }
 
-  /** The looks include this event and the others of its time, until one begins at the first id. */
+  /** Extends scans back to this event's timestamp, until the next full scan. */
   void include(String eventId) {
-    String time = eventId.substring(0, TIME_LENGTH) + "0000-0000-000000000000";
-    appended = appended == null || time.compareTo(appended) < 0 ? time : appended;
+    String lowerBound = eventId.substring(0, TIME_LENGTH) + "0000-0000-000000000000";
+    oldestAppendedId =
+        oldestAppendedId == null || lowerBound.compareTo(oldestAppendedId) < 0
+            ? lowerBound
+            : oldestAppendedId;
   }
 
-  /** The id behind which a look begins that is made now. */
+  /** Returns the id after which the next scan starts. */
   String next() {
     long now = System.nanoTime();
-    if (isFromTheFirst || now - lastFromTheFirst >= FROM_THE_FIRST.toNanos()) {
-      isFromTheFirst = false;
-      lastFromTheFirst = now;
-      appended = null;
+    if (isFullScanDue || now - lastFullScanNanos >= FULL_SCAN_INTERVAL.toNanos()) {
+      isFullScanDue = false;
+      lastFullScanNanos = now;
+      oldestAppendedId = null;
       return OutboxClaims.START;
     }
     String recent = Identifiers.before(Instant.now().minus(RECENT));
-    return appended != null && appended.compareTo(recent) < 0 ? appended : recent;
+    return oldestAppendedId != null && oldestAppendedId.compareTo(recent) < 0
+        ? oldestAppendedId
+        : recent;
   }
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * A persistent text message that is to be sent.
  *
- * @param duplicateId the same whenever it is sent again
+ * @param duplicateId the id for the broker's duplicate detection, the same in every attempt
  * @param correlationId null for none
  * @param correlationBytes a correlation id of bytes, in place of the string; null for none
  * @param timeToLive zero for a message that never expires
@@ -21,7 +21,7 @@ public record OutgoingMessage(
     String body,
     ByteBuffer correlationBytes,
     Duration timeToLive) {
-  /** One that never expires, and has no correlation id of bytes. */
+  /** Creates a message that never expires and has no binary correlation id. */
   public OutgoingMessage(
       String destination,
       boolean isTopic,

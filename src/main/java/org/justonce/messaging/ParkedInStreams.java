@@ -9,9 +9,9 @@ import java.util.Map;
 import org.justonce.platform.Database;
 
 /**
- * Where streams end for a relay, because an operator has parked one of their events.
+ * Cuts each stream of outbox events off at the first event that an operator has parked.
  *
- * <p>Transaction: the one in which their heads were claimed.
+ * <p>Transaction: the one in which the relay claimed the first event of each stream.
  */
 final class ParkedInStreams {
 
@@ -23,7 +23,7 @@ final class ParkedInStreams {
     this.database = database;
   }
 
-  /** The streams without their first parked event and what follows it. */
+  /** Returns the events of each stream that precede its first parked event. */
   List<List<WaitingEvent>> upToParked(List<List<WaitingEvent>> streams) {
     if (streams.isEmpty()) {
       return streams;

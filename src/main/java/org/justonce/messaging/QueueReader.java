@@ -2,13 +2,13 @@ package org.justonce.messaging;
 
 import jakarta.jms.Message;
 
-/** What the application does with the messages of one queue, whoever hands them over. */
+/** Handles the messages of one queue, whether a listener or a polling consumer receives them. */
 public interface QueueReader {
-  /** Where its messages come from. */
+  /** Returns the queue whose messages this reader handles. */
   ConsumedQueue queue();
 
   /**
-   * Takes a message, as {@link IdempotentReceiver} does. The broker may forget it when this
+   * Processes a message, as {@link IdempotentReceiver} does. The broker may forget it when this
    * returns, and must deliver it again when this throws.
    *
    * <p>Transaction: none may be active.

@@ -7,21 +7,21 @@ import javax.naming.NamingException;
 /** The connection factory that the application refers to as {@code jms/justonce}. */
 final class ReferencedBroker {
 
-  private static final String OF_MODULE = "java:comp/env/jms/justonce";
+  private static final String MODULE_JNDI_NAME = "java:comp/env/jms/justonce";
 
   /** In an EAR the relay belongs to no module. */
-  private static final String OF_APPLICATION = "java:app/env/jms/justonce";
+  private static final String APPLICATION_JNDI_NAME = "java:app/env/jms/justonce";
 
-  static final String NAMES = OF_MODULE + ", or in an EAR " + OF_APPLICATION;
+  static final String NAMES = MODULE_JNDI_NAME + ", or in an EAR " + APPLICATION_JNDI_NAME;
 
   private ReferencedBroker() {}
 
   static ConnectionFactory lookUp() throws NamingException {
     try {
-      return InitialContext.doLookup(OF_MODULE);
+      return InitialContext.doLookup(MODULE_JNDI_NAME);
     } catch (NamingException notInTheModule) {
       try {
-        return InitialContext.doLookup(OF_APPLICATION);
+        return InitialContext.doLookup(APPLICATION_JNDI_NAME);
       } catch (NamingException e) {
         notInTheModule.addSuppressed(e);
         throw notInTheModule;

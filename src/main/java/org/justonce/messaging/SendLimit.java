@@ -8,18 +8,18 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends a send that waits for room at the broker. Artemis lets a sender wait without end while the
- * disk or the address is full, and none of its timeouts counts for that; an interrupt does.
+ * Puts a time limit on a JMS send by interrupting the thread. Artemis blocks a sender indefinitely
+ * while its disk or the address is full, and none of its own timeouts applies.
  */
 public final class SendLimit {
 
   private final Thread sender = Thread.currentThread();
   private boolean hasEnded;
-  private boolean isOver;
+  private boolean hasTimedOut;
 
   private SendLimit() {}
 
-  /** What is sent. */
+  /** A send that may block. */
   public interface Send {
     void run() throws JMSException;
   }
@@ -28,43 +28,43 @@ public final class SendLimit {
    * Sends on the calling thread.
    *
    * @param limit after which the send is interrupted
-   * @throws ResourceAllocationRuntimeException when it was interrupted by that. Whether the broker
-   *     has the message is then unknown, unless the caller rolls back
+   * @throws ResourceAllocationRuntimeException when the limit was exceeded. Whether the broker has
+   *     the message is then unknown, unless the caller rolls back
    */
   public static void run(Duration limit, ScheduledExecutorService timer, Send send)
       throws JMSException {
-    SendLimit wait = new SendLimit();
-    Future<?> alarm = timer.schedule(wait::interrupt, limit.toMillis(), TimeUnit.MILLISECONDS);
+    SendLimit sendLimit = new SendLimit();
+    Future<?> alarm = timer.schedule(sendLimit::interrupt, limit.toMillis(), TimeUnit.MILLISECONDS);
     try {
       send.run();
     } catch (JMSException | RuntimeException e) {
-      if (wait.end()) {
+      if (sendLimit.end()) {
         throw new ResourceAllocationRuntimeException("The broker had no room in time", null, e);
       }
       throw e;
     } finally {
-      wait.end();
+      sendLimit.end();
       alarm.cancel(false);
     }
   }
 
   private synchronized void interrupt() {
     if (!hasEnded) {
-      isOver = true;
+      hasTimedOut = true;
       sender.interrupt();
     }
   }
 
   /**
-   * From now on there is no interrupt, and none is left on the thread.
+   * Prevents a later interrupt, and clears the thread's interrupt flag if the timer set it.
    *
-   * @return whether there was one
+   * @return whether the send timed out
    */
   private synchronized boolean end() {
-    if (!hasEnded && isOver) {
+    if (!hasEnded && hasTimedOut) {
       Thread.interrupted();
     }
     hasEnded = true;
-    return isOver;
+    return hasTimedOut;
   }
 }

@@ -20,14 +20,11 @@ import java.util.concurrent.TimeoutException;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Log;
 
-/**
- * A session that sends messages in local transactions, where its factory gives them. For one
- * thread.
- */
+/** A JMS session that sends in local transactions, if its factory allows. Not thread-safe. */
 final class SendingSession {
 
   private static final Log LOG = Log.of(SendingSession.class);
-  private static final long LONGEST_CONFIRMATION_SECONDS = 10;
+  private static final long CONFIRMATION_TIMEOUT_SECONDS = 10;
 
   private final Session session;
   private final MessageProducer producer;
@@ -36,13 +33,13 @@ final class SendingSession {
   private final boolean isArtemis;
   private final Map<String, Destination> destinations = new HashMap<>();
 
-  /** It is closed with the connection. */
+  /** Opens a session that is closed with the connection. */
   SendingSession(Connection connection, String duplicateIdProperty) throws JMSException {
     this.session = connection.createSession(true, Session.AUTO_ACKNOWLEDGE);
     this.duplicateIdProperty = duplicateIdProperty;
     this.isTransacted = session.getTransacted();
     this.isArtemis = session.getClass().getName().contains(".artemis.");
-    // a pooled session may hold what its last user could not roll back
+    // A pooled session may still hold messages that its last user could not roll back.
     rollback();
     this.producer = session.createProducer(null);
   }
@@ -51,7 +48,7 @@ final class SendingSession {
     return isTransacted;
   }
 
-  /** Returns when the broker has stored all. After a failure the caller rolls back. */
+  /** Returns once the broker has stored all messages. After a failure the caller rolls back. */
   void commit(List<OutgoingMessage> messages) throws JMSException {
     Optional<Exception> rejection = send(messages);
     if (rejection.isPresent()) {
@@ -62,21 +59,24 @@ final class SendingSession {
     }
   }
 
-  /** Returns the first rejection, when all are confirmed or rejected. */
+  /** Waits until each message is confirmed or rejected, and returns the first rejection. */
   private Optional<Exception> send(List<OutgoingMessage> messages) throws JMSException {
     List<Confirmation> confirmations = new ArrayList<>();
-    for (OutgoingMessage one : messages) {
-      producer.setTimeToLive(one.timeToLive().toMillis());
+    for (OutgoingMessage outgoing : messages) {
+      producer.setTimeToLive(outgoing.timeToLive().toMillis());
       if (isTransacted && isArtemis) {
         Confirmation confirmation = new Confirmation();
         confirmations.add(confirmation);
-        producer.send(destination(one.destination(), one.isTopic()), message(one), confirmation);
+        producer.send(
+            destination(outgoing.destination(), outgoing.isTopic()),
+            message(outgoing),
+            confirmation);
       } else {
-        producer.send(destination(one.destination(), one.isTopic()), message(one));
+        producer.send(destination(outgoing.destination(), outgoing.isTopic()), message(outgoing));
       }
     }
     List<Exception> rejections =
-        confirmations.stream().flatMap(one -> one.await().stream()).toList();
+        confirmations.stream().flatMap(outgoing -> outgoing.await().stream()).toList();
     if (!rejections.isEmpty()) {
       try {
         session.rollback();
@@ -95,9 +95,9 @@ final class SendingSession {
   }
 
   /**
-   * Returns when the broker, and a backup to which it replicates, have what it took before. Artemis
-   * writes both journals in order, and responds to a rollback when that is written. Nobody gets the
-   * message.
+   * Waits until the broker and its replicating backup have stored all earlier messages. It sends a
+   * dummy message and rolls it back: Artemis writes both journals in order, and confirms a rollback
+   * only once it is written.
    */
   void awaitJournal(String name, boolean isTopic) throws JMSException {
     destination(name, isTopic);
@@ -107,7 +107,7 @@ final class SendingSession {
     }
   }
 
-  /** Asks the broker for it, the first time. */
+  /** Looks the destination up at the broker, and caches it. */
   Destination destination(String name, boolean isTopic) throws JMSException {
     String key = isTopic + name;
     if (!destinations.containsKey(key)) {
@@ -128,16 +128,14 @@ final class SendingSession {
     for (Map.Entry<String, ?> property : outgoing.properties().entrySet()) {
       message.setObjectProperty(property.getKey(), property.getValue());
     }
-    // outside a transaction Artemis confirms a repeat whose original it can still lose
+    // Outside a transaction, Artemis confirms a duplicate whose original it can still lose.
     if (isTransacted || !isArtemis) {
       message.setStringProperty(duplicateIdProperty, outgoing.duplicateId());
     }
     return message;
   }
 
-  /**
-   * When a plugin of Artemis rejects a message, only this tells: the commit succeeds without it.
-   */
+  /** Detects that an Artemis plugin rejected a message, which does not fail the commit. */
   private static final class Confirmation implements CompletionListener {
     private final CompletableFuture<Optional<Exception>> result = new CompletableFuture<>();
 
@@ -153,7 +151,7 @@ final class SendingSession {
 
     Optional<Exception> await() {
       try {
-        return result.get(LONGEST_CONFIRMATION_SECONDS, TimeUnit.SECONDS);
+        return result.get(CONFIRMATION_TIMEOUT_SECONDS, TimeUnit.SECONDS);
       } catch (ExecutionException | TimeoutException e) {
         throw new JMSRuntimeException("The broker did not confirm a message in time", null, e);
       } catch (InterruptedException e) {

@@ -35,7 +35,7 @@ public final class TransactedSender {
   private final String duplicateIdProperty;
   private final boolean needsTransactions;
 
-  /** Unless it needs transactions, it sends one by one on a factory that gives none. */
+  /** If transactions are neither needed nor available, messages are sent one by one. */
   TransactedSender(
       ConnectionFactory broker, String duplicateIdProperty, boolean needsTransactions) {
     this.broker = broker;
@@ -44,8 +44,8 @@ public final class TransactedSender {
   }
 
   /**
-   * On the factory that {@code justonce.outbox.transacted-factory} names, else on {@code
-   * jms/justonce}.
+   * Creates a sender on the factory that {@code justonce.outbox.transacted-factory} names, else on
+   * {@code jms/justonce}.
    *
    * @throws IllegalStateException when the server has no such factory
    */
@@ -79,18 +79,17 @@ public final class TransactedSender {
   }
 
   /**
-   * What has become of some streams.
+   * The outcome of sending streams, which are lists of items that must arrive in order.
    *
-   * @param sent what the broker has stored
-   * @param rejected what it did not take though it responds; what follows in the same streams was
-   *     not sent
+   * @param sent the items that the broker has stored
+   * @param rejected the items that the broker rejected; later items of their streams were not sent
    * @param left the first unsent item of each other stream
    * @param failure why the broker cannot be reached, or cannot write
    */
   public record Result<T>(
       List<T> sent, List<Rejection<T>> rejected, List<T> left, Optional<RuntimeException> failure) {
 
-    /** Why not all was sent, if so. */
+    /** Returns the reason why some items were not sent. */
     public RuntimeException cause() {
       return rejected.stream()
           .map(Rejection::reason)
@@ -101,17 +100,17 @@ public final class TransactedSender {
     }
   }
 
-  /** An item that the broker does not take. */
+  /** An item that the broker has rejected. */
   public record Rejection<T>(T item, RuntimeException reason) {}
 
   /**
-   * Sends the items of each stream in their order. It waits without end while a destination is
+   * Sends the items of each stream in their order. It waits indefinitely while a destination is
    * full, unless it is interrupted.
    *
    * @param deadline by {@link System#nanoTime()}, after which no transaction is begun
    */
-  <T> Result<T> send(List<List<T>> streams, Function<T, OutgoingMessage> message, long deadline) {
-    Batch<T> batch = new Batch<>(streams, message, deadline);
+  <T> Result<T> send(List<List<T>> streams, Function<T, OutgoingMessage> toMessage, long deadline) {
+    Batch<T> batch = new Batch<>(streams, toMessage, deadline);
     if (streams.isEmpty()) {
       return batch.result(null);
     }
@@ -128,11 +127,11 @@ public final class TransactedSender {
       Duration limit,
       ScheduledExecutorService timer,
       List<T> stream,
-      Function<T, OutgoingMessage> message) {
+      Function<T, OutgoingMessage> toMessage) {
     long deadline = System.nanoTime() + limit.toNanos();
     AtomicReference<Result<T>> result = new AtomicReference<>();
     try {
-      SendLimit.run(limit, timer, () -> result.set(send(List.of(stream), message, deadline)));
+      SendLimit.run(limit, timer, () -> result.set(send(List.of(stream), toMessage, deadline)));
     } catch (JMSException e) {
       throw BrokerSession.unchecked(e);
     }
@@ -140,7 +139,7 @@ public final class TransactedSender {
   }
 
   /**
-   * Asks the broker for a topic, since a pooled connection says nothing of the broker behind it.
+   * Checks that the broker responds by looking up a topic; a pooled connection proves nothing.
    *
    * @param mustWrite whether a broker whose disk stalls counts as not responding
    * @throws jakarta.jms.JMSRuntimeException when it does not respond
@@ -175,18 +174,18 @@ public final class TransactedSender {
     private final List<Deque<T>> unsent = new ArrayList<>();
     private final List<T> sent = new ArrayList<>();
     private final List<Rejection<T>> rejected = new ArrayList<>();
-    private final Function<T, OutgoingMessage> message;
+    private final Function<T, OutgoingMessage> toMessage;
     private final long deadline;
 
-    Batch(List<List<T>> streams, Function<T, OutgoingMessage> message, long deadline) {
+    Batch(List<List<T>> streams, Function<T, OutgoingMessage> toMessage, long deadline) {
       streams.forEach(stream -> unsent.add(new ArrayDeque<>(stream)));
-      this.message = message;
+      this.toMessage = toMessage;
       this.deadline = deadline;
     }
 
     /**
-     * One duplicate or rejected item fails the whole batch; then each gets a transaction of its
-     * own.
+     * Tries one transaction for all items. A single duplicate or rejection fails it, and each item
+     * is then sent in its own transaction.
      */
     void send(SendingSession session) throws JMSException {
       List<T> all = unsent.stream().flatMap(Deque::stream).toList();
@@ -210,18 +209,18 @@ public final class TransactedSender {
           stream.clear();
           return;
         }
-        // "duplicate" speaks of the primary's disk, and not yet of its replica
-        OutgoingMessage known = message.apply(item);
-        session.awaitJournal(known.destination(), known.isTopic());
+        // A duplicate is on the primary broker's disk, but may not be on its replica yet.
+        OutgoingMessage duplicate = toMessage.apply(item);
+        session.awaitJournal(duplicate.destination(), duplicate.isTopic());
       }
       sent.add(stream.remove());
     }
 
-    /** Returns why it failed. A broker that cannot roll back either is away, and that is thrown. */
+    /** Returns the failure, if any. Throws if the rollback fails too: the broker is down. */
     private Optional<RuntimeException> commit(SendingSession session, List<T> items)
         throws JMSException {
       try {
-        session.commit(items.stream().map(message).toList());
+        session.commit(items.stream().map(toMessage).toList());
         return Optional.empty();
       } catch (JMSException | RuntimeException e) {
         session.rollback();

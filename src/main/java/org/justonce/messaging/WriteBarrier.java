@@ -3,9 +3,9 @@ package org.justonce.messaging;
 import java.util.Optional;
 
 /**
- * Waits until Artemis has on its disk what it has taken for a topic.
+ * Waits until Artemis has written to disk all messages that it accepted for a topic.
  *
- * @deprecated a {@link TransactedSender} needs none
+ * @deprecated a {@link TransactedSender} needs no barrier
  */
 @Deprecated
 public final class WriteBarrier {
@@ -18,7 +18,7 @@ public final class WriteBarrier {
   }
 
   /**
-   * On the factory with this JNDI name, which must give local transactions.
+   * Creates a barrier on the factory with this JNDI name, which must allow local transactions.
    *
    * @throws IllegalStateException when the server has no such factory
    */
@@ -34,7 +34,7 @@ public final class WriteBarrier {
    *     timeout
    */
   public void await() {
-    // twice: a paged message gets into the journal only after its page is written
+    // Wait twice, because a paged message reaches the journal only after its page is written.
     sender.ask(topic, true);
     sender.ask(topic, true);
   }

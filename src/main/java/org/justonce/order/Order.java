@@ -43,23 +43,20 @@ import org.justonce.platform.SqlChange;
 /**
  * An order of a tenant.
  *
- * <p>It is born {@code INVENTORY_RESERVED}, its pieces taken out of the stock. From there it
+ * <p>It starts as {@code INVENTORY_RESERVED}, with its units taken out of the stock. From there it
  * becomes {@code PAID} when nothing is due any more, or {@code CANCELLED} by its client, or {@code
- * EXPIRED} by time; nothing leaves these three. The state decides, not the clock: a payment that
+ * EXPIRED} by time; these three states are final. The state decides, not the clock: a payment that
  * finds {@code INVENTORY_RESERVED} is applied, however late. An order that costs nothing needs no
  * payment.
  *
- * <p>Each change is made under the lock of the order's row and first asked about: {@link
- * #refusalToPay} and {@link #refusalToCancel} say why not, the changing methods throw when the
- * question was not asked.
+ * <p>The caller locks the order's row and checks before each change: {@link #refusalToPay} and
+ * {@link #refusalToCancel} return the reason against it. A change that is not allowed throws.
  */
 @Entity
 @Table(name = "customer_order")
 public class Order {
 
-  /**
-   * In place of metadata that there was. Any other fits it, so that a retry still finds its order.
-   */
+  /** Marks erased metadata. It matches any metadata, so that a retry still finds its order. */
   private static final String ERASED = "{}";
 
   @Id private String id;
@@ -91,7 +88,7 @@ public class Order {
   /** JSON; null for none. */
   private String adjustments;
 
-  /** Without an initial value: EclipseLink would take it for loaded, and read it with each lock. */
+  /** Has no initializer: EclipseLink would treat the list as loaded, and read it at each lock. */
   @OneToMany(mappedBy = "order", cascade = CascadeType.PERSIST)
   private List<OrderLine> lines;
 
@@ -101,7 +98,7 @@ public class Order {
   /**
    * A new order whose lines are reserved.
    *
-   * @param expiresAt whatever the details wish
+   * @param expiresAt the effective expiry, which overrides the one requested in the details
    * @throws ArithmeticException when the total does not fit a {@code long}
    */
   Order(
@@ -127,7 +124,7 @@ public class Order {
     this.authorization = new OrderAuthorization(details.manualCapture());
   }
 
-  /** A copy of its row, without its lines, for reading only. */
+  /** Creates a read-only order from its row, without its lines. */
   Order(ResultSet row) throws SQLException {
     id = row.getString("id");
     tenant = row.getString("tenant");
@@ -176,32 +173,32 @@ public class Order {
     return inserts;
   }
 
-  /** Whether the command says what this order was placed for; until when matters not. */
+  /** Whether the command describes this same order. Deadlines are not compared. */
   boolean isPlacedBy(PlaceOrder command) {
-    Map<PlaceOrder.Line, Long> own =
+    Map<PlaceOrder.Line, Long> ownLines =
         lines.stream().collect(Collectors.groupingBy(OrderLine::asAsked, Collectors.counting()));
-    Map<PlaceOrder.Line, Long> wanted =
+    Map<PlaceOrder.Line, Long> requestedLines =
         command.lines().stream()
             .collect(Collectors.groupingBy(line -> line, Collectors.counting()));
     return currency().equals(command.currency())
-        && own.equals(wanted)
+        && ownLines.equals(requestedLines)
         && (ERASED.equals(metadata) || metadata().equals(command.details().metadata()))
         && adjustments().equals(command.details().adjustments())
         && isManualCapture() == command.details().manualCapture()
         && balance.takesParts() == command.details().partialPayments();
   }
 
-  /** Whether it waits for its payment or is paid, so that no other takes its place. */
+  /** Whether the order is unpaid but open, or paid, so that its reference cannot be reused. */
   boolean isLive() {
     return status == OrderStatus.INVENTORY_RESERVED || status == OrderStatus.PAID;
   }
 
-  /** Whether it waits for a payment though its time is over. */
+  /** Whether the order is still open after its expiry, with no payment processing or on hold. */
   boolean isPastExpiry(Instant now) {
     return isWaiting() && !expiresAt().isAfter(now) && !isPaymentProcessing() && !isHeld();
   }
 
-  /** Whether it is an invoice that is unpaid after its due date. */
+  /** Whether the order is an invoice that is unpaid after its due date. */
   boolean isOverdue(Instant now) {
     return isWaiting() && deadlines.dueAt().filter(due -> !due.isAfter(now)).isPresent();
   }
@@ -222,7 +219,7 @@ public class Order {
     return authorization.isManual();
   }
 
-  /** Whether it waits, and a provider holds money that it can still get. */
+  /** Whether the order is open and secured by an authorization hold at a provider. */
   boolean isHeld() {
     return isWaiting() && authorization.securesOrder();
   }
@@ -231,7 +228,7 @@ public class Order {
     return isWaiting() && authorization.isCapturing();
   }
 
-  /** Makes it the order's authorization, or takes its change. */
+  /** Copies the state of the authorization hold. The order cannot expire while it is held. */
   void show(PaymentAuthorization hold) {
     authorization.copy(hold);
     deadlines.suspend(isHeld());
@@ -241,15 +238,15 @@ public class Order {
     return authorization.isCopyOf(hold);
   }
 
-  /** Null for none. */
+  /** Returns the current authorization; null for none. */
   AuthorizationView authorization() {
     return authorization.view();
   }
 
   /**
-   * Ends the wait for a payment if there is nothing to pay.
+   * Marks an open order as paid if its total is zero.
    *
-   * @return whether there is nothing
+   * @return whether this call marked it as paid
    */
   boolean settleIfFree() {
     boolean isFree = totalMinor() == 0 && status == OrderStatus.INVENTORY_RESERVED;
@@ -259,13 +256,13 @@ public class Order {
     return isFree;
   }
 
-  /** Why the order cannot take the payment, the state before the amount; empty if it can. */
+  /** Why the order rejects the payment; empty if it does not. The state is checked first. */
   Optional<Refusal> refusalToPay(PaymentFact fact) {
-    Optional<Refusal> refusal = refusalUnlessWaiting();
-    if (refusal.isEmpty() && !balance.fits(fact)) {
+    Optional<Refusal> rejection = refusalUnlessWaiting();
+    if (rejection.isEmpty() && !balance.fits(fact)) {
       return Optional.of(amountMismatch());
     }
-    return refusal;
+    return rejection;
   }
 
   /** Why the order takes no payment of any amount; empty if it waits for one. */
@@ -277,7 +274,7 @@ public class Order {
     return new Refusal(OrderProblem.ORDER_STATE_CONFLICT, "The order is " + status + ".");
   }
 
-  /** The refusal of a payment that is not what is due. */
+  /** The rejection of a payment whose amount or currency differs from the amount due. */
   Refusal amountMismatch() {
     return new Refusal(
         OrderProblem.AMOUNT_MISMATCH,
@@ -287,21 +284,21 @@ public class Order {
   }
 
   /**
-   * Takes a payment, and settles the order if nothing more is due.
+   * Applies a payment, and settles the order if nothing more is due.
    *
-   * @throws IllegalStateException when {@link #refusalToPay} would refuse
+   * @throws IllegalStateException when {@link #refusalToPay} returns a rejection
    */
   void markPaid(PaymentFact fact) {
-    requireNoRefusal(refusalToPay(fact));
+    requireNoRejection(refusalToPay(fact));
     if (balance.take(fact)) {
       end(OrderStatus.PAID);
     }
   }
 
   /**
-   * Settles the order by a payment of another amount than what is due.
+   * Settles the order with a payment that differs from the amount due.
    *
-   * @throws IllegalStateException when {@link #canAccept} says no
+   * @throws IllegalStateException when {@link #canAccept} is false
    */
   void acceptAsPaid(PaymentFact fact) {
     if (!canAccept(fact)) {
@@ -311,22 +308,21 @@ public class Order {
     end(OrderStatus.PAID);
   }
 
-  /** Whether it waits, and the payment is in its currency but not what is due. */
+  /** Whether the order is open, and the payment has its currency but not the amount due. */
   boolean canAccept(PaymentFact fact) {
     return status == OrderStatus.INVENTORY_RESERVED && balance.differsFrom(fact);
   }
 
-  /** What has been paid and counts for it. */
+  /** The amount that has been paid towards the order. */
   long paidMinor() {
     return balance.paidMinor(status == OrderStatus.PAID);
   }
 
-  /** What is still to be paid. */
   long dueMinor() {
     return status == OrderStatus.INVENTORY_RESERVED ? balance.dueMinor() : 0;
   }
 
-  /** Why no money of the order can be given back; empty if it is paid. */
+  /** Why the order cannot be refunded; empty if it is paid. */
   Optional<Refusal> refusalToRefund() {
     return status == OrderStatus.PAID ? Optional.empty() : Optional.of(conflict());
   }
@@ -340,13 +336,13 @@ public class Order {
   }
 
   /**
-   * Gives the order up; its pieces are the caller's to release, once.
+   * Cancels the order. The caller must release its stock, once.
    *
    * @return whether it was waiting until now; false when it was cancelled before
-   * @throws IllegalStateException when {@link #refusalToCancel} would refuse
+   * @throws IllegalStateException when {@link #refusalToCancel} returns a rejection
    */
   boolean cancel() {
-    requireNoRefusal(refusalToCancel());
+    requireNoRejection(refusalToCancel());
     boolean wasWaiting = status == OrderStatus.INVENTORY_RESERVED;
     balance.giveUp();
     end(OrderStatus.CANCELLED);
@@ -354,28 +350,28 @@ public class Order {
   }
 
   /**
-   * Ends the order because its time is over; its pieces are the caller's to release, once.
+   * Expires the order. The caller must release its stock, once.
    *
    * @throws IllegalStateException when it does not wait for a payment
    */
   void expire() {
-    requireNoRefusal(refusalUnlessWaiting());
+    requireNoRejection(refusalUnlessWaiting());
     balance.giveUp();
     end(OrderStatus.EXPIRED);
   }
 
-  private void end(OrderStatus end) {
-    status = end;
+  private void end(OrderStatus finalStatus) {
+    status = finalStatus;
     deadlines.cancelOverdueNotice();
   }
 
-  private static void requireNoRefusal(Optional<Refusal> refusal) {
-    if (refusal.isPresent()) {
-      throw new IllegalStateException(refusal.get().toString());
+  private static void requireNoRejection(Optional<Refusal> rejection) {
+    if (rejection.isPresent()) {
+      throw new IllegalStateException(rejection.get().toString());
     }
   }
 
-  /** The sequence of the order's next event; the caller holds the lock. */
+  /** Allocates the sequence number of the order's next event. The caller holds the lock. */
   int nextSequence() {
     lastSequence++;
     return lastSequence;
@@ -397,7 +393,6 @@ public class Order {
     return status;
   }
 
-  /** What has become of its money. */
   Balance balance() {
     return balance;
   }
@@ -426,7 +421,7 @@ public class Order {
     return deadlines;
   }
 
-  /** The shop's own number of it; null for none. */
+  /** The shop's own order number; null for none. */
   String reference() {
     return reference;
   }
@@ -436,14 +431,14 @@ public class Order {
   }
 
   JsonObject metadata() {
-    return metadata == null ? JsonValue.EMPTY_JSON_OBJECT : stored(metadata).asJsonObject();
+    return metadata == null ? JsonValue.EMPTY_JSON_OBJECT : parseJson(metadata).asJsonObject();
   }
 
   List<Adjustment> adjustments() {
-    return adjustments == null ? List.of() : Adjustment.of(stored(adjustments).asJsonArray());
+    return adjustments == null ? List.of() : Adjustment.of(parseJson(adjustments).asJsonArray());
   }
 
-  private static JsonStructure stored(String json) {
+  private static JsonStructure parseJson(String json) {
     try (JsonReader reader = JSON.createReader(new StringReader(json))) {
       return reader.read();
     }

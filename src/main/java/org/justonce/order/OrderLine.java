@@ -1,6 +1,5 @@
 package org.justonce.order;
 
-
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -31,13 +30,13 @@ public class OrderLine {
   @Column(name = "line_number")
   private int lineNumber;
 
-  /** Of the product whose units it has reserved; null if it reserves nothing. */
+  /** The SKU of the product whose stock the line has reserved; null if it reserves nothing. */
   private String sku;
 
   @Column(name = "untracked_sku")
   private String untrackedSku;
 
-  /** Null for a product. */
+  /** The description of a line without a catalogue product; otherwise null. */
   private String name;
 
   private int quantity;
@@ -55,18 +54,17 @@ public class OrderLine {
     this.unitPriceMinor = unitPriceMinor;
   }
 
-  /** As it was asked for; the product is null if it names none. */
-  OrderLine(int lineNumber, PlaceOrder.Line asked, Product product) {
+  /** Creates a line from the request. The product is null if the request has no SKU. */
+  OrderLine(int lineNumber, PlaceOrder.Line request, Product product) {
     this(
         lineNumber,
-        product != null && product.tracksStock() ? asked.sku() : null,
-        asked.quantity(),
-        product == null ? asked.unitPriceMinor() : product.priceMinor());
-    untrackedSku = sku == null ? asked.sku() : null;
-    name = asked.name();
+        product != null && product.tracksStock() ? request.sku() : null,
+        request.quantity(),
+        product == null ? request.unitPriceMinor() : product.priceMinor());
+    untrackedSku = sku == null ? request.sku() : null;
+    name = request.name();
   }
 
-  /** A copy of its row. */
   OrderLine(ResultSet row) throws SQLException {
     this(
         row.getInt("line_number"),
@@ -85,8 +83,8 @@ public class OrderLine {
     return sku != null;
   }
 
-  void putInto(Order itsOrder) {
-    order = itsOrder;
+  void putInto(Order owner) {
+    order = owner;
   }
 
   SqlChange insert(String orderId) {
@@ -120,7 +118,7 @@ public class OrderLine {
     return unitPriceMinor;
   }
 
-  /** The primary key, as JPA wants it. */
+  /** The primary key, which JPA requires as a class. */
   public static class Key implements Serializable {
 
     private static final long serialVersionUID = 1L;

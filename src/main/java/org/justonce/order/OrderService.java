@@ -29,9 +29,8 @@ import org.justonce.platform.StoredInstant;
  * checks, and then changes. A rejection is a result rather than an exception, and leaves the order
  * unchanged, so its transaction can commit.
  *
- * <p>Locks are taken in one order everywhere: products by sku, then the order. A lock that is not
- * to be had in time is a {@link PersistenceException}: 503 {@code busy} to a client, redelivery to
- * a broker.
+ * <p>Locks are taken in one order everywhere: products by sku, then the order. A lock timeout is a
+ * {@link PersistenceException}: 503 {@code busy} to a client, redelivery to a broker.
  */
 @Stateless
 public class OrderService {
@@ -151,13 +150,12 @@ public class OrderService {
   }
 
   /**
-   * Keeps a settled event whose data cannot be read as an unapplied payment: money may have
-   * arrived. A later event with readable data for the same payment is a fact of its own.
+   * Records a provider's settlement event with unreadable data as an unapplied payment, because
+   * money may have arrived. A later readable event for the same payment is handled separately.
    *
-   * <p>Transaction: required. The row of the order that it names is locked first; a rival that
-   * holds it is waited for.
+   * <p>Transaction: required. It first locks the order that the event names, waiting if necessary.
    *
-   * @param claimedOrderId the order that it names, up to 255 characters; null when it names none
+   * @param claimedOrderId the order id in the event, up to 255 characters; null for none
    */
   public void keepUnreadable(String provider, String claimedOrderId, Arrival arrival) {
     settlement.keepUnreadable(
@@ -166,8 +164,8 @@ public class OrderService {
   }
 
   /**
-   * Notes in the history of the order, if there is such an order, that a delivery of the fact was
-   * recognised as a duplicate before it came here.
+   * Records in the order's history, if the order exists, that a payment report was recognised as a
+   * duplicate before it reached this service.
    *
    * <p>Transaction: required.
    */
@@ -186,13 +184,13 @@ public class OrderService {
   }
 
   /**
-   * Notes in the history of an order, if there is such an order, that a repeated request to pay it
-   * was answered as it was before.
+   * Records in the order's history, if the order exists, that a repeated payment request got the
+   * stored response.
    *
    * <p>Transaction: required.
    *
    * @param tenant who must own the order
-   * @param fact what the request says; empty when that cannot be read
+   * @param fact the payment in the request; empty if it is unreadable
    */
   public void noteReplay(
       TenantScope tenant, String orderId, Optional<PaymentFact> fact, Arrival arrival) {
@@ -202,8 +200,8 @@ public class OrderService {
   }
 
   /**
-   * Notes something about the money of an order in its history, and keeps its row locked until the
-   * transaction ends.
+   * Adds a note about a payment or refund to an order's history, and keeps the order locked until
+   * the transaction ends.
    *
    * <p>Transaction: required.
    *
@@ -216,8 +214,8 @@ public class OrderService {
   }
 
   /**
-   * What is to be paid for an order that waits for its payment. Its row is locked, so it waits on
-   * until the transaction ends; rivals that were first are waited for.
+   * Locks an open order and returns the amount due. The order stays open until the transaction
+   * ends. The call waits for any transaction that holds the lock.
    *
    * <p>Transaction: required.
    */
@@ -245,9 +243,9 @@ public class OrderService {
   }
 
   /**
-   * Says what an unpaid order waits for at providers. Transaction: required.
+   * Records why an unpaid order is waiting for a provider. Transaction: required.
    *
-   * @param wait null for nothing
+   * @param wait null if the order no longer waits for a provider
    */
   public void awaitProvider(String orderId, ProviderWait wait) {
     orders
@@ -258,10 +256,10 @@ public class OrderService {
   }
 
   /**
-   * Cancels an order, puts its pieces back and has its authorization released, once, however often
-   * it is called.
+   * Cancels an order, releases its stock and requests the release of its authorization, once,
+   * however often it is called.
    *
-   * <p>A payment that holds the order's row wins; the cancellation is then refused.
+   * <p>A payment that holds the order's row wins; the cancellation is then rejected.
    *
    * <p>Transaction: required.
    */
@@ -274,13 +272,13 @@ public class OrderService {
   }
 
   /**
-   * Expires an order that still waits for its payment when its time is over, and puts its pieces
-   * back, once, on however many nodes it is called. The database's clock judges.
+   * Expires an order that still waits for its payment after its expiry time, and releases its
+   * stock, once, on however many nodes it is called. The database's clock judges.
    *
-   * <p>A payment or cancellation that holds the order's row wins; nothing is changed then. An order
-   * with a {@link ProviderWait} is put off for a bounded time.
+   * <p>A payment or cancellation that holds the order's row wins; nothing is changed then. A {@link
+   * ProviderWait} postpones the expiry for a bounded time.
    *
-   * <p>Transaction: required; one order in each, so that no rival waits for a whole batch.
+   * <p>Transaction: required; use one per order, so that no request waits for a whole batch.
    *
    * @return whether this call expired it
    */

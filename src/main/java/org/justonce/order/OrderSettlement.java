@@ -17,8 +17,8 @@ import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
 
 /**
- * What a payment fact does to its order. All methods join the caller's transaction, which has
- * locked the order.
+ * Applies a reported payment to its order, or records it as unapplied. All methods join the
+ * caller's transaction, which has locked the order.
  */
 @NodeSingleton
 class OrderSettlement {
@@ -46,56 +46,58 @@ class OrderSettlement {
     this.accounts = accounts;
   }
 
-  /** The insert of the payment decides whether the fact is new; only otherwise is it looked for. */
+  /** Inserts the payment first, and looks for an earlier report only if nothing was inserted. */
   PaymentResult settle(
       Order order, PaymentFact fact, Arrival arrival, boolean acceptsDifference, Instant now) {
     boolean isCapture = arrival.door().keepsRefused() && authorizations.takeReport(order, fact);
-    boolean isAccepted = (isCapture || acceptsDifference) && order.canAccept(fact);
-    Optional<Refusal> refusal =
+    boolean isDifferenceAccepted = (isCapture || acceptsDifference) && order.canAccept(fact);
+    Optional<Refusal> rejection =
         accounts
             .refusal(fact.provider(), order.tenant())
             .or(() -> authorizations.refusalToBook(order, fact, arrival.door()))
-            .or(() -> isAccepted ? Optional.empty() : order.refusalToPay(fact));
+            .or(() -> isDifferenceAccepted ? Optional.empty() : order.refusalToPay(fact));
     Optional<PaymentLedger.Recorded> recorded =
-        refusal.isEmpty() ? payments.recordNew(fact, arrival.door(), now) : Optional.empty();
+        rejection.isEmpty() ? payments.recordNew(fact, arrival.door(), now) : Optional.empty();
     if (recorded.isPresent()) {
-      return apply(order, fact, recorded.get(), isAccepted, arrival, now);
+      return apply(order, fact, recorded.get(), isDifferenceAccepted, arrival, now);
     }
 
     PaymentResult result =
         payments
             .find(fact)
-            .map(known -> repeat(order, known, fact, arrival.door()))
-            .or(() -> refusal.map(PaymentResult.Refused::new))
+            .map(existing -> resultOfRepeat(order, existing, fact, arrival.door()))
+            .or(() -> rejection.map(PaymentResult.Refused::new))
             .orElseGet(OrderSettlement::referenceUsed);
-    PaymentResult kept = keep(result, fact, order, arrival, now);
+    PaymentResult kept = recordIfUnapplied(result, fact, order, arrival, now);
     history.attempted(order.id(), fact, arrival, kept, now);
     return kept;
   }
 
-  /** Of a fact whose order does not exist. */
+  /** Rejects a payment whose order does not exist. */
   PaymentResult refuse(PaymentFact fact, Arrival arrival, Instant now) {
-    return keep(
+    return recordIfUnapplied(
         new PaymentResult.Refused(Refusal.orderNotFound(fact.orderId())), fact, null, arrival, now);
   }
 
-  /** Of an event whose data cannot be read. */
+  /** Records a provider event with unreadable data as an unapplied payment. */
   void keepUnreadable(
-      String provider, String claimedOrderId, Optional<Order> claimed, Arrival arrival) {
+      String provider, String claimedOrderId, Optional<Order> claimedOrder, Arrival arrival) {
     Instant now = StoredInstant.now();
-    boolean isForeign = claimed.filter(order -> isForeign(provider, order)).isPresent();
-    payments.recordUnreadable(provider, isForeign ? null : claimedOrderId, arrival, now);
-    claimed.ifPresent(
+    boolean isOtherTenantsAccount =
+        claimedOrder.filter(order -> isOtherTenantsAccount(provider, order)).isPresent();
+    payments.recordUnreadable(
+        provider, isOtherTenantsAccount ? null : claimedOrderId, arrival, now);
+    claimedOrder.ifPresent(
         order ->
             history.attemptedUnreadably(
                 order.id(), provider, arrival, PaymentLedger.UNREADABLE_DATA, now));
   }
 
   /**
-   * Money on another tenant's account is kept without the order, whose operators could else refund
-   * it.
+   * A payment into another tenant's provider account is not linked to the order, because the
+   * order's operators could then refund it.
    */
-  private boolean isForeign(String provider, Order order) {
+  private boolean isOtherTenantsAccount(String provider, Order order) {
     return accounts.refusal(provider, order.tenant()).isPresent();
   }
 
@@ -103,7 +105,7 @@ class OrderSettlement {
       Order order,
       PaymentFact fact,
       PaymentLedger.Recorded recorded,
-      boolean isAccepted,
+      boolean isDifferenceAccepted,
       Arrival arrival,
       Instant now) {
     Payment payment = recorded.payment();
@@ -111,7 +113,8 @@ class OrderSettlement {
     if (recorded.hasMoneyBack()) {
       reversals.countWith(order, payment);
     }
-    List<SqlChange> changes = new ArrayList<>(settling(order, fact, isAccepted, arrival, now));
+    List<SqlChange> changes =
+        new ArrayList<>(settling(order, fact, isDifferenceAccepted, arrival, now));
     if (recorded.hasMoneyBack()) {
       reversals.join(order, payment, now);
     }
@@ -124,13 +127,13 @@ class OrderSettlement {
   }
 
   /**
-   * Gives the order a payment that it does not refuse, or whose difference is accepted.
+   * Applies a payment that the order allows, or whose difference is accepted.
    *
-   * @return the statements that tell if it is paid by that, for the caller to run
+   * @return the inserts of the {@code order.paid} event, if it is now paid; the caller runs them
    */
   List<SqlChange> settling(
-      Order order, PaymentFact fact, boolean isAccepted, Arrival arrival, Instant now) {
-    if (isAccepted) {
+      Order order, PaymentFact fact, boolean isDifferenceAccepted, Arrival arrival, Instant now) {
+    if (isDifferenceAccepted) {
       long difference = fact.amountMinor() - order.dueMinor();
       history.noted(
           order.id(),
@@ -151,21 +154,23 @@ class OrderSettlement {
   }
 
   /**
-   * Keeps what a provider has reported and no order has taken. Under a known reference that is a
-   * share if it names another order or amount: an operator decides whether it is money of its own.
+   * Records a provider's payment that no order has accepted. If its reference is already stored
+   * with another order or amount, it is recorded as a share of that reference, and an operator
+   * decides whether it is a separate payment.
    */
-  private PaymentResult keep(
+  private PaymentResult recordIfUnapplied(
       PaymentResult result, PaymentFact fact, Order order, Arrival arrival, Instant now) {
-    boolean isUntaken =
-        result.map(applied -> false, paid -> paid.difference().isPresent(), refused -> true);
-    if (!isUntaken || !arrival.door().keepsRefused()) {
+    boolean isUnapplied =
+        result.map(applied -> false, paid -> paid.difference().isPresent(), rejected -> true);
+    if (!isUnapplied || !arrival.door().keepsRefused()) {
       return result;
     }
-    Order named = order == null || isForeign(fact.provider(), order) ? null : order;
-    PaymentFact kept = order != null && named == null ? fact.withoutOrder() : fact;
-    if (result instanceof PaymentResult.Refused refused
-        && payments.recordUnapplied(kept, arrival, now, refused.refusal().problem())) {
-      reversals.leave(named, payments.find(fact).orElseThrow(), now);
+    Order linkedOrder =
+        order == null || isOtherTenantsAccount(fact.provider(), order) ? null : order;
+    PaymentFact kept = order != null && linkedOrder == null ? fact.withoutOrder() : fact;
+    if (result instanceof PaymentResult.Refused rejected
+        && payments.recordUnapplied(kept, arrival, now, rejected.refusal().problem())) {
+      reversals.leave(linkedOrder, payments.find(fact).orElseThrow(), now);
       return result;
     }
     payments.shared().recordShare(fact, kept, arrival, now);
@@ -177,12 +182,12 @@ class OrderSettlement {
         payment, order, order.balance().takesParts() ? payments.of(order) : List.of(payment));
   }
 
-  private PaymentResult repeat(Order order, Payment known, PaymentFact fact, Door door) {
-    if (!known.isAppliedTo(order)) {
+  private PaymentResult resultOfRepeat(Order order, Payment existing, PaymentFact fact, Door door) {
+    if (!existing.isAppliedTo(order)) {
       return referenceUsed();
     }
-    OrderView paid = view(order, known);
-    if (known.hasAmountOf(fact)) {
+    OrderView paid = view(order, existing);
+    if (existing.hasAmountOf(fact)) {
       return new PaymentResult.AlreadyPaid(paid, Optional.empty());
     }
     return door.keepsRefused()

@@ -48,10 +48,7 @@ public class OrderStore {
    */
   record NewOrder(Order order, Collection<Product> products, List<WaitingEvent> events) {}
 
-  /**
-   * A longer list is split, because each distinct combination is prepared as a statement of its
-   * own.
-   */
+  /** Longer lists are split, because each distinct combination is prepared as its own statement. */
   private static final int STATEMENTS_PER_ROUND_TRIP = 9;
 
   @PersistenceContext(unitName = "justonce")
@@ -93,7 +90,7 @@ public class OrderStore {
    * <p>Call it before writing a payment, refund or dispute, even one without an order. On Derby
    * that makes {@code MoneyByDay.check} wait for the writer; else the two can deadlock.
    *
-   * @param tenant who must own it
+   * @param tenant who must own the order
    * @param orderId null for none
    */
   Optional<Order> lock(TenantScope tenant, String orderId) {
@@ -104,7 +101,7 @@ public class OrderStore {
         .filter(order -> tenant.includes(order.tenant()));
   }
 
-  /** The id as it is stored; empty when no order can have it. */
+  /** Normalizes an order id, and adds it to the log context. Returns empty if it is malformed. */
   static Optional<String> known(String orderId) {
     Optional<String> id =
         Optional.ofNullable(orderId)
@@ -115,8 +112,8 @@ public class OrderStore {
   }
 
   /**
-   * Locks an order if it waits for a payment and its time is over, by the database's clock. A rival
-   * that holds the row is waited for, and the row is judged as it has left it.
+   * Locks an order if it is unpaid and past its expiry by the database's clock. If another
+   * transaction holds the lock, the condition is checked after that transaction ends.
    */
   Optional<Order> lockOverdue(String orderId) {
     database.connect();
@@ -192,41 +189,47 @@ public class OrderStore {
   /** Runs the statements in few round trips, after any that were postponed. */
   void write(List<SqlChange> changes) {
     for (int from = 0; from < changes.size(); from += STATEMENTS_PER_ROUND_TRIP) {
-      List<SqlChange> trip = new ArrayList<>(postponed.take());
-      trip.addAll(
+      List<SqlChange> batch = new ArrayList<>(postponed.take());
+      batch.addAll(
           changes.subList(from, Math.min(from + STATEMENTS_PER_ROUND_TRIP, changes.size())));
-      database.executeTogether(trip);
+      database.executeTogether(batch);
     }
   }
 
-  /** Appends an event to those of the order, which the caller has locked or just made. */
+  /** Appends an event to the outbox. The caller has locked or just created the order. */
   void tell(Order order, String type, Instant occurredAt) {
     write(telling(order, type, occurredAt));
   }
 
   /**
-   * As {@link #tell}, with the refund or dispute that it is about. One that comes back to the order
-   * with its payment is the same fact, and is not appended beside its first event.
+   * As {@link #tell}, for a refund or dispute. No second event is appended when the same refund or
+   * dispute is attached to the order again with its payment.
    *
-   * @param round {@link PaymentReversal#round}
+   * @param recurrence {@link PaymentReversal#recurrence}
    */
-  void tellMoneyBack(Order order, PaymentReversalFact fact, int round, Instant occurredAt) {
+  void tellMoneyBack(Order order, PaymentReversalFact fact, int recurrence, Instant occurredAt) {
     String type = "order." + fact.change().code();
-    tellOnce(
-        EventIds.of(order.id(), type, fact, round),
+    appendEventOnce(
+        EventIds.of(order.id(), type, fact, recurrence),
         order,
         type,
         occurredAt,
-        money(order).addAll(fact.json()));
+        eventDataWithAmounts(order).addAll(fact.json()));
   }
 
-  /** As {@link #tell}, of what can happen several times, with more data. */
-  void tellAbout(Order order, String type, String subject, JsonObjectBuilder more, Instant now) {
-    tellOnce(
-        EventIds.derived(order.id(), type, subject), order, type, now, data(order).addAll(more));
+  /** As {@link #tell}, for an event type that occurs once for each subject. */
+  void tellAbout(
+      Order order, String type, String subject, JsonObjectBuilder extraData, Instant now) {
+    appendEventOnce(
+        EventIds.derived(order.id(), type, subject),
+        order,
+        type,
+        now,
+        eventData(order).addAll(extraData));
   }
 
-  private void tellOnce(String id, Order order, String type, Instant at, JsonObjectBuilder data) {
+  private void appendEventOnce(
+      String id, Order order, String type, Instant at, JsonObjectBuilder data) {
     if (!isInOutbox(id) && !audience.keeps(database, order.id(), id)) {
       write(
           eventInserts(
@@ -234,8 +237,8 @@ public class OrderStore {
     }
   }
 
-  private static JsonObjectBuilder money(Order order) {
-    return data(order)
+  private static JsonObjectBuilder eventDataWithAmounts(Order order) {
+    return eventData(order)
         .add("paidMinor", order.paidMinor())
         .add("refundedMinor", order.balance().refundedMinor())
         .add("disputedMinor", order.balance().disputedMinor());
@@ -246,16 +249,15 @@ public class OrderStore {
     return !database.read(new SqlQuery<>(sql, row -> true), eventId).isEmpty();
   }
 
-  /** The statements that append an event to those of an order. */
+  /** Numbers the order's next event, and returns the statements that append it to the outbox. */
   List<SqlChange> telling(Order order, String type, Instant occurredAt) {
     return eventInserts(order, nextEvent(order, type, occurredAt));
   }
 
-  /**
-   * Numbers the order's next event, which shows the order as it is now. The caller has it stored.
-   */
+  /** Numbers the order's next event, which shows the order as it is now. The caller stores it. */
   static WaitingEvent nextEvent(Order order, String type, Instant occurredAt) {
-    JsonObjectBuilder data = type.equals("order.paid") ? money(order) : data(order);
+    JsonObjectBuilder data =
+        type.equals("order.paid") ? eventDataWithAmounts(order) : eventData(order);
     return Outbox.event(
         EventIds.of(order.id(), type),
         order.id(),
@@ -269,7 +271,7 @@ public class OrderStore {
     return List.of(outbox.appending(event), audience.keeping(order.tenant(), event));
   }
 
-  private static JsonObjectBuilder data(Order order) {
+  private static JsonObjectBuilder eventData(Order order) {
     JsonObjectBuilder data =
         JSON.createObjectBuilder()
             .add("orderId", order.id())
@@ -288,13 +290,13 @@ public class OrderStore {
     entityManager.flush();
   }
 
-  /** Whether its time is over, and no recovery of the database holds it. */
+  /** Whether the order is past its expiry, and no database recovery has suspended expiry. */
   boolean isAboutToExpire(Order order, Instant now) {
     return order.isPastExpiry(now)
         && order.createdAt().isAfter(new Recoveries(database).holdOrdersUpTo());
   }
 
-  /** As {@link #lockOverdue}, if the order's due date has passed and nobody was told yet. */
+  /** As {@link #lockOverdue}, if the order's due date has passed and no event says so yet. */
   Optional<Order> lockPastDue(String orderId) {
     return entityManager
         .createQuery(

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A table of the layers whose primary key decides between concurrent inserts. */
+/** A table whose primary key decides which of several concurrent inserts wins. */
 enum ClaimedTable {
   IDEMPOTENCY_RECORD("tenant, idempotency_key"),
   INBOX("consumer, message_id"),
@@ -19,40 +19,42 @@ enum ClaimedTable {
     this.key = key;
   }
 
-  /** Empty for an insert into another table. */
+  /** Returns the table that the INSERT writes to; empty if it is not one of these. */
   static Optional<ClaimedTable> of(String insert) {
     int start = "INSERT INTO ".length();
     return Stream.of(values())
         .filter(
-            one ->
-                insert.startsWith(one.table, start)
-                    && Character.isWhitespace(insert.charAt(start + one.table.length())))
+            candidate ->
+                insert.startsWith(candidate.table, start)
+                    && Character.isWhitespace(insert.charAt(start + candidate.table.length())))
         .findFirst();
   }
 
-  /** A query for the row that an insert would make, and its values. */
+  /** Returns a query, with its parameters, for the row that has the INSERT's primary key. */
   static Optional<SqlChange> rowOf(String insert, Object... values) {
     return of(insert)
         .flatMap(
-            one ->
-                one.keyIn(insert, values)
+            candidate ->
+                candidate
+                    .keyValues(insert, values)
                     .map(
                         key ->
                             SqlChange.of(
                                 "SELECT 1 FROM %s WHERE %s = ?"
-                                    .formatted(one.table, one.key.replace(", ", " = ? AND ")),
+                                    .formatted(
+                                        candidate.table, candidate.key.replace(", ", " = ? AND ")),
                                 key)));
   }
 
-  /** Empty unless the insert has parameters up to the key's last column. */
-  private Optional<Object[]> keyIn(String insert, Object... values) {
+  /** Returns empty unless all of the INSERT's values up to the last key column are parameters. */
+  private Optional<Object[]> keyValues(String insert, Object... values) {
     String[] lists = insert.replaceAll("\\s", "").split("[()]", -1);
     List<String> columns = List.of(lists[1].split(",", -1));
-    List<Integer> places = Stream.of(key.split(", ", -1)).map(columns::indexOf).toList();
-    return !places.contains(-1)
+    List<Integer> positions = Stream.of(key.split(", ", -1)).map(columns::indexOf).toList();
+    return !positions.contains(-1)
             && lists.length > 3
-            && lists[3].startsWith("?,".repeat(Collections.max(places) + 1))
-        ? Optional.of(places.stream().map(place -> values[place]).toArray())
+            && lists[3].startsWith("?,".repeat(Collections.max(positions) + 1))
+        ? Optional.of(positions.stream().map(position -> values[position]).toArray())
         : Optional.empty();
   }
 }

@@ -103,9 +103,7 @@ public abstract class DatabaseSql {
     return dialect().unlocked(table, key, condition);
   }
 
-  /**
-   * The query, with fractions of a second in its {@code CURRENT_TIMESTAMP}. Transaction: mandatory.
-   */
+  /** Gives the query's {@code CURRENT_TIMESTAMP} fractional seconds. Transaction: mandatory. */
   public String exact(String query) {
     return dialect().exact(query);
   }

@@ -3,7 +3,7 @@ package org.justonce.platform;
 import java.util.List;
 
 /**
- * A query for a {@link HeadStart}.
+ * A query that earlier releases sent together with a key's claim; see {@link HeadStart}.
  *
  * @deprecated it is never sent
  */
@@ -11,8 +11,8 @@ import java.util.List;
 public record EarlyQuery<T>(SqlQuery<T> query, List<Object> values, SqlChange undo) {
 
   /**
-   * SQL for a condition that spares the query its work where the claim was lost: only a transaction
-   * that has written has an id. It is now and then true for a loser as well.
+   * A SQL condition that skips the query if the claim was lost, since only a transaction that has
+   * written has an id. It is occasionally true after a lost claim too.
    */
   public static final String CLAIMED = "txid_current_if_assigned() IS NOT NULL";
 }

@@ -51,23 +51,23 @@ final class H2Dialect extends PlainDialect {
   @Override
   Claim claimByInsert(Connection connection, String insert, Duration wait, Object... values)
       throws SQLException {
-    return within(wait, connection, () -> insertIfAbsent(connection, insert, values));
+    return claimWithTimeout(wait, connection, () -> insertIfAbsent(connection, insert, values));
   }
 
   @Override
   Claim claimByUpdate(Connection connection, String update, Duration wait, Object... values)
       throws SQLException {
-    return within(wait, connection, () -> update(connection, update, values));
+    return claimWithTimeout(wait, connection, () -> update(connection, update, values));
   }
 
-  private static Claim within(Duration wait, Connection connection, Claiming claim)
+  private static Claim claimWithTimeout(Duration wait, Connection connection, ClaimStatement claim)
       throws SQLException {
-    long usualMs = numbers(connection, "SELECT LOCK_TIMEOUT()").get(0);
+    long previousTimeoutMs = queryLongs(connection, "SELECT LOCK_TIMEOUT()").get(0);
     update(connection, "SET LOCK_TIMEOUT " + wait.toMillis());
     try {
-      return outcome(claim);
+      return runClaim(claim);
     } finally {
-      update(connection, "SET LOCK_TIMEOUT " + usualMs);
+      update(connection, "SET LOCK_TIMEOUT " + previousTimeoutMs);
     }
   }
 

@@ -9,9 +9,9 @@ import java.util.Optional;
 /**
  * The SQL of MariaDB and MySQL, on InnoDB at read committed.
  *
- * <p>An INSERT that waits for a rival inherits a gap lock when the rival rolls back. That blocks
- * other keys, and two such inserts deadlock [1]. So no insert of a key waits: a locking read waits
- * before it, and a named lock keeps rivals out in between.
+ * <p>An INSERT that waits for another transaction inherits a gap lock when that transaction rolls
+ * back. That blocks other keys, and two such inserts deadlock [1]. So no insert of a key waits: a
+ * locking read waits before it, and a named lock keeps other inserts of the key out in between.
  *
  * <p>Source: [1] MySQL reference manual, "Locks Set by Different SQL Statements in InnoDB".
  */
@@ -68,7 +68,7 @@ final class MySqlDialect extends PlainDialect {
     return true;
   }
 
-  /** It cannot pass over a row within an UPDATE. */
+  /** MySQL and MariaDB cannot skip a locked row in an UPDATE. */
   @Override
   String unlocked(String table, String key, String condition) {
     return condition;
@@ -88,33 +88,34 @@ final class MySqlDialect extends PlainDialect {
 
   @Override
   int insertIfAbsent(Connection connection, String insert, Object... values) throws SQLException {
-    return insertInTurn(connection, true, insert, values);
+    return insertUnderNamedLock(connection, true, insert, values);
   }
 
-  /** The shortest lock timeout is a second; for less it does not wait at all. */
+  /** The shortest lock timeout is a second; a shorter wait is treated as no wait. */
   @Override
   Claim claimByInsert(Connection connection, String insert, Duration wait, Object... values)
       throws SQLException {
     return wait.toSeconds() == 0
-        ? outcome(() -> insertInTurn(connection, false, insert, values))
-        : within(wait, connection, () -> insertInTurn(connection, true, insert, values));
+        ? runClaim(() -> insertUnderNamedLock(connection, false, insert, values))
+        : claimWithTimeout(
+            wait, connection, () -> insertUnderNamedLock(connection, true, insert, values));
   }
 
-  private int insertInTurn(Connection connection, boolean waits, String insert, Object... values)
-      throws SQLException {
+  private int insertUnderNamedLock(
+      Connection connection, boolean waits, String insert, Object... values) throws SQLException {
     Optional<SqlChange> row = ClaimedTable.rowOf(insert, values);
     if (row.isEmpty()) {
       return super.insertIfAbsent(connection, insert, values);
     }
-    // or two replays would take each other for a running request
+    // Read without a lock first, so that two replays do not see each other as a running request.
     if (!waits && exists(connection, row.get(), "")) {
       return 0;
     }
-    String turn = Sha256.hex(connection.getCatalog() + row.get());
-    if (numbers(
+    String lockName = Sha256.hex(connection.getCatalog() + row.get());
+    if (queryLongs(
                 connection,
                 "SELECT GET_LOCK(?, %s)".formatted(waits ? "@@innodb_lock_wait_timeout" : "0"),
-                turn)
+                lockName)
             .get(0)
         != 1) {
       throw new SQLException("Another transaction is inserting this key", LOCK_NOT_AVAILABLE);
@@ -124,24 +125,25 @@ final class MySqlDialect extends PlainDialect {
           ? 0
           : super.insertIfAbsent(connection, insert, values);
     } finally {
-      numbers(connection, "SELECT RELEASE_LOCK(?)", turn);
+      queryLongs(connection, "SELECT RELEASE_LOCK(?)", lockName);
     }
   }
 
   @Override
   Claim claimByUpdate(Connection connection, String update, Duration wait, Object... values)
       throws SQLException {
-    return within(wait, connection, () -> update(connection, update, values));
+    return claimWithTimeout(wait, connection, () -> update(connection, update, values));
   }
 
-  private static Claim within(Duration wait, Connection connection, Claiming claim)
+  private static Claim claimWithTimeout(Duration wait, Connection connection, ClaimStatement claim)
       throws SQLException {
-    long usualSeconds = numbers(connection, "SELECT @@innodb_lock_wait_timeout").get(0);
+    long previousTimeoutSeconds =
+        queryLongs(connection, "SELECT @@innodb_lock_wait_timeout").get(0);
     update(connection, "SET innodb_lock_wait_timeout = " + Math.max(1, wait.toSeconds()));
     try {
-      return outcome(claim);
+      return runClaim(claim);
     } finally {
-      update(connection, "SET innodb_lock_wait_timeout = " + usualSeconds);
+      update(connection, "SET innodb_lock_wait_timeout = " + previousTimeoutSeconds);
     }
   }
 }

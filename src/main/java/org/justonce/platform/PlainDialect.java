@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
-/** A database without ON CONFLICT, and without changes inside a query. */
+/** The shared SQL of databases that lack ON CONFLICT and data-modifying subqueries. */
 abstract class PlainDialect extends SqlDialect {
 
-  /** Far from the 5000 row locks at which Derby would lock the whole table. */
-  private static final int LARGEST_BATCH = 500;
+  /** Stays well below the 5000 row locks at which Derby would lock the whole table. */
+  private static final int MAX_PURGE_BATCH = 500;
 
-  /** SQL for the end of the query that chooses the rows of a purge. */
+  /** The locking clause of the query that selects the rows to purge. */
   String choosingForPurge() {
     return " FOR UPDATE SKIP LOCKED";
   }
@@ -50,25 +50,25 @@ abstract class PlainDialect extends SqlDialect {
   @Override
   PurgedBatch purge(Connection connection, PurgeRule rule, Timestamp from, int limit)
       throws SQLException {
-    int rows = Math.min(limit, LARGEST_BATCH);
-    String over = rule.whereOver(now(), nowPlus(rule.age().negated()));
+    int rows = Math.min(limit, MAX_PURGE_BATCH);
+    String expiredCondition = rule.whereOver(now(), nowPlus(rule.age().negated()));
     String select =
         "SELECT %s, %s FROM %s WHERE %s%s ORDER BY %2$s%s"
             .formatted(
                 String.join(", ", rule.key()),
                 rule.due(),
                 rule.table(),
-                over,
+                expiredCondition,
                 from == null ? "" : " AND " + rule.due() + " >= ?",
                 firstRows(rows) + choosingForPurge());
     String delete =
         "DELETE FROM %s WHERE %s = ? AND %s"
-            .formatted(rule.table(), String.join(" = ? AND ", rule.key()), over);
-    try (var chosen = connection.prepareStatement(select);
+            .formatted(rule.table(), String.join(" = ? AND ", rule.key()), expiredCondition);
+    try (var selection = connection.prepareStatement(select);
         var deletion = connection.prepareStatement(delete)) {
       int found = 0;
       Timestamp last = null;
-      ResultSet row = bind(chosen, from == null ? NOTHING : new Object[] {from}).executeQuery();
+      ResultSet row = bind(selection, from == null ? NOTHING : new Object[] {from}).executeQuery();
       while (row.next()) {
         for (int i = 1; i <= rule.key().size(); i++) {
           deletion.setObject(i, row.getObject(i));
@@ -86,12 +86,12 @@ abstract class PlainDialect extends SqlDialect {
   }
 
   /** A statement that claims one row. */
-  interface Claiming {
+  interface ClaimStatement {
     int changedRows() throws SQLException;
   }
 
-  /** A lock that is not to be had is a rival's. */
-  static Claim outcome(Claiming claim) throws SQLException {
+  /** Runs the statement. A lock failure means that a concurrent transaction holds the row. */
+  static Claim runClaim(ClaimStatement claim) throws SQLException {
     try {
       return claim.changedRows() == 1 ? Claim.WON : Claim.LOST;
     } catch (SQLException e) {
@@ -108,7 +108,7 @@ abstract class PlainDialect extends SqlDialect {
     }
   }
 
-  static List<Long> numbers(Connection connection, String query, Object... values)
+  static List<Long> queryLongs(Connection connection, String query, Object... values)
       throws SQLException {
     return new SqlQuery<>(query, row -> row.getLong(1)).on(connection, values);
   }
@@ -121,12 +121,13 @@ abstract class PlainDialect extends SqlDialect {
       String condition,
       List<Object[]> rows)
       throws SQLException {
-    int assigned = (int) assignments.chars().filter(c -> c == '?').count();
+    int assignmentParameters = (int) assignments.chars().filter(c -> c == '?').count();
     String lock = "SELECT 1 FROM %s WHERE %s FOR UPDATE SKIP LOCKED".formatted(table, condition);
     int[] changed = new int[rows.size()];
     for (int i = 0; i < changed.length; i++) {
       Object[] values = rows.get(i);
-      if (!numbers(connection, lock, Arrays.copyOfRange(values, assigned, values.length))
+      if (!queryLongs(
+              connection, lock, Arrays.copyOfRange(values, assignmentParameters, values.length))
           .isEmpty()) {
         changed[i] =
             update(
@@ -138,7 +139,8 @@ abstract class PlainDialect extends SqlDialect {
     return changed;
   }
 
-  static boolean exists(Connection connection, SqlChange row, String locking) throws SQLException {
-    return !numbers(connection, row.sql() + locking, row.values().toArray()).isEmpty();
+  static boolean exists(Connection connection, SqlChange row, String lockClause)
+      throws SQLException {
+    return !queryLongs(connection, row.sql() + lockClause, row.values().toArray()).isEmpty();
   }
 }

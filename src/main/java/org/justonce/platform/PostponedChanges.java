@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Statements that wait for a later round trip of their transaction, and so need none of their own.
- * They commit with the transaction in any case: what nobody has taken runs before the commit.
+ * Collects SQL statements so that they can share a later database round trip of their transaction.
+ * Statements that nobody has taken run just before the commit.
  *
  * <p>Transaction: mandatory, for all methods.
  */
@@ -28,44 +28,44 @@ public class PostponedChanges {
   }
 
   /**
-   * Says that the caller will {@link #take} them before this transaction commits.
+   * Announces that the caller will {@link #take} the postponed statements before the commit.
    *
-   * @return whether any will wait; none does where the database is part of the server
+   * @return whether statements will be postponed; false for an embedded database
    */
   public boolean expect() {
     if (!database.isRemote()) {
       return false;
     }
-    if (waiting() == null) {
-      transactions.putResource(Waiting.class, new Waiting());
+    if (pending() == null) {
+      transactions.putResource(PendingStatements.class, new PendingStatements());
     }
     return true;
   }
 
   /**
-   * Leaves statements to whoever takes them. They run at once if nobody {@link #expect expects}
-   * any, and where the database is part of the server.
+   * Postpones the statements. They run at once if {@link #expect} was not called, or if the
+   * database is embedded.
    *
    * @param changes whose rows the transaction does not read or change any more
    * @throws jakarta.persistence.PersistenceException when they run at once, and the database fails
    */
   public void postpone(List<SqlChange> changes) {
-    Waiting waiting = waiting();
-    if (waiting == null) {
+    PendingStatements pending = pending();
+    if (pending == null) {
       run(changes);
     } else {
-      waiting.add(changes);
+      pending.add(changes);
     }
   }
 
-  /** Those that wait, in their order. The caller runs them in this transaction. */
+  /** Removes and returns the postponed statements. The caller runs them in this transaction. */
   public List<SqlChange> take() {
-    Waiting waiting = waiting();
-    return waiting == null ? List.of() : waiting.take();
+    PendingStatements pending = pending();
+    return pending == null ? List.of() : pending.take();
   }
 
   /**
-   * Runs those that wait.
+   * Runs the postponed statements now.
    *
    * @throws jakarta.persistence.PersistenceException when the database fails
    */
@@ -79,12 +79,11 @@ public class PostponedChanges {
     }
   }
 
-  private Waiting waiting() {
-    return (Waiting) transactions.getResource(Waiting.class);
+  private PendingStatements pending() {
+    return (PendingStatements) transactions.getResource(PendingStatements.class);
   }
 
-  /** Of one transaction. */
-  private final class Waiting implements Synchronization {
+  private final class PendingStatements implements Synchronization {
 
     private final List<SqlChange> changes = new ArrayList<>();
 

@@ -7,11 +7,11 @@ import java.util.List;
  * A statement that changes rows.
  *
  * @param sql without a semicolon at its end
- * @param values of its parameters in their order; null for NULL
+ * @param values the bind parameters in order; null for NULL
  */
 public record SqlChange(String sql, List<Object> values) {
 
-  /** With these values. */
+  /** Creates a statement with these bind parameters. */
   public static SqlChange of(String sql, Object... values) {
     return new SqlChange(sql, Arrays.asList(values));
   }

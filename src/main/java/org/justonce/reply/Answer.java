@@ -3,16 +3,16 @@ package org.justonce.reply;
 import jakarta.json.JsonObject;
 import org.justonce.platform.Problem;
 
-/** What becomes of a request, as its sender is told. */
+/** The result of a command that came by message, which is sent back as the reply. */
 public sealed interface Answer {
 
   /**
-   * It was done, or had been done before.
+   * The command was executed, now or earlier.
    *
-   * @param status of HTTP, 2xx
+   * @param status the equivalent HTTP status, 2xx
    */
   record Done(int status, JsonObject body) implements Answer {}
 
-  /** Nothing was changed. */
+  /** The command was rejected, and nothing was changed. */
   record Refused(Problem problem) implements Answer {}
 }

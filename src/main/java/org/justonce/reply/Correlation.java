@@ -15,21 +15,22 @@ import org.justonce.messaging.IdempotentReceiver;
 import org.justonce.messaging.MessageOrigin;
 
 /**
- * What tells a requester which of its requests a reply belongs to.
+ * The ids by which a requester matches a reply to its request.
  *
  * <p>There are two conventions [1]: the reply repeats the request's correlation id, or carries its
  * message id. A request with the property {@code messageId} has two message ids, and nothing in it
- * shows which one its sender waits for. Unless it or the installation says so, it gets one reply,
- * which {@link UnreadReplies} offers under the other id too. That reply has the JMSMessageID if the
- * request expires, as Apache Camel's do. Only a fixed queue gets two replies, for a request that
- * does not expire: released senders take all replies there, and compare either id.
+ * shows which one its sender waits for. Unless the request or a setting chooses one, the request
+ * gets one reply, which {@link UnreadReplies} offers under the other id too. That reply has the
+ * JMSMessageID if the request expires, as Apache Camel's do. Only a fixed queue gets two replies,
+ * for a request that does not expire: senders written for earlier releases consume all replies
+ * there, and compare either id.
  *
  * <p>Sources: [1] Hohpe, Woolf: Enterprise Integration Patterns, "Correlation Identifier".
  *
  * @param id for {@code JMSCorrelationID}; null for none
  * @param isBytes whether the id is the hexadecimal form of bytes
- * @param secondId for a second reply; null for none
- * @param otherId under which the only reply is offered if nobody takes it; null for none
+ * @param secondId the correlation id of a second reply; null for none
+ * @param otherId the id under which the single reply is offered if it stays unread; null for none
  * @param messageId the request's property of this name; null for none
  */
 record Correlation(String id, boolean isBytes, String secondId, String otherId, String messageId) {
@@ -38,49 +39,49 @@ record Correlation(String id, boolean isBytes, String secondId, String otherId, 
 
   private static final String JMS_MESSAGE_ID = "JMSMessageID";
 
-  /** IBM MQ gives so many zeros for a message without a correlation id. */
+  /** IBM MQ returns this many zero bytes for a message without a correlation id. */
   private static final int MQ_ID_BYTES = 24;
 
-  /** By this string alone; null for none. */
+  /** Correlates by this id alone, which may be null. */
   static Correlation by(String id) {
     return new Correlation(id, false, null, null, null);
   }
 
   /**
-   * As the request asks for it.
+   * Chooses the correlation ids for the reply to a request.
    *
-   * @param byDefault {@code messageId}, {@code JMSMessageID}, {@code both} or {@code auto}, for one
-   *     that does not
-   * @param isTemporary whether its reply queue is a temporary one
+   * @param defaultMode {@code messageId}, {@code JMSMessageID}, {@code both} or {@code auto}, for a
+   *     request that does not choose
+   * @param isTemporary whether the reply queue is temporary
    */
-  static Correlation of(Message request, String byDefault, boolean isTemporary)
+  static Correlation of(Message request, String defaultMode, boolean isTemporary)
       throws JMSException {
     String messageId = request.getStringProperty(IdempotentReceiver.MESSAGE_ID);
-    String by = request.getStringProperty(CORRELATE_BY);
-    if (!JMS_MESSAGE_ID.equalsIgnoreCase(by)
-        && !IdempotentReceiver.MESSAGE_ID.equalsIgnoreCase(by)) {
-      String given = request.getJMSCorrelationID();
-      if (given != null && !given.isEmpty()) {
-        return new Correlation(given, false, null, null, messageId);
+    String mode = request.getStringProperty(CORRELATE_BY);
+    if (!JMS_MESSAGE_ID.equalsIgnoreCase(mode)
+        && !IdempotentReceiver.MESSAGE_ID.equalsIgnoreCase(mode)) {
+      String correlationId = request.getJMSCorrelationID();
+      if (correlationId != null && !correlationId.isEmpty()) {
+        return new Correlation(correlationId, false, null, null, messageId);
       }
-      byte[] bytes = bytes(request);
+      byte[] bytes = correlationBytes(request);
       if (bytes != null && bytes.length > 0 && !Arrays.equals(bytes, new byte[MQ_ID_BYTES])) {
         return new Correlation(HexFormat.of().formatHex(bytes), true, null, null, messageId);
       }
-      by = byDefault;
+      mode = defaultMode;
     }
     String id = MessageOrigin.of(request).correlationId();
     String nativeId = MessageOrigin.nativeId(request);
     if (nativeId == null
         || nativeId.isEmpty()
         || nativeId.equals(id)
-        || IdempotentReceiver.MESSAGE_ID.equalsIgnoreCase(by)) {
+        || IdempotentReceiver.MESSAGE_ID.equalsIgnoreCase(mode)) {
       return new Correlation(id, false, null, null, messageId);
     }
-    if (JMS_MESSAGE_ID.equalsIgnoreCase(by)) {
+    if (JMS_MESSAGE_ID.equalsIgnoreCase(mode)) {
       return new Correlation(nativeId, false, null, null, messageId);
     }
-    boolean isBoth = "both".equalsIgnoreCase(by);
+    boolean isBoth = "both".equalsIgnoreCase(mode);
     if (request.getJMSExpiration() != 0) {
       return new Correlation(nativeId, false, null, isBoth ? null : id, messageId);
     }
@@ -89,7 +90,7 @@ record Correlation(String id, boolean isBytes, String secondId, String otherId, 
         : new Correlation(id, false, nativeId, null, messageId);
   }
 
-  private static byte[] bytes(Message request) throws JMSException {
+  private static byte[] correlationBytes(Message request) throws JMSException {
     try {
       return request.getJMSCorrelationIDAsBytes();
     } catch (UnsupportedOperationException optionalInJms) {
@@ -110,7 +111,7 @@ record Correlation(String id, boolean isBytes, String secondId, String otherId, 
     }
   }
 
-  /** As it is stored; JSON escapes the characters that a database rejects. */
+  /** Returns the stored form. JSON escapes the characters that a database rejects. */
   String json() {
     return JSON.createObjectBuilder()
         .add("id", NullableText.of(id))
@@ -122,9 +123,7 @@ record Correlation(String id, boolean isBytes, String secondId, String otherId, 
         .toString();
   }
 
-  /**
-   * For the column {@code correlation_id}, which nodes of 1.0.0 read; null if it cannot hold it.
-   */
+  /** The id for the column {@code correlation_id}, which 1.0.0 reads; null if it does not fit. */
   String column() {
     return id == null || isBytes || id.length() > Delivery.MAX_ID_LENGTH || id.indexOf(0) >= 0
         ? null

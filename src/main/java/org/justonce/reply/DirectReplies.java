@@ -17,20 +17,20 @@ import org.justonce.platform.Problem;
 import org.justonce.platform.Sha256;
 
 /**
- * Sends the replies that have no place in the database: a row belongs to one message id, and has
- * one address at a time. Each gets one attempt for each delivery of its request.
+ * Sends replies that cannot be stored for the relay, because the reply table holds only one reply
+ * and one address per message id. Each gets one attempt per delivery of its request.
  */
 final class DirectReplies {
   private static final Log LOG = Log.of(DirectReplies.class);
   private static final String NO_CONTEXT_PATH = "";
-  private static final int MOST_REMEMBERED = 10_000;
+  private static final int MAX_CACHED_REJECTIONS = 10_000;
 
   private final ScheduledExecutorService timer;
   private final UnreadReplies unread;
 
   /** Hashes of the rejections that this node has sent, so that redeliveries do not repeat them. */
   private final Cache<String, Boolean> rejections =
-      Caffeine.newBuilder().maximumSize(MOST_REMEMBERED).executor(Runnable::run).build();
+      Caffeine.newBuilder().maximumSize(MAX_CACHED_REJECTIONS).executor(Runnable::run).build();
 
   DirectReplies(ScheduledExecutorService timer, UnreadReplies unread) {
     this.timer = timer;
@@ -41,7 +41,7 @@ final class DirectReplies {
     return new String(problem.toBytes(NO_CONTEXT_PATH), StandardCharsets.UTF_8);
   }
 
-  /** Returns whether the requester has been told. */
+  /** Sends a rejection. Returns whether it was sent, now or for an earlier delivery. */
   boolean reject(Message request, ReplyAddress to, Problem problem) {
     String hash = Sha256.hex(to + problem.detail());
     if (isRedelivered(request) && rejections.getIfPresent(hash) != null) {
@@ -70,7 +70,7 @@ final class DirectReplies {
     }
   }
 
-  /** Returns whether the broker has them all. */
+  /** Returns whether the broker has stored all the messages. */
   boolean send(ReplyAddress to, List<OutgoingMessage> messages) {
     return unread.watch(List.of(to), () -> send(messages));
   }

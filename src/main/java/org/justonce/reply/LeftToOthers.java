@@ -5,24 +5,24 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Addresses that took nothing from this node, for as long as other nodes are to try. */
+/** Reply destinations that this node skips after a failed send, so that other nodes can try. */
 final class LeftToOthers {
 
-  /** Of more, each node tries whatever it finds. */
-  private static final int MOST = 200;
+  /** Destinations beyond this number are not skipped. */
+  private static final int MAX_DESTINATIONS = 200;
 
-  /** By address, the reading of {@link System#nanoTime} until which it is left. */
-  private final Map<String, Long> until = new HashMap<>();
+  /** The {@link System#nanoTime} until which each destination is skipped. */
+  private final Map<String, Long> skipUntilNanos = new HashMap<>();
 
   void add(String address, Duration duration) {
-    if (until.size() < MOST) {
-      until.put(address, System.nanoTime() + duration.toNanos());
+    if (skipUntilNanos.size() < MAX_DESTINATIONS) {
+      skipUntilNanos.put(address, System.nanoTime() + duration.toNanos());
     }
   }
 
   Set<String> now() {
     long now = System.nanoTime();
-    until.values().removeIf(end -> end - now <= 0);
-    return Set.copyOf(until.keySet());
+    skipUntilNanos.values().removeIf(end -> end - now <= 0);
+    return Set.copyOf(skipUntilNanos.keySet());
   }
 }

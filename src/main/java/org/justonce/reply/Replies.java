@@ -20,18 +20,18 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Where answers wait in the database: one exists exactly if what it tells was committed. Of nodes
- * that want to send one, one has it for a while.
+ * Stores replies in the transaction of the effect that they report. A node claims a reply for a
+ * limited time before sending it.
  */
 @ApplicationScoped
 class Replies {
 
   private static final String DUE = "SELECT r FROM Reply r WHERE r.dueAt <= CURRENT_TIMESTAMP ";
-  private static final String IN_TURN = "ORDER BY r.dueAt";
+  private static final String OLDEST_FIRST = "ORDER BY r.dueAt";
 
   /**
-   * For so long an answer is left to the node that has got the request. Another may have a broker
-   * of its own, which would create the queue and take the answer.
+   * How long a reply is reserved for the node that received the request. Another node may have its
+   * own broker, which would create the queue and swallow the reply.
    */
   private static final Duration HEAD_START = Duration.ofSeconds(10);
 
@@ -51,16 +51,16 @@ class Replies {
   }
 
   /**
-   * Keeps the answer to a message, and has it sent if its sender asks for it.
+   * Stores the reply to a message, and schedules its sending if there is a reply address.
    *
    * <p>Transaction: mandatory, that of the inbox row and of the effect.
    *
-   * @param status of HTTP
+   * @param status the equivalent HTTP status
    * @param body JSON
    */
   @Transactional(Transactional.TxType.MANDATORY)
   void add(Delivery delivery, Optional<ReplyAddress> to, int status, String body) {
-    // due by the database's clock, which judges the claim
+    // The due time comes from the database's clock, which the claim also uses.
     database.execute(
         """
         INSERT INTO reply (id, consumer, message_id, status, body, trace_context,
@@ -84,9 +84,7 @@ class Replies {
     }
   }
 
-  /**
-   * Has the answer to a message sent again, to where it is asked for now. Transaction: mandatory.
-   */
+  /** Schedules the stored reply to be sent again, to this address. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
   void repeat(Delivery delivery, ReplyAddress to) {
     database.execute(
@@ -104,10 +102,7 @@ class Replies {
     appended.fire(new ReplyAppended(delivery.consumer(), delivery.messageId()));
   }
 
-  /**
-   * The stored reply to a message, which nobody else can ask for until the commit. Transaction:
-   * mandatory.
-   */
+  /** Locks and returns the stored reply to a message. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
   Optional<Reply> lock(Delivery delivery) {
     database.execute(
@@ -126,27 +121,30 @@ class Replies {
   }
 
   /**
-   * Claims answers that are due, the first ones first.
+   * Claims the replies that have been due for longest.
    *
    * <p>Transaction: a new one.
    *
    * @param duration after which another node may send them; whole seconds
    * @param limit above 0
-   * @param butTo addresses whose answers stay
-   * @param asked of this node since its last claim; their head start ends
+   * @param skippedDestinations destinations whose replies are not claimed
+   * @param localReplies the replies that this node stored since its last claim; they become due now
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   List<Reply> claim(
-      Duration duration, int limit, Collection<String> butTo, List<ReplyAppended> asked) {
+      Duration duration,
+      int limit,
+      Collection<String> skippedDestinations,
+      List<ReplyAppended> localReplies) {
     database.connect();
-    makeDue(asked);
+    makeDue(localReplies);
     List<Reply> due =
-        due(butTo).setMaxResults(limit).getResultList().stream()
+        due(skippedDestinations).setMaxResults(limit).getResultList().stream()
             .sorted(Comparator.comparing(Reply::id))
             .toList();
-    List<Reply> own = new ArrayList<>();
+    List<Reply> claimedReplies = new ArrayList<>();
     if (!due.isEmpty()) {
-      int[] claimed =
+      int[] updateCounts =
           database.executeBatch(
               "UPDATE reply SET due_at = %s WHERE %s"
                   .formatted(
@@ -154,52 +152,54 @@ class Replies {
                       database.unlocked(
                           "reply", "id", "id = ? AND asked = ? AND due_at <= " + database.now())),
               keys(due));
-      for (int i = 0; i < claimed.length; i++) {
-        if (claimed[i] == 1) {
-          own.add(due.get(i));
+      for (int i = 0; i < updateCounts.length; i++) {
+        if (updateCounts[i] == 1) {
+          claimedReplies.add(due.get(i));
         }
       }
     }
-    return own;
+    return claimedReplies;
   }
 
-  private void makeDue(List<ReplyAppended> asked) {
-    if (!asked.isEmpty()) {
+  private void makeDue(List<ReplyAppended> localReplies) {
+    if (!localReplies.isEmpty()) {
       database.updateUnlocked(
           "reply",
           "id",
           "due_at = asked_at",
           "consumer = ? AND message_id = ? AND due_at IS NOT NULL",
-          asked.stream().map(one -> new Object[] {one.consumer(), one.messageId()}).toList());
+          localReplies.stream()
+              .map(reply -> new Object[] {reply.consumer(), reply.messageId()})
+              .toList());
     }
   }
 
-  private TypedQuery<Reply> due(Collection<String> butTo) {
-    if (butTo.isEmpty()) {
-      return entityManager.createQuery(DUE + IN_TURN, Reply.class);
+  private TypedQuery<Reply> due(Collection<String> skippedDestinations) {
+    if (skippedDestinations.isEmpty()) {
+      return entityManager.createQuery(DUE + OLDEST_FIRST, Reply.class);
     }
     return entityManager
-        .createQuery(DUE + "AND r.destination NOT IN :but " + IN_TURN, Reply.class)
-        .setParameter("but", butTo);
+        .createQuery(DUE + "AND r.destination NOT IN :but " + OLDEST_FIRST, Reply.class)
+        .setParameter("but", skippedDestinations);
   }
 
-  /** Ends the attempts to send answers. Transaction: a new one. */
+  /** Ends the attempts to send the replies. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void end(Collection<Reply> replies) {
     database.executeBatch(
         "UPDATE reply SET due_at = NULL WHERE id = ? AND asked = ?", keys(replies));
   }
 
-  /** Gives claimed answers back, to be sent after the pause. Transaction: a new one. */
+  /** Releases claimed replies, to be retried after the backoff. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void postpone(Collection<Reply> replies, Duration pause) {
+  void postpone(Collection<Reply> replies, Duration backoff) {
     database.executeBatch(
         "UPDATE reply SET due_at = %s WHERE id = ? AND asked = ? AND due_at IS NOT NULL"
-            .formatted(database.nowPlus(pause)),
+            .formatted(database.nowPlus(backoff)),
         keys(replies));
   }
 
-  /** Notes why their destination takes nothing. Transaction: a new one. */
+  /** Records why the replies could not be sent. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void noteFailure(Collection<Reply> replies, String failure) {
     database.executeBatch(
@@ -207,7 +207,7 @@ class Replies {
         keys(replies).stream().map(key -> new Object[] {failure, key[0], key[1]}).toList());
   }
 
-  /** Those with a failure that are still retried, by destination. Transaction: a new one. */
+  /** Counts the failed replies that are still retried, by destination. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   List<UndeliverableReplies> undeliverable() {
     return database.read(
@@ -224,7 +224,7 @@ class Replies {
                     row.getString(4))));
   }
 
-  /** One that was asked for again meanwhile is another. */
+  /** The key includes the request count, so updates skip a reply that was requested again. */
   private static List<Object[]> keys(Collection<Reply> replies) {
     return replies.stream()
         .sorted(Comparator.comparing(Reply::id))

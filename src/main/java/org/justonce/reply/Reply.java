@@ -12,7 +12,7 @@ import org.justonce.messaging.OutgoingMessage;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TraceContext;
 
-/** The answer to a message. It is kept as long as the message is known to have taken effect. */
+/** The stored reply to a message. It is kept as long as the message's inbox entry. */
 @Entity
 @Table(name = "reply")
 public class Reply {
@@ -31,7 +31,7 @@ public class Reply {
   @Column(name = "trace_context")
   private String traceContext;
 
-  /** Null when nobody has asked for it. */
+  /** The reply queue or topic; null if no request had a reply address. */
   private String destination;
 
   private int topic;
@@ -39,7 +39,10 @@ public class Reply {
   @Column(name = "correlation_id")
   private String correlationId;
 
-  /** As JSON. It counts in place of the id unless a node of 1.0.0 has asked for the reply since. */
+  /**
+   * The {@link Correlation} as JSON. It is valid while {@code correlationAsked} equals {@code
+   * asked}; a 1.0.0 node that handles a repeated request updates only {@code correlationId}.
+   */
   private String correlation;
 
   @Column(name = "correlation_asked")
@@ -53,7 +56,7 @@ public class Reply {
   @Column(name = "due_at")
   private Instant dueAt;
 
-  /** Why its destination takes nothing; null unless that has lasted. */
+  /** Why the reply cannot be sent; null unless sending has failed for several seconds. */
   private String failure;
 
   /** For JPA. */
@@ -63,7 +66,7 @@ public class Reply {
     return id;
   }
 
-  /** What it answers, for the log. */
+  /** Describes the request for the log. */
   String subject() {
     return "message " + messageId + " of " + consumer;
   }
@@ -77,12 +80,12 @@ public class Reply {
             : Correlation.by(correlationId));
   }
 
-  /** How often it was asked for, this time included: each time it is sent again. */
+  /** How often the reply was requested. Each repeated request sends it again. */
   int asked() {
     return asked;
   }
 
-  /** For how long it has been waited for. */
+  /** The time since the reply was last requested. */
   Duration age() {
     return Duration.between(askedAt, StoredInstant.now());
   }
@@ -95,7 +98,7 @@ public class Reply {
     return status / 100 == 2;
   }
 
-  /** Whether it has yet to be sent to another requester, which is not known to be gone. */
+  /** Whether the reply is still to be sent to a different requester, and has not failed. */
   boolean isOwedToAnotherThan(ReplyAddress requester) {
     return dueAt != null && !hasFailed() && !to().equals(requester);
   }

@@ -28,26 +28,27 @@ import org.justonce.messaging.UnusableMessageException;
 import org.justonce.platform.TraceContext;
 
 /**
- * Where the sender of a message waits for its answer.
+ * The destination and correlation ids with which a sender expects its reply.
  *
  * @param destination the name of the queue or topic
  * @param isTopic whether it is a topic
  */
 record ReplyAddress(String destination, boolean isTopic, Correlation correlation) {
   /** A sender that selects by the first id never consumes the second reply. */
-  private static final Duration LIFE_OF_A_SECOND_REPLY = Duration.ofMinutes(10);
+  private static final Duration SECOND_REPLY_TTL = Duration.ofMinutes(10);
 
-  /** What is left of the type that a STOMP client has written before a name. */
+  /** The remainder of the destination type with which a STOMP client prefixes a queue name. */
   private static final Pattern QUEUE_PREFIX = Pattern.compile("^(queue//|/queue/)");
 
   /**
-   * The address on the message; empty when its sender wants no answer.
+   * Reads the message's reply address; empty if its sender wants no reply.
    *
-   * @param own the destinations of this application
+   * @param ownDestinations the destinations of this application
    * @param correlateBy see {@link Correlation#of}
-   * @throws UnusableMessageException when no answer can be sent there
+   * @throws UnusableMessageException when no reply can be sent there
    */
-  static Optional<ReplyAddress> of(Message message, Set<String> own, String correlateBy) {
+  static Optional<ReplyAddress> of(
+      Message message, Set<String> ownDestinations, String correlateBy) {
     try {
       Destination to = message.getJMSReplyTo();
       if (to == null) {
@@ -57,7 +58,7 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
           ReplyQueueName.forSending(
               Objects.toString(name(message, to), ""),
               message.getJMSDeliveryMode() == DeliveryMode.PERSISTENT);
-      ReplyQueueName.check(name, MessageOrigin.of(message).sender(), own);
+      ReplyQueueName.check(name, MessageOrigin.of(message).sender(), ownDestinations);
       boolean isTemporary = to instanceof TemporaryQueue || ReplyQueueName.looksTemporary(name);
       return Optional.of(
           new ReplyAddress(
@@ -67,7 +68,7 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
     }
   }
 
-  /** STOMP can leave open which of the two it is; then it is a queue. */
+  /** A STOMP destination may be neither a queue nor a topic; it is then treated as a queue. */
   private static String name(Message message, Destination to) throws JMSException {
     if (to instanceof Topic topic) {
       return topic.getTopicName();
@@ -81,7 +82,7 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
   }
 
   /**
-   * A reply to this address, once for each id that it is correlated by.
+   * Builds the reply's messages, one for each correlation id.
    *
    * @param body a JSON object
    */
@@ -121,12 +122,12 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
                 properties,
                 text,
                 null,
-                LIFE_OF_A_SECOND_REPLY));
+                SECOND_REPLY_TTL));
   }
 
   /**
-   * In front, where a program without a JSON parser finds it. An order has a {@code status} of its
-   * own.
+   * Adds {@code httpStatus} as the first field, where a program without a JSON parser finds it. The
+   * name {@code status} is taken by orders.
    */
   private static String withStatus(String body, int status) {
     try (JsonReader reader = JSON.createReader(new StringReader(body))) {

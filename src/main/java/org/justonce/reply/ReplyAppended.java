@@ -1,4 +1,4 @@
 package org.justonce.reply;
 
-/** The answer to a message is to be sent; after the commit it is time to do it. */
+/** A CDI event: the reply to a message is stored, and can be sent after the commit. */
 public record ReplyAppended(String consumer, String messageId) {}

@@ -20,10 +20,10 @@ import java.util.StringJoiner;
 import org.justonce.messaging.IdempotentReceiver;
 
 /**
- * A sender's queue, in which unread replies can get other correlation ids. One transaction
- * withdraws the replies and sends them again, so the queue never has one twice. That moves them to
- * the end, so only the last ones are touched: a sender that takes the next message relies on the
- * order.
+ * A sender's reply queue. A request can have two ids, so an unread reply is offered (briefly
+ * resent) with the other one as its correlation id. One transaction withdraws the replies and sends
+ * them again, so the queue never has one twice. That moves them to the end, so only the last ones
+ * are touched: a sender that takes the next message relies on the order.
  *
  * @param session transacted, on a started connection
  */
@@ -40,8 +40,8 @@ record ReplyQueue(Session session, Queue queue) {
   /** The property with the JMSTimestamp that a reply had before its first offer. */
   private static final String FIRST_TIMESTAMP = "justonceTimestamp";
 
-  private static final int MOST_PER_OFFER = 100;
-  private static final long LONGEST_RECEIVE_MS = 200;
+  private static final int MAX_PER_OFFER = 100;
+  private static final long RECEIVE_TIMEOUT_MS = 200;
   private static final List<String> PROPERTIES =
       List.of(
           "status", IdempotentReceiver.MESSAGE_ID, "traceparent", "tracestate", FIRST_ID, OTHER_ID);
@@ -66,7 +66,7 @@ record ReplyQueue(Session session, Queue queue) {
     try (QueueBrowser browser = session.createBrowser(queue, selector)) {
       for (Enumeration<?> all = browser.getEnumeration(); all.hasMoreElements(); ) {
         last.addLast((Message) all.nextElement());
-        if (last.size() > MOST_PER_OFFER) {
+        if (last.size() > MAX_PER_OFFER) {
           last.removeFirst();
         }
       }
@@ -112,7 +112,7 @@ record ReplyQueue(Session session, Queue queue) {
       // queue.
       try (MessageConsumer consumer =
           session.createConsumer(queue, selectorOf(List.of(replies.get(i))))) {
-        Message taken = consumer.receive(LONGEST_RECEIVE_MS);
+        Message taken = consumer.receive(RECEIVE_TIMEOUT_MS);
         if (taken != null) {
           copies.add(0, copyOf(taken, idProperty));
         } else if (idProperty.equals(OTHER_ID)) {

@@ -26,13 +26,13 @@ import org.justonce.platform.WakeUp;
 import org.justonce.setting.Setting;
 
 /**
- * Sends answers to where they are waited for, on every node: soon after a commit, and each second
- * what other nodes have left. Each arrives at least once; what is sent again after a crash has the
- * same duplicate id.
+ * Sends stored replies. Every node sends its own replies soon after their commit, and checks each
+ * second for replies that other nodes have left. A reply arrives at least once, and keeps its
+ * duplicate id when it is resent after a crash.
  *
- * <p>An address that takes nothing, as the temporary queue of a sender that has gone, holds up no
- * other: it is tried again after pauses that grow up to five minutes, and given up in the end. The
- * other nodes have their turn first, since each may have a broker of its own.
+ * <p>A failing destination, such as a deleted temporary queue, delays no other. It is retried with
+ * a backoff of up to five minutes, and eventually given up. The other nodes retry first, since each
+ * may have its own broker.
  */
 @ApplicationScoped
 public class ReplyRelay {
@@ -40,19 +40,19 @@ public class ReplyRelay {
   private static final Log LOG = Log.of(ReplyRelay.class);
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-  private static final Duration CLAIM = Duration.ofSeconds(30);
-  private static final int BATCH = 100;
+  private static final Duration CLAIM_DURATION = Duration.ofSeconds(30);
+  private static final int BATCH_SIZE = 100;
 
-  /** Until then another node, with a broker of its own, may find the destination. */
-  private static final Duration UNREPORTED = Duration.ofSeconds(5);
+  /** Failures are not reported this early, as another node's broker may have the destination. */
+  private static final Duration FAILURE_GRACE_PERIOD = Duration.ofSeconds(5);
 
   private static final Duration COUNT_INTERVAL = Duration.ofSeconds(10);
 
-  /** For an address that is full. */
+  /** How long a send waits for a full destination. */
   static final Duration LONGEST_SEND = Duration.ofSeconds(5);
 
-  private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+  private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
+  private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
 
   @Resource private ManagedScheduledExecutorService timer;
   @Inject private Replies replies;
@@ -67,8 +67,8 @@ public class ReplyRelay {
   private volatile List<UndeliverableReplies> undeliverable = List.of();
 
   private final WakeUp wakeUp = new WakeUp();
-  private final BlockingQueue<ReplyAppended> asked = new LinkedBlockingQueue<>();
-  private final LeftToOthers leftToOthers = new LeftToOthers();
+  private final BlockingQueue<ReplyAppended> localReplies = new LinkedBlockingQueue<>();
+  private final LeftToOthers skippedDestinations = new LeftToOthers();
 
   void schedule(@Observes JobSchedule jobs) {
     jobs.every(INTERVAL, "Answers to messages", this::relay, wakeUp);
@@ -83,28 +83,28 @@ public class ReplyRelay {
         () -> undeliverable.stream().mapToLong(UndeliverableReplies::count).sum());
   }
 
-  /** Of all nodes, as of some seconds ago; the oldest first. */
+  /** Returns the undeliverable replies of all nodes, oldest first, as of a few seconds ago. */
   public List<UndeliverableReplies> undeliverable() {
     return undeliverable;
   }
 
-  void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) ReplyAppended reply) {
-    asked.add(reply);
+  void onCommit(@Observes(during = TransactionPhase.AFTER_SUCCESS) ReplyAppended reply) {
+    localReplies.add(reply);
     wakeUp.now();
   }
 
   private void relay() {
     List<Reply> claimed;
     do {
-      List<ReplyAppended> own = new ArrayList<>();
-      asked.drainTo(own, BATCH);
-      claimed = replies.claim(CLAIM, BATCH, leftToOthers.now(), own);
+      List<ReplyAppended> localBatch = new ArrayList<>();
+      localReplies.drainTo(localBatch, BATCH_SIZE);
+      claimed = replies.claim(CLAIM_DURATION, BATCH_SIZE, skippedDestinations.now(), localBatch);
       send(claimed);
-    } while ((claimed.size() == BATCH || !asked.isEmpty())
+    } while ((claimed.size() == BATCH_SIZE || !localReplies.isEmpty())
         && !Thread.currentThread().isInterrupted());
   }
 
-  /** One transaction for each destination. When the broker is away, the rest is given back. */
+  /** Uses one transaction per destination. If the broker is down, unsent replies are released. */
   private void send(List<Reply> claimed) {
     Deque<List<Reply>> waiting =
         new ArrayDeque<>(
@@ -115,44 +115,44 @@ public class ReplyRelay {
                 .values());
     try {
       while (!waiting.isEmpty()) {
-        sendToOne(waiting.element());
+        sendToDestination(waiting.element());
         waiting.remove();
       }
     } finally {
-      waiting.forEach(same -> replies.postpone(same, SHORTEST_PAUSE));
+      waiting.forEach(group -> replies.postpone(group, MIN_BACKOFF));
     }
   }
 
-  /** A reply is sent when all its messages are. */
+  /** One message of a reply. The reply counts as sent when all its messages are sent. */
   private record Part(Reply reply, OutgoingMessage message) {}
 
-  private void sendToOne(List<Reply> same) {
-    if (same.get(0).age().compareTo(UNREPORTED) >= 0) {
+  private void sendToDestination(List<Reply> group) {
+    if (group.get(0).age().compareTo(FAILURE_GRACE_PERIOD) >= 0) {
       requireBroker();
     }
-    long begin = System.nanoTime();
+    long startNanos = System.nanoTime();
     List<Part> parts =
-        same.stream()
+        group.stream()
             .flatMap(reply -> reply.messages().stream().map(message -> new Part(reply, message)))
             .toList();
     TransactedSender.Result<Part> result =
         unread.watch(
-            same.stream().map(Reply::to).toList(),
+            group.stream().map(Reply::to).toList(),
             () ->
                 TransactedSender.configured()
                     .sendWithin(LONGEST_SEND, timer, parts, Part::message));
     int sent =
         result.sent().size() == parts.size()
-            ? same.size()
-            : same.indexOf(parts.get(result.sent().size()).reply());
-    replies.end(same.subList(0, sent));
-    // a send that was interrupted may have waited for its destination alone
-    if (result.failure().isPresent() && System.nanoTime() - begin < LONGEST_SEND.toNanos()) {
+            ? group.size()
+            : group.indexOf(parts.get(result.sent().size()).reply());
+    replies.end(group.subList(0, sent));
+    // A send that timed out may mean a full destination rather than a broker failure.
+    if (result.failure().isPresent() && System.nanoTime() - startNanos < LONGEST_SEND.toNanos()) {
       throw result.failure().get();
     }
-    if (sent < same.size()) {
-      fail(
-          same.subList(sent, same.size()),
+    if (sent < group.size()) {
+      handleFailure(
+          group.subList(sent, group.size()),
           Log.line(String.valueOf(result.cause().getMessage())),
           result.failure().isEmpty());
     }
@@ -172,39 +172,40 @@ public class ReplyRelay {
     }
   }
 
-  private void fail(List<Reply> same, String failure, boolean mayGiveUp) {
-    String destination = same.get(0).to().destination();
-    List<Reply> fresh =
-        same.stream()
-            .filter(one -> !one.hasFailed() && one.age().compareTo(UNREPORTED) >= 0)
+  private void handleFailure(List<Reply> group, String failure, boolean mayGiveUp) {
+    String destination = group.get(0).to().destination();
+    List<Reply> newFailures =
+        group.stream()
+            .filter(reply -> !reply.hasFailed() && reply.age().compareTo(FAILURE_GRACE_PERIOD) >= 0)
             .toList();
-    if (!fresh.isEmpty()) {
+    if (!newFailures.isEmpty()) {
       LOG.warn(
           "Cannot send the reply to %s to %s; retrying: %s"
-              .formatted(fresh.get(0).subject(), destination, failure));
-      replies.noteFailure(fresh, failure);
+              .formatted(newFailures.get(0).subject(), destination, failure));
+      replies.noteFailure(newFailures, failure);
     }
-    List<Reply> over =
-        same.stream()
-            .filter(one -> mayGiveUp && one.hasFailed() && one.age().compareTo(giveUpAfter) >= 0)
+    List<Reply> expiredReplies =
+        group.stream()
+            .filter(
+                reply -> mayGiveUp && reply.hasFailed() && reply.age().compareTo(giveUpAfter) >= 0)
             .toList();
-    replies.end(over);
-    over.forEach(
-        one ->
+    replies.end(expiredReplies);
+    expiredReplies.forEach(
+        reply ->
             LOG.warn(
                 "Gave up the reply to %s: %s takes nothing. Its sender gets it by repeating the request"
-                    .formatted(one.subject(), destination)));
-    Duration pause = pause(same.get(0));
-    leftToOthers.add(destination, pause.multipliedBy(2).plus(INTERVAL));
-    replies.postpone(same, pause);
+                    .formatted(reply.subject(), destination)));
+    Duration backoff = backoff(group.get(0));
+    skippedDestinations.add(destination, backoff.multipliedBy(2).plus(INTERVAL));
+    replies.postpone(group, backoff);
   }
 
-  /** As long as it has been waited for already. */
-  private static Duration pause(Reply reply) {
+  /** The backoff equals the reply's age, within the bounds. */
+  private static Duration backoff(Reply reply) {
     Duration age = reply.age();
-    if (age.compareTo(SHORTEST_PAUSE) < 0) {
-      return SHORTEST_PAUSE;
+    if (age.compareTo(MIN_BACKOFF) < 0) {
+      return MIN_BACKOFF;
     }
-    return age.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : Duration.ofSeconds(age.toSeconds());
+    return age.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : Duration.ofSeconds(age.toSeconds());
   }
 }

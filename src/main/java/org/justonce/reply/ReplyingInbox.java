@@ -60,14 +60,14 @@ public class ReplyingInbox {
   @Configured(Setting.CORRELATE_BY)
   private String correlateBy;
 
-  private DirectReplies direct;
+  private DirectReplies directReplies;
 
   /** The application's own queues and topic, to which no reply may go. */
   private final Set<String> ownDestinations = new HashSet<>();
 
   @PostConstruct
-  void begin() {
-    direct = new DirectReplies(timer, unread);
+  void initialize() {
+    directReplies = new DirectReplies(timer, unread);
     Destinations names = Destinations.configured();
     names.topic().ifPresent(ownDestinations::add);
     for (QueueReader reader : readers) {
@@ -168,7 +168,7 @@ public class ReplyingInbox {
       rejection(e.failure()).ifPresent(problem -> sendRejection(message, problem));
       throw e;
     }
-    displaced.get().ifPresent(reply -> direct.send(reply.to(), reply.messages()));
+    displaced.get().ifPresent(reply -> directReplies.send(reply.to(), reply.messages()));
   }
 
   private Optional<Reply> repeat(Delivery delivery, Optional<Reply> stored, ReplyAddress to) {
@@ -206,7 +206,9 @@ public class ReplyingInbox {
 
   /** Sends a rejection without storing it. Returns whether it was sent. */
   private boolean sendRejection(Message message, Problem problem) {
-    return usableAddress(message).filter(to -> direct.reject(message, to, problem)).isPresent();
+    return usableAddress(message)
+        .filter(to -> directReplies.reject(message, to, problem))
+        .isPresent();
   }
 
   private Optional<ReplyAddress> address(Message message) {
@@ -243,11 +245,11 @@ public class ReplyingInbox {
       storeRejection(delivery, sender, e.problem());
       return;
     }
-    Answer answer = effect.apply(command);
-    if (answer instanceof Answer.Done done) {
+    Answer result = effect.apply(command);
+    if (result instanceof Answer.Done done) {
       replies.add(delivery, sender, done.status(), done.body().toString());
     } else {
-      storeRejection(delivery, sender, ((Answer.Refused) answer).problem());
+      storeRejection(delivery, sender, ((Answer.Refused) result).problem());
     }
   }
 

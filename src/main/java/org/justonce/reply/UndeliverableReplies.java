@@ -2,5 +2,5 @@ package org.justonce.reply;
 
 import java.time.Instant;
 
-/** The replies that wait for one destination, which takes nothing. */
+/** A summary of the replies that cannot be delivered to one destination. */
 public record UndeliverableReplies(String destination, long count, Instant since, String failure) {}

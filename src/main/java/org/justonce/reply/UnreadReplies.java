@@ -35,13 +35,13 @@ class UnreadReplies {
   static final Duration FIRST_BACKOFF = Duration.ofMillis(250);
 
   private static final Log LOG = Log.of(UnreadReplies.class);
-  private static final int MOST_QUEUES = 1_000;
+  private static final int MAX_QUEUES = 1_000;
 
   private final Cache<String, Watch> watches = cache().expireAfterAccess(ReplyQueue.RECENT).build();
   private final Cache<String, Boolean> warnings = cache().build();
 
   /** The broker logs each access that it denies, so it is not asked again soon. */
-  private final Cache<String, Boolean> denied =
+  private final Cache<String, Boolean> deniedQueues =
       cache().expireAfterWrite(Duration.ofMinutes(10)).build();
 
   @Resource private ManagedScheduledExecutorService timer;
@@ -51,10 +51,10 @@ class UnreadReplies {
   private Optional<String> factory;
 
   private static Caffeine<Object, Object> cache() {
-    return Caffeine.newBuilder().maximumSize(MOST_QUEUES).executor(Runnable::run);
+    return Caffeine.newBuilder().maximumSize(MAX_QUEUES).executor(Runnable::run);
   }
 
-  /** Runs the send of replies to one destination, so that they overtake none that is on offer. */
+  /** Runs a send to one destination, but never during an offer, so that replies stay in order. */
   <T> T watch(List<ReplyAddress> addresses, Supplier<T> send) {
     for (ReplyAddress to : addresses) {
       Correlation ids = to.correlation();
@@ -96,7 +96,10 @@ class UnreadReplies {
     return ReplyQueueName.looksTemporary(queue) ? "temporary queues" : queue;
   }
 
-  /** On such a broker, browsing a deleted temporary queue would leave a durable one behind. */
+  /**
+   * Whether the broker auto-creates queues. If so, browsing a deleted temporary queue would leave a
+   * durable one behind.
+   */
   private static boolean createsAnyQueue(Session session) {
     try {
       session.createQueue(Identifiers.next());
@@ -109,7 +112,7 @@ class UnreadReplies {
   private final class Watch {
     private final String queue;
 
-    /** It is null while no offer is planned. */
+    /** The delay before the next offer; null while none is scheduled. */
     private Duration backoff;
 
     private long sinceNanos;
@@ -122,12 +125,12 @@ class UnreadReplies {
       T result = send.get();
       // A steady stream of replies must not put the offer off.
       if (!FIRST_BACKOFF.equals(backoff)) {
-        plan(FIRST_BACKOFF);
+        scheduleOffer(FIRST_BACKOFF);
       }
       return result;
     }
 
-    private void plan(Duration next) {
+    private void scheduleOffer(Duration next) {
       backoff = next;
       sinceNanos = System.nanoTime();
     }
@@ -135,16 +138,16 @@ class UnreadReplies {
     synchronized void offerIfDue() {
       if (backoff == null
           || System.nanoTime() - sinceNanos < backoff.toNanos()
-          || denied.getIfPresent(groupOf(queue)) != null) {
+          || deniedQueues.getIfPresent(groupOf(queue)) != null) {
         return;
       }
-      Duration longer = backoff.multipliedBy(2);
+      Duration nextBackoff = backoff.multipliedBy(2);
       backoff = null;
       try {
         ConnectionFactory broker = InitialContext.doLookup(factory.orElseThrow());
-        SendLimit.run(ReplyRelay.LONGEST_SEND, timer, () -> offerLast(broker, longer));
+        SendLimit.run(ReplyRelay.LONGEST_SEND, timer, () -> offerLast(broker, nextBackoff));
       } catch (JMSSecurityException e) {
-        denied.put(groupOf(queue), true);
+        deniedQueues.put(groupOf(queue), true);
         warn(
             queue,
             "To offer an unread reply under the other id, the server lacks the permissions browse and consume there");
@@ -153,7 +156,7 @@ class UnreadReplies {
       }
     }
 
-    private void offerLast(ConnectionFactory broker, Duration longer) throws JMSException {
+    private void offerLast(ConnectionFactory broker, Duration nextBackoff) throws JMSException {
       try (Connection connection = broker.createConnection()) {
         Session session = connection.createSession(true, Session.AUTO_ACKNOWLEDGE);
         if (!session.getTransacted()
@@ -167,7 +170,7 @@ class UnreadReplies {
           ReplyQueue replies = new ReplyQueue(session, session.createQueue(queue));
           // The consumer is looked for first: one without a selector has fetched its replies by the
           // time of the browse.
-          boolean awaited = replies.hasConsumer();
+          boolean hasConsumer = replies.hasConsumer();
           List<Message> unread = replies.lastUnread();
           if (unread.isEmpty()) {
             return;
@@ -176,9 +179,9 @@ class UnreadReplies {
           boolean fresh =
               System.currentTimeMillis() - unread.get(0).getJMSTimestamp()
                   < FIRST_BACKOFF.toMillis();
-          plan(longer);
-          if (awaited && (fresh || replies.offer(unread))) {
-            plan(FIRST_BACKOFF);
+          scheduleOffer(nextBackoff);
+          if (hasConsumer && (fresh || replies.offer(unread))) {
+            scheduleOffer(FIRST_BACKOFF);
           }
         } catch (ReflectiveOperationException e) {
           LOG.trace("Cannot count the consumers of a reply queue, so nothing is offered", e);

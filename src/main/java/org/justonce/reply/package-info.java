@@ -1,5 +1,5 @@
 /**
- * Requests that come by message, and are answered by message as HTTP would answer them. Uses {@code
+ * Replies to JMS requests, with the status and body that the HTTP API would return. Uses {@code
  * application}, {@code messaging} and {@code platform}.
  */
 package org.justonce.reply;

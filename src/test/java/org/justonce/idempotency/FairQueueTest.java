@@ -16,36 +16,36 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.idempotency.FairQueue.Permit;
 
-/** Random floods on one thread, in which the oldest request always ends first. */
+/** Simulates random request floods on one thread. The oldest request always ends first. */
 class FairQueueTest {
 
   private static final int PERMITS = 18;
-  private static final int PLACES = 40;
+  private static final int QUEUE_CAPACITY = 40;
 
-  private final FairQueue.Lane lane = new FairQueue(PLACES).lane(PERMITS);
+  private final FairQueue.Lane lane = new FairQueue(QUEUE_CAPACITY).lane(PERMITS);
   private final Deque<Permit> running = new ArrayDeque<>();
   private final List<Permit> waiting = new ArrayList<>();
 
   private Permit send(String tenant, Set<String> rows) {
     Permit permit = lane.request(tenant, rows);
     waiting.add(permit);
-    noteDecisions();
+    startGrantedRequests();
     return permit;
   }
 
   private void endOldest() {
     running.remove().giveBack();
-    noteDecisions();
+    startGrantedRequests();
   }
 
-  private void noteDecisions() {
+  private void startGrantedRequests() {
     List<Permit> decided = waiting.stream().filter(permit -> !permit.isWaiting()).toList();
     waiting.removeAll(decided);
     decided.stream().filter(permit -> permit.await(Duration.ZERO)).forEach(running::add);
     assertThat(running).hasSizeLessThanOrEqualTo(PERMITS);
   }
 
-  private static Set<String> some(Random random, int count, int products) {
+  private static Set<String> randomProducts(Random random, int count, int products) {
     return random.ints(count, 0, products).mapToObj(String::valueOf).collect(Collectors.toSet());
   }
 
@@ -55,7 +55,7 @@ class FairQueueTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aQuietTenantRunsBeforeTheFloodHasBeenServedOnceMore(int seed) {
+  void aQuietTenantWaitsAtMostOneRoundOfPermitsDuringAFlood(int seed) {
     Random random = new Random(seed * 7919L);
     int products = 1 + seed % 20;
     int lines = 1 + random.nextInt(3);
@@ -64,11 +64,14 @@ class FairQueueTest {
         () ->
             IntStream.range(0, 3)
                 .forEach(
-                    i -> send("flood" + random.nextInt(flooders), some(random, lines, products)));
-    IntStream.range(0, PLACES).forEach(i -> flood.run());
+                    i ->
+                        send(
+                            "flood" + random.nextInt(flooders),
+                            randomProducts(random, lines, products)));
+    IntStream.range(0, QUEUE_CAPACITY).forEach(i -> flood.run());
 
     for (int order = 0; order < 10; order++) {
-      Permit quiet = send("quiet", some(random, 1 + random.nextInt(12), products));
+      Permit quiet = send("quiet", randomProducts(random, 1 + random.nextInt(12), products));
       for (int ended = 0; ended < PERMITS && quiet.isWaiting(); ended++) {
         flood.run();
         endOldest();

@@ -88,7 +88,7 @@ class InheritedOperationsTest {
         OnInterface.class,
         OnParent.class
       })
-  void anAnnotationThatAServerWouldMissIsNamed(Class<?> resource) {
+  void anAnnotationThatAServerWouldMissIsReported(Class<?> resource) {
     assertThat(InheritedOperations.unprotectedIn(resource))
         .singleElement()
         .asString()
@@ -98,7 +98,7 @@ class InheritedOperationsTest {
   @ParameterizedTest
   @ValueSource(
       classes = {Nowhere.class, OnBoth.class, OnClass.class, Inherited.class, MarkedType.class})
-  void othersPass(Class<?> resource) {
+  void correctlyAnnotatedAndUnannotatedResourcesAreNotReported(Class<?> resource) {
     assertThat(InheritedOperations.unprotectedIn(resource)).isEmpty();
   }
 }

@@ -2,7 +2,7 @@ package org.justonce.idempotency;
 
 import org.junit.jupiter.api.Nested;
 
-/** All contracts of this layer, for a database that only the library supports. */
+/** Runs all idempotency store tests on a database that only the library supports. */
 @SuppressWarnings("ClassCanBeStatic") // JUnit runs inner classes only
 abstract class KeysContracts {
 

@@ -10,7 +10,7 @@ import org.justonce.platform.ProblemException;
 
 class RateLimitsTest {
 
-  private static int admitted(RateLimits limits, String tenant, long atMillis) {
+  private static int countAdmitted(RateLimits limits, String tenant, long atMillis) {
     int admitted = 0;
     for (int i = 0; i < 100; i++) {
       try {
@@ -24,17 +24,17 @@ class RateLimitsTest {
   }
 
   @Test
-  void eachTenantHasASecondsWorthThatRefillsAndRejectionsDoNotCount() {
+  void eachTenantHasItsOwnRefillingBucketAndRejectionsDoNotCount() {
     RateLimits limits = new RateLimits(Optional.of("10, acme=3"));
 
-    assertThat(LongStream.of(0, 500, 9000).mapToInt(at -> admitted(limits, "globex", at)))
+    assertThat(LongStream.of(0, 500, 9000).mapToInt(at -> countAdmitted(limits, "globex", at)))
         .containsExactly(10, 5, 10);
-    assertThat(admitted(limits, "initech", 9000)).isEqualTo(10);
-    assertThat(admitted(limits, "acme", 9000)).isEqualTo(3);
+    assertThat(countAdmitted(limits, "initech", 9000)).isEqualTo(10);
+    assertThat(countAdmitted(limits, "acme", 9000)).isEqualTo(3);
   }
 
   @Test
-  void othersHaveNoLimitUnlessOneIsGiven() {
-    assertThat(admitted(new RateLimits(Optional.of("acme=3")), "globex", 0)).isEqualTo(100);
+  void unlistedTenantsHaveNoLimitWithoutADefault() {
+    assertThat(countAdmitted(new RateLimits(Optional.of("acme=3")), "globex", 0)).isEqualTo(100);
   }
 }

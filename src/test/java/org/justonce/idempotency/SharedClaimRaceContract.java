@@ -19,12 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.platform.Rivals;
 
-/** On a database that serves several nodes. */
+/** Tests concurrent claims of one idempotency key on a database that several nodes can share. */
 abstract class SharedClaimRaceContract extends ClaimRaceContract {
 
-  /** The first is still inside its transaction when the rival has its result. */
   @Test
-  void aRivalOfARunningRequestLearnsWithinTheClaimWaitThatItRuns() {
+  void aConcurrentClaimSeesTheFirstRequestAsRunningUntilItCommits() {
     database()
         .commit(
             em -> {
@@ -40,7 +39,7 @@ abstract class SharedClaimRaceContract extends ClaimRaceContract {
   }
 
   @Test
-  void aRivalOfARequestThatTakesOverAnExpiredKeyLearnsThatItRuns() {
+  void aConcurrentClaimSeesTheTakeoverOfAnExpiredKeyAsRunning() {
     database()
         .run(
             em ->
@@ -62,14 +61,14 @@ abstract class SharedClaimRaceContract extends ClaimRaceContract {
                 () ->
                     database()
                         .rollBack(
-                            rival ->
-                                store(rival)
+                            other ->
+                                store(other)
                                     .claim(
                                         inTransaction(key(), fingerprint(request)), CLAIM_WAIT))));
   }
 
   @Test
-  void retriesThatWaitForAFirstThatRollsBackNeitherDeadlockNorBlockOtherKeys() {
+  void waitingRetriesNeitherDeadlockNorBlockOtherKeysAfterARollback() {
     CountDownLatch connected = new CountDownLatch(3);
     Callable<ClaimResult> retry =
         () ->
@@ -106,7 +105,7 @@ abstract class SharedClaimRaceContract extends ClaimRaceContract {
                   return waiting;
                 });
 
-    assertThat(retries.stream().map(one -> Rivals.result(one).getClass().getSimpleName()))
+    assertThat(retries.stream().map(future -> Rivals.result(future).getClass().getSimpleName()))
         .containsExactlyInAnyOrder("Claimed", "Completed", "Completed");
   }
 

@@ -12,10 +12,10 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.justonce.platform.TestDatabase;
 
-/** On a database that can pass over locked rows. */
+/** Tests lease renewal on a database that can skip locked rows. */
 abstract class SkippingLeaseContract extends LeaseContract {
 
-  /** Whoever was about to answer it may have vanished in the middle of its commit. */
+  /** The node that was completing the locked record may have died during its commit. */
   @Test
   void aLockedRecordIsNotLostAndKeepsNoOtherLeaseFromBeingRenewed(TestDatabase database) {
     KeyClaim locked = leased(new RecordId("a", UUID.randomUUID().toString()), fingerprint("1"));

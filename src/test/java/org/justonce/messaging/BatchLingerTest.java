@@ -7,39 +7,39 @@ import org.junit.jupiter.api.Test;
 
 class BatchLingerTest {
 
-  private Duration slept = Duration.ZERO;
-  private Duration overslept = Duration.ZERO;
+  private Duration totalSleep = Duration.ZERO;
+  private Duration extraSleep = Duration.ZERO;
 
   @Test
-  void lastsAsLongAsItMayWhileEventsCome() throws InterruptedException {
+  void waitsTheFullTimeWhileEventsArrive() throws InterruptedException {
     withEventsFor(Duration.ofHours(1)).await(Duration.ofMillis(95));
-    assertThat(slept).hasMillis(95);
+    assertThat(totalSleep).hasMillis(95);
   }
 
   @Test
-  void countsWhatABusyMachineOversleeps() throws InterruptedException {
-    overslept = Duration.ofMillis(15);
+  void oversleepingCountsTowardsTheWait() throws InterruptedException {
+    extraSleep = Duration.ofMillis(15);
     withEventsFor(Duration.ofHours(1)).await(Duration.ofMillis(100));
-    assertThat(slept).hasMillis(100);
+    assertThat(totalSleep).hasMillis(100);
   }
 
   @Test
   void endsAfterALullWithoutEvents() throws InterruptedException {
     withEventsFor(Duration.ofMillis(30)).await(Duration.ofMillis(100));
-    assertThat(slept).isEqualTo(BatchLinger.LULL.plusMillis(30));
+    assertThat(totalSleep).isEqualTo(BatchLinger.LULL.plusMillis(30));
   }
 
   @Test
-  void ofNoLengthDoesNotSleep() throws InterruptedException {
+  void aZeroWaitDoesNotSleep() throws InterruptedException {
     withEventsFor(Duration.ofHours(1)).await(Duration.ZERO);
-    assertThat(slept).isZero();
+    assertThat(totalSleep).isZero();
   }
 
-  /** One in each millisecond. */
-  private BatchLinger withEventsFor(Duration rush) {
+  /** Simulates one event per millisecond for the given duration. */
+  private BatchLinger withEventsFor(Duration duration) {
     return new BatchLinger(
-        () -> Math.min(slept.toMillis(), rush.toMillis()),
-        () -> slept.toNanos(),
-        nanos -> slept = slept.plusNanos(nanos).plus(overslept));
+        () -> Math.min(totalSleep.toMillis(), duration.toMillis()),
+        () -> totalSleep.toNanos(),
+        nanos -> totalSleep = totalSleep.plusNanos(nanos).plus(extraSleep));
   }
 }

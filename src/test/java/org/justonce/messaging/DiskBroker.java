@@ -28,16 +28,16 @@ final class DiskBroker {
 
   static final EventTopic TOPIC = new EventTopic("events", "_AMQ_DUPL_ID");
 
-  private static final AtomicInteger NUMBERS = new AtomicInteger(20_000);
+  private static final AtomicInteger NEXT_ID = new AtomicInteger(20_000);
 
   final ActiveMQServer server;
   private final StalledJournal stall = new StalledJournal();
-  private final String url = "vm://" + NUMBERS.incrementAndGet();
+  private final String url = "vm://" + NEXT_ID.incrementAndGet();
   private final List<ActiveMQConnectionFactory> factories = new ArrayList<>();
 
   private final Path folder;
 
-  /** Starts it with what is in the folder. */
+  /** Starts the broker on the data in the folder. */
   DiskBroker(Path folder) throws Exception {
     this.folder = folder;
     ConfigurationImpl configuration = new ConfigurationImpl();
@@ -57,13 +57,11 @@ final class DiskBroker {
     server.start();
   }
 
-  /** For calls that are to succeed. */
-  ConnectionFactory patient() {
+  ConnectionFactory longTimeoutFactory() {
     return factory(30_000);
   }
 
-  /** For calls that are to fail. */
-  ConnectionFactory impatient() {
+  ConnectionFactory shortTimeoutFactory() {
     return factory(1000);
   }
 
@@ -74,16 +72,16 @@ final class DiskBroker {
     return factory;
   }
 
-  /** Keeps from now on what matches the selector; null for all. */
+  /** Creates a durable subscription. A null selector matches all messages. */
   void subscribe(String selector) {
-    try (JMSContext jms = patient().createContext()) {
+    try (JMSContext jms = longTimeoutFactory().createContext()) {
       jms.createSharedDurableConsumer(jms.createTopic(TOPIC.name()), "shop", selector).close();
     }
   }
 
-  /** The texts that a subscription to all has kept: those before one that is sent now. */
-  List<String> take() {
-    try (JMSContext jms = patient().createContext()) {
+  /** Drains the subscription without a selector, up to an end marker that this method sends. */
+  List<String> receiveAll() {
+    try (JMSContext jms = longTimeoutFactory().createContext()) {
       jms.createProducer().send(jms.createTopic(TOPIC.name()), "end");
       JMSConsumer consumer = jms.createSharedDurableConsumer(jms.createTopic(TOPIC.name()), "shop");
       return Stream.generate(() -> consumer.receiveBody(String.class))
@@ -92,8 +90,8 @@ final class DiskBroker {
     }
   }
 
-  /** From now on the topic's messages go to pages, as when a subscriber is far behind. */
-  PagingStore page() throws Exception {
+  /** Makes the topic page its messages to disk, as when a subscriber is far behind. */
+  PagingStore startPaging() throws Exception {
     PagingStore store = server.getPagingManager().getPageStore(SimpleString.of(TOPIC.name()));
     store.getCursorProvider().disableCleanup();
     store.startPaging();
@@ -108,9 +106,9 @@ final class DiskBroker {
     stall.end();
   }
 
-  /** Ends it, and starts another one on what its files held before that. */
+  /** Simulates a crash: starts a new broker on a copy of the files taken before the shutdown. */
   DiskBroker crash() throws Exception {
-    // it may just be renaming a spare file of its journal
+    // The copy is retried, because the broker may be renaming a spare journal file.
     Path copy =
         await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(this::copy, Files::exists);
     stop();
@@ -118,7 +116,7 @@ final class DiskBroker {
   }
 
   private Path copy() throws IOException {
-    Path copy = folder.resolveSibling("copy-" + NUMBERS.incrementAndGet());
+    Path copy = folder.resolveSibling("copy-" + NEXT_ID.incrementAndGet());
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.toList()) {
         Files.copy(file, copy.resolve(folder.relativize(file)));

@@ -59,14 +59,14 @@ public final class IbmMq {
   private static final int COMPONENT =
       ((JmqiSystemEnvironment) ENVIRONMENT)
           .registerComponent(
-              standIn(
+              stub(
                   JmqiComponent.class,
                   (name, args) ->
                       name.equals("newTlsObject") ? new WMQThreadLocalStorage() : "tests"));
 
   private IbmMq() {}
 
-  /** A message as a queue manager has it. */
+  /** A message in the queue manager's wire format. */
   public record Wire(MQMD descriptor, ByteBuffer data) {
     /** The data in UTF-8, headers included. */
     public String text() {
@@ -75,8 +75,8 @@ public final class IbmMq {
   }
 
   private static JmqiEnvironment environment() {
-    // the client reports settings that only a real session registers, by default in the working
-    // folder
+    // The client logs errors about settings that only a real session registers. Keep that output
+    // out of the working folder.
     System.setProperty("com.ibm.msg.client.commonservices.trace.outputName", "target/ibm-mq.trc");
     try {
       return JmqiFactory.getInstance(
@@ -86,7 +86,9 @@ public final class IbmMq {
     }
   }
 
-  /** Of a persistent string in UTF-8 without an RFH2 header, as a C or COBOL program sends it. */
+  /**
+   * Describes a persistent UTF-8 message without an RFH2 header, as C or COBOL programs send it.
+   */
   public static MQMD descriptor(String messageId) {
     MQMD descriptor = ENVIRONMENT.newMQMD();
     descriptor.setMsgId(
@@ -100,12 +102,12 @@ public final class IbmMq {
     return descriptor;
   }
 
-  /** The message as a listener gets it. */
+  /** Converts the wire format to the JMS message that a listener would get. */
   public static Message receive(MQMD descriptor, byte[] data)
       throws JMSException, ReflectiveOperationException {
     WMQReceiveMarshal marshal = WMQMarshal.newReceiveMarshal();
     marshal.importMQMDMesageBuffer(
-        owner(),
+        consumerOwner(),
         destination(new MQQueue("ORDERS")),
         descriptor,
         ByteBuffer.wrap(data),
@@ -127,12 +129,12 @@ public final class IbmMq {
   public static List<Wire> send(List<OutgoingMessage> messages) {
     List<Wire> sent = new ArrayList<>();
     MessageProducer producer =
-        standIn(
+        stub(
             MessageProducer.class,
             (name, args) ->
                 name.equals("send") ? sent.add(wire((MQQueue) args[0], (Message) args[1])) : null);
     Session session =
-        standIn(
+        stub(
             Session.class,
             (name, args) ->
                 switch (name) {
@@ -142,10 +144,10 @@ public final class IbmMq {
                   case "createTextMessage" -> text((String) args[0]);
                   default -> null;
                 });
-    Connection connection = standIn(Connection.class, (name, args) -> session);
+    Connection connection = stub(Connection.class, (name, args) -> session);
     TransactedSender.Result<OutgoingMessage> result =
         new TransactedSender(
-                standIn(ConnectionFactory.class, (name, args) -> connection), "_AMQ_DUPL_ID", false)
+                stub(ConnectionFactory.class, (name, args) -> connection), "_AMQ_DUPL_ID", false)
             .send(
                 List.of(messages),
                 Function.identity(),
@@ -171,7 +173,8 @@ public final class IbmMq {
     Field inner = JmsMessageImpl.class.getDeclaredField("providerMessage");
     inner.setAccessible(true);
     WMQSendMarshal marshal = WMQMarshal.newSendMarshal();
-    marshal.importProviderMessage(owner(), (WMQMessage) inner.get(message), destination(queue));
+    marshal.importProviderMessage(
+        consumerOwner(), (WMQMessage) inner.get(message), destination(queue));
     MQMD descriptor = marshal.exportMQMD();
     ByteBuffer data = ByteBuffer.allocate(1 << 16);
     Stream.of(marshal.exportMessageBuffers())
@@ -184,11 +187,11 @@ public final class IbmMq {
     return (WMQDestination) JmsDestinationImplProxy.getProviderDestination(queue);
   }
 
-  /** With the defaults of a connection factory. */
-  private static WMQConsumerOwner owner() throws JMSException {
+  /** Stubs the client's session, with the defaults of a connection factory. */
+  private static WMQConsumerOwner consumerOwner() throws JMSException {
     MQConnectionFactory defaults = new MQConnectionFactory();
     WMQCommonConnection connection =
-        standIn(
+        stub(
             WMQCommonConnection.class,
             (name, args) ->
                 switch (name) {
@@ -198,28 +201,28 @@ public final class IbmMq {
                 });
     JmqiSystemEnvironment system = (JmqiSystemEnvironment) ENVIRONMENT;
     JmqiComponentTls storage = system.getComponentTls(COMPONENT);
-    return standIn(
+    return stub(
         WMQConsumerOwner.class,
         (name, args) ->
             switch (name) {
               case "getConnection" -> connection;
-              case "getHconn" -> standIn(Hconn.class, (call, none) -> UTF_8);
-              case "getJmqiMQ" -> standIn(JmqiMQ.class, (call, none) -> COMPONENT);
+              case "getHconn" -> stub(Hconn.class, (call, none) -> UTF_8);
+              case "getJmqiMQ" -> stub(JmqiMQ.class, (call, none) -> COMPONENT);
               case "getJmqiEnvironment" -> ENVIRONMENT;
               case "getThreadLocalStorage" -> storage;
               default -> null;
             });
   }
 
-  private interface Calls {
-    Object answer(String name, Object[] args) throws JMSException, ReflectiveOperationException;
+  private interface CallHandler {
+    Object handle(String name, Object[] args) throws JMSException, ReflectiveOperationException;
   }
 
-  private static <T> T standIn(Class<T> type, Calls calls) {
+  private static <T> T stub(Class<T> type, CallHandler handler) {
     return type.cast(
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (proxy, method, args) -> calls.answer(method.getName(), args)));
+            (proxy, method, args) -> handler.handle(method.getName(), args)));
   }
 }

@@ -19,14 +19,14 @@ import org.justonce.platform.Database;
 import org.justonce.platform.LoggedLines;
 import org.justonce.platform.StoreProbe;
 
-/** On a database that responds, and rejects statements. */
+/** Tests the receiver with a database that is reachable but rejects statements. */
 class IdempotentReceiverTest {
   private static final Delivery DELIVERY = new Delivery("payments", "1", "{}");
-  private final RuntimeException noInbox = denied("inbox");
+  private final RuntimeException inboxDenied = denied("inbox");
 
   private final LoggedLines log = new LoggedLines(StoreOutage.class);
 
-  /** What happens in the next attempts, before the effect. */
+  /** One action for each coming attempt, which runs before the effect. */
   private final Queue<Runnable> attempts = new ArrayDeque<>();
 
   private IdempotentReceiver receiver = receiver(Optional.empty());
@@ -79,12 +79,12 @@ class IdempotentReceiverTest {
   }
 
   private void deliver(RuntimeException... failuresOfTheEffect) {
-    Queue<RuntimeException> left = new ArrayDeque<>(List.of(failuresOfTheEffect));
+    Queue<RuntimeException> remainingFailures = new ArrayDeque<>(List.of(failuresOfTheEffect));
     receiver.take(
         () -> DELIVERY,
         delivery -> {
-          if (!left.isEmpty()) {
-            throw left.remove();
+          if (!remainingFailures.isEmpty()) {
+            throw remainingFailures.remove();
           }
           effects++;
         },
@@ -93,9 +93,9 @@ class IdempotentReceiverTest {
 
   @Test
   void theCauseIsLoggedOnceForAllMessagesThatWaitAndAgainInTheNextOutage() {
-    inboxFails(noInbox, noInbox);
+    inboxFails(inboxDenied, inboxDenied);
     attempts.add(this::deliver);
-    inboxFails(noInbox, noInbox);
+    inboxFails(inboxDenied, inboxDenied);
     deliver();
 
     assertThat(effects).isEqualTo(2);
@@ -105,14 +105,15 @@ class IdempotentReceiverTest {
         .contains("permission denied for table inbox", "42501")
         .doesNotContain("disk");
 
-    inboxFails(noInbox, noInbox);
+    inboxFails(inboxDenied, inboxDenied);
     deliver();
     assertThat(log.all()).hasSize(2);
   }
 
   @Test
   void eachNewCauseIsLogged() {
-    inboxFails(noInbox, noInbox, denied("payment"), new IllegalStateException("not set up"));
+    inboxFails(
+        inboxDenied, inboxDenied, denied("payment"), new IllegalStateException("not set up"));
     deliver();
 
     assertThat(log.all())
@@ -138,10 +139,10 @@ class IdempotentReceiverTest {
         .doesNotContain("secret", "waits");
   }
 
-  /** PostgreSQL, Derby, H2, and MariaDB or MySQL. */
+  /** The cases are the errors of PostgreSQL, Derby, H2, and MariaDB or MySQL. */
   @ParameterizedTest
   @CsvSource({"42501,0", "42500,30000", "90096,90096", "42000,1142"})
-  void aPrivilegeThatTheEffectLacksCostsNoDelivery(String sqlState, int code) {
+  void aMissingPrivilegeIsRetriedWithinTheSameDelivery(String sqlState, int code) {
     deliver(new PersistenceException(new SQLException("denied", sqlState, code)));
 
     assertThat(effects).isEqualTo(1);

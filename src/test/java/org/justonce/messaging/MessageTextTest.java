@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.StrictJson;
 
-/** Bytes in the encodings that senders declare. */
+/** Tests the decoding of bytes messages in the charsets that senders declare. */
 class MessageTextTest {
   private static final String TEXT = "{\"reference\":\"Müller é\"}";
 
@@ -61,7 +61,7 @@ class MessageTextTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-  void aByteOrderMarkIsADeclaration(String charset) throws Exception {
+  void aByteOrderMarkOverridesTheDeclaredCharset(String charset) throws Exception {
     String read = MessageText.read(bytes("\ufeff" + TEXT, charset, "charset", "ISO-8859-1"));
     assertThat(StrictJson.object(read).toString()).isEqualTo(TEXT);
   }
@@ -75,7 +75,8 @@ class MessageTextTest {
     "ISO-8859-1,charset,UTF-8,not valid UTF-8",
     "ISO-8859-1,charset,US-ASCII,not valid US-ASCII"
   })
-  void nothingIsGuessed(String charset, String property, String value, String reason) {
+  void bytesWithAMissingOrWrongCharsetAreRejected(
+      String charset, String property, String value, String reason) {
     assertThatThrownBy(() -> MessageText.read(bytes(TEXT, charset, property, value)))
         .isInstanceOf(UnusableMessageException.class)
         .hasMessageContaining(reason);
@@ -91,7 +92,7 @@ class MessageTextTest {
     "1208,UTF-8",
     "1252,windows-1252"
   })
-  void theCcsidOfIbmMqIsADeclaration(int ccsid, String charset) throws Exception {
+  void theCcsidOfIbmMqDeclaresTheCharset(int ccsid, String charset) throws Exception {
     MQMD descriptor = IbmMq.descriptor("1");
     descriptor.setFormat(CMQC.MQFMT_NONE);
     descriptor.setCodedCharSetId(ccsid);

@@ -18,7 +18,7 @@ import org.justonce.platform.OnPostgres;
 import org.justonce.platform.Pace;
 import org.justonce.platform.TestDatabase;
 
-/** What the health check hears of a broker that answers, but does not write. */
+/** Tests the health that the relay reports for a broker that responds but cannot write. */
 @OnPostgres
 @Timeout(180)
 class RelayOnAStalledDiskTest {
@@ -39,7 +39,7 @@ class RelayOnAStalledDiskTest {
             "relay",
             outbox,
             new Database(),
-            new TransactedSender(broker.impatient(), TOPIC.duplicateIdProperty(), true),
+            new TransactedSender(broker.shortTimeoutFactory(), TOPIC.duplicateIdProperty(), true),
             TOPIC.name(),
             Duration.ofMinutes(10),
             10,
@@ -53,7 +53,7 @@ class RelayOnAStalledDiskTest {
   }
 
   @Test
-  void itIsNotReachedUntilItWritesAgainEvenIfAnotherRelayHasTheEvent() {
+  void theBrokerCountsAsDownUntilItWritesAgainEvenIfAnotherRelayHasTheEvent() {
     runUntilAllIsSent();
     assertThat(relay.reachesBroker()).isTrue();
 
@@ -70,10 +70,10 @@ class RelayOnAStalledDiskTest {
     outbox.endClaims();
     runUntilAllIsSent();
     assertThat(relay.reachesBroker()).isTrue();
-    assertThat(broker.take()).containsOnly("payload of e1");
+    assertThat(broker.receiveAll()).containsOnly("payload of e1");
   }
 
-  /** On a busy machine an impatient relay may give up on a healthy broker, too. */
+  /** Retries, because on a busy machine the short timeout can expire with a healthy broker too. */
   private void runUntilAllIsSent() {
     await()
         .pollInSameThread()

@@ -8,7 +8,7 @@ import org.justonce.platform.OneTransaction;
 class RelayWakeUpTest {
 
   @Test
-  void aTransactionThatCanOnlyRollBackGetsNoFurtherFailure() {
+  void schedulingAWakeUpInARollbackOnlyTransactionDoesNotThrow() {
     OneTransaction transaction = new OneTransaction();
     transaction.setRollbackOnly();
 

@@ -7,12 +7,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.justonce.platform.TestDatabase;
 
-/** On a database that can pass over locked rows. */
+/** Tests outbox claims on a database that can skip locked rows. */
 abstract class SkippingOutboxClaimsContract extends OutboxClaimsContract {
 
-  /** As by a relay whose node was paused, or has vanished, in the middle of its claim. */
+  /** A relay leaves such a lock when its node pauses or dies during a claim. */
   @Test
-  void aHeadThatIsLockedKeepsNoOtherStreamFromBeingClaimed(TestDatabase database) {
+  void aLockedFirstEventDoesNotBlockClaimsOfOtherStreams(TestDatabase database) {
     OutboxRows outbox = new OutboxRows(database);
     outbox.append("e1", "a", 1);
     outbox.append("e2", "b", 1);

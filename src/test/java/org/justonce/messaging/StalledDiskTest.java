@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No message counts as sent that the broker does not have, or can still lose by a crash. */
+/** Tests that a message counts as sent only once the broker cannot lose it in a crash. */
 @Timeout(120)
 class StalledDiskTest {
   private DiskBroker broker;
@@ -45,22 +45,22 @@ class StalledDiskTest {
   }
 
   @Test
-  void neitherABatchNorItsRepeatByAnotherNodeIsConfirmedAndTheNextBrokerGetsIt() throws Exception {
+  void sendsToAStalledBrokerStayUnconfirmedAndArriveOnceAfterItsRestart() throws Exception {
     broker.stallJournal();
-    assertHeldBack("a", "b");
-    assertHeldBack("a");
+    assertNotConfirmed("a", "b");
+    assertNotConfirmed("a");
 
     broker = broker.crash();
 
-    assertThat(send(broker.patient(), "a", "b").sent()).containsExactly("a", "b");
-    assertThat(broker.take()).containsExactly("a", "b");
+    assertThat(send(broker.longTimeoutFactory(), "a", "b").sent()).containsExactly("a", "b");
+    assertThat(broker.receiveAll()).containsExactly("a", "b");
   }
 
-  /** Nodes of earlier releases send so. Artemis then knows the id before it has the message. */
+  /** Earlier releases send without a transaction. Artemis then knows the id before it writes. */
   @Test
   void aDuplicateOfAPlainSendCountsOnlyWhenTheJournalHasIt() throws Exception {
     broker.stallJournal();
-    try (JMSContext jms = broker.patient().createContext()) {
+    try (JMSContext jms = broker.longTimeoutFactory().createContext()) {
       CompletableFuture<JMSProducer> plain =
           CompletableFuture.supplyAsync(
               () ->
@@ -76,52 +76,52 @@ class StalledDiskTest {
                       .getDuplicateIDCache(SimpleString.of(TOPIC.name()))
                       .contains(SimpleString.of("a").getData()));
       try {
-        assertHeldBack("a");
+        assertNotConfirmed("a");
       } finally {
         broker.resumeJournal();
         plain.join();
       }
     }
 
-    assertThat(send(broker.patient(), "a", "b").sent()).containsExactly("a", "b");
+    assertThat(send(broker.longTimeoutFactory(), "a", "b").sent()).containsExactly("a", "b");
     broker = broker.crash();
-    assertThat(broker.take()).containsExactly("a", "b");
+    assertThat(broker.receiveAll()).containsExactly("a", "b");
   }
 
   @Test
-  void aStalledBrokerIsNoticedAlsoIfNoSubscriptionWouldTakeTheQuestion() throws Exception {
+  void aStalledBrokerIsDetectedEvenIfNoSubscriptionMatchesTheProbe() throws Exception {
     broker.server.destroyQueue(SimpleString.of("shop"));
     broker.subscribe("type = 'order.paid'");
     broker.stallJournal();
 
-    assertThatThrownBy(() -> sender(broker.impatient(), true).ask(TOPIC.name(), true))
+    assertThatThrownBy(() -> sender(broker.shortTimeoutFactory(), true).ask(TOPIC.name(), true))
         .isInstanceOf(JMSRuntimeException.class);
   }
 
   @Test
   void aMessageWhosePageIsNotWrittenIsNotConfirmed() throws Exception {
-    CompletableFuture<Void> pagesGoOn = new CompletableFuture<>();
-    broker.page().execute(pagesGoOn::join);
+    CompletableFuture<Void> resumePaging = new CompletableFuture<>();
+    broker.startPaging().execute(resumePaging::join);
     try {
-      assertHeldBack("a");
+      assertNotConfirmed("a");
     } finally {
-      pagesGoOn.complete(null);
+      resumePaging.complete(null);
     }
   }
 
   @Test
-  void aRepeatLeavesNothingInThePages() throws Exception {
-    broker.page();
-    send(broker.patient(), "a");
-    send(broker.patient(), "a", "b");
+  void aResendToAPagingTopicStoresNoDuplicate() throws Exception {
+    broker.startPaging();
+    send(broker.longTimeoutFactory(), "a");
+    send(broker.longTimeoutFactory(), "a", "b");
 
     broker = broker.crash();
 
-    assertThat(broker.take()).containsExactly("a", "b");
+    assertThat(broker.receiveAll()).containsExactly("a", "b");
   }
 
   @Test
-  void whatAFullAddressRejectsIsNotSent() {
+  void messagesThatAFullAddressRejectsDoNotCountAsSent() {
     broker
         .server
         .getAddressSettingsRepository()
@@ -133,40 +133,40 @@ class StalledDiskTest {
 
     List<String> sent = new ArrayList<>();
     for (String batch : List.of("a", "b", "c")) {
-      sent.addAll(send(broker.patient(), batch + 1, batch + 2).sent());
+      sent.addAll(send(broker.longTimeoutFactory(), batch + 1, batch + 2).sent());
     }
 
     broker.server.getAddressSettingsRepository().addMatch(TOPIC.name(), new AddressSettings());
     assertThat(sent).hasSizeBetween(2, 5);
-    assertThat(broker.take()).isEqualTo(sent);
+    assertThat(broker.receiveAll()).isEqualTo(sent);
   }
 
-  /** As a server's pool does, unless it is told otherwise. */
+  /** An application server's connection pool ignores the transacted flag by default. */
   @Test
-  void aFactoryWithoutTransactionsIsRejectedIfItWasNamedForThemAndElseRepeatsRatherThanLoses()
+  void aNonTransactedFactoryFailsIfTransactionsAreRequiredAndOtherwiseSendsDuplicates()
       throws Exception {
-    try (Connection real = broker.patient().createConnection()) {
-      Connection ignoring =
+    try (Connection real = broker.longTimeoutFactory().createConnection()) {
+      Connection nonTransacted =
           proxy(
               Connection.class,
               (self, method, arguments) ->
                   method.getName().equals("createSession") ? real.createSession() : null);
       ConnectionFactory pool =
-          proxy(ConnectionFactory.class, (self, method, arguments) -> ignoring);
+          proxy(ConnectionFactory.class, (self, method, arguments) -> nonTransacted);
 
       assertThat(send(pool, "a").cause())
           .hasMessageContaining("justonce.outbox.transacted-factory");
       assertThat(send(sender(pool, false), "b", "b").sent()).hasSize(2);
     }
-    assertThat(broker.take()).containsExactly("b", "b");
+    assertThat(broker.receiveAll()).containsExactly("b", "b");
   }
 
   private static <T> T proxy(Class<T> type, InvocationHandler calls) {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
   }
 
-  private void assertHeldBack(String... ids) {
-    TransactedSender.Result<String> result = send(broker.impatient(), ids);
+  private void assertNotConfirmed(String... ids) {
+    TransactedSender.Result<String> result = send(broker.shortTimeoutFactory(), ids);
     assertThat(result.sent()).isEmpty();
     assertThat(result.left()).containsExactly(ids);
     assertThat(result.failure()).isPresent();

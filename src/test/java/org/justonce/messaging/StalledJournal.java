@@ -5,13 +5,13 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.activemq.artemis.core.io.AbstractSequentialFileFactory;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
 
-/** A broker takes messages, but nothing reaches its journal's files: as when its disk hangs. */
+/** Simulates a hanging disk: the broker accepts messages, but cannot write its journal. */
 public final class StalledJournal {
 
   private final CompletableFuture<Void> begun = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-  /** Returns when the journal stalls. */
+  /** Stalls the journal, and returns once it is blocked. */
   public void begin(ActiveMQServer broker) {
     Object buffer = bufferOf(broker);
     Thread holder = new Thread(() -> hold(buffer));
@@ -37,7 +37,7 @@ public final class StalledJournal {
     }
   }
 
-  /** Lets the broker write what has waited. */
+  /** Lets the broker write its journal again. */
   public void end() {
     ended.complete(null);
   }

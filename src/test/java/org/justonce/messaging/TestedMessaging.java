@@ -2,7 +2,7 @@ package org.justonce.messaging;
 
 import org.justonce.platform.Transactions;
 
-/** The message layer on the store harness. */
+/** Creates an outbox and an inbox for database tests that run without a server. */
 public final class TestedMessaging {
 
   private TestedMessaging() {}
@@ -13,7 +13,7 @@ public final class TestedMessaging {
         transactions.entityManager, new RelayWakeUp(transactions.registry), new EventOwner());
   }
 
-  /** It joins its caller's transaction. */
+  /** An inbox that joins its caller's transaction. */
   public static Inbox inbox(Transactions transactions) {
     return new Inbox(transactions.entityManager);
   }

@@ -23,12 +23,13 @@ import org.justonce.platform.CallContext;
 
 /** Requests and replies as IBM MQ's client reads and writes them. */
 class RepliesOnIbmMqTest {
-  private static final Set<String> OWN = Set.of("SHOP.ORDERS", "queue:///SHOP.DEAD");
+  private static final Set<String> OWN_DESTINATIONS = Set.of("SHOP.ORDERS", "queue:///SHOP.DEAD");
 
   private final MQMD descriptor = IbmMq.descriptor("order-17");
 
   private ReplyAddress address() throws JMSException, ReflectiveOperationException {
-    return ReplyAddress.of(IbmMq.receive(descriptor, new byte[] {'{', '}'}), OWN, "auto")
+    return ReplyAddress.of(
+            IbmMq.receive(descriptor, new byte[] {'{', '}'}), OWN_DESTINATIONS, "auto")
         .orElseThrow();
   }
 
@@ -38,7 +39,7 @@ class RepliesOnIbmMqTest {
     request.clearProperties();
     request.setStringProperty("justonceSender", "acme");
     request.setJMSReplyTo(new MQQueue(uri));
-    return ReplyAddress.of(request, OWN, "auto").orElseThrow();
+    return ReplyAddress.of(request, OWN_DESTINATIONS, "auto").orElseThrow();
   }
 
   private IbmMq.Wire reply(int status, String body)
@@ -81,11 +82,12 @@ class RepliesOnIbmMqTest {
     "queue:///answers.acme?XMSC_DESTINATION_NAME=SHOP.ORDERS&CCSID=819, answers.acme"
   })
   void theReplyGoesToTheQueueThatWasChecked(String uri, String queue) throws Exception {
-    MQQueue asked = new MQQueue(uri);
-    MQQueue reached = new MQQueue(addressOfPartner(uri).destination());
-    assertThat(reached.getBaseQueueName()).isEqualTo(queue);
-    assertThat(reached.getBaseQueueManagerName()).isEqualTo(asked.getBaseQueueManagerName());
-    assertThat(reached.getCCSID()).isEqualTo(asked.getCCSID());
+    MQQueue requestedQueue = new MQQueue(uri);
+    MQQueue actualQueue = new MQQueue(addressOfPartner(uri).destination());
+    assertThat(actualQueue.getBaseQueueName()).isEqualTo(queue);
+    assertThat(actualQueue.getBaseQueueManagerName())
+        .isEqualTo(requestedQueue.getBaseQueueManagerName());
+    assertThat(actualQueue.getCCSID()).isEqualTo(requestedQueue.getCCSID());
   }
 
   @ParameterizedTest
@@ -123,7 +125,7 @@ class RepliesOnIbmMqTest {
     "messageId, answers.acme, 1, P-1",
     "JMSMessageID, answers.acme, 0, native",
   })
-  void theSettingChoosesForARequestWithTwoIds(
+  void theSettingChoosesTheCorrelationIdOfARequestWithTwoIds(
       String setting, String queue, long expiration, String ids) throws Exception {
     Message request = IbmMq.receive(descriptor, new byte[] {'{', '}'});
     request.clearProperties();
@@ -131,7 +133,7 @@ class RepliesOnIbmMqTest {
     request.setJMSExpiration(expiration);
     request.setJMSReplyTo(new MQQueue(queue));
     assertThat(
-            ReplyAddress.of(request, OWN, setting)
+            ReplyAddress.of(request, OWN_DESTINATIONS, setting)
                 .orElseThrow()
                 .messages("1", 201, "{}", CallContext.current().trace()))
         .extracting(OutgoingMessage::correlationId)

@@ -29,7 +29,7 @@ class RepliesTest {
   private Replies replies;
 
   @BeforeEach
-  void use(TestDatabase database) {
+  void setUp(TestDatabase database) {
     transactions = new Transactions(database);
     replies =
         transactions.managed(
@@ -54,15 +54,15 @@ class RepliesTest {
     return claim(List.of(), List.of(new ReplyAppended(delivery.consumer(), delivery.messageId())));
   }
 
-  private List<Reply> claim(List<String> butTo, List<ReplyAppended> asked) {
-    return replies.claim(Duration.ofHours(1), 10, butTo, asked);
+  private List<Reply> claim(List<String> skippedDestinations, List<ReplyAppended> local) {
+    return replies.claim(Duration.ofHours(1), 10, skippedDestinations, local);
   }
 
   private List<Reply> claimOnAnotherNode() {
     return claim(List.of(), List.of());
   }
 
-  private boolean isLeftToItsNode() {
+  private boolean isReservedForReceivingNode() {
     String due = "SELECT asked_at, due_at FROM reply WHERE message_id = ?";
     SqlQuery<Duration> headStart =
         new SqlQuery<>(
@@ -77,15 +77,15 @@ class RepliesTest {
   }
 
   @Test
-  void aReplyIsLeftToTheNodeThatWasAskedUnlessThatLeavesItsAddressToOthers() {
+  void aReplyIsReservedForTheReceivingNodeUnlessThatNodeSkipsItsDestination() {
     add(Optional.of(PARTNER), "{}");
-    assertThat(isLeftToItsNode()).isTrue();
+    assertThat(isReservedForReceivingNode()).isTrue();
     replies.end(claim());
     repeat(PARTNER);
-    assertThat(isLeftToItsNode()).isTrue();
+    assertThat(isReservedForReceivingNode()).isTrue();
 
-    ReplyAppended asked = new ReplyAppended(delivery.consumer(), delivery.messageId());
-    assertThat(claim(List.of(PARTNER.destination()), List.of(asked))).isEmpty();
+    ReplyAppended local = new ReplyAppended(delivery.consumer(), delivery.messageId());
+    assertThat(claim(List.of(PARTNER.destination()), List.of(local))).isEmpty();
 
     assertThat(claimOnAnotherNode()).extracting(Reply::to).containsExactly(PARTNER);
   }

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.messaging.UnusableMessageException;
 
 class ReplyQueueNameTest {
-  private static final Set<String> OWN = Set.of("test.orders", "DLQ");
+  private static final Set<String> OWN_DESTINATIONS = Set.of("test.orders", "DLQ");
 
   @ParameterizedTest
   @ValueSource(
@@ -31,7 +31,7 @@ class ReplyQueueNameTest {
         "answers.a::answers.b"
       })
   void noReplyGoesToTheApplicationOrToAnotherPartner(String name) {
-    assertThatThrownBy(() -> ReplyQueueName.check(name, "a", OWN))
+    assertThatThrownBy(() -> ReplyQueueName.check(name, "a", OWN_DESTINATIONS))
         .isInstanceOf(UnusableMessageException.class);
   }
 
@@ -43,7 +43,8 @@ class ReplyQueueNameTest {
     "ID:esb.example.org-40123-1-1:1:1, a",
     "answers.b,"
   })
-  void othersArePermitted(String name, String sender) {
-    assertThatCode(() -> ReplyQueueName.check(name, sender, OWN)).doesNotThrowAnyException();
+  void ownAndTemporaryQueuesAndUnidentifiedSendersArePermitted(String name, String sender) {
+    assertThatCode(() -> ReplyQueueName.check(name, sender, OWN_DESTINATIONS))
+        .doesNotThrowAnyException();
   }
 }
