@@ -17,19 +17,19 @@ import org.justonce.application.job.JobSchedule;
 import org.justonce.outbound.OutboundProxy;
 import org.justonce.platform.Meters;
 
-/** Sends events to endpoints, on every node. It looks for work five times a second. */
+/** The job that polls for due webhook deliveries and sends them. It runs on every node. */
 @ApplicationScoped
 public class DeliveryWork {
 
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
-  /** As long as there is no endpoint, it looks only each second. */
-  private static final int LOOKS_LEFT_OUT = 4;
+  /** While no endpoint is enabled, the job polls only once per second. */
+  private static final int IDLE_POLLS_SKIPPED = 4;
 
-  /** With the one for failing endpoints, these are all connections that turns take. */
-  private static final int TURNS_AT_ONCE = 3;
+  /** These threads, plus one for failing endpoints, limit the dispatcher's database connections. */
+  private static final int DATABASE_THREADS = 3;
 
-  private static final Metadata TRIES =
+  private static final Metadata ATTEMPTS =
       Metadata.builder()
           .withName("justonce_endpoint_tries")
           .withDescription("Tries of this node to send an event to a webhook endpoint.")
@@ -43,53 +43,53 @@ public class DeliveryWork {
   private final List<ExecutorService> executors = new ArrayList<>();
   private EndpointClient client;
   private Dispatcher dispatcher;
-  private int looksToLeaveOut;
+  private int pollsToSkip;
 
   void schedule(@Observes JobSchedule jobs) {
     DeliveryRules rules = settings.rules();
     ScheduledThreadPoolExecutor deadlines =
-        keep(new ScheduledThreadPoolExecutor(1, jobs.threads()));
+        stopLater(new ScheduledThreadPoolExecutor(1, jobs.threads()));
     deadlines.setRemoveOnCancelPolicy(true);
     client = new EndpointClient(settings.targets(), rules.timeout(), deadlines, proxy);
     Stream.of("taken", "refused", "unanswered").forEach(this::counter);
     dispatcher =
         new Dispatcher(
-            (endpoint, done, room) -> turns.recordAndClaim(endpoint, done, room, rules),
+            (endpoint, results, window) -> turns.recordAndClaim(endpoint, results, window, rules),
             this::send,
             new Dispatcher.Threads(
-                keep(Executors.newFixedThreadPool(TURNS_AT_ONCE, jobs.threads())),
-                keep(Executors.newFixedThreadPool(1, jobs.threads())),
-                keep(Executors.newCachedThreadPool(jobs.threads()))),
+                stopLater(Executors.newFixedThreadPool(DATABASE_THREADS, jobs.threads())),
+                stopLater(Executors.newFixedThreadPool(1, jobs.threads())),
+                stopLater(Executors.newCachedThreadPool(jobs.threads()))),
             rules.maxConcurrent());
     jobs.onStop(this::stop);
-    jobs.every(INTERVAL, "Deliveries to webhook endpoints", this::look);
+    jobs.every(INTERVAL, "Deliveries to webhook endpoints", this::poll);
   }
 
-  private <E extends ExecutorService> E keep(E executor) {
+  private <E extends ExecutorService> E stopLater(E executor) {
     executors.add(executor);
     return executor;
   }
 
-  private void look() {
-    if (looksToLeaveOut > 0) {
-      looksToLeaveOut--;
+  private void poll() {
+    if (pollsToSkip > 0) {
+      pollsToSkip--;
       return;
     }
-    List<DeliveryTurns.Backlog> found = turns.findBacklogs();
-    looksToLeaveOut = found.isEmpty() ? LOOKS_LEFT_OUT : 0;
-    dispatcher.dispatch(found);
+    List<DeliveryTurns.Backlog> backlogs = turns.findBacklogs();
+    pollsToSkip = backlogs.isEmpty() ? IDLE_POLLS_SKIPPED : 0;
+    dispatcher.dispatch(backlogs);
     client.closeExpiredConnections();
   }
 
-  private Attempt send(ClaimedDelivery sending) {
-    Attempt attempt = client.send(sending);
+  private Attempt send(ClaimedDelivery delivery) {
+    Attempt attempt = client.send(delivery);
     String failure = attempt.status() == null ? "unanswered" : "refused";
     counter(attempt.isTaken() ? "taken" : failure).accept(1);
     return attempt;
   }
 
   private LongConsumer counter(String outcome) {
-    return meters.counter(TRIES, new Tag("outcome", outcome));
+    return meters.counter(ATTEMPTS, new Tag("outcome", outcome));
   }
 
   private void stop() {

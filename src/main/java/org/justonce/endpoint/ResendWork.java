@@ -13,24 +13,24 @@ import org.justonce.messaging.Destinations;
 import org.justonce.messaging.TransactedSender;
 import org.justonce.messaging.WaitingEvent;
 
-/** Works off the resends, a page of each in turn, on every node. */
+/** The job that processes running resends in turn, one page at a time. It runs on every node. */
 @ApplicationScoped
 public class ResendWork {
 
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-  /** For a topic that is full. */
-  private static final Duration LONGEST_SEND = Duration.ofSeconds(20);
+  /** Limits the wait when the broker blocks because the topic is full. */
+  private static final Duration SEND_TIMEOUT = Duration.ofSeconds(20);
 
   @Resource private ManagedScheduledExecutorService timer;
   @Inject private Resends resends;
 
   void schedule(@Observes JobSchedule jobs) {
-    jobs.every(INTERVAL, "Resend of events", this::workOff);
+    jobs.every(INTERVAL, "Resend of events", this::processResends);
   }
 
   /** A resend that fails keeps its claim, so the next run goes on with the others. */
-  private void workOff() {
+  private void processResends() {
     while (!Thread.currentThread().isInterrupted()) {
       Resend resend = resends.claim().orElse(null);
       if (resend == null) {
@@ -46,8 +46,8 @@ public class ResendWork {
   }
 
   /**
-   * Returns how many were sent. The duplicate id names the resend: the broker lets each event pass
-   * once more, and drops it when a page is repeated after a crash.
+   * Publishes a page and returns the number of events sent. The duplicate detection id includes the
+   * resend's id, so the broker accepts each event once more, even if a crash repeats the page.
    */
   private int publish(Resend resend, PastEvents.Page page) {
     List<WaitingEvent> events =
@@ -62,7 +62,7 @@ public class ResendWork {
     TransactedSender.Result<WaitingEvent> result =
         TransactedSender.configured()
             .sendWithin(
-                LONGEST_SEND,
+                SEND_TIMEOUT,
                 timer,
                 events,
                 event -> event.to(topic.get(), event.id() + "-" + resend.id()));

@@ -13,8 +13,8 @@ import org.justonce.platform.Log;
 import org.justonce.platform.WorkAtStart;
 
 /**
- * Keeps the secrets of endpoints under the first configured key. A node that lacks a key that is in
- * use does not start.
+ * The job that re-encrypts the secrets of webhook endpoints with the first configured key. It also
+ * keeps a node from starting if the node lacks a key that is in use.
  */
 @ApplicationScoped
 public class SecretsWork {
@@ -31,16 +31,16 @@ public class SecretsWork {
   void schedule(@Observes @Priority(0) JobSchedule jobs) {
     SecretKeys.configure(keys.orElse(SecretKeys.PLAIN));
     start.complete("Checking the keys of stored secrets", deadline -> upkeep.findIdsToReencrypt());
-    jobs.every(Duration.ofSeconds(10), "Encryption of stored secrets", this::reseal);
+    jobs.every(Duration.ofSeconds(10), "Encryption of stored secrets", this::reencrypt);
   }
 
-  private void reseal() {
-    List<String> stale = upkeep.findIdsToReencrypt();
-    stale.forEach(upkeep::reencrypt);
-    if (!stale.isEmpty()) {
+  private void reencrypt() {
+    List<String> staleIds = upkeep.findIdsToReencrypt();
+    staleIds.forEach(upkeep::reencrypt);
+    if (!staleIds.isEmpty()) {
       LOG.info(
           "Stored the secrets of "
-              + stale.size()
+              + staleIds.size()
               + " webhook endpoints under the first of "
               + SecretKeys.SETTING);
     }

@@ -14,9 +14,7 @@ import org.justonce.platform.Figures;
 import org.justonce.platform.MeasuredPurge;
 import org.justonce.setting.Setting;
 
-/**
- * Gives up what has failed for too long, shows how the endpoints are, and purges; on every node.
- */
+/** The jobs that give up overdue webhooks, update endpoint metrics and purge old deliveries. */
 @ApplicationScoped
 public class UpkeepWork {
 
@@ -37,24 +35,24 @@ public class UpkeepWork {
   @Configured(Setting.MESSAGES_PURGE_INTERVAL)
   private Duration purgeInterval;
 
-  /** Null when it is not known. */
-  private volatile Upkeep.Survey last;
+  /** Null before the first survey and after a failed survey. */
+  private volatile Upkeep.Survey lastSurvey;
 
   void schedule(@Observes JobSchedule jobs) {
-    show(
+    registerGauge(
         "justonce_endpoint_oldest_waiting_seconds",
         "Age of the oldest event that waits for an enabled webhook endpoint; 0 if none does.",
         Upkeep.Survey::oldestWaitingSeconds);
-    show(
+    registerGauge(
         "justonce_endpoints_failing",
         "Enabled webhook endpoints whose last try failed.",
         Upkeep.Survey::failing);
-    show(
+    registerGauge(
         "justonce_endpoints_switched_off",
         "Webhook endpoints that Justonce has switched off: after a 410, or days without a success.",
         Upkeep.Survey::switchedOff);
     Duration giveUpAfter = settings.rules().giveUpAfter();
-    jobs.every(INTERVAL, "Upkeep of webhook endpoints", () -> keepUp(giveUpAfter));
+    jobs.every(INTERVAL, "Upkeep of webhook endpoints", () -> giveUpOverdue(giveUpAfter));
     jobs.every(
         purgeInterval,
         "Purge of old deliveries",
@@ -63,29 +61,30 @@ public class UpkeepWork {
                 .forEach(rule -> purge.run(rule, PURGE_BATCH, PURGE_PAUSE)));
   }
 
-  private void show(String name, String description, ToDoubleFunction<Upkeep.Survey> figure) {
+  private void registerGauge(
+      String name, String description, ToDoubleFunction<Upkeep.Survey> value) {
     figures.show(
         name,
         description,
-        () -> Optional.ofNullable(last).map(figure::applyAsDouble).orElse(Double.NaN));
+        () -> Optional.ofNullable(lastSurvey).map(value::applyAsDouble).orElse(Double.NaN));
   }
 
-  /** In turns, and for one interval at most: millions of one endpoint must not starve the rest. */
-  private void keepUp(Duration giveUpAfter) {
+  /** Works round-robin for at most one interval, so that one huge backlog starves no endpoint. */
+  private void giveUpOverdue(Duration giveUpAfter) {
     try {
-      last = upkeep.survey(giveUpAfter);
+      lastSurvey = upkeep.survey(giveUpAfter);
     } catch (RuntimeException e) {
-      last = null;
+      lastSurvey = null;
       throw e;
     }
-    Queue<String> due = new ArrayDeque<>(last.overdueIds());
-    long end = System.nanoTime() + INTERVAL.toNanos();
-    while (!due.isEmpty()
-        && System.nanoTime() - end < 0
+    Queue<String> overdueIds = new ArrayDeque<>(lastSurvey.overdueIds());
+    long deadline = System.nanoTime() + INTERVAL.toNanos();
+    while (!overdueIds.isEmpty()
+        && System.nanoTime() - deadline < 0
         && !Thread.currentThread().isInterrupted()) {
-      String id = due.remove();
+      String id = overdueIds.remove();
       if (upkeep.giveUp(id, giveUpAfter)) {
-        due.add(id);
+        overdueIds.add(id);
       }
     }
   }

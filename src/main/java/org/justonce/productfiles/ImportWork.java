@@ -16,19 +16,19 @@ import org.justonce.platform.PurgeRule;
 import org.justonce.platform.WakeUp;
 
 /**
- * Reads the files that this node has received, one after another, and applies imports that are
- * ready, also those that another node has left in the middle.
+ * The jobs of the product import. They read the files uploaded to this node one at a time, and
+ * apply the imports that are ready, including imports that another node left unfinished.
  */
 @ApplicationScoped
 public class ImportWork {
 
   private static final Log LOG = Log.of(ImportWork.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-  private static final Duration CARE = Duration.ofSeconds(10);
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
 
   private static final int PURGE_BATCH = 10;
   private static final Duration PURGE_PAUSE = Duration.ofMillis(20);
-  private static final PurgeRule OLD =
+  private static final PurgeRule OLD_IMPORTS =
       new PurgeRule(
           "product_import",
           List.of("id"),
@@ -38,8 +38,8 @@ public class ImportWork {
 
   @Inject private ImportStore store;
   @Inject private StagedRowStore rows;
-  @Inject private ProductFileReader reading;
-  @Inject private ImportApplier application;
+  @Inject private ProductFileReader reader;
+  @Inject private ImportApplier applier;
   @Inject private MeasuredPurge purge;
 
   private final ConcurrentLinkedDeque<ReceivedFile> files = new ConcurrentLinkedDeque<>();
@@ -48,7 +48,7 @@ public class ImportWork {
   void schedule(@Observes JobSchedule jobs) {
     jobs.every(INTERVAL, "Import of products", this::run, wakeUp);
     jobs.every(
-        CARE,
+        HEARTBEAT_INTERVAL,
         "Care for imports",
         () -> {
           store.keepAlive(files.stream().map(ReceivedFile::id).toList());
@@ -60,15 +60,15 @@ public class ImportWork {
     jobs.every(
         Duration.ofHours(1),
         "Purge of old imports",
-        () -> purge.run(OLD, PURGE_BATCH, PURGE_PAUSE));
+        () -> purge.run(OLD_IMPORTS, PURGE_BATCH, PURGE_PAUSE));
   }
 
-  void committed(@Observes(during = TransactionPhase.AFTER_SUCCESS) ReceivedFile file) {
+  void onCommit(@Observes(during = TransactionPhase.AFTER_SUCCESS) ReceivedFile file) {
     files.add(file);
     wakeUp.now();
   }
 
-  void rolledBack(@Observes(during = TransactionPhase.AFTER_FAILURE) ReceivedFile file) {
+  void onRollback(@Observes(during = TransactionPhase.AFTER_FAILURE) ReceivedFile file) {
     delete(file);
   }
 
@@ -80,16 +80,16 @@ public class ImportWork {
         files.remove(file);
         delete(file);
       }
-      // the next file is compared with what this one leaves
+      // Apply now, so that the next file is compared with the updated products.
       store.findReadyToApply().forEach(this::apply);
     }
     store.findReadyToApply().forEach(this::apply);
   }
 
-  /** One that fails holds up no other, and is tried again when its time is over. */
-  private void apply(ProductImport ready) {
+  /** A failed import does not block other imports, and is retried when its lease expires. */
+  private void apply(ProductImport productImport) {
     try {
-      application.apply(ready);
+      applier.apply(productImport);
     } catch (RuntimeException e) {
       LOG.warn("An import of products stopped in the middle; it goes on soon", e);
     }
@@ -97,7 +97,7 @@ public class ImportWork {
 
   private void read(ReceivedFile file) {
     try {
-      store.endReading(file.id(), reading.read(file.id(), file.file()));
+      store.endReading(file.id(), reader.read(file.id(), file.file()));
     } catch (IOException | RuntimeException e) {
       LOG.error("Cannot read a file of products", e);
       store.markLost(file.id());

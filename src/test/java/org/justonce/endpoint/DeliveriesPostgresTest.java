@@ -8,7 +8,7 @@ import org.justonce.platform.OnPostgres;
 @OnPostgres
 class DeliveriesPostgresTest extends DeliveriesContract {
 
-  /** As by a node that was paused in the middle of its turn. */
+  /** The lock simulates a node that was paused in the middle of a delivery transaction. */
   @Test
   void anEndpointThatIsLockedKeepsNeitherOrdersNorOtherNodesWaiting() {
     webhook.commit(

@@ -9,27 +9,27 @@ import org.justonce.idempotency.TestedStores;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.TestDatabase;
 
-/** The contract on a database, with transactions that the test ends as the server would. */
+/** Runs the store contract on a database, with local transactions in place of JTA. */
 @OnEachDatabase
 class DatabaseStoreTest extends GatewayStoreContract {
 
   private TestDatabase database;
 
   @BeforeEach
-  void use(TestDatabase itsDatabase) {
-    database = itsDatabase;
+  void use(TestDatabase testDatabase) {
+    database = testDatabase;
   }
 
   @Override
-  GatewayStore open(Duration tombstones) {
+  GatewayStore open(Duration tombstoneLifetime) {
     return new DatabaseStore(
         new DatabaseStore.Transactions() {
           @Override
-          public <T> T run(Function<IdempotencyStore, T> step, Predicate<T> isKept) {
+          public <T> T run(Function<IdempotencyStore, T> step, Predicate<T> shouldCommit) {
             return database.rollBack(
                 entityManager -> {
-                  T result = step.apply(TestedStores.on(entityManager, tombstones));
-                  if (isKept.test(result)) {
+                  T result = step.apply(TestedStores.on(entityManager, tombstoneLifetime));
+                  if (shouldCommit.test(result)) {
                     entityManager.getTransaction().commit();
                   }
                   return result;

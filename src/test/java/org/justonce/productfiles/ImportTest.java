@@ -31,8 +31,8 @@ import org.justonce.platform.Transactions;
 import org.justonce.spreadsheet.Xlsx;
 
 /**
- * Files of products from reading to the stock. Each test begins with one product at 20.00 EUR, 50
- * in stock, which files call {@code @}.
+ * Tests product imports from the file to the catalogue. Each test begins with one product at 20.00
+ * EUR with 50 in stock. In the test files, {@code @} stands for its SKU.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
@@ -40,7 +40,7 @@ class ImportTest {
   private TestedOrders shop;
   private ProductQueries products;
   private ImportStore store;
-  private ProductFileReader reading;
+  private ProductFileReader reader;
   private Path file;
   private String sku;
 
@@ -48,17 +48,16 @@ class ImportTest {
   void wire(TestDatabase database, @TempDir Path folder) {
     file = folder.resolve("upload");
     shop = new TestedOrders(database);
-    Transactions each = shop.transactions;
-    products = TestedCatalogue.queries(each, shop.levels);
+    Transactions tx = shop.transactions;
+    products = TestedCatalogue.queries(tx, shop.levels);
     StagedRowStore rows =
-        each.managed(StagedRowStore.class, new StagedRowStore(each.entityManager, each.database));
-    store =
-        each.managed(ImportStore.class, new ImportStore(each.entityManager, each.database, rows));
-    reading = new ProductFileReader(store, rows, products);
+        tx.managed(StagedRowStore.class, new StagedRowStore(tx.entityManager, tx.database));
+    store = tx.managed(ImportStore.class, new ImportStore(tx.entityManager, tx.database, rows));
+    reader = new ProductFileReader(store, rows, products);
   }
 
   @BeforeEach
-  void makeProduct() {
+  void createProduct() {
     sku = shop.product(50);
     put(sku);
   }
@@ -76,7 +75,7 @@ class ImportTest {
                 parameter != null && parameter.startsWith(name + "=")
                     ? parameter.substring(name.length() + 1)
                     : null);
-    store.endReading(id, reading.read(id, new ProductFile(Files.write(file, content), options)));
+    store.endReading(id, reader.read(id, new ProductFile(Files.write(file, content), options)));
     return store.find(id).orElseThrow();
   }
 
@@ -84,14 +83,14 @@ class ImportTest {
     return preview(csv.replace("@", sku).replace(" / ", "\n").getBytes(UTF_8), parameter);
   }
 
-  /** The codes of problems and warnings, then price and stock. */
-  private String confirm(ProductImport seen) {
-    shop.transactions.commit(() -> store.confirm(store.find(seen.id()).orElseThrow()));
-    new ImportApplier(store, shop.stock.many()).apply(seen);
+  /** Applies the import, and returns its problem and warning codes, then the price and stock. */
+  private String confirm(ProductImport preview) {
+    shop.transactions.commit(() -> store.confirm(store.find(preview.id()).orElseThrow()));
+    new ImportApplier(store, shop.stock.many()).apply(preview);
     JsonObject product = products.find(sku).orElseThrow().json();
     return Stream.of("problems", "warnings")
-            .flatMap(list -> seen.json().getJsonArray(list).stream())
-            .map(one -> one.asJsonObject().getString("code") + " ")
+            .flatMap(list -> preview.json().getJsonArray(list).stream())
+            .map(entry -> entry.asJsonObject().getString("code") + " ")
             .collect(Collectors.joining())
         + product.get("priceMinor")
         + " "
@@ -151,7 +150,7 @@ class ImportTest {
           sku,name,price / 04-Mar,Tea,21 | currency=EUR | similar-sku 2000 50
           sku,name,price / 3/4/2026,Tea,21 | currency=EUR | similar-sku 2000 50
           """)
-  void aValueIsTakenOnlyIfItHasOneMeaning(String csv, String parameter, String outcome)
+  void onlyUnambiguousValuesAreImported(String csv, String parameter, String outcome)
       throws IOException {
     assertThat(confirm(preview(csv, parameter))).isEqualTo(outcome);
   }
@@ -174,7 +173,7 @@ class ImportTest {
           sku,Price, / @,20,24 | B1:C1 | priceColumn=Price@C | 2400 50
           sku,price / ~@,21 | | | hidden-row 2100 50
           """)
-  void aMergedValueCountsForEachProductButAMergedCountForNone(
+  void aMergedValueAppliesToEachProductButMergedStockIsRejected(
       String rows, String merged, String parameter, String outcome) throws IOException {
     assertThat(confirm(preview(Xlsx.grid(rows.replace("@", sku), merged).bytes(), parameter)))
         .isEqualTo(outcome);
@@ -189,8 +188,8 @@ class ImportTest {
     assertThat(report.getValue("/warnings/0").toString()).contains("\"row\":3,", "hidden-row");
   }
 
-  /** The mapping that the first problem advises. */
-  private static String advice(ProductImport rejected) {
+  /** Extracts the column mapping that the message of the first problem suggests. */
+  private static String suggestedMapping(ProductImport rejected) {
     assertThat(rejected.state()).isEqualTo(ImportState.REFUSED);
     return rejected
         .json()
@@ -209,15 +208,15 @@ class ImportTest {
           sku,Preis (EUR),preis  (eur) / @,21,9 | price | Preis (EUR)@B | preis (eur)@C
           May / SKU,price,SKU / @,21,x | sku | SKU@A | SKU@C
           """)
-  void theAdviceTellsColumnsWithOneTitleApart(String csv, String field, String taken, String other)
-      throws IOException {
+  void theSuggestedMappingSeparatesEqualTitles(
+      String csv, String field, String chosen, String other) throws IOException {
     ProductImport rejected = preview(csv, null);
-    ProductImport seen = preview(csv, advice(rejected));
+    ProductImport preview = preview(csv, suggestedMapping(rejected));
 
-    assertThat(rejected.json().get("ignoredColumns").toString()).contains(taken, other);
-    assertThat(seen.json().getJsonObject("columns").getString(field)).isEqualTo(taken);
-    assertThat(seen.json().getJsonArray("ignoredColumns").getString(0)).isEqualTo(other);
-    assertThat(confirm(seen)).endsWith("2100 50");
+    assertThat(rejected.json().get("ignoredColumns").toString()).contains(chosen, other);
+    assertThat(preview.json().getJsonObject("columns").getString(field)).isEqualTo(chosen);
+    assertThat(preview.json().getJsonArray("ignoredColumns").getString(0)).isEqualTo(other);
+    assertThat(confirm(preview)).endsWith("2100 50");
   }
 
   @Test
@@ -233,7 +232,7 @@ class ImportTest {
         .toList();
   }
 
-  /** Laid out as by Squarespace, BigCommerce and Wix; then a handle that is not repeated. */
+  /** The layouts of Squarespace, BigCommerce and Wix, and a file whose handle is not repeated. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -242,8 +241,8 @@ class ImportTest {
         "handleId,name,sku,price (EUR) / p1,Cup,, / p1,,@-a,1 / p1,,@-b,2 / p2,Pot,, / p2,,@-c,3 / p2,,@-d,4",
         "Handle,Description,SKU,Price (EUR) / cup,Cup,@-a,1 / ,,@-b,2 / pot,Pot,@-c,3 / ,,@-d,4"
       })
-  void theAdviceGivesVariantsTheNameOfTheirProduct(String csv) throws IOException {
-    assertThat(confirm(preview(csv, advice(preview(csv, null))))).contains("variant");
+  void theSuggestedMappingNamesVariantsAfterTheirProduct(String csv) throws IOException {
+    assertThat(confirm(preview(csv, suggestedMapping(preview(csv, null))))).contains("variant");
     assertThat(names("-a", "-b", "-c", "-d")).containsExactly("Cup", "Cup", "Pot", "Pot");
   }
 
@@ -265,12 +264,12 @@ class ImportTest {
   }
 
   @Test
-  void theReportNamesTheColumnsAndANewProductGetsWhatTheySay() throws IOException {
-    ProductImport seen =
+  void aNewProductTakesItsCurrencyFromTheReportedPriceTitle() throws IOException {
+    ProductImport preview =
         preview("Variant SKU,Title,Price (JPY),Track stock / @-new,Tea,2000,no", null);
-    confirm(seen);
+    confirm(preview);
 
-    assertThat(seen.json().getJsonObject("columns").getString("price")).isEqualTo("Price (JPY)");
+    assertThat(preview.json().getJsonObject("columns").getString("price")).isEqualTo("Price (JPY)");
     assertThat(products.find(sku + "-new").orElseThrow().json().toString())
         .contains("\"JPY\"", ":2000,", "\"trackStock\":false");
   }
@@ -286,7 +285,7 @@ class ImportTest {
         "\"£\"0|other-currency 2000 50",
         "0\" ct\"|other-currency 2000 50"
       })
-  void theFormatOfACellCounts(String format, String outcome) throws IOException {
+  void theCurrencyInACellFormatIsChecked(String format, String outcome) throws IOException {
     assertThat(
             confirm(
                 preview(
@@ -299,7 +298,7 @@ class ImportTest {
 
   @ParameterizedTest
   @CsvSource({",sheet 2000 50", "sheet=New,2200 50", "sheet=Newer,sheet 2000 50"})
-  void ofTwoSheetsTheSenderChooses(String parameter, String outcome) throws IOException {
+  void theUserMustChooseBetweenTwoSheets(String parameter, String outcome) throws IOException {
     String rows = "<row>" + Xlsx.text("sku") + Xlsx.text("price") + "</row><row>" + Xlsx.text(sku);
     byte[] book =
         new Xlsx()
@@ -323,7 +322,7 @@ class ImportTest {
   }
 
   @Test
-  void aCountTakesEffectOnceAndSalesAndDeliveriesKeepTheirs() throws IOException {
+  void aStockCountAppliesOnceAndPreservesLaterSalesAndDeliveries() throws IOException {
     ProductImport first = preview("sku,stock / @,80", null);
     shop.place(sku, 3, false);
     ProductImport again = preview("sku,stock / @,80", null);
@@ -338,12 +337,12 @@ class ImportTest {
   @Test
   void aCorrectedCountReplacesTheOneBefore() throws IOException {
     ProductImport first = preview("sku,stock / @,80", null);
-    ProductImport forgotten = preview("sku,stock / @,10", null);
+    ProductImport superseded = preview("sku,stock / @,10", null);
     ProductImport corrected = preview("sku,stock / @,70", null);
     confirm(first);
     shop.place(sku, 3, false);
 
-    assertThat(List.of(confirm(corrected), confirm(forgotten))).containsOnly("2000 67");
+    assertThat(List.of(confirm(corrected), confirm(superseded))).containsOnly("2000 67");
   }
 
   @ParameterizedTest
@@ -355,10 +354,10 @@ class ImportTest {
   void reservedUnitsAreSubtractedOrWarnedOf(String title, int count, String outcome)
       throws IOException {
     String order = shop.place(sku, 4, false);
-    ProductImport seen = preview("sku," + title + " / @," + count, null);
+    ProductImport preview = preview("sku," + title + " / @," + count, null);
     shop.orders.cancel(TenantScope.of(TestedOrders.TENANT), order, Arrival.byApi());
 
-    assertThat(confirm(seen)).isEqualTo(outcome);
+    assertThat(confirm(preview)).isEqualTo(outcome);
   }
 
   @Test
