@@ -164,9 +164,7 @@ public class Catalogue {
                 entityManager.find(Product.class, validSku, LockModeType.PESSIMISTIC_WRITE));
   }
 
-  /**
-   * Returns null for an unknown SKU. Slow with many unpaid orders, so best called before locking.
-   */
+  /** Returns null for an unknown SKU. The query can be slow, so call it before locking. */
   private StockLevel level(String sku) {
     return StoredText.FORM.matcher(sku).matches() ? levels.of(List.of(sku)).get(sku) : null;
   }

@@ -94,7 +94,6 @@ public class StockMovement {
     return occurredAt;
   }
 
-  /** The composite primary key. */
   public static class Key implements Serializable {
 
     private static final long serialVersionUID = 1L;

@@ -44,7 +44,6 @@ public record Attempt(
     return Objects.equals(status, 410);
   }
 
-  /** The API representation. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("id", id)

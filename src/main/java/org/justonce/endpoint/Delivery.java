@@ -93,7 +93,6 @@ public record Delivery(
     return type.equals(TEST_EVENT_TYPE);
   }
 
-  /** The API representation. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("eventId", eventId)

@@ -91,7 +91,6 @@ public record Endpoint(
     return state == State.ENABLED;
   }
 
-  /** The API representation. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("id", id)

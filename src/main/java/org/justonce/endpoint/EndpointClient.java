@@ -45,7 +45,6 @@ final class EndpointClient implements AutoCloseable {
 
   static final int MAX_BODY_BYTES = 1024;
 
-  /** Finds the addresses of a host. */
   interface Resolver {
     InetAddress[] resolve(String host) throws UnknownHostException;
   }

@@ -47,7 +47,6 @@ public record Resend(
         Timestamps.instant(row, "ended_at"));
   }
 
-  /** The API representation. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("id", id)

@@ -126,7 +126,6 @@ class Gateway {
     return true;
   }
 
-  /** The service of the route with this name. */
   Optional<Service> service(String route) {
     return Optional.ofNullable(services.get(route));
   }

@@ -20,9 +20,7 @@ import org.justonce.idempotency.StoredAnswer.Header;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Log;
 
-/**
- * A service's response whose headers have arrived. Its body is buffered, up to a limit, as read.
- */
+/** A service's response whose headers have arrived. Reading buffers the body up to a limit. */
 final class ServiceResponse implements AutoCloseable {
 
   private static final int BUFFER_BYTES = 1 << 16;

@@ -64,18 +64,17 @@ public record ImportOptions(
             });
     return new ImportOptions(
         new TableChoices(
-            charset(parameters.apply("encoding")), parameter.apply("sheet").orElse(null), titles),
-        currency(parameters.apply("currency")),
+            parameter.apply("encoding").map(ImportOptions::charset).orElse(null),
+            parameter.apply("sheet").orElse(null),
+            titles),
+        parameter.apply("currency").map(ImportOptions::currency).orElse(null),
         isTrue.test("allowSimilarSkus"),
         isTrue.test("skipUnpriced"));
   }
 
   private static Charset charset(String name) {
-    if (name == null || name.isBlank()) {
-      return null;
-    }
     try {
-      return Charset.forName(name.strip());
+      return Charset.forName(name);
     } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
       throw new ProblemException(
           CommonProblem.INVALID_PARAMETER, "'encoding' must be one such as windows-1250.");
@@ -83,10 +82,7 @@ public record ImportOptions(
   }
 
   private static String currency(String code) {
-    if (code == null || code.isBlank()) {
-      return null;
-    }
-    String normalizedCode = code.strip().toUpperCase(Locale.ROOT);
+    String normalizedCode = code.toUpperCase(Locale.ROOT);
     if (!ProductRowParser.isCurrency(normalizedCode)) {
       throw new ProblemException(
           CommonProblem.INVALID_PARAMETER, "'currency' must be a code such as EUR.");

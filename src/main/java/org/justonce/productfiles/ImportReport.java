@@ -22,7 +22,7 @@ final class ImportReport {
 
   private static final int MAX_LISTED = 100;
 
-  private final List<TableProblem> problems = new ArrayList<>();
+  private final List<JsonObject> problems = new ArrayList<>();
   private final JsonArrayBuilder changes = JSON.createArrayBuilder();
   private final JsonArrayBuilder warnings = JSON.createArrayBuilder();
   private final Map<String, Integer> warningCounts = new HashMap<>();
@@ -39,19 +39,14 @@ final class ImportReport {
   void addProblem(TableProblem problem) {
     problemCount++;
     if (problems.size() < MAX_LISTED) {
-      problems.add(problem);
+      problems.add(entry(problem.row(), problem.column(), code(problem), problem.detail()));
     }
   }
 
   /** Adds a warning. The limit applies per code, so frequent warnings do not hide rare ones. */
   void warn(int row, String column, String code, String detail) {
     if (warningCounts.merge(code, 1, Integer::sum) <= MAX_LISTED) {
-      warnings.add(
-          JSON.createObjectBuilder()
-              .add("row", row)
-              .add("column", column)
-              .add("code", code)
-              .add("detail", detail));
+      warnings.add(entry(row, column, code, detail));
     }
   }
 
@@ -75,31 +70,16 @@ final class ImportReport {
    */
   boolean addRow(ProductLine line, Product existing, StockLevel level) {
     ProductChange change = line.product();
-    JsonObjectBuilder differences = JSON.createObjectBuilder();
-    boolean differs = existing == null;
-    differs |=
-        addIfDifferent(
-            differences, "name", existing == null ? null : existing.name(), change.name());
-    differs |=
-        addIfDifferent(
-            differences,
-            "priceMinor",
-            existing == null ? null : existing.priceMinor(),
-            change.priceMinor());
-    differs |=
-        addIfDifferent(
-            differences,
-            "available",
-            level.available(),
-            change.count() == null ? null : level.available() + change.count().delta());
-    differs |=
-        addIfDifferent(
-            differences,
-            "trackStock",
-            existing == null || existing.tracksStock(),
-            change.trackStock());
-    differs |= addIfDifferent(differences, "withdrawn", isWithdrawn(existing), change.withdrawn());
-    if (!differs) {
+    boolean isNew = existing == null;
+    Long available = change.count() == null ? null : level.available() + change.count().delta();
+    JsonObjectBuilder diff = JSON.createObjectBuilder();
+    addIfDifferent(diff, "name", isNew ? null : existing.name(), change.name());
+    addIfDifferent(diff, "priceMinor", isNew ? null : existing.priceMinor(), change.priceMinor());
+    addIfDifferent(diff, "available", level.available(), available);
+    addIfDifferent(diff, "trackStock", isNew || existing.tracksStock(), change.trackStock());
+    addIfDifferent(diff, "withdrawn", !isNew && existing.isWithdrawn(), change.withdrawn());
+    JsonObject differences = diff.build();
+    if (!isNew && differences.isEmpty()) {
       unchangedCount++;
       return false;
     }
@@ -108,11 +88,11 @@ final class ImportReport {
           JSON.createObjectBuilder()
               .add("row", line.row())
               .add("sku", change.sku())
-              .add("new", existing == null)
+              .add("new", isNew)
               .add("currency", change.currency())
               .add("changes", differences));
     }
-    if (existing == null) {
+    if (isNew) {
       createdCount++;
     } else {
       changedCount++;
@@ -120,34 +100,22 @@ final class ImportReport {
     return true;
   }
 
-  private static Boolean isWithdrawn(Product existing) {
-    return existing != null && existing.isWithdrawn();
-  }
-
-  private static boolean addIfDifferent(
-      JsonObjectBuilder differences, String field, Object before, Object after) {
-    if (after == null || Objects.equals(before, after)) {
-      return false;
+  private static void addIfDifferent(
+      JsonObjectBuilder diff, String field, Object before, Object after) {
+    if (after != null && !after.equals(before)) {
+      String from = Objects.toString(before, "");
+      diff.add(field, JSON.createObjectBuilder().add("from", from).add("to", after.toString()));
     }
-    differences.add(
-        field, JSON.createObjectBuilder().add("from", text(before)).add("to", text(after)));
-    return true;
-  }
-
-  private static String text(Object value) {
-    return value == null ? "" : value.toString();
   }
 
   JsonObject json() {
-    JsonArrayBuilder problemArray = JSON.createArrayBuilder();
-    problems.forEach(problem -> problemArray.add(json(problem)));
     JsonObjectBuilder json =
         JSON.createObjectBuilder()
             .add("made", createdCount)
             .add("changed", changedCount)
             .add("unchanged", unchangedCount)
             .add("wrong", problemCount)
-            .add("problems", problemArray)
+            .add("problems", JSON.createArrayBuilder(problems))
             .add("changes", changes)
             .add("skipped", warningCounts.getOrDefault("skipped", 0))
             .add("hiddenRows", warningCounts.getOrDefault("hidden-row", 0))
@@ -170,12 +138,13 @@ final class ImportReport {
     return json.build();
   }
 
-  private static JsonObjectBuilder json(TableProblem problem) {
+  private static JsonObject entry(int row, String column, String code, String detail) {
     return JSON.createObjectBuilder()
-        .add("row", problem.row())
-        .add("column", problem.column())
-        .add("code", code(problem))
-        .add("detail", problem.detail());
+        .add("row", row)
+        .add("column", column)
+        .add("code", code)
+        .add("detail", detail)
+        .build();
   }
 
   private static String code(TableProblem problem) {

@@ -5,7 +5,6 @@ import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
-import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
@@ -58,16 +57,14 @@ public class ProductImports {
             .orElseThrow(
                 () ->
                     new ProblemException(
-                        Problem.of(ImportProblem.IMPORT_NOT_FOUND, "There is no such import.")));
+                        ImportProblem.IMPORT_NOT_FOUND, "There is no such import."));
     if (productImport.state() == ImportState.APPLYING
         || productImport.state() == ImportState.DONE) {
       return productImport;
     }
     if (!store.confirm(productImport)) {
       throw new ProblemException(
-          Problem.of(
-              ImportProblem.IMPORT_NOT_PREVIEWED,
-              "The import is " + productImport.state().name() + "."));
+          ImportProblem.IMPORT_NOT_PREVIEWED, "The import is " + productImport.state() + ".");
     }
     audit.note(AuditAction.PRODUCTS_IMPORTED, id, null);
     return productImport;

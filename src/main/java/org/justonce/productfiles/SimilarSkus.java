@@ -23,9 +23,7 @@ final class SimilarSkus {
 
   private SimilarSkus() {}
 
-  /**
-   * Returns a key that is equal for SKUs that differ only in case or, like 00123 and 123, format.
-   */
+  /** Normalizes case and number format, so that similar SKUs like 00123 and 123 are equal. */
   static String likeness(String sku) {
     String text = Normalizer.normalize(sku, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
     return NUMBER.matcher(text).matches()

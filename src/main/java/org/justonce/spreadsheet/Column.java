@@ -45,12 +45,10 @@ public record Column(
     NONE
   }
 
-  /** A column that a file must have. */
   public static Column required(String key, String... names) {
     return new Column(key, true, normalizeAll(names), Set.of(), qualifier -> false, false, false);
   }
 
-  /** A column that a file may lack. */
   public static Column optional(String key, String... names) {
     return new Column(key, false, normalizeAll(names), Set.of(), qualifier -> false, false, false);
   }

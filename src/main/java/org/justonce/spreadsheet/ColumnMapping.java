@@ -216,10 +216,8 @@ final class ColumnMapping {
     }
     String key = missingColumns.get(0).key();
     return List.of(
-        new TableProblem(
+        titles.problem(
             Code.MISSING_COLUMN,
-            titles.number(),
-            "",
             "No row has the title %s. Found here: %s. Map %s to its column (%3$sColumn=…), or write the title above it."
                 .formatted(
                     TableProblem.quoted(chosenTitles.getOrDefault(key, key)),

@@ -13,10 +13,8 @@ final class CsvLayout {
     if (row.cells().stream().anyMatch(cell -> cell.text().contains("\n"))
         && eachLineLooksLikeRow(row, separator, width)) {
       return Optional.of(
-          new TableProblem(
+          row.problem(
               Code.QUOTES,
-              row.number(),
-              "",
               "A quote opens here and closes in a later line, but these lines look like rows of their own. Delete the stray quote, or the line break."));
     }
     // With commas, empty trailing cells count: an unquoted "1,50" may have shifted them there.
@@ -24,10 +22,8 @@ final class CsvLayout {
     return cells <= width
         ? Optional.empty()
         : Optional.of(
-            new TableProblem(
+            row.problem(
                 Code.CELL_COUNT,
-                row.number(),
-                "",
                 "The row has %d cells, and the header has %d. Put quotes around a text or number that contains the separator, and delete separators behind the last column."
                     .formatted(cells, width)));
   }

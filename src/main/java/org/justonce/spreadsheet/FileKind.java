@@ -23,7 +23,6 @@ enum FileKind {
   PNG("\u0089PNG", "a picture"),
   JPEG("\u00FF\u00D8\u00FF", "a picture");
 
-  private static final int PREFIX_BYTES = 4096;
   private static final String ADVICE = " Open it and save it as .xlsx or CSV.";
 
   private static final Pattern BOM_AND_WHITESPACE =
@@ -53,7 +52,7 @@ enum FileKind {
     if (Files.size(file) > Limits.MAX_BYTES) {
       throw new TableException(Code.TOO_LARGE, "The file has more than 100 MB. Split it.");
     }
-    String prefix = readPrefix(file);
+    String prefix = new String(TextEncoding.readPrefix(file), ISO_8859_1);
     for (FileKind kind : values()) {
       if (prefix.startsWith(kind.signature)) {
         return kind.openAs(file);
@@ -61,12 +60,6 @@ enum FileKind {
     }
     rejectMarkup(prefix.replace("\0", ""));
     return new CsvFile(file, encoding);
-  }
-
-  private static String readPrefix(Path file) throws IOException {
-    try (InputStream bytes = Files.newInputStream(file)) {
-      return new String(bytes.readNBytes(PREFIX_BYTES), ISO_8859_1);
-    }
   }
 
   private RawTable.Source openAs(Path file) throws IOException {

@@ -45,15 +45,13 @@ record Header(RawTable table, RawRow titles, ColumnMapping mapping, String textA
   void read(RawRow row, RowConsumer consumer) {
     if (row.isHidden()) {
       String detail = "The row is hidden, and is read like the others. Delete it to leave it out.";
-      consumer.warn(new TableProblem(Code.HIDDEN_ROW, row.number(), "", detail));
+      consumer.warn(row.problem(Code.HIDDEN_ROW, detail));
     }
     Optional<TableProblem> rowProblem =
         Totals.isTotal(row)
             ? Optional.of(
-                new TableProblem(
+                row.problem(
                     Code.TOTAL,
-                    row.number(),
-                    "",
                     "The row looks like the total of those above, and is not read. Delete it."))
             : table.separator().flatMap(separator -> CsvLayout.findProblem(titles, row, separator));
     if (rowProblem.isPresent()) {
@@ -67,7 +65,7 @@ record Header(RawTable table, RawRow titles, ColumnMapping mapping, String textA
     if (keysMergedFromAbove.isEmpty() && isHeading(row)) {
       String detail =
           "Skipped: the heading " + TableProblem.quoted(row.nonEmptyCells().get(0).text()) + ".";
-      consumer.warn(new TableProblem(Code.SKIPPED, row.number(), "", detail));
+      consumer.warn(row.problem(Code.SKIPPED, detail));
       return;
     }
     Map<String, Cell> cells = new LinkedHashMap<>();

@@ -41,6 +41,10 @@ record RawRow(int number, List<RawCell> cells, List<RawCell> mergedCells, boolea
     return cells.stream().filter(cell -> !cell.isEmpty()).toList();
   }
 
+  TableProblem problem(TableProblem.Code code, String detail) {
+    return new TableProblem(code, number, "", detail);
+  }
+
   boolean isEmpty() {
     return cells.stream().allMatch(RawCell::isEmpty);
   }

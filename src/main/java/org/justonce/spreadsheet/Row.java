@@ -34,7 +34,6 @@ public final class Row {
     return cell == null ? new Cell(number, key, "", false) : cell;
   }
 
-  /** The text of {@link #cell}. */
   public String text(String key) {
     return cell(key).text();
   }

@@ -15,7 +15,6 @@ public record TableProblem(Code code, int row, String column, String detail) {
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}+");
   private static final int MAX_QUOTED_LENGTH = 60;
 
-  /** The type of a problem. */
   public enum Code {
     /** The file has no content. */
     EMPTY,
@@ -51,23 +50,19 @@ public record TableProblem(Code code, int row, String column, String detail) {
     DATE,
     /** The spreadsheet has rounded a long number. */
     LOST_DIGITS,
-    /** The cell has no number. */
     NOT_A_NUMBER,
     /** The point or comma in a number may be a decimal mark or a thousands separator. */
     AMBIGUOUS_NUMBER,
-    /** The number is less than zero. */
     NEGATIVE,
     /** The number has too many decimal places. */
     TOO_PRECISE,
     /** A required cell is empty. */
     REQUIRED,
-    /** The cell says neither yes nor no. */
     NOT_YES_OR_NO,
     /** The value is reserved for another purpose. */
     RESERVED,
     /** Two rows describe the same item. */
     DOUBLE_ROW,
-    /** The amount is in another currency. */
     OTHER_CURRENCY,
     /** It is not clear which row or column a merged cell belongs to. */
     MERGED_CELL,

@@ -71,19 +71,14 @@ public final class TableReader {
     try (RawTable.Rows rows = header.table().open()) {
       for (RawRow row = rows.next(); row != null; row = rows.next()) {
         if (row.number() > header.titles().number() && !row.isEmpty()) {
-          count = incrementWithinLimit(count, row);
+          if (++count > Limits.MAX_ROWS) {
+            throw new TableException(
+                Code.TOO_LARGE, row.number(), "The file has more than 1,000,000 rows. Split it.");
+          }
           header.read(row, consumer);
         }
       }
     }
     return count;
-  }
-
-  private static int incrementWithinLimit(int count, RawRow row) {
-    if (count == Limits.MAX_ROWS) {
-      throw new TableException(
-          Code.TOO_LARGE, row.number(), "The file has more than 1,000,000 rows. Split it.");
-    }
-    return count + 1;
   }
 }

@@ -53,7 +53,7 @@ record TextEncoding(Charset charset, int bomLength) {
     return new TextEncoding(utf16 == null ? detectUtf8OrLegacy(file) : utf16, 0);
   }
 
-  private static byte[] readPrefix(Path file) throws IOException {
+  static byte[] readPrefix(Path file) throws IOException {
     try (InputStream bytes = Files.newInputStream(file)) {
       return bytes.readNBytes(PREFIX_BYTES);
     }

@@ -105,12 +105,12 @@ final class XlsxCheck {
       }
       switch (xml.getLocalName()) {
         case "styleSheet" -> hasStyles = true;
-        case "si" -> countSharedString();
+        case "si" -> limit(++sharedStrings, MAX_SHARED_STRINGS, "too many texts. Save it as CSV.");
         case "Relationship" -> recordSheetPart(part, xml);
         case "row" -> layout.readRow(xml, row++);
         case "col" -> layout.readCol(xml);
         case "mergeCell" -> {
-          countMerged();
+          limit(++mergedAreas, MAX_MERGED_AREAS, "more than 1,000,000 merged cells. Split it.");
           layout.readMergeCell(xml);
         }
         case "f" -> countFormula(xml);
@@ -143,22 +143,15 @@ final class XlsxCheck {
     }
   }
 
-  private void countMerged() {
-    if (++mergedAreas > MAX_MERGED_AREAS) {
-      throw new TableException(
-          Code.TOO_LARGE, "The file has more than 1,000,000 merged cells. Split it.");
-    }
-  }
-
-  private void countSharedString() {
-    if (++sharedStrings > MAX_SHARED_STRINGS) {
-      throw new TableException(Code.TOO_LARGE, "The file has too many texts. Save it as CSV.");
-    }
-  }
-
   private void countFormula(XMLStreamReader xml) {
-    if ("array".equals(xml.getAttributeValue(null, "t")) && ++arrayFormulas > MAX_ARRAY_FORMULAS) {
-      throw new TableException(Code.TOO_LARGE, "The file has too many formulas. Save it as CSV.");
+    if ("array".equals(xml.getAttributeValue(null, "t"))) {
+      limit(++arrayFormulas, MAX_ARRAY_FORMULAS, "too many formulas. Save it as CSV.");
+    }
+  }
+
+  private static void limit(int count, int max, String excess) {
+    if (count > max) {
+      throw new TableException(Code.TOO_LARGE, "The file has " + excess);
     }
   }
 

@@ -2,9 +2,7 @@ package org.justonce.catalogue;
 
 import org.justonce.platform.Transactions;
 
-/**
- * The catalogue's services, wired for tests without a server. They join the caller's transaction.
- */
+/** The catalogue's services for tests without a server. They join the caller's transaction. */
 public record TestedCatalogue(Catalogue catalogue, Inventory inventory, ProductBatchWriter many) {
 
   public TestedCatalogue(Transactions transactions, StockLevels levels) {

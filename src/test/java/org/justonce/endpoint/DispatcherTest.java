@@ -39,19 +39,7 @@ class DispatcherTest {
     }
     results.forEach(result -> recorded.add(result.attempt()));
     return Optional.of(
-        Stream.generate(
-                () ->
-                    new Delivery(
-                        "e" + eventCounter.incrementAndGet(),
-                        "o",
-                        1,
-                        "t",
-                        "",
-                        Delivery.Step.NEW,
-                        0,
-                        null,
-                        null,
-                        null))
+        Stream.generate(() -> WebhookFixture.newDelivery("e" + eventCounter.incrementAndGet(), ""))
             .limit(window.freeSlots(false))
             .map(
                 delivery ->

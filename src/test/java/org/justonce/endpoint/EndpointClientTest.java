@@ -74,8 +74,7 @@ class EndpointClientTest {
         url,
         secrets,
         new EndpointHeaders("Authorization:Basic a:b"),
-        new Delivery(
-            "event-1", "order", 1, "order.paid", BODY, Delivery.Step.NEW, 0, null, null, null));
+        WebhookFixture.newDelivery("event-1", BODY));
   }
 
   private Attempt send(Duration timeout) {

@@ -52,17 +52,7 @@ class ProxyIT {
               url,
               Secrets.generate(),
               new EndpointHeaders("A:b"),
-              new Delivery(
-                  "event-1",
-                  "order",
-                  1,
-                  "order.paid",
-                  "{}",
-                  Delivery.Step.NEW,
-                  0,
-                  null,
-                  null,
-                  null)));
+              WebhookFixture.newDelivery("event-1", "{}")));
     } finally {
       deadlines.shutdownNow();
     }

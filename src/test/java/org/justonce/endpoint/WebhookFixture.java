@@ -83,6 +83,10 @@ final class WebhookFixture {
         .toList();
   }
 
+  static Delivery newDelivery(String id, String body) {
+    return new Delivery(id, "order", 1, "order.paid", body, Delivery.Step.NEW, 0, null, null, null);
+  }
+
   static List<String> bodies(List<ClaimedDelivery> sent) {
     return sent.stream().map(claim -> claim.delivery().payload()).toList();
   }

@@ -1,6 +1,5 @@
 package org.justonce.security;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,77 +15,37 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
-import org.justonce.outbound.OutboundHttp;
-import org.justonce.outbound.OutboundProxy;
 
 /** Tests the validation of access tokens, including forged and malformed tokens. */
 class AccessTokensTest {
-  private final OutboundHttp http = new OutboundHttp(OutboundProxy.none(), Thread::new);
-  private HttpServer server;
-  private String issuer;
-  private volatile ECKey key;
+  @AutoClose private StandInIssuer idp;
+  private ECKey key;
   private OidcProvider provider;
 
   @BeforeEach
-  void startIssuer() throws IOException, JOSEException {
-    key = newKey("first");
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    issuer = "http://127.0.0.1:" + server.getAddress().getPort();
-    server.createContext(
-        "/",
-        exchange -> {
-          String body =
-              exchange.getRequestURI().getPath().equals("/keys")
-                  ? new JWKSet(key).toString()
-                  : "{\"issuer\":\"%1$s\",\"jwks_uri\":\"%1$s/keys\",\"subject_types_supported\":[\"public\"]}"
-                      .formatted(issuer);
-          exchange.getResponseHeaders().add("Content-Type", "application/json");
-          exchange.sendResponseHeaders(200, 0);
-          try (OutputStream out = exchange.getResponseBody()) {
-            out.write(body.getBytes(UTF_8));
-          }
-        });
-    server.start();
-    Map<String, String> settings =
-        Map.of(
-            "issuer",
-            issuer,
-            "client-id",
-            "console",
-            "client-secret",
-            "secret",
-            "groups-claim",
-            "realm.groups",
-            "groups",
-            "desk=support@acme, staff=viewer,other=viewer@globex");
-    provider =
-        new OidcProvider(
-            OidcSettings.read(
-                    name -> Optional.ofNullable(settings.get(name.replace("justonce.oidc.", ""))))
-                .orElseThrow(),
-            http);
+  void startIssuer() throws Exception {
+    idp = new StandInIssuer();
+    idp.publishDiscovery("", "{}");
+    idp.set("groups-claim", "realm.groups");
+    idp.set("groups", "desk=support@acme, staff=viewer,other=viewer@globex");
+    publishKey("first");
+    provider = idp.discover();
   }
 
-  @AfterEach
-  void stop() {
-    http.close();
-    server.stop(0);
+  private void publishKey(String id) throws JOSEException {
+    key = newKey(id);
+    idp.stub("/keys", 200, new JWKSet(key).toString());
   }
 
   private static ECKey newKey(String id) throws JOSEException {
@@ -95,7 +54,7 @@ class AccessTokensTest {
 
   private JWTClaimsSet.Builder claims(String... groups) {
     return new JWTClaimsSet.Builder()
-        .issuer(issuer)
+        .issuer(idp.expand("~"))
         .audience("justonce-api")
         .subject("17")
         .claim("email", "ann@example.org")
@@ -115,7 +74,7 @@ class AccessTokensTest {
   @Test
   void groupsGiveRolesBeforeAndAfterAKeyRotation() throws Exception {
     ApiClient caller = provider.callerOf(signed(claims("desk", "staff", "ops"), key));
-    key = newKey("second");
+    publishKey("second");
 
     assertThat(caller)
         .returns("ann@example.org", ApiClient::name)
@@ -133,7 +92,7 @@ class AccessTokensTest {
 
     Map.of(
             "issuer",
-            signed(claims().issuer(issuer + "/other"), key),
+            signed(claims().issuer(idp.expand("~/other")), key),
             "audience of an ID token",
             signed(claims().audience("console"), key),
             "ID token of Keycloak",
@@ -166,7 +125,7 @@ class AccessTokensTest {
 
   @Test
   void unreachableSigningKeysAreAnOutageAndNotAnInvalidToken() throws JOSEException {
-    server.stop(0);
+    idp.stopServer();
     String token = signed(claims(), key);
 
     for (int i = 0; i < 5; i++) {

@@ -169,9 +169,13 @@ final class StandInIssuer implements AutoCloseable {
     return JSONObjectUtils.parse(expand(text));
   }
 
+  void stopServer() {
+    server.stop(0);
+  }
+
   @Override
   public void close() {
     http.close();
-    server.stop(0);
+    stopServer();
   }
 }

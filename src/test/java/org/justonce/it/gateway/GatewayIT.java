@@ -26,9 +26,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/**
- * Tests the gateway with its database store, in front of a service that ignores idempotency keys.
- */
+/** Tests the gateway and its database store with a service that ignores idempotency keys. */
 @ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class GatewayIT {
