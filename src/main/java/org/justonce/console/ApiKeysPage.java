@@ -22,7 +22,7 @@ import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormDeeds;
 import org.justonce.console.page.FormMembers;
-import org.justonce.console.page.ListedPage;
+import org.justonce.console.page.PagedList;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.security.ApiKeyService;
@@ -33,7 +33,7 @@ import org.justonce.security.Roles;
 /** The API keys in the console: list, make. */
 @Named("apiKeys")
 @RequestScoped
-public class ApiKeysPage {
+public class ApiKeysPage extends PagedList<ApiKeyView> {
 
   private static final Map<String, String> LABELS =
       Map.of(
@@ -55,8 +55,6 @@ public class ApiKeysPage {
 
   private String client;
   private String tenant;
-  private String after;
-  private ListedPage<ApiKeyView> found = ListedPage.empty();
 
   private String form;
   private String newClient;
@@ -68,27 +66,17 @@ public class ApiKeysPage {
 
   /** Reads the page that the parameters name. */
   public void load() {
-    found =
-        ListedPage.read(
-            limit -> {
-              ListCursor cursor = QueryParameter.cursor(after, ListCursor::decode);
-              return keys.list(
-                  QueryParameter.text("client", client),
-                  TenantScope.ofFilter(QueryParameter.text("tenant", tenant)),
-                  cursor == null ? null : cursor.createdAt(),
-                  cursor == null ? null : cursor.id(),
-                  limit);
-            },
-            last -> new ListCursor(last.createdAt(), last.id()).encode());
-  }
-
-  public List<ApiKeyView> getItems() {
-    return found.items();
-  }
-
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return found.next();
+    loadPage(
+        limit -> {
+          ListCursor cursor = QueryParameter.cursor(getAfter(), ListCursor::decode);
+          return keys.list(
+              QueryParameter.text("client", client),
+              TenantScope.ofFilter(QueryParameter.text("tenant", tenant)),
+              cursor == null ? null : cursor.createdAt(),
+              cursor == null ? null : cursor.id(),
+              limit);
+        },
+        last -> new ListCursor(last.createdAt(), last.id()).encode());
   }
 
   /** What the key opens. */
@@ -184,14 +172,6 @@ public class ApiKeysPage {
 
   public void setTenant(String tenant) {
     this.tenant = tenant;
-  }
-
-  public String getAfter() {
-    return after;
-  }
-
-  public void setAfter(String after) {
-    this.after = after;
   }
 
   public String getNewClient() {

@@ -9,7 +9,6 @@ import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
-import org.justonce.console.page.ListedPage;
 import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.StoredRecord;
 import org.justonce.security.KeyScopes;
@@ -26,11 +25,7 @@ public class RecordsPage extends ListPage<StoredRecord> {
   protected List<StoredRecord> read(String after, int limit) {
     RecordSearch.Page page =
         new RecordSearch(
-                Asked.text("tenant"),
-                Asked.text("key"),
-                Asked.text("state"),
-                after,
-                ListedPage.SIZE)
+                Asked.text("tenant"), Asked.text("key"), Asked.text("state"), after, PAGE_SIZE)
             .read(scopes);
     return records.list(page.filter(), page.after(), limit);
   }

@@ -8,6 +8,7 @@ import org.justonce.admin.AuditedRecoveries;
 import org.justonce.admin.Reason;
 import org.justonce.console.page.Concern;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
@@ -15,14 +16,12 @@ import org.justonce.recovery.Recovery;
 /** The console page of database restores and failovers that may have lost commits. */
 @Named("recoveries")
 @RequestScoped
-public class RecoveriesPage {
-  private static final int MAX_REASON = 1024;
+public class RecoveriesPage extends ReasonForm {
 
   @Inject private Recoveries recoveries;
   @Inject private AuditedRecoveries changes;
 
   private List<Recovery> all;
-  private String reason;
 
   /** Describes an unchecked recovery for the overview page. */
   static Concern concern(Recovery recovery) {
@@ -65,25 +64,17 @@ public class RecoveriesPage {
 
   /** Marks the recovery shown in the form as checked, even if a newer one has been detected. */
   public String check() {
-    if (!ConsolePage.isReason(reason, MAX_REASON)) {
+    if (!ConsolePage.isReason(getReason())) {
       return null;
     }
     changes
         .markChecked(
             ConsolePage.request().getParameter("recovery"),
-            new Reason(reason),
+            new Reason(getReason()),
             ConsolePage.operator())
         .ifPresentOrElse(
             checked -> ConsolePage.done("Marked as checked by " + checked.checkedBy() + "."),
             () -> ConsolePage.refused("This recovery does not exist. Nothing was changed."));
     return "/admin/recoveries.xhtml?faces-redirect=true";
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

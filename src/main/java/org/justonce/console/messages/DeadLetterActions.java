@@ -12,6 +12,7 @@ import org.justonce.admin.ConsumedQueues;
 import org.justonce.admin.DeadLetterFigures;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.ReasonForm;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetterId;
 import org.justonce.messaging.Redrive;
@@ -20,16 +21,13 @@ import org.justonce.platform.ProblemException;
 /** The console actions that redrive (send again) or discard dead letters. */
 @Named("deadLetterActions")
 @RequestScoped
-public class DeadLetterActions {
+public class DeadLetterActions extends ReasonForm {
 
   private static final int BATCH_SIZE = 200;
-  private static final int MAX_REASON = 1024;
 
   @Inject private DeadLetterFigures figures;
   @Inject private DeadLettersPage page;
   @Inject private AuditedRedrives changes;
-
-  private String reason;
 
   /** Redrives the dead letter that the page shows. */
   public String redrive() {
@@ -37,7 +35,7 @@ public class DeadLetterActions {
         queue -> {
           Redrive outcome =
               displayedId()
-                  .map(id -> changes.redrive(queue, id, reason, ConsolePage.operator()))
+                  .map(id -> changes.redrive(queue, id, getReason(), ConsolePage.operator()))
                   .orElse(Redrive.UNKNOWN);
           switch (outcome) {
             case REDRIVEN -> ConsolePage.done("The message was sent again.");
@@ -55,7 +53,7 @@ public class DeadLetterActions {
         queue ->
             ConsolePage.done(
                 displayedId()
-                        .map(id -> changes.discard(queue, id, reason, ConsolePage.operator()))
+                        .map(id -> changes.discard(queue, id, getReason(), ConsolePage.operator()))
                         .orElse(false)
                     ? "The message is discarded. The audit log leads to its text."
                     : "The broker did not deliver this message: it is gone, or in use by somebody else."));
@@ -70,14 +68,14 @@ public class DeadLetterActions {
     return applyToSelection(
         "Messages sent again",
         (queue, id) ->
-            changes.redrive(queue, id, reason, ConsolePage.operator()) == Redrive.REDRIVEN);
+            changes.redrive(queue, id, getReason(), ConsolePage.operator()) == Redrive.REDRIVEN);
   }
 
   /** Discards the selected dead letters. */
   public String discardChosen() {
     return applyToSelection(
         "Messages discarded",
-        (queue, id) -> changes.discard(queue, id, reason, ConsolePage.operator()));
+        (queue, id) -> changes.discard(queue, id, getReason(), ConsolePage.operator()));
   }
 
   private String applyToSelection(
@@ -108,7 +106,7 @@ public class DeadLetterActions {
     return runOnQueue(
         queue -> {
           Redrive.OfMany done =
-              changes.redriveAll(queue, BATCH_SIZE, reason, ConsolePage.operator());
+              changes.redriveAll(queue, BATCH_SIZE, getReason(), ConsolePage.operator());
           ConsolePage.done(
               "Messages sent again: %d.%s"
                   .formatted(done.redriven(), done.more() ? " More are left." : ""));
@@ -117,7 +115,7 @@ public class DeadLetterActions {
 
   /** Runs the action and redirects to the queue's list. On an error, shows the form again. */
   private String runOnQueue(Consumer<ConsumedQueue> action) {
-    if (!ConsolePage.isReason(reason, MAX_REASON)) {
+    if (!ConsolePage.isReason(getReason())) {
       return null;
     }
     try {
@@ -129,13 +127,5 @@ public class DeadLetterActions {
       ConsolePage.refusedHere(e.problem().detail());
       return null;
     }
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

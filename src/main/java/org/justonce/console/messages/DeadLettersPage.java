@@ -15,8 +15,8 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
-import org.justonce.console.page.ListedPage;
 import org.justonce.console.page.OrderNames;
+import org.justonce.console.page.PagedList;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetterId;
@@ -26,7 +26,7 @@ import org.justonce.platform.Identifiers;
 /** The console's list and detail pages of dead letters. */
 @Named("deadLetters")
 @RequestScoped
-public class DeadLettersPage {
+public class DeadLettersPage extends PagedList<DeadLetter> {
 
   private static final int MAX_COUNTED = 99;
 
@@ -42,8 +42,6 @@ public class DeadLettersPage {
   private String messageId;
   private String order;
   private boolean searchedAll = true;
-  private String after;
-  private ListedPage<DeadLetter> found = ListedPage.empty();
   private DeadLetter letter;
   private List<Choice> queues;
 
@@ -51,16 +49,16 @@ public class DeadLettersPage {
     String orderId =
         ConsolePage.orTell(
             () -> names.idOf(QueryParameter.text("order", order), TenantScope.ALL), null);
-    found = orderId == null ? page() : new ListedPage<>(findByOrder(orderId), null);
-  }
-
-  private ListedPage<DeadLetter> page() {
-    return ListedPage.read(
+    if (orderId != null) {
+      showOnOnePage(findByOrder(orderId));
+      return;
+    }
+    loadPage(
         limit ->
             letters.list(
                 ConsumedQueues.named(queue),
                 QueryParameter.text("messageId", messageId),
-                QueryParameter.cursor(after, DeadLetterId::decode),
+                QueryParameter.cursor(getAfter(), DeadLetterId::decode),
                 limit),
         last -> last.message().id().encode());
   }
@@ -103,15 +101,6 @@ public class DeadLettersPage {
                         .flatMap(name -> letters.find(ConsumedQueues.named(queue), name))
                         .orElse(null),
             null);
-  }
-
-  public List<DeadLetter> getItems() {
-    return found.items();
-  }
-
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return found.next();
   }
 
   /** Returns the dead letter of the detail page, or null if it does not exist. */
@@ -212,13 +201,5 @@ public class DeadLettersPage {
 
   public void setMessageId(String messageId) {
     this.messageId = messageId;
-  }
-
-  public String getAfter() {
-    return after;
-  }
-
-  public void setAfter(String after) {
-    this.after = after;
   }
 }

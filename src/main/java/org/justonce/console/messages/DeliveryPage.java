@@ -3,9 +3,8 @@ package org.justonce.console.messages;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.util.List;
 import org.justonce.application.paging.QueryParameter;
-import org.justonce.console.page.ListedPage;
+import org.justonce.console.page.PagedList;
 import org.justonce.console.page.Times;
 import org.justonce.endpoint.Attempt;
 import org.justonce.endpoint.Delivery;
@@ -15,26 +14,23 @@ import org.justonce.endpoint.EndpointQueries;
 /** The console page of one webhook delivery: the event's body and each attempt's response. */
 @Named("delivery")
 @RequestScoped
-public class DeliveryPage {
+public class DeliveryPage extends PagedList<Attempt> {
 
   @Inject private EndpointQueries queries;
 
   private String endpointId;
   private String eventId;
-  private String after;
   private Endpoint endpoint;
   private Delivery delivery;
-  private ListedPage<Attempt> attempts = ListedPage.empty();
 
   public void load() {
     endpoint = queries.find(endpointId).orElse(null);
     delivery = endpoint == null ? null : queries.delivery(endpoint, eventId).orElse(null);
     if (delivery != null) {
-      attempts =
-          ListedPage.read(
-              limit ->
-                  queries.attempts(endpoint, eventId, QueryParameter.text("after", after), limit),
-              Attempt::id);
+      loadPage(
+          limit ->
+              queries.attempts(endpoint, eventId, QueryParameter.text("after", getAfter()), limit),
+          Attempt::id);
     }
   }
 
@@ -61,15 +57,6 @@ public class DeliveryPage {
     };
   }
 
-  public List<Attempt> getItems() {
-    return attempts.items();
-  }
-
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return attempts.next();
-  }
-
   public String getEndpointId() {
     return endpointId;
   }
@@ -84,13 +71,5 @@ public class DeliveryPage {
 
   public void setEventId(String eventId) {
     this.eventId = eventId;
-  }
-
-  public String getAfter() {
-    return after;
-  }
-
-  public void setAfter(String after) {
-    this.after = after;
   }
 }

@@ -10,8 +10,8 @@ import org.justonce.admin.AuditedEndpoints;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
-import org.justonce.console.page.ListedPage;
 import org.justonce.console.page.OrderNames;
+import org.justonce.console.page.PagedList;
 import org.justonce.console.page.Times;
 import org.justonce.endpoint.Attempt;
 import org.justonce.endpoint.Delivery;
@@ -24,9 +24,8 @@ import org.justonce.platform.ProblemException;
  */
 @Named("endpoint")
 @RequestScoped
-public class EndpointPage {
+public class EndpointPage extends PagedList<Delivery> {
 
-  private static final int MAX_REASON = 1024;
   private static final int MAX_COUNTED = 10_000;
 
   @Inject private OrderNames names;
@@ -36,29 +35,26 @@ public class EndpointPage {
   private String id;
   private String state;
   private String order;
-  private String after;
   private String reason;
   private Endpoint endpoint;
   private int waitingCount;
   private List<Attempt> lastAttempt = List.of();
-  private ListedPage<Delivery> deliveries = ListedPage.empty();
 
   public void load() {
     endpoint = queries.find(id).orElse(null);
     if (endpoint != null) {
       waitingCount = queries.waiting(endpoint, MAX_COUNTED);
       lastAttempt = queries.attempts(endpoint, null, null, 1);
-      deliveries =
-          ListedPage.read(
-              limit ->
-                  queries.deliveries(
-                      endpoint,
-                      QueryParameter.name("state", state, Delivery.State.class),
-                      names.idOf(
-                          QueryParameter.text("order", order), TenantScope.of(endpoint.tenant())),
-                      QueryParameter.text("after", after),
-                      limit),
-              Delivery::eventId);
+      loadPage(
+          limit ->
+              queries.deliveries(
+                  endpoint,
+                  QueryParameter.name("state", state, Delivery.State.class),
+                  names.idOf(
+                      QueryParameter.text("order", order), TenantScope.of(endpoint.tenant())),
+                  QueryParameter.text("after", getAfter()),
+                  limit),
+          Delivery::eventId);
     }
   }
 
@@ -104,18 +100,9 @@ public class EndpointPage {
     return List.of(Delivery.State.values());
   }
 
-  public List<Delivery> getItems() {
-    return deliveries.items();
-  }
-
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return deliveries.next();
-  }
-
   /** Enables or disables the endpoint. Enabling also ends any backoff. */
   public String switchTo(boolean enabled) {
-    if (!ConsolePage.isReason(reason, MAX_REASON)) {
+    if (!ConsolePage.isReason(reason)) {
       return null;
     }
     try {
@@ -153,14 +140,6 @@ public class EndpointPage {
 
   public void setOrder(String order) {
     this.order = order;
-  }
-
-  public String getAfter() {
-    return after;
-  }
-
-  public void setAfter(String after) {
-    this.after = after;
   }
 
   public String getReason() {

@@ -21,8 +21,6 @@ import org.justonce.messaging.MessageQueries;
 @RequestScoped
 public class MessageFailuresPage extends ListPage<FailedMessage> {
 
-  private static final int MAX_REASON = 1024;
-
   @Inject private MessageQueries messages;
   @Inject private ClosedMessages closedMessages;
 
@@ -66,7 +64,7 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
   public String acknowledge() {
     List<MessageCursor> selection =
         ConsolePage.chosen().stream().map(MessageCursor::decode).flatMap(Optional::stream).toList();
-    if (!ConsolePage.isSomeChosen(selection) || !ConsolePage.isReason(reason, MAX_REASON)) {
+    if (!ConsolePage.isSomeChosen(selection) || !ConsolePage.isReason(reason)) {
       return null;
     }
     int acknowledgedCount = 0;

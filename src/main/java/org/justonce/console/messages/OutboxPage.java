@@ -13,7 +13,6 @@ import org.justonce.application.TenantScope;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
-import org.justonce.console.page.ListedPage;
 import org.justonce.console.page.OrderNames;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
@@ -37,7 +36,7 @@ public class OutboxPage extends ListPage<StoredEvent> {
                 Asked.text("type"),
                 sortOrder,
                 after,
-                ListedPage.SIZE)
+                PAGE_SIZE)
             .read();
     return events.listByTime(page.filter(), page.order(), page.after(), limit);
   }

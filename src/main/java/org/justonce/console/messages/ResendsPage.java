@@ -5,7 +5,6 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.List;
 import java.util.Map;
 import org.justonce.admin.AskResend;
 import org.justonce.admin.AuditedEndpoints;
@@ -14,7 +13,7 @@ import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormDeeds;
 import org.justonce.console.page.FormMembers;
-import org.justonce.console.page.ListedPage;
+import org.justonce.console.page.PagedList;
 import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointQueries;
 import org.justonce.endpoint.Resend;
@@ -23,7 +22,7 @@ import org.justonce.platform.ProblemException;
 /** The console page that starts and lists resends of events to a webhook endpoint or the topic. */
 @Named("resends")
 @RequestScoped
-public class ResendsPage {
+public class ResendsPage extends PagedList<Resend> {
 
   private static final Map<String, String> LABELS =
       Map.of("eventId", "Event", "from", "From", "to", "Until", "reason", "Reason");
@@ -34,9 +33,7 @@ public class ResendsPage {
 
   private String endpointId;
   private String eventId;
-  private String after;
   private Endpoint endpoint;
-  private ListedPage<Resend> found = ListedPage.empty();
 
   private String form;
   private String from;
@@ -45,14 +42,13 @@ public class ResendsPage {
 
   public void load() {
     endpoint = queries.find(endpointId).orElse(null);
-    found =
-        ListedPage.read(
-            limit ->
-                queries.resends(
-                    endpoint == null ? null : endpoint.id(),
-                    QueryParameter.text("after", after),
-                    limit),
-            Resend::id);
+    loadPage(
+        limit ->
+            queries.resends(
+                endpoint == null ? null : endpoint.id(),
+                QueryParameter.text("after", getAfter()),
+                limit),
+        Resend::id);
   }
 
   public boolean isToTopic() {
@@ -62,15 +58,6 @@ public class ResendsPage {
   /** Returns the target endpoint, or null if it does not exist or the target is the topic. */
   public Endpoint getEndpoint() {
     return endpoint;
-  }
-
-  public List<Resend> getItems() {
-    return found.items();
-  }
-
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return found.next();
   }
 
   /** Starts the resend once, however often the form is submitted. */
@@ -137,14 +124,6 @@ public class ResendsPage {
 
   public void setEventId(String eventId) {
     this.eventId = eventId;
-  }
-
-  public String getAfter() {
-    return after;
-  }
-
-  public void setAfter(String after) {
-    this.after = after;
   }
 
   public String getFrom() {

@@ -16,6 +16,7 @@ import org.justonce.admin.approval.MoneyRequest;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.ReasonForm;
 import org.justonce.order.OrderView;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundService;
@@ -27,8 +28,7 @@ import org.justonce.security.CurrentCaller;
 /** The console page on which an operator approves or rejects an approval request. */
 @Named("approval")
 @RequestScoped
-public class ApprovalPage {
-  private static final int MAX_REASON = 1024;
+public class ApprovalPage extends ReasonForm {
 
   @Inject private ApprovalStore store;
   @Inject private Approvals approvals;
@@ -38,7 +38,6 @@ public class ApprovalPage {
   private String id;
   private Approval found;
   private OrderView order;
-  private String reason;
 
   /** Redirects to the approval request that a form's command has created. */
   static String leadTo(Approval approval) {
@@ -120,9 +119,9 @@ public class ApprovalPage {
   }
 
   public String reject() {
-    return ConsolePage.isReason(reason, MAX_REASON)
+    return ConsolePage.isReason(getReason())
         ? decide(
-            () -> approvals.reject(id, reason),
+            () -> approvals.reject(id, getReason()),
             Approval.Status.REJECTED,
             "The request is rejected. No money has moved.")
         : null;
@@ -141,13 +140,5 @@ public class ApprovalPage {
       ConsolePage.refusedHere(e, Map.of());
       return null;
     }
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

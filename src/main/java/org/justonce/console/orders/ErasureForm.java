@@ -14,14 +14,13 @@ import org.justonce.security.AuditTrail;
 @Named("erasure")
 @RequestScoped
 public class ErasureForm {
-  private static final int MAX_REASON = 1024;
 
   @Inject private OrderPage order;
   @Inject private MetadataErasure erasure;
   @Inject private AuditTrail audit;
 
   public String erase() {
-    if (order.getOrder() == null || !ConsolePage.isReason(order.getReason(), MAX_REASON)) {
+    if (order.getOrder() == null || !ConsolePage.isReason(order.getReason())) {
       return null;
     }
     String id = order.getOrder().id();

@@ -5,7 +5,6 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.io.IOException;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.justonce.admin.MoneyFiles;
@@ -14,7 +13,7 @@ import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
-import org.justonce.console.page.ListedPage;
+import org.justonce.console.page.PagedList;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyDays;
 import org.justonce.order.report.MoneyMovement;
@@ -23,26 +22,23 @@ import org.justonce.spreadsheet.TableFormat;
 /** The console's list of the payments, refunds and disputes of one day. */
 @Named("moneyDay")
 @RequestScoped
-public class MoneyDayPage {
+public class MoneyDayPage extends PagedList<MoneyMovement> {
 
   @Inject private MoneyByDay money;
   @Inject private MoneyFiles files;
 
-  private ListedPage<MoneyMovement> found = ListedPage.empty();
-
   /** Loads a page of the list, or sends the whole day as a file if the URL asks for one. */
   public void load() throws IOException {
-    found =
-        ListedPage.read(
-            limit ->
-                money.ofDay(
-                    Asked.tenant(),
-                    day(),
-                    Asked.text("provider"),
-                    Asked.text("currency"),
-                    QueryParameter.cursor(Asked.text("after"), ListCursor::decode),
-                    limit),
-            last -> last.cursor().encode());
+    loadPage(
+        limit ->
+            money.ofDay(
+                Asked.tenant(),
+                day(),
+                Asked.text("provider"),
+                Asked.text("currency"),
+                QueryParameter.cursor(Asked.text("after"), ListCursor::decode),
+                limit),
+        last -> last.cursor().encode());
     Optional<TableFormat> format = Asked.format();
     if (format.isPresent() && !ConsolePage.isSearchRefused()) {
       LocalDate day = day();
@@ -63,14 +59,5 @@ public class MoneyDayPage {
 
   private static LocalDate day() {
     return Objects.requireNonNullElseGet(Asked.day("day"), BusinessTime::today);
-  }
-
-  public List<MoneyMovement> getItems() {
-    return found.items();
-  }
-
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return found.next();
   }
 }

@@ -15,6 +15,7 @@ import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
+import org.justonce.console.page.ReasonForm;
 import org.justonce.order.HistoryView;
 import org.justonce.order.OrderView;
 import org.justonce.order.PaymentResult;
@@ -28,7 +29,7 @@ import org.justonce.platform.ProblemException;
 /** The console page of an order, with its payments, its history and a form to mark it as paid. */
 @Named("order")
 @RequestScoped
-public class OrderPage {
+public class OrderPage extends ReasonForm {
 
   private static final int LIMIT = 25;
 
@@ -59,7 +60,6 @@ public class OrderPage {
   private String providerRef;
   private String amount;
   private String currency;
-  private String reason;
 
   /** Loads the order and a page of its history, and fills the payment form with the amount due. */
   public void load() {
@@ -216,7 +216,7 @@ public class OrderPage {
         .withAmount("amountMinor", amount, currency)
         .with("currency", currency)
         .with("acceptDifference", ConsolePage.request().getParameter("acceptDifference") != null)
-        .with("reason", reason);
+        .with("reason", getReason());
   }
 
   public String getId() {
@@ -265,13 +265,5 @@ public class OrderPage {
 
   public void setCurrency(String currency) {
     this.currency = currency;
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

@@ -28,8 +28,6 @@ import org.justonce.platform.StoredInstant;
 @RequestScoped
 public class OrderTerms {
 
-  private static final int MAX_REASON = 1024;
-
   @Inject private OrderPage order;
   @Inject private DualControl money;
   @Inject private Address address;
@@ -104,7 +102,7 @@ public class OrderTerms {
       BiFunction<String, Decision, Guarded<ChangeResult>> command,
       String successMessage,
       String repeatMessage) {
-    if (order.getOrder() == null || !ConsolePage.isReason(order.getReason(), MAX_REASON)) {
+    if (order.getOrder() == null || !ConsolePage.isReason(order.getReason())) {
       return null;
     }
     try {

@@ -13,7 +13,6 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
-import org.justonce.console.page.ListedPage;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.search.MetadataIndex;
 
@@ -29,7 +28,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
   protected List<OrderList.Row> read(String after, int limit) {
     String id = Asked.text("id");
     if (id != null) {
-      return after == null ? orders.named(id, ListedPage.SIZE) : List.of();
+      return after == null ? orders.named(id, PAGE_SIZE) : List.of();
     }
     if (Asked.text("overdrawn") != null) {
       return orders.overdrawn(Asked.page(after, limit));

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
+import org.justonce.console.page.ReasonForm;
 import org.justonce.order.HistoryView;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
@@ -26,9 +27,7 @@ import org.justonce.security.AuditTrail;
 /** The section of the order page that lists payment attempts and lets an operator end one. */
 @Named("attempts")
 @RequestScoped
-public class PaymentAttemptsPart {
-
-  private static final int MAX_REASON = 1024;
+public class PaymentAttemptsPart extends ReasonForm {
 
   private static final Pattern ATTEMPT_NAME =
       Pattern.compile("([a-z0-9-]{1,32}):([1-9][0-9]{0,8})");
@@ -48,8 +47,6 @@ public class PaymentAttemptsPart {
   @Inject private AuditTrail audit;
   @Inject private PaymentAttempts attempts;
   @Inject private OrderPage order;
-
-  private String reason;
 
   /**
    * A row of the table of attempts.
@@ -132,7 +129,7 @@ public class PaymentAttemptsPart {
     Matcher chosen = ATTEMPT_NAME.matcher(String.valueOf(getChosen()));
     Optional<String> error =
         chosen.matches()
-            ? ConsolePage.wrongReason(reason, MAX_REASON)
+            ? ConsolePage.wrongReason(getReason())
             : Optional.of("Choose an attempt. Nothing was changed.");
     if (error.isPresent()) {
       ConsolePage.refusedHere(error.get());
@@ -142,26 +139,18 @@ public class PaymentAttemptsPart {
         audit.noting(
             AuditAction.PAYMENT_ATTEMPT_ENDED,
             order.getId(),
-            reason,
+            getReason(),
             () ->
                 attempts.end(
                     order.getId(),
                     chosen.group(1),
                     Integer.parseInt(chosen.group(2)),
-                    Arrival.byOperator(new Decision(ConsolePage.operator(), reason))),
+                    Arrival.byOperator(new Decision(ConsolePage.operator(), getReason()))),
             ended -> ended);
     ConsolePage.done(
         isEnded
             ? "The attempt is closed. The next payment request opens a new payment."
             : "This attempt was already closed. Nothing was changed.");
     return "/admin/order.xhtml?faces-redirect=true&id=" + order.getId();
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

@@ -14,6 +14,7 @@ import org.justonce.application.TenantScope;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
@@ -31,9 +32,7 @@ import org.justonce.provider.ProviderEvents;
 /** The console page of a payment, with the forms that resolve an unapplied payment. */
 @Named("payment")
 @RequestScoped
-public class PaymentPage {
-
-  private static final int MAX_REASON = 1024;
+public class PaymentPage extends ReasonForm {
 
   /** The label of each resolution action, by its name in the API. */
   private static final Map<String, String> RESOLUTION_LABELS =
@@ -48,7 +47,6 @@ public class PaymentPage {
   private String id;
   private String orderId;
   private boolean acceptDifference;
-  private String reason;
   private PaymentView payment;
   private long missingMinor;
   private List<Candidates.Candidate> candidates = List.of();
@@ -215,11 +213,11 @@ public class PaymentPage {
       String toOrder,
       boolean isDifferenceAccepted,
       List<PaymentShare> shares) {
-    Optional<String> error = ConsolePage.wrongReason(reason, MAX_REASON);
+    Optional<String> error = ConsolePage.wrongReason(getReason());
     if (error.isPresent()) {
       return stay(error.get());
     }
-    Decision decision = new Decision(ConsolePage.operator(), reason);
+    Decision decision = new Decision(ConsolePage.operator(), getReason());
     try {
       return money
           .resolve(
@@ -282,13 +280,5 @@ public class PaymentPage {
 
   public void setOrderId(String orderId) {
     this.orderId = orderId;
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

@@ -17,8 +17,6 @@ import org.justonce.provider.PaymentProviders;
 @RequestScoped
 public class PaymentRefundForm {
 
-  private static final int MAX_REASON = 1024;
-
   @Inject private PaymentPage payment;
   @Inject private PaymentProviders providers;
   @Inject private DualControl money;
@@ -32,7 +30,7 @@ public class PaymentRefundForm {
 
   /** Requests the refund once, however often the form is submitted. */
   public String send() {
-    if (!ConsolePage.isReason(payment.getReason(), MAX_REASON)) {
+    if (!ConsolePage.isReason(payment.getReason())) {
       return null;
     }
     try {

@@ -3,21 +3,20 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.justonce.admin.NamedOrder;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.Asked;
-import org.justonce.console.page.ListedPage;
+import org.justonce.console.page.PagedList;
 import org.justonce.provider.ProviderEvent;
 import org.justonce.provider.ProviderEvents;
 
 /** The console's list and detail pages of provider webhooks that were ignored or rejected. */
 @Named("providerEvents")
 @RequestScoped
-public class ProviderEventsPage {
+public class ProviderEventsPage extends PagedList<ProviderEvent> {
 
   /** The advice for operators, by the reason why an event is listed. */
   static final Map<String, String> ADVICE =
@@ -50,33 +49,22 @@ public class ProviderEventsPage {
   @Inject private ProviderEvents events;
 
   private String id;
-  private ListedPage<ProviderEvent> found = ListedPage.empty();
   private Optional<ProviderEvent> event = Optional.empty();
 
   public void load() {
-    found =
-        ListedPage.read(
-            limit ->
-                events.list(
-                    Asked.text("provider"),
-                    Asked.name("reason", ProviderEvents.Reason.class),
-                    QueryParameter.cursor(Asked.text("after"), ListCursor::decode),
-                    limit),
-            last -> last.cursor().encode());
+    loadPage(
+        limit ->
+            events.list(
+                Asked.text("provider"),
+                Asked.name("reason", ProviderEvents.Reason.class),
+                QueryParameter.cursor(Asked.text("after"), ListCursor::decode),
+                limit),
+        last -> last.cursor().encode());
   }
 
   /** Loads the event for the detail page. */
   public void loadOne() {
     event = Optional.ofNullable(id).flatMap(events::find);
-  }
-
-  public List<ProviderEvent> getItems() {
-    return found.items();
-  }
-
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return found.next();
   }
 
   /** Returns the event of the detail page, or null if it does not exist. */

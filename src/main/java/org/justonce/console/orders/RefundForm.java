@@ -16,6 +16,7 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
+import org.justonce.console.page.ReasonForm;
 import org.justonce.order.OrderView;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
@@ -28,7 +29,7 @@ import org.justonce.platform.ProblemException;
 /** The section of the order page that lists refunds and requests a new one. */
 @Named("refundForm")
 @RequestScoped
-public class RefundForm {
+public class RefundForm extends ReasonForm {
 
   /** The field with a product's returned quantity is named by this prefix and the SKU. */
   private static final String RETURNED_PREFIX = "returned:";
@@ -41,7 +42,6 @@ public class RefundForm {
 
   private List<RefundView> requestedRefunds;
   private String amount;
-  private String reason;
 
   /** Identifies the rendered form, so that repeated submissions request only one refund. */
   private String reference = "console-" + UUID.randomUUID();
@@ -78,7 +78,7 @@ public class RefundForm {
       AskRefund command =
           new FormMembers()
               .withAmount("amountMinor", amount, order.currencyOfOrder())
-              .with("reason", reason)
+              .with("reason", getReason())
               .with("paymentId", getPayment())
               .with("reference", reference)
               .withObjects("returnLines", returnedSkus.stream().map(this::returnLine).toList())
@@ -153,14 +153,6 @@ public class RefundForm {
 
   public void setAmount(String amount) {
     this.amount = amount;
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 
   public String getReference() {

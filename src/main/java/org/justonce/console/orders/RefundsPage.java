@@ -6,6 +6,7 @@ import jakarta.inject.Named;
 import java.util.Optional;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.ReasonForm;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
 import org.justonce.order.RefundService;
@@ -18,16 +19,14 @@ import org.justonce.platform.StoredText;
 /** The console page of a refund, on which an operator can mark it as succeeded or failed. */
 @Named("refunds")
 @RequestScoped
-public class RefundsPage {
+public class RefundsPage extends ReasonForm {
 
-  private static final int MAX_REASON = 1024;
   private static final int MAX_REFERENCE = 255;
 
   @Inject private RefundService refunds;
   @Inject private DualControl money;
 
   private String id;
-  private String reason;
   private String refundRef;
 
   private Optional<Refund> refund = Optional.empty();
@@ -74,7 +73,7 @@ public class RefundsPage {
   }
 
   private String decide(boolean succeeded) {
-    Optional<String> error = ConsolePage.wrongReason(reason, MAX_REASON);
+    Optional<String> error = ConsolePage.wrongReason(getReason());
     if (error.isPresent()) {
       return showError(error.get());
     }
@@ -85,7 +84,7 @@ public class RefundsPage {
     }
     try {
       return money
-          .endRefund(id, succeeded, reference, new Decision(ConsolePage.operator(), reason))
+          .endRefund(id, succeeded, reference, new Decision(ConsolePage.operator(), getReason()))
           .map(this::showResult, ApprovalPage::leadTo);
     } catch (ProblemException e) {
       return showError(
@@ -118,14 +117,6 @@ public class RefundsPage {
 
   public void setId(String id) {
     this.id = id;
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 
   public String getRefundRef() {

@@ -29,6 +29,8 @@ public final class ConsolePage {
   /** Matches the status code at the end of a sentence such as "The order is PAID." */
   private static final Pattern STATE = Pattern.compile("(?<= is )[A-Z_]{4,}(?=\\.$)");
 
+  private static final int MAX_REASON_LENGTH = 1024;
+
   private ConsolePage() {}
 
   public static HttpServletRequest request() {
@@ -198,6 +200,10 @@ public final class ConsolePage {
   }
 
   /** Returns true if the operator's reason is valid, and shows an error otherwise. */
+  public static boolean isReason(String reason) {
+    return isReason(reason, MAX_REASON_LENGTH);
+  }
+
   public static boolean isReason(String reason, int maxLength) {
     Optional<String> error = wrongReason(reason, maxLength);
     error.ifPresent(ConsolePage::refusedHere);
@@ -205,7 +211,11 @@ public final class ConsolePage {
   }
 
   /** Returns the error message for an invalid reason, or empty for a valid one. */
-  public static Optional<String> wrongReason(String reason, int maxLength) {
+  public static Optional<String> wrongReason(String reason) {
+    return wrongReason(reason, MAX_REASON_LENGTH);
+  }
+
+  private static Optional<String> wrongReason(String reason, int maxLength) {
     if (reason == null || reason.isBlank()) {
       return Optional.of("Give a reason. Nothing was changed.");
     }

@@ -17,13 +17,11 @@ import org.justonce.spreadsheet.TableWriter;
  *
  * @param <T> the type of a row
  */
-public abstract class ListPage<T> {
+public abstract class ListPage<T> extends PagedList<T> {
 
   private static final int EXPORT_BATCH_SIZE = 1000;
 
   @Inject private OrderNames names;
-
-  private ListedPage<T> page = ListedPage.empty();
 
   /**
    * Reads the rows that match the URL parameters.
@@ -53,7 +51,7 @@ public abstract class ListPage<T> {
 
   /** Loads a page of the list, or sends the whole list as a file if the URL asks for one. */
   public void load() throws IOException {
-    page = ListedPage.read(limit -> read(Asked.text("after"), limit), this::cursor);
+    loadPage(limit -> read(Asked.text("after"), limit), this::cursor);
     Optional<TableFormat> format = Asked.format();
     if (format.isPresent() && !ConsolePage.isSearchRefused()) {
       String name = new Address().getPage().replace(".xhtml", "");
@@ -87,14 +85,5 @@ public abstract class ListPage<T> {
                   new FileColumn<>("Order reference", row -> references.get(order.apply(row))));
             });
     return columns;
-  }
-
-  public List<T> getItems() {
-    return page.items();
-  }
-
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return page.next();
   }
 }

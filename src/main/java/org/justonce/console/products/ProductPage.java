@@ -18,6 +18,7 @@ import org.justonce.catalogue.ProductView;
 import org.justonce.catalogue.StockMovement;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormMembers;
+import org.justonce.console.page.ReasonForm;
 import org.justonce.order.RefundService;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
@@ -25,7 +26,7 @@ import org.justonce.platform.ProblemException;
 /** The console page that edits a product, adjusts its stock, or withdraws it from sale. */
 @Named("product")
 @RequestScoped
-public class ProductPage {
+public class ProductPage extends ReasonForm {
 
   private static final int LAST_MOVEMENTS = 20;
 
@@ -41,7 +42,6 @@ public class ProductPage {
 
   private String quantity;
   private String reference;
-  private String reason;
 
   /** Returns the relative URL of a product's page. */
   static String place(String sku) {
@@ -124,7 +124,7 @@ public class ProductPage {
               new FormMembers()
                   .withNumber("quantity", quantity)
                   .with("reference", reference)
-                  .with("reason", reason)
+                  .with("reason", getReason())
                   .document());
       MovementResult result = catalogue.move(command, ConsolePage.operator());
       if (result instanceof MovementResult.Refused rejection) {
@@ -176,13 +176,5 @@ public class ProductPage {
 
   public void setReference(String reference) {
     this.reference = reference;
-  }
-
-  public String getReason() {
-    return reason;
-  }
-
-  public void setReason(String reason) {
-    this.reason = reason;
   }
 }

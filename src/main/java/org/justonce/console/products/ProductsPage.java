@@ -3,7 +3,6 @@ package org.justonce.console.products;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import java.util.List;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.application.paging.TextCursor;
 import org.justonce.catalogue.AuditedCatalogue;
@@ -12,36 +11,33 @@ import org.justonce.catalogue.ProductQueries;
 import org.justonce.catalogue.ProductView;
 import org.justonce.catalogue.PutProduct;
 import org.justonce.console.page.ConsolePage;
-import org.justonce.console.page.ListedPage;
+import org.justonce.console.page.PagedList;
 import org.justonce.platform.ProblemException;
 
 /** The console's list of products, with the form that creates one. */
 @Named("products")
 @RequestScoped
-public class ProductsPage {
+public class ProductsPage extends PagedList<ProductView> {
 
   @Inject private ProductQueries queries;
   @Inject private AuditedCatalogue catalogue;
 
   private String search;
   private String withdrawn;
-  private String after;
-  private ListedPage<ProductView> found = ListedPage.empty();
 
   private String sku;
   private final ProductForm form = new ProductForm();
 
   public void load() {
-    found =
-        ListedPage.read(
-            limit ->
-                queries.list(
-                    new ProductFilter(
-                        QueryParameter.text("search", search),
-                        QueryParameter.truth("withdrawn", withdrawn)),
-                    QueryParameter.cursor(after, TextCursor::decode),
-                    limit),
-            last -> TextCursor.encode(last.sku()));
+    loadPage(
+        limit ->
+            queries.list(
+                new ProductFilter(
+                    QueryParameter.text("search", search),
+                    QueryParameter.truth("withdrawn", withdrawn)),
+                QueryParameter.cursor(getAfter(), TextCursor::decode),
+                limit),
+        last -> TextCursor.encode(last.sku()));
   }
 
   public boolean isCatalogueEmpty() {
@@ -64,15 +60,6 @@ public class ProductsPage {
     }
   }
 
-  public List<ProductView> getItems() {
-    return found.items();
-  }
-
-  /** The cursor of the next page; null on the last. */
-  public String getNext() {
-    return found.next();
-  }
-
   public String getSearch() {
     return search;
   }
@@ -87,14 +74,6 @@ public class ProductsPage {
 
   public void setWithdrawn(String withdrawn) {
     this.withdrawn = withdrawn;
-  }
-
-  public String getAfter() {
-    return after;
-  }
-
-  public void setAfter(String after) {
-    this.after = after;
   }
 
   public ProductForm getForm() {

@@ -1,0 +1,55 @@
+package org.justonce.console.page;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+
+/**
+ * The superclass of console beans that show a list one page at a time.
+ *
+ * @param <T> the type of a row
+ */
+public abstract class PagedList<T> {
+
+  public static final int PAGE_SIZE = 25;
+
+  private List<T> items = List.of();
+  private String next;
+  private String after;
+
+  /**
+   * Loads a page. If the query is rejected, shows the error and leaves the page empty.
+   *
+   * @param query reads up to the given number of rows; one extra row reveals a next page
+   * @param cursor returns the cursor that continues the list after a row
+   */
+  protected void loadPage(IntFunction<List<T>> query, Function<T, String> cursor) {
+    List<T> rows = ConsolePage.orTell(() -> query.apply(PAGE_SIZE + 1), List.of());
+    boolean hasMore = rows.size() > PAGE_SIZE;
+    items = hasMore ? rows.subList(0, PAGE_SIZE) : rows;
+    next = hasMore ? cursor.apply(rows.get(PAGE_SIZE - 1)) : null;
+  }
+
+  protected void showOnOnePage(List<T> rows) {
+    items = rows;
+    next = null;
+  }
+
+  public List<T> getItems() {
+    return items;
+  }
+
+  /** The cursor of the next page; null on the last. */
+  public String getNext() {
+    return next;
+  }
+
+  /** The cursor of the current page, if the view binds it with {@code f:viewParam}. */
+  public String getAfter() {
+    return after;
+  }
+
+  public void setAfter(String after) {
+    this.after = after;
+  }
+}
