@@ -73,7 +73,7 @@ public class ClosedMessages {
                 row.getString(6),
                 row.getTimestamp(7).toInstant(),
                 row.getInt(8) == 1);
-    return database.read(new SqlQuery<>(BY_MESSAGE_ID, reader), messageId);
+    return database.read(BY_MESSAGE_ID, reader, messageId);
   }
 
   /**
@@ -87,8 +87,7 @@ public class ClosedMessages {
   public boolean acknowledge(MessageCursor message, String reason, String operator) {
     Object[] failureKey = {message.consumer(), message.messageId(), message.bodyHash()};
     List<String> failure =
-        database.read(
-            new SqlQuery<>("SELECT reason" + FROM_FAILURE, row -> row.getString(1)), failureKey);
+        database.read("SELECT reason" + FROM_FAILURE, row -> row.getString(1), failureKey);
     if (failure.isEmpty() || database.execute("DELETE" + FROM_FAILURE, failureKey) == 0) {
       return false;
     }

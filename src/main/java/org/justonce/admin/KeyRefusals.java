@@ -71,8 +71,7 @@ public class KeyRefusals {
                 row.getString(3),
                 row.getTimestamp(4).toInstant(),
                 row.getTimestamp(5).toInstant());
-    return database.read(
-        new SqlQuery<>(BY_KEY + database.withoutWaiting(), reader), id.tenant(), id.key());
+    return database.readWithoutWaiting(BY_KEY, reader, id.tenant(), id.key());
   }
 
   /** Adds the counts in key order, so that two nodes cannot deadlock. Transaction: required. */

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -55,14 +54,13 @@ public class BrokerTerms {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   List<Term> open() {
     return database.read(
-        new SqlQuery<>(
-            "SELECT address, active_since, seen_at, split_at FROM broker_term ORDER BY active_since",
-            row ->
-                new Term(
-                    row.getString(1),
-                    StoredInstant.of(row.getTimestamp(2)),
-                    StoredInstant.of(row.getTimestamp(3)),
-                    StoredInstant.of(row.getTimestamp(4)))));
+        "SELECT address, active_since, seen_at, split_at FROM broker_term ORDER BY active_since",
+        row ->
+            new Term(
+                row.getString(1),
+                StoredInstant.of(row.getTimestamp(2)),
+                StoredInstant.of(row.getTimestamp(3)),
+                StoredInstant.of(row.getTimestamp(4))));
   }
 
   /** Records that a broker has responded, which may begin its term. Transaction: a new one. */
@@ -116,10 +114,9 @@ public class BrokerTerms {
   /** The earliest creation time of the events sent since then, which may have waited for long. */
   private Optional<Instant> oldestSentSince(Instant time) {
     return database
-        .read(
-            new SqlQuery<>(
-                "SELECT MIN(created_at) FROM outbox WHERE sent_at >= ?" + database.withoutWaiting(),
-                row -> Optional.ofNullable(StoredInstant.of(row.getTimestamp(1)))),
+        .readWithoutWaiting(
+            "SELECT MIN(created_at) FROM outbox WHERE sent_at >= ?",
+            row -> Optional.ofNullable(StoredInstant.of(row.getTimestamp(1))),
             Timestamp.from(time))
         .get(0);
   }

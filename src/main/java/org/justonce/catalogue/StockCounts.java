@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
-import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /** Applies imported stock counts as movements, once each. The caller must lock the products. */
@@ -55,7 +54,8 @@ record StockCounts(Database database) {
     List<Object[]> movements = new ArrayList<>();
     for (StockRow stock :
         database.read(
-            new SqlQuery<>(sql, StockRow::new),
+            sql,
+            StockRow::new,
             Stream.<Object>concat(countsBySku.keySet().stream(), Stream.of(sentAt)).toArray())) {
       ProductChange.Count count = countsBySku.get(stock.sku());
       int units = stock.unitsToMove(count, source.sentAt());

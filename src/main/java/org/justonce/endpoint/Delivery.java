@@ -100,9 +100,9 @@ public record Delivery(
         .add("orderId", NullableText.of(orderId()))
         .add("state", state().name())
         .add("tries", tries)
-        .add("waitingSince", Timestamps.json(waitingSince))
-        .add("nextTryAt", Timestamps.json(nextTryAt()))
-        .add("endedAt", Timestamps.json(endedAt))
+        .add("waitingSince", NullableText.of(waitingSince))
+        .add("nextTryAt", NullableText.of(nextTryAt()))
+        .add("endedAt", NullableText.of(endedAt))
         .add("body", payload)
         .build();
   }

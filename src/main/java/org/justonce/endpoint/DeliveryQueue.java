@@ -77,7 +77,8 @@ final class DeliveryQueue {
 
   private List<Delivery> read(String condition, Object... values) {
     return database.read(
-        new SqlQuery<>(Delivery.SELECT + " WHERE endpoint_id = ? AND " + condition, Delivery::of),
+        Delivery.SELECT + " WHERE endpoint_id = ? AND " + condition,
+        Delivery::of,
         Stream.concat(Stream.of(endpointId), Stream.of(values)).toArray());
   }
 

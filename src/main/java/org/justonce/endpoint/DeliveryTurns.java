@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
-import org.justonce.platform.SqlQuery;
 
 /**
  * The database transactions of webhook delivery. A turn is one transaction for one endpoint, which
@@ -56,7 +55,7 @@ class DeliveryTurns {
                 FIRST_DUE.formatted("NEW"),
                 FIRST_DUE.formatted("TRIED"),
                 database.withoutWaiting());
-    return database.read(new SqlQuery<>(sql, DeliveryTurns::toBacklog));
+    return database.read(sql, DeliveryTurns::toBacklog);
   }
 
   private static Backlog toBacklog(ResultSet row) throws SQLException {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import org.justonce.application.json.NullableText;
 
 /**
  * A webhook endpoint: a URL to which a tenant's events are posted.
@@ -100,10 +101,10 @@ public record Endpoint(
         .add("headerNames", JSON.createArrayBuilder(headerNames))
         .add("state", state.name())
         .add("createdAt", createdAt.toString())
-        .add("offSince", Timestamps.json(offSince))
-        .add("failingSince", Timestamps.json(health.failingSince()))
-        .add("lastTakenAt", Timestamps.json(health.lastTakenAt()))
-        .add("oldestWaitingSince", Timestamps.json(oldestWaitingSince))
+        .add("offSince", NullableText.of(offSince))
+        .add("failingSince", NullableText.of(health.failingSince()))
+        .add("lastTakenAt", NullableText.of(health.lastTakenAt()))
+        .add("oldestWaitingSince", NullableText.of(oldestWaitingSince))
         .build();
   }
 }

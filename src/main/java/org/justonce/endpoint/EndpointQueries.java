@@ -11,7 +11,6 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.SqlQuery;
 
 /**
  * Read-only queries for webhook endpoints and their deliveries, attempts and resends. Lists are
@@ -90,16 +89,11 @@ public class EndpointQueries {
   /** Returns when the event was queued or, if the delivery was purged, the time in its id. */
   private Instant createdAt(Endpoint endpoint, String eventId) {
     return new ListQuery("SELECT created_at FROM webhook_delivery")
-            .and("endpoint_id = ?", endpoint.id())
-            .and("event_id = ?", eventId)
-            .rows(database, row -> Timestamps.instant(row, "created_at"), 1)
-            .stream()
-            .findFirst()
-            .orElseGet(
-                () ->
-                    Identifiers.isWellFormed(eventId)
-                        ? Identifiers.timeOf(eventId)
-                        : Instant.EPOCH);
+        .and("endpoint_id = ?", endpoint.id())
+        .and("event_id = ?", eventId)
+        .firstRow(database, row -> Timestamps.instant(row, "created_at"))
+        .orElseGet(
+            () -> Identifiers.isWellFormed(eventId) ? Identifiers.timeOf(eventId) : Instant.EPOCH);
   }
 
   public Optional<Delivery> delivery(Endpoint endpoint, String eventId) {
@@ -107,11 +101,9 @@ public class EndpointQueries {
       return Optional.empty();
     }
     return new ListQuery(Delivery.SELECT)
-            .and("endpoint_id = ?", endpoint.id())
-            .and("event_id = ?", eventId)
-            .rows(database, Delivery::of, 1)
-            .stream()
-            .findFirst();
+        .and("endpoint_id = ?", endpoint.id())
+        .and("event_id = ?", eventId)
+        .firstRow(database, Delivery::of);
   }
 
   /** Counts the pending events of the endpoint, up to the limit. */
@@ -121,9 +113,7 @@ public class EndpointQueries {
         SELECT COUNT(*) FROM (SELECT event_id FROM webhook_delivery
           WHERE endpoint_id = ? AND waiting_since IS NOT NULL FETCH FIRST %d ROWS ONLY) counted"""
             .formatted(limit);
-    return database
-        .read(new SqlQuery<>(sql + database.withoutWaiting(), row -> row.getInt(1)), endpoint.id())
-        .get(0);
+    return database.readWithoutWaiting(sql, row -> row.getInt(1), endpoint.id()).get(0);
   }
 
   public List<Attempt> attempts(Endpoint endpoint, String eventId, String after, int limit) {

@@ -58,10 +58,9 @@ final class EndpointStore {
 
   /** Finds the endpoints that match an SQL condition, without waiting for locks. */
   List<Endpoint> where(String condition, Object... values) {
-    return database.read(
-        new SqlQuery<>(
-            SELECT_WITH_OLDEST_WAITING + " WHERE " + condition + database.withoutWaiting(),
-            EndpointStore::mapWithOldestWaiting),
+    return database.readWithoutWaiting(
+        SELECT_WITH_OLDEST_WAITING + " WHERE " + condition,
+        EndpointStore::mapWithOldestWaiting,
         values);
   }
 
@@ -115,11 +114,9 @@ final class EndpointStore {
   /** Subscribes the endpoint to exactly these event types. Unchanged rows are not rewritten. */
   void subscribe(String tenant, String id, List<String> events) {
     List<String> currentTypes =
-        database.read(
-            new SqlQuery<>(
-                "SELECT type FROM webhook_subscription WHERE tenant = ? AND endpoint_id = ?"
-                    + database.withoutWaiting(),
-                row -> row.getString(1)),
+        database.readWithoutWaiting(
+            "SELECT type FROM webhook_subscription WHERE tenant = ? AND endpoint_id = ?",
+            row -> row.getString(1),
             tenant,
             id);
     for (String type : currentTypes) {
@@ -145,10 +142,8 @@ final class EndpointStore {
   /** The ids of the endpoints that have at least one subscription. */
   Set<String> subscribedIds() {
     return Set.copyOf(
-        database.read(
-            new SqlQuery<>(
-                "SELECT DISTINCT endpoint_id FROM webhook_subscription" + database.withoutWaiting(),
-                row -> row.getString(1))));
+        database.readWithoutWaiting(
+            "SELECT DISTINCT endpoint_id FROM webhook_subscription", row -> row.getString(1)));
   }
 
   void setState(String id, Endpoint.State state, Instant now) {

@@ -13,7 +13,6 @@ import org.justonce.application.TenantScope;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
-import org.justonce.platform.SqlQuery;
 
 /** Reads past events from the outbox, in order to resend them. Transaction: mandatory. */
 final class PastEvents {
@@ -55,11 +54,9 @@ final class PastEvents {
   Instant timeAfterAllEvents(Instant databaseTime) {
     Instant newest =
         database
-            .read(
-                new SqlQuery<>(
-                    "SELECT MAX(created_at) AS newest FROM outbox WHERE created_at >= ?"
-                        + database.withoutWaiting(),
-                    row -> Optional.ofNullable(Timestamps.instant(row, "newest"))),
+            .readWithoutWaiting(
+                "SELECT MAX(created_at) AS newest FROM outbox WHERE created_at >= ?",
+                row -> Optional.ofNullable(Timestamps.instant(row, "newest")),
                 Timestamps.of(databaseTime))
             .get(0)
             .orElse(Instant.EPOCH);
@@ -111,7 +108,7 @@ final class PastEvents {
   }
 
   private List<PastEvent> read(String condition, String value) {
-    return database.read(new SqlQuery<>(SELECT_WHERE + condition, PastEvents::of), value);
+    return database.read(SELECT_WHERE + condition, PastEvents::of, value);
   }
 
   private static PastEvent of(ResultSet row) throws SQLException {

@@ -52,12 +52,12 @@ public record Resend(
         .add("id", id)
         .add("endpointId", NullableText.of(endpointId))
         .add("eventId", NullableText.of(choice.eventId()))
-        .add("from", Timestamps.json(choice.from()))
-        .add("to", Timestamps.json(choice.to()))
+        .add("from", NullableText.of(choice.from()))
+        .add("to", NullableText.of(choice.to()))
         .add("beyondRetention", beyondRetention)
         .add("events", events)
         .add("askedAt", askedAt.toString())
-        .add("endedAt", Timestamps.json(endedAt))
+        .add("endedAt", NullableText.of(endedAt))
         .build();
   }
 }

@@ -14,7 +14,6 @@ import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
-import org.justonce.platform.SqlQuery;
 import org.justonce.setting.Setting;
 
 /**
@@ -136,7 +135,7 @@ public class Resends {
   }
 
   private List<Resend> read(String condition, Object... values) {
-    return database.read(new SqlQuery<>(Resend.SELECT + " WHERE " + condition, Resend::of), values);
+    return database.read(Resend.SELECT + " WHERE " + condition, Resend::of, values);
   }
 
   /** Claims the resend that has waited longest, for one page. Transaction: a new one. */

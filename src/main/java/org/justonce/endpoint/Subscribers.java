@@ -5,7 +5,6 @@ import org.justonce.order.value.EventAudience;
 import org.justonce.platform.Database;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
-import org.justonce.platform.SqlQuery;
 
 /** Queues each event for the webhook endpoints that subscribe to it, in the event's transaction. */
 @NodeSingleton
@@ -32,8 +31,7 @@ class Subscribers implements EventAudience {
 
   @Override
   public boolean keeps(Database database, String orderId, String eventId) {
-    String sql =
-        "SELECT event_id FROM webhook_delivery WHERE stream = ?" + database.withoutWaiting();
-    return database.read(new SqlQuery<>(sql, row -> row.getString(1)), orderId).contains(eventId);
+    String sql = "SELECT event_id FROM webhook_delivery WHERE stream = ?";
+    return database.readWithoutWaiting(sql, row -> row.getString(1), orderId).contains(eventId);
   }
 }

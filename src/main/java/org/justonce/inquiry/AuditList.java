@@ -79,8 +79,9 @@ public class AuditList {
 
   private String actorAfter(String actor) {
     return new ListQuery("SELECT actor FROM audit_entry")
-        .orderBy("actor").after(actor).rows(database, row -> row.getString(1), 1).stream()
-            .findFirst()
-            .orElse(null);
+        .orderBy("actor")
+        .after(actor)
+        .firstRow(database, row -> row.getString(1))
+        .orElse(null);
   }
 }

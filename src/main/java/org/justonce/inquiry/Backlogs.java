@@ -11,7 +11,6 @@ import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
 import org.justonce.order.report.Movements;
 import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -136,10 +135,8 @@ public class Backlogs {
             + " ORDER BY received_at FETCH FIRST "
             + limit
             + " ROWS ONLY";
-    return database.read(
-        new SqlQuery<>(sql + database.withoutWaiting(), row -> row.getString(1)),
-        Timestamp.from(since),
-        "%" + orderId + "%");
+    return database.readWithoutWaiting(
+        sql, row -> row.getString(1), Timestamp.from(since), "%" + orderId + "%");
   }
 
   private Backlog count(String timeColumn, String fromClause, Object... values) {
@@ -148,9 +145,7 @@ public class Backlogs {
             .formatted(timeColumn, fromClause, database.withoutWaiting());
     return database
         .read(
-            new SqlQuery<>(
-                sql, row -> new Backlog(row.getLong(1), StoredInstant.of(row.getTimestamp(2)))),
-            values)
+            sql, row -> new Backlog(row.getLong(1), StoredInstant.of(row.getTimestamp(2))), values)
         .get(0);
   }
 }

@@ -15,7 +15,6 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.justonce.application.BusinessTime;
 import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /** Stores and reads the hourly statistics of all nodes, in the business time zone. */
@@ -77,10 +76,9 @@ public class HourlyFigures {
     String sql =
         "SELECT begins_at, amount FROM hourly_figure WHERE begins_at >= ? AND begins_at < ? AND figure = ?";
     return database
-        .read(
-            new SqlQuery<>(
-                sql + database.withoutWaiting(),
-                row -> Map.entry(row.getTimestamp(1).toInstant(), row.getLong(2))),
+        .readWithoutWaiting(
+            sql,
+            row -> Map.entry(row.getTimestamp(1).toInstant(), row.getLong(2)),
             Timestamp.from(from),
             Timestamp.from(until),
             figure.name())
@@ -92,13 +90,11 @@ public class HourlyFigures {
     if (figure.fromClause().isEmpty()) {
       return 0;
     }
-    String sql = "SELECT COUNT(*) FROM " + figure.fromClause().get() + database.withoutWaiting();
+    String sql = "SELECT COUNT(*) FROM " + figure.fromClause().get();
     long count =
         database
-            .read(
-                new SqlQuery<>(sql, row -> row.getLong(1)),
-                Timestamp.from(hour),
-                Timestamp.from(hour.plus(HOUR)))
+            .readWithoutWaiting(
+                sql, row -> row.getLong(1), Timestamp.from(hour), Timestamp.from(hour.plus(HOUR)))
             .get(0);
     if (count > 0 && hour.plus(HOUR).plus(GRACE_PERIOD).isBefore(now)) {
       database.insertIfAbsent(INSERT, Timestamp.from(hour), figure.name(), count);

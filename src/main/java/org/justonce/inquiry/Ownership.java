@@ -7,7 +7,6 @@ import org.justonce.application.TenantScope;
 import org.justonce.order.ownership.Owned;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
-import org.justonce.platform.SqlQuery;
 
 /** Checks whether a row belongs to the tenant to which an operator is restricted. */
 @ApplicationScoped
@@ -38,8 +37,7 @@ public class Ownership {
             .anyMatch(
                 sql ->
                     !database
-                        .read(
-                            new SqlQuery<>(sql, row -> true), storedId, tenant.only().orElseThrow())
+                        .read(sql, row -> true, storedId, tenant.only().orElseThrow())
                         .isEmpty());
   }
 }

@@ -277,7 +277,8 @@ public class Search {
                 StoredInstant.of(row.getTimestamp(5)));
     return database
         .read(
-            new SqlQuery<>(sql, reader),
+            sql,
+            reader,
             Stream.concat(CurrentCaller.scope().only().stream(), Stream.of(values)).toArray())
         .stream();
   }

@@ -126,9 +126,7 @@ public class MetadataErasure {
       String select, Object searchValue, SqlQuery.RowReader<Object[]> reader, String update) {
     database.executeBatch(
         update,
-        database
-            .read(new SqlQuery<>(select + database.withoutWaiting(), reader), searchValue)
-            .stream()
+        database.readWithoutWaiting(select, reader, searchValue).stream()
             .filter(Objects::nonNull)
             .toList());
   }

@@ -142,12 +142,8 @@ class RefundStore {
   List<ReportedRefund> reported(String provider, String providerRef) {
     String payment = Nfc.of(providerRef);
     // Derby may scan the rows of other payments, and must not wait for their locks.
-    return database.read(
-        new SqlQuery<>(REPORTED.sql() + database.withoutWaiting(), REPORTED.reader()),
-        provider,
-        payment,
-        provider,
-        payment);
+    return database.readWithoutWaiting(
+        REPORTED.sql(), REPORTED.reader(), provider, payment, provider, payment);
   }
 
   /**
@@ -161,8 +157,9 @@ class RefundStore {
         UNION ALL SELECT provider_ref FROM refund WHERE provider = ? AND (id = ? OR back_ref = ?)""";
     String provider = fact.payment().provider();
     return database
-        .read(
-            new SqlQuery<>(query + database.withoutWaiting(), row -> row.getString(1)),
+        .readWithoutWaiting(
+            query,
+            row -> row.getString(1),
             provider,
             fact.reference(),
             provider,

@@ -11,7 +11,6 @@ import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
-import org.justonce.platform.SqlQuery;
 
 /**
  * Stores shares: payments that have the same provider reference as an earlier payment, because it
@@ -99,11 +98,9 @@ record SharedReferences(PaymentLedger payments, Database database) {
   boolean isCopy(Payment payment) {
     return payment.providerRef().startsWith("pi_")
         && !database
-            .read(
-                new SqlQuery<>(
-                    "SELECT 1 FROM payment WHERE provider_ref = ? AND provider <> ? AND status IN ('APPLIED', 'REFUNDED')"
-                        + database.withoutWaiting(),
-                    row -> true),
+            .readWithoutWaiting(
+                "SELECT 1 FROM payment WHERE provider_ref = ? AND provider <> ? AND status IN ('APPLIED', 'REFUNDED')",
+                row -> true,
                 payment.providerRef(),
                 payment.provider())
             .isEmpty();

@@ -200,6 +200,17 @@ public class Database extends DatabaseSql {
     return run(connection -> query.on(connection, values));
   }
 
+  /** Reads rows like {@link #read(SqlQuery, Object...)}, for a query that is used in one place. */
+  public <T> List<T> read(String sql, SqlQuery.RowReader<T> reader, Object... values) {
+    return read(new SqlQuery<>(sql, reader), values);
+  }
+
+  /** Reads rows without waiting for locks; see {@link #withoutWaiting}. Transaction: mandatory. */
+  public <T> List<T> readWithoutWaiting(
+      String sql, SqlQuery.RowReader<T> reader, Object... values) {
+    return read(sql + withoutWaiting(), reader, values);
+  }
+
   /**
    * Reads rows and locks them until the transaction ends. A rival that holds one is waited for.
    *

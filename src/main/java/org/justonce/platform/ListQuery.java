@@ -133,6 +133,11 @@ public final class ListQuery {
         new SqlQuery<>(sql(database, limit) + database.withoutWaiting(), reader), sqlValues());
   }
 
+  /** Returns the first row that {@link #rows} finds. The reader must not return null. */
+  public <T> Optional<T> firstRow(Database database, SqlQuery.RowReader<T> reader) {
+    return rows(database, reader, 1).stream().findFirst();
+  }
+
   /**
    * Reads a page of an SQL query through JPA, which first flushes its pending changes.
    *

@@ -4,15 +4,14 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonReader;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
-import java.io.StringReader;
 import java.time.Instant;
+import org.justonce.application.json.StoredJson;
 import org.justonce.catalogue.ProductBatchWriter;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
@@ -93,17 +92,11 @@ public class ProductImport {
             .add("startedAt", startedAt.toString())
             .add("rowsRead", rowsRead)
             .add("rowsApplied", rowsApplied);
-    parseReport().forEach(json::add);
+    StoredJson.object(report).forEach(json::add);
     return json.build();
   }
 
   public ImportView view() {
-    return ImportView.of(rowsRead, rowsApplied, parseReport());
-  }
-
-  private JsonObject parseReport() {
-    try (JsonReader reader = JSON.createReader(new StringReader(report))) {
-      return reader.readObject();
-    }
+    return ImportView.of(rowsRead, rowsApplied, StoredJson.object(report));
   }
 }

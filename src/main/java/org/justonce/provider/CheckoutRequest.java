@@ -1,11 +1,9 @@
 package org.justonce.provider;
 
-import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.time.Instant;
+import org.justonce.application.json.StoredJson;
 
 /**
  * A request to a provider for a page on which the customer pays an order. It is the same each time
@@ -30,8 +28,6 @@ public record CheckoutRequest(
 
   /** Parses the body. */
   public JsonObject json() {
-    try (JsonReader reader = JSON.createReader(new StringReader(body))) {
-      return reader.readObject();
-    }
+    return StoredJson.object(body);
   }
 }

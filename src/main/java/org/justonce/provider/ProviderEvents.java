@@ -16,7 +16,6 @@ import org.justonce.application.paging.ListCursor;
 import org.justonce.messaging.Delivery;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
-import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /** Stores the provider events that need an operator's attention, so that none is silently lost. */
@@ -146,8 +145,8 @@ public class ProviderEvents {
   public boolean isKnown(Delivery delivery) {
     return !database
         .read(
-            new SqlQuery<>(
-                "SELECT 1 FROM inbox WHERE consumer = ? AND message_id = ?", row -> true),
+            "SELECT 1 FROM inbox WHERE consumer = ? AND message_id = ?",
+            row -> true,
             delivery.consumer(),
             delivery.messageId())
         .isEmpty();

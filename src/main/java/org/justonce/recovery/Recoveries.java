@@ -43,8 +43,7 @@ public class Recoveries {
   /** Transaction: required. */
   @Transactional
   public Optional<Recovery> find(String id) {
-    return new ListQuery(SELECT)
-        .and("id = ?", id).rows(database, Recoveries::readRow, 1).stream().findFirst();
+    return new ListQuery(SELECT).and("id = ?", id).firstRow(database, Recoveries::readRow);
   }
 
   /**
@@ -71,12 +70,10 @@ public class Recoveries {
    */
   public Instant holdOrdersUpTo() {
     return new ListQuery("SELECT noticed_at FROM recovery")
-            .and("checked_at IS NULL AND hold_until > CURRENT_TIMESTAMP")
-            .orderBy("noticed_at DESC")
-            .rows(database, row -> StoredInstant.of(row.getTimestamp(1)), 1)
-            .stream()
-            .findFirst()
-            .orElse(Instant.EPOCH);
+        .and("checked_at IS NULL AND hold_until > CURRENT_TIMESTAMP")
+        .orderBy("noticed_at DESC")
+        .firstRow(database, row -> StoredInstant.of(row.getTimestamp(1)))
+        .orElse(Instant.EPOCH);
   }
 
   private static Recovery readRow(ResultSet row) throws SQLException {

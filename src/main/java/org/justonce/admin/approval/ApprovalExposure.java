@@ -8,7 +8,6 @@ import java.util.Map;
 import org.justonce.order.value.Stake;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
-import org.justonce.platform.SqlQuery;
 import org.justonce.security.ApiClient;
 
 /**
@@ -55,10 +54,7 @@ class ApprovalExposure {
     Map<String, Long> byDecision = new HashMap<>();
     for (String person : caller.personIds()) {
       database
-          .read(
-              new SqlQuery<>(sql, row -> Map.entry(row.getString(1), row.getLong(2))),
-              person,
-              currency)
+          .read(sql, row -> Map.entry(row.getString(1), row.getLong(2)), person, currency)
           .forEach(decision -> byDecision.put(decision.getKey(), decision.getValue()));
     }
     return byDecision.values().stream().mapToLong(Long::longValue).sum();

@@ -1,18 +1,16 @@
 package org.justonce.admin.approval;
 
-import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonReader;
 import jakarta.transaction.Transactional;
-import java.io.StringReader;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
+import org.justonce.application.json.StoredJson;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -112,32 +110,28 @@ public class ApprovalStore {
   }
 
   private List<Approval> read(String condition, Object... values) {
-    return database.read(
-        new SqlQuery<>(SELECT + condition + database.withoutWaiting(), ApprovalStore::approval),
-        values);
+    return database.readWithoutWaiting(SELECT + condition, ApprovalStore::approval, values);
   }
 
   private static Approval approval(ResultSet row) throws SQLException {
-    try (JsonReader details = JSON.createReader(new StringReader(row.getString("command")))) {
-      return new Approval(
-          row.getString("id"),
-          new MoneyRequest(
-              MoneyRequest.Kind.valueOf(row.getString("kind")),
-              row.getString("subject"),
-              details.readObject(),
-              row.getString("reason")),
-          new Approval.Stake(
-              row.getString("order_id"),
-              row.getString("tenant"),
-              row.getLong("amount_minor"),
-              row.getString("currency")),
-          row.getString("requested_by"),
-          row.getString("requester"),
-          row.getTimestamp("requested_at").toInstant(),
-          Approval.Status.valueOf(row.getString("status")),
-          row.getString("decided_by"),
-          StoredInstant.of(row.getTimestamp("decided_at")),
-          row.getString("note"));
-    }
+    return new Approval(
+        row.getString("id"),
+        new MoneyRequest(
+            MoneyRequest.Kind.valueOf(row.getString("kind")),
+            row.getString("subject"),
+            StoredJson.object(row.getString("command")),
+            row.getString("reason")),
+        new Approval.Stake(
+            row.getString("order_id"),
+            row.getString("tenant"),
+            row.getLong("amount_minor"),
+            row.getString("currency")),
+        row.getString("requested_by"),
+        row.getString("requester"),
+        row.getTimestamp("requested_at").toInstant(),
+        Approval.Status.valueOf(row.getString("status")),
+        row.getString("decided_by"),
+        StoredInstant.of(row.getTimestamp("decided_at")),
+        row.getString("note"));
   }
 }

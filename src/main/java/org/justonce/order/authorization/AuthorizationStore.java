@@ -14,7 +14,6 @@ import org.justonce.order.value.AuthorizationFact;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /** Stores authorization holds in the caller's transaction, which must have locked the order. */
@@ -63,9 +62,8 @@ public class AuthorizationStore {
 
   /** The order of the authorization with this provider and reference. It needs no lock. */
   public Optional<String> orderOf(PaymentFact money) {
-    String sql =
-        "SELECT order_id FROM payment_authorization WHERE id = ?" + database.withoutWaiting();
-    return database.read(new SqlQuery<>(sql, row -> row.getString(1)), idOf(money)).stream()
+    String sql = "SELECT order_id FROM payment_authorization WHERE id = ?";
+    return database.readWithoutWaiting(sql, row -> row.getString(1), idOf(money)).stream()
         .findFirst();
   }
 
@@ -100,12 +98,11 @@ public class AuthorizationStore {
         WHERE provider = ? AND provider_ref = ? AND kind = 'REFUND' AND order_id IS NULL AND provider_time IS NOT NULL
         ORDER BY provider_time""";
     database
-        .read(
-            new SqlQuery<>(
-                early + database.withoutWaiting(),
-                row ->
-                    new EarlyRefund(
-                        row.getString(1), row.getLong(2), StoredInstant.of(row.getTimestamp(3)))),
+        .readWithoutWaiting(
+            early,
+            row ->
+                new EarlyRefund(
+                    row.getString(1), row.getLong(2), StoredInstant.of(row.getTimestamp(3))),
             money.provider(),
             money.providerRef())
         .forEach(

@@ -4,11 +4,10 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
-import java.io.StringReader;
 import java.time.Instant;
 import org.justonce.application.json.NullableText;
+import org.justonce.application.json.StoredJson;
 import org.justonce.order.value.AuthorizationRequest;
 import org.justonce.order.value.AuthorizationStatus;
 
@@ -42,17 +41,15 @@ public record AuthorizationView(
 
   /** Reads the column in which {@link #json} was stored. */
   static AuthorizationView parse(String column) {
-    try (JsonReader reader = JSON.createReader(new StringReader(column))) {
-      JsonObject json = reader.readObject();
-      return new AuthorizationView(
-          AuthorizationStatus.valueOf(json.getString("status")),
-          json.getJsonNumber("amountMinor").longValueExact(),
-          json.isNull("captureBefore") ? null : Instant.parse(json.getString("captureBefore")),
-          json.getString("provider"),
-          json.getString("providerRef"),
-          json.get("captureMinor") instanceof JsonNumber amount ? amount.longValueExact() : null,
-          json.getString("reason", null));
-    }
+    JsonObject json = StoredJson.object(column);
+    return new AuthorizationView(
+        AuthorizationStatus.valueOf(json.getString("status")),
+        json.getJsonNumber("amountMinor").longValueExact(),
+        json.isNull("captureBefore") ? null : Instant.parse(json.getString("captureBefore")),
+        json.getString("provider"),
+        json.getString("providerRef"),
+        json.get("captureMinor") instanceof JsonNumber amount ? amount.longValueExact() : null,
+        json.getString("reason", null));
   }
 
   public JsonObject json() {

@@ -175,7 +175,7 @@ public final class ProviderEventErasure {
   }
 
   private <T> List<T> read(String sql, SqlQuery.RowReader<T> reader, List<String> values) {
-    return database.read(new SqlQuery<>(sql + database.withoutWaiting(), reader), values.toArray());
+    return database.readWithoutWaiting(sql, reader, values.toArray());
   }
 
   /** Keeps only the allowed fields, and nothing of a body that is not a JSON object. */

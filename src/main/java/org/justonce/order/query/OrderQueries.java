@@ -26,7 +26,6 @@ import org.justonce.order.value.Overdue;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
-import org.justonce.platform.SqlQuery;
 import org.justonce.recovery.Recoveries;
 
 /**
@@ -145,8 +144,6 @@ public class OrderQueries {
         "SELECT 1 FROM customer_order WHERE id = ? AND (due_at IS NOT NULL OR manual_capture = 1)";
     String id = Identifiers.inSmallLetters(orderId);
     return Identifiers.isWellFormed(id)
-        && !database
-            .read(new SqlQuery<>(sql + database.withoutWaiting(), row -> true), id)
-            .isEmpty();
+        && !database.readWithoutWaiting(sql, row -> true, id).isEmpty();
   }
 }

@@ -49,14 +49,12 @@ record OrderTotals(Database database) {
     UnaryOperator<String> next =
         last ->
             new ListQuery("SELECT " + column + " FROM customer_order")
-                    .and("total_minor = ?", minor)
-                    .and("currency = ?", currency)
-                    .orderBy(column)
-                    .after(last)
-                    .rows(database, row -> row.getString(1), 1)
-                    .stream()
-                    .findFirst()
-                    .orElse(null);
+                .and("total_minor = ?", minor)
+                .and("currency = ?", currency)
+                .orderBy(column)
+                .after(last)
+                .firstRow(database, row -> row.getString(1))
+                .orElse(null);
     return Stream.iterate(next.apply(null), Objects::nonNull, next);
   }
 }

@@ -10,7 +10,6 @@ import org.justonce.order.PaymentReversalLedger;
 import org.justonce.order.PaymentView;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
-import org.justonce.platform.SqlQuery;
 
 /** Looks up payments of any tenant for operators. Transaction: required; takes no locks. */
 @Stateless
@@ -61,10 +60,7 @@ public class PaymentQueries {
   public Optional<String> providerOf(String paymentId) {
     return Identifiers.isWellFormed(paymentId)
         ? database
-            .read(
-                new SqlQuery<>(
-                    "SELECT provider FROM payment WHERE id = ?", row -> row.getString(1)),
-                paymentId)
+            .read("SELECT provider FROM payment WHERE id = ?", row -> row.getString(1), paymentId)
             .stream()
             .findFirst()
         : Optional.empty();

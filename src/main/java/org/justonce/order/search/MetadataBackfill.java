@@ -1,17 +1,15 @@
 package org.justonce.order.search;
 
-import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonReader;
 import jakarta.transaction.Transactional;
-import java.io.StringReader;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.json.StoredJson;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
@@ -50,11 +48,9 @@ public class MetadataBackfill {
   /** The creation time up to which all orders are indexed by this key. */
   public Instant completeUntil(String key) {
     return new ListQuery("SELECT complete_until FROM indexed_metadata_key")
-            .and("metadata_key = ?", key)
-            .rows(database, row -> row.getTimestamp(1).toInstant(), 1)
-            .stream()
-            .findFirst()
-            .orElse(Instant.EPOCH);
+        .and("metadata_key = ?", key)
+        .firstRow(database, row -> row.getTimestamp(1).toInstant())
+        .orElse(Instant.EPOCH);
   }
 
   /** Notes that all orders up to this time are indexed by the key. */
@@ -127,8 +123,6 @@ public class MetadataBackfill {
     if (metadata == null) {
       return Optional.empty();
     }
-    try (JsonReader json = JSON.createReader(new StringReader(metadata))) {
-      return MetadataIndex.value(json.readObject(), key);
-    }
+    return MetadataIndex.value(StoredJson.object(metadata), key);
   }
 }

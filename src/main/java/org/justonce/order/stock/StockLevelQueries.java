@@ -123,7 +123,7 @@ public class StockLevelQueries implements StockLevels {
     String sum =
         "SELECT SUM(CAST(l.quantity AS BIGINT)) %s AND l.sku = ?%s"
             .formatted(RESERVED, database.withoutWaiting());
-    return database.read(new SqlQuery<>(sum, row -> row.getLong(1)), sku).get(0);
+    return database.read(sum, row -> row.getLong(1), sku).get(0);
   }
 
   /**

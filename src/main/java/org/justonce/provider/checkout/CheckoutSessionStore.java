@@ -15,7 +15,6 @@ import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.ProviderWait;
 import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.ProviderLookups;
@@ -78,15 +77,14 @@ public class CheckoutSessionStore {
 
   private List<Page> read(String condition, Object... values) {
     return database
-        .read(
-            new SqlQuery<>(
-                PAGES + condition + database.withoutWaiting(),
-                row ->
-                    new Page(
-                        row.getString(1),
-                        row.getString(2),
-                        Nfc.of(row.getString(3)),
-                        row.getInt(4) == 1)),
+        .readWithoutWaiting(
+            PAGES + condition,
+            row ->
+                new Page(
+                    row.getString(1),
+                    row.getString(2),
+                    Nfc.of(row.getString(3)),
+                    row.getInt(4) == 1),
             values)
         .stream()
         // In SQL, this condition would make Derby join only the open pages.

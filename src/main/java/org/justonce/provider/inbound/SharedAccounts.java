@@ -8,7 +8,6 @@ import org.justonce.order.PaymentReversalLedger;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Database;
-import org.justonce.platform.SqlQuery;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
@@ -132,9 +131,8 @@ public class SharedAccounts {
   private Optional<String> bookedProvider(String ref, List<String> candidates) {
     return database
         .read(
-            new SqlQuery<>(
-                "SELECT provider FROM payment WHERE provider_ref = ? AND (status <> 'DISMISSED' OR settled_as IS NOT NULL OR split_id IS NOT NULL) ORDER BY recorded_at",
-                row -> row.getString(1)),
+            "SELECT provider FROM payment WHERE provider_ref = ? AND (status <> 'DISMISSED' OR settled_as IS NOT NULL OR split_id IS NOT NULL) ORDER BY recorded_at",
+            row -> row.getString(1),
             ref)
         .stream()
         .filter(candidates::contains)
@@ -170,14 +168,7 @@ public class SharedAccounts {
         """
         SELECT 1 FROM money_back WHERE provider = ? AND provider_ref = ?
         UNION ALL SELECT 1 FROM pending_refund WHERE provider = ? AND provider_ref = ?""";
-    return !database
-        .read(
-            new SqlQuery<>(rows + database.withoutWaiting(), row -> true),
-            provider,
-            ref,
-            provider,
-            ref)
-        .isEmpty();
+    return !database.readWithoutWaiting(rows, row -> true, provider, ref, provider, ref).isEmpty();
   }
 
   /** Gives the owner the refunds and disputes that other providers reported before the payment. */

@@ -215,22 +215,20 @@ public class WorkItems {
   }
 
   private List<WorkItem> read(String condition, String lane, int limit) {
-    return database.read(
-        new SqlQuery<>(
-            "SELECT kind, subject, owner, attempts, failing_since, failure, due_at FROM work_item WHERE provider = ? AND "
-                + condition
-                + database.firstRows(limit)
-                + database.withoutWaiting(),
-            row ->
-                new WorkItem(
-                    lane,
-                    WorkItem.Kind.valueOf(row.getString(1)),
-                    row.getString(2),
-                    row.getString(3),
-                    row.getInt(4),
-                    StoredInstant.of(row.getTimestamp(5)),
-                    row.getString(6),
-                    row.getTimestamp(7).toInstant())),
+    return database.readWithoutWaiting(
+        "SELECT kind, subject, owner, attempts, failing_since, failure, due_at FROM work_item WHERE provider = ? AND "
+            + condition
+            + database.firstRows(limit),
+        row ->
+            new WorkItem(
+                lane,
+                WorkItem.Kind.valueOf(row.getString(1)),
+                row.getString(2),
+                row.getString(3),
+                row.getInt(4),
+                StoredInstant.of(row.getTimestamp(5)),
+                row.getString(6),
+                row.getTimestamp(7).toInstant()),
         lane);
   }
 }
