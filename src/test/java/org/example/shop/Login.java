@@ -5,10 +5,7 @@ import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.client.ClientRequestContext;
 import jakarta.ws.rs.client.ClientRequestFilter;
 
-/**
- * Adds the API key to each request. This filter runs late, but still before {@code JustonceFilter}
- * sends the request.
- */
+/** Adds the API key. This filter runs late, but before {@code JustonceFilter} sends a request. */
 @Priority(Priorities.USER + 1000)
 public class Login implements ClientRequestFilter {
 

@@ -26,9 +26,7 @@ import org.justonce.client.JustonceFilter;
 import org.justonce.client.NotDoneException;
 import org.justonce.client.OutcomeUnknownException;
 
-/**
- * Places an order through each kind of HTTP client, and returns the outcome as one line of text.
- */
+/** Places an order through each kind of HTTP client, and returns the outcome as text. */
 @Path("/")
 @RequestScoped
 @Produces(MediaType.TEXT_PLAIN)
@@ -108,9 +106,7 @@ public class ShopResource {
     return orders.find(id).status();
   }
 
-  /**
-   * Sends a DELETE, and returns the response's status, its replay header and whether it has a body.
-   */
+  /** Returns the status of a DELETE, its replay header and whether it has a body. */
   @POST
   @Path("raw")
   public String raw() {

@@ -6,10 +6,7 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptors;
 import jakarta.interceptor.InvocationContext;
 
-/**
- * An EJB whose interceptor writes a row after the business method has returned, in the same
- * transaction.
- */
+/** An EJB whose interceptor writes a row after each call, in the same transaction. */
 @Stateless
 @Interceptors(AuditedWarehouse.Audit.class)
 public class AuditedWarehouse {

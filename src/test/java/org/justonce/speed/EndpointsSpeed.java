@@ -29,9 +29,7 @@ class EndpointsSpeed {
   private static final int PENDING_EVENTS = Integer.getInteger("speed.waiting", 2_000_000);
   private static final int BACKLOG = 20_000;
 
-  /**
-   * Longer than the delivery timeout, so that unresponsive endpoints fail during the measurement.
-   */
+  /** Longer than the delivery timeout, so that silent endpoints fail during the measurement. */
   private static final Duration MEASUREMENT_TIME = Duration.ofSeconds(15);
 
   private final SpeedSettings settings = SpeedSettings.given();

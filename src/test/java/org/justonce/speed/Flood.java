@@ -62,10 +62,7 @@ final class Flood {
     return shop.order(ThreadLocalRandom.current().nextInt(products), UUID.randomUUID().toString());
   }
 
-  /**
-   * Runs one round. Measures the successful requests from the moment at which all clients are
-   * active.
-   */
+  /** Runs one round, and measures the successful requests once all clients are active. */
   private Slice measure(Scenario scenario, Duration time) {
     ExecutorService threads = Executors.newCachedThreadPool();
     try {

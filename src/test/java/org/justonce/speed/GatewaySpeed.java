@@ -21,10 +21,7 @@ import org.justonce.it.rig.RedisProcess;
 import org.justonce.it.rig.Site;
 import org.justonce.platform.Rivals;
 
-/**
- * Benchmarks the gateway against direct calls to its upstream, with Redis and with PostgreSQL as
- * its store.
- */
+/** Benchmarks the gateway, on Redis and on PostgreSQL, against direct calls to its upstream. */
 @Tag("speed")
 class GatewaySpeed {
 

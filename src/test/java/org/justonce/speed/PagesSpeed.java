@@ -163,9 +163,7 @@ class PagesSpeed {
     assertThat(send(site.webhooks().as(PROVIDER).deliver(order, event)).status()).isEqualTo(200);
   }
 
-  /**
-   * Acts as the provider: a payment page gets its order's id, and every lookup reports it as paid.
-   */
+  /** Acts as the provider: a page gets its order's id, and every lookup reports it as paid. */
   private void respond(HttpExchange exchange) throws IOException {
     String request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     String response;

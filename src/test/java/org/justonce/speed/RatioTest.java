@@ -42,10 +42,7 @@ class RatioTest {
     assertThat(ratioOfOneTo(15).atMost(target).strip()).endsWith(atMost);
   }
 
-  /**
-   * Returns a ratio with the values 1 to {@code rounds}, in descending order to exercise the
-   * sorting.
-   */
+  /** The values are in descending order, to exercise the sorting. */
   private static Ratio ratioOfOneTo(int rounds) {
     return new Ratio(
         "a / b", IntStream.range(0, rounds).mapToObj(i -> (double) rounds - i).toList());

@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * A bounded sample of values. Once it is full, a new value replaces a random one. Not thread-safe.
- */
+/** A bounded sample. Once it is full, a new value replaces a random one. Not thread-safe. */
 final class Sample<T> {
 
   private static final int CAPACITY = 1_000;

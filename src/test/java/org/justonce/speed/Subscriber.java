@@ -31,10 +31,7 @@ final class Subscriber implements AutoCloseable {
   private final JMSContext jms;
   private final JMSConsumer consumer;
 
-  /**
-   * Subscribes with lazy acknowledgement, because each single acknowledgement would wait for the
-   * disk.
-   */
+  /** Acknowledges in batches, because each acknowledgement waits for the broker's disk. */
   Subscriber(Site site) {
     broker = new ActiveMQConnectionFactory(site.server().setup().brokerUrl());
     jms =
@@ -59,10 +56,7 @@ final class Subscriber implements AutoCloseable {
     return ids.size();
   }
 
-  /**
-   * Waits for all events that the broker has accepted, and checks their count and that none came
-   * twice.
-   */
+  /** Waits for all events in the broker, and checks their count and that none came twice. */
   void require(long expected) {
     try (JMSContext sender = jms.createContext(JMSContext.AUTO_ACKNOWLEDGE)) {
       sender.createProducer().setProperty("id", END_MARKER).send(sender.createTopic(TOPIC), "");

@@ -22,10 +22,7 @@ final class Window {
     this.length = length;
   }
 
-  /**
-   * Records that a client is ready. Each client calls this once, and the last call opens the
-   * window.
-   */
+  /** Each client calls this once when it is ready. The last call opens the window. */
   void arrive(long nowNs) {
     if (missingClients.decrementAndGet() == 0) {
       openedAtNs = nowNs;

@@ -1,4 +1,2 @@
-/**
- * An application that lists its JAX-RS classes explicitly and leaves out providers of the library.
- */
+/** An application whose list of JAX-RS classes leaves out providers of the library. */
 package org.example.notes.listing;

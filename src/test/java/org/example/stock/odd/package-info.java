@@ -1,5 +1,2 @@
-/**
- * Unusual setups that could defeat the idempotency protection. Tests add each to a separate
- * archive.
- */
+/** Unusual setups that could defeat the idempotency protection, each for a separate archive. */
 package org.example.stock.odd;

@@ -39,10 +39,7 @@ public class Clerk {
     return follow(scriptText, shelf, firstItemId, () -> {});
   }
 
-  /**
-   * Runs the script inside the caller's transaction, where a new item gets its id only after a
-   * flush.
-   */
+  /** Runs the script in the caller's transaction, where a new item has no id until a flush. */
   public Response followInATransaction(String scriptText, String shelf, long firstItemId)
       throws ComplaintException {
     return follow(scriptText, shelf, firstItemId, finder::flush);

@@ -64,10 +64,7 @@ public class ItemResource {
     return items.outsideAnyTransaction();
   }
 
-  /**
-   * Inserts outside a transactional bean, relying on the transaction that the idempotency filter
-   * starts.
-   */
+  /** Inserts outside a transactional bean, relying on the idempotency filter's transaction. */
   @POST
   @Path("direct-insert")
   @Idempotent
@@ -77,10 +74,7 @@ public class ItemResource {
     finder.persist(new Item(shelf, "after"));
   }
 
-  /**
-   * Inserts in the idempotency filter's transaction, after the entities of a bean call were
-   * detached.
-   */
+  /** Inserts in the idempotency filter's transaction, after a bean's entities were detached. */
   @POST
   @Path("late-insert")
   @Idempotent
@@ -89,10 +83,7 @@ public class ItemResource {
     finder.persist(new Item(shelf, "after"));
   }
 
-  /**
-   * Updates outside a transactional bean, relying on the transaction that the idempotency filter
-   * starts.
-   */
+  /** Updates outside a transactional bean, relying on the idempotency filter's transaction. */
   @POST
   @Path("direct-update")
   @Idempotent(keyRequired = true)

@@ -10,9 +10,7 @@ import jakarta.ws.rs.core.Response;
 import org.example.stock.Items;
 import org.justonce.idempotency.Idempotent;
 
-/**
- * Runs a {@link Script} in a sub-resource that is not a CDI bean, so that no interceptor applies.
- */
+/** Runs a {@link Script} in a sub-resource that is not a CDI bean, so no interceptor applies. */
 @Path("plain/{shelf}")
 @RequestScoped
 public class PlainResource {

@@ -28,10 +28,7 @@ public record Script(List<Step> steps, Ending ending) {
     CATCH_UNCHECKED,
     /** Inserts a duplicate name, catches the failure and returns 409. */
     CATCH_DUPLICATE,
-    /**
-     * Catches a bean's exception, and throws a problem that does not have that exception as its
-     * cause.
-     */
+    /** Catches a bean's exception, and throws a problem without that exception as its cause. */
     TRANSLATE_UNCHECKED
   }
 

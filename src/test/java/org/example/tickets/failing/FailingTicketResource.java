@@ -11,9 +11,7 @@ import jakarta.ws.rs.core.Response;
 import java.sql.SQLException;
 import org.justonce.idempotency.Idempotent;
 
-/**
- * Sells a ticket and then fails. The path selects the sale's transaction and the kind of failure.
- */
+/** Sells a ticket and then fails. The path selects the transaction and the kind of failure. */
 @Path("/failing/{till}/{failure}")
 @RequestScoped
 public class FailingTicketResource {

@@ -24,10 +24,7 @@ class IntegerFormatsTest {
   private static final Pattern AMOUNT_OR_STOCK =
       Pattern.compile(".*/properties/(\\w+Minor|available|reserved|sold)");
 
-  /**
-   * Matches the paths of integers that always fit in 32 bits. A line's quantity is at most a
-   * million.
-   */
+  /** Matches the paths of integers that fit in 32 bits. A line's quantity is at most a million. */
   private static final Pattern SMALL =
       Pattern.compile(
           """

@@ -123,9 +123,7 @@ final class LibraryApi {
         .collect(Collectors.joining(", ", "(", ")"));
   }
 
-  /**
-   * Describes each change like {@code org.justonce.idempotency.Idempotent.lease(): method removed}.
-   */
+  /** Describes each change in the form {@code library.Shop.sell(int): method removed}. */
   private static Stream<String> breakingChanges(String name, JApiCompatibility element) {
     return element.getCompatibilityChanges().stream()
         .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
@@ -133,10 +131,7 @@ final class LibraryApi {
         .map(change -> name + ": " + change);
   }
 
-  /**
-   * Copies the classes of a jar without method bodies and without private or package-private
-   * members.
-   */
+  /** Copies the public and protected members of a jar's classes, without method bodies. */
   static void writeSignatures(File library, Path target) throws IOException {
     try (JarFile jar = new JarFile(library);
         JarOutputStream signatures = new JarOutputStream(Files.newOutputStream(target))) {

@@ -12,9 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests that {@link LibraryApi} tells breaking changes from compatible ones by signatures alone.
- */
+/** Tests that {@link LibraryApi} tells breaking changes from compatible ones. */
 class LibraryApiTest {
 
   private static final String RELEASED =

@@ -5,9 +5,7 @@ import org.justonce.it.rig.BackService;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
 
-/**
- * The stubs of external systems for the upgrade tests: payment providers and a gateway upstream.
- */
+/** The stub payment providers and the stub gateway upstream of the upgrade tests. */
 record ReleasedPeers(KeyedProvider provider, KeyedProvider cards, BackService service) {
 
   static final String BOOKINGS = "/gateway/hotel/bookings";

@@ -161,10 +161,7 @@ final class Schema30Writer {
         .contains("NOTED");
   }
 
-  /**
-   * Creates an endpoint and disables it after one order, so that the next order's events stay
-   * pending.
-   */
+  /** Creates an endpoint and disables it after one order, so that later events stay pending. */
   private void subscribe() {
     try (Receiver receiver = new Receiver()) {
       JsonObject endpoint =

@@ -30,10 +30,7 @@ abstract class Schema39Contract extends Schema30Contract {
     this(bed, data, name, beforeStart, bed.keep(new Receiver()));
   }
 
-  /**
-   * Changes the endpoint's URL by SQL, because the API would require the stored header to be set
-   * again.
-   */
+  /** Changes the endpoint's URL by SQL, because the API would require its header again. */
   private Schema39Contract(
       TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart, Receiver receiver) {
     super(

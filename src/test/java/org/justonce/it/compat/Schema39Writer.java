@@ -16,10 +16,7 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Subscriber;
 
-/**
- * Adds the features that came after schema 30 to a release snapshot: invoices, approvals and
- * encrypted secrets.
- */
+/** Adds invoices, approvals and encrypted secrets (new since schema 30) to a release snapshot. */
 final class Schema39Writer {
 
   /** The settings that a server needs to write or read this data. */
@@ -57,10 +54,7 @@ final class Schema39Writer {
     this.pathsToRecord = pathsToRecord;
   }
 
-  /**
-   * Inserts the key by SQL, because for approvals a key created by an operator counts as that
-   * operator.
-   */
+  /** Inserts the key by SQL, because a key created by an operator counts as that operator. */
   static void addAccountant(Rows rows) {
     ApiKeys.add(rows, ACCOUNTANT, "accountant", null, "finance");
   }
@@ -74,10 +68,7 @@ final class Schema39Writer {
         .matches(headers -> headers.startsWith("$"));
   }
 
-  /**
-   * Returns an invoice of 150.00 EUR, with a free-text line and a product whose stock is not
-   * tracked.
-   */
+  /** Returns an invoice of 150.00 EUR, with a free-text line and a product without stock. */
   static String invoiceBody(String reference) {
     return """
         {"currency":"EUR","reference":"%s","partialPayments":true,"lines":[\

@@ -155,9 +155,7 @@ final class Browser implements AutoCloseable {
     new Actions(driver).sendKeys(keys).perform();
   }
 
-  /**
-   * Presses Tab until the element with this name has the focus, and asserts a visible focus ring.
-   */
+  /** Presses Tab until the named element has the focus, and asserts a visible focus ring. */
   void tabTo(String name) {
     for (int i = 0;
         i < MAX_TABS && !driver.switchTo().activeElement().getAccessibleName().equals(name);
@@ -311,9 +309,7 @@ final class Browser implements AutoCloseable {
             });
   }
 
-  /**
-   * Waits for a visible element of the first locator that matches, expanding its section if needed.
-   */
+  /** Waits for a visible element of the first matching locator, expanding hidden sections. */
   private WebElement find(By... locators) {
     return new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
         .withMessage(

@@ -54,9 +54,7 @@ abstract class EarContract extends StockContract {
     return awaitServing("/" + name, name);
   }
 
-  /**
-   * Asserts this server's behaviour for a session bean that only a deployment descriptor declares.
-   */
+  /** Asserts the behaviour of a session bean that only a deployment descriptor declares. */
   abstract void assertDeclaredBeansWork(Stock stock);
 
   /** Deploys an archive that must not start, and waits until the log gives the reason. */
@@ -124,9 +122,7 @@ abstract class EarContract extends StockContract {
     awaitServing("/second", "TWO_WARS").assertProtected("items");
   }
 
-  /**
-   * Disables the startup check, to test the runtime guard for setups that the check cannot detect.
-   */
+  /** Disables the startup check, to test the runtime guard for setups that the check misses. */
   @Test
   @Order(OTHER_LAYOUTS)
   void anOperationThatTheFilterHasNotAdmittedDoesNotRun() throws IOException {

@@ -18,9 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.BuildOutput;
 
-/**
- * Tests the contents and poms of the artifacts {@code justonce-layers} and {@code justonce-client}.
- */
+/** Tests the jars and poms of {@code justonce-layers} and {@code justonce-client}. */
 @Tag("landing")
 class LibraryJarsIT {
 

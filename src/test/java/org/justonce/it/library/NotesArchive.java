@@ -20,10 +20,7 @@ import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerKind;
 
-/**
- * Builds WARs of the notes example, whose only libraries are {@code justonce-layers} and its
- * dependencies.
- */
+/** Builds WARs of the notes example with only {@code justonce-layers} and its dependencies. */
 final class NotesArchive {
 
   static final Path SOURCE = Path.of("src/test/resources/notes");
@@ -51,10 +48,7 @@ final class NotesArchive {
     return export(withLibrary().addClass(NotesApplication.class), server, "unitless");
   }
 
-  /**
-   * Writes a WAR that uses the {@code notes} database and omits providers of the library from its
-   * list of JAX-RS classes.
-   */
+  /** Writes a WAR on the {@code notes} database whose class list omits library providers. */
   static Path withMissingProviders(ServerKind server) throws IOException {
     WebArchive archive =
         withLibrary()

@@ -29,17 +29,12 @@ record Stock(AppServer server, Rows rows, String root) {
    */
   record Shelf(Stock stock, String name, String first) {
 
-    /**
-     * Returns a POST for this shelf, for example to resource {@code items} and operation {@code
-     * /new}.
-     */
+    /** Returns a POST for this shelf, for example to resource "items" and operation "/new". */
     Call post(String resource, String operation, String body) {
       return stock.post("/%s/%s%s?first=%s".formatted(resource, name, operation, first), body);
     }
 
-    /**
-     * Returns a POST to {@code EffectResource}. An empty channel selects its idempotent operation.
-     */
+    /** Returns a POST to {@code EffectResource}. An empty channel selects its REST operation. */
     Call postEffect(String channel, String script, Mishap mishap) {
       return stock.post(
           "/effects/%s%s?first=%s&mishap=%s".formatted(name, channel, first, mishap), script);
@@ -120,10 +115,7 @@ record Stock(AppServer server, Rows rows, String root) {
     await().untilAsserted(() -> assertThat(server.log().substring(before)).contains(logMessage));
   }
 
-  /**
-   * Sends 32 identical requests at once, and asserts that they add one row and that a retry is
-   * replayed.
-   */
+  /** Asserts that 32 identical concurrent requests add one row, and that a retry is replayed. */
   void assertProtected(String resource) {
     Shelf shelf = shelf();
     List<CompletableFuture<Answer>> responses =

@@ -42,10 +42,7 @@ final class StockArchive {
   enum Ear {
     /** The library is in {@code lib}, and the persistence unit is in the EJB jar. */
     USUAL,
-    /**
-     * Like {@link #USUAL}, but with metadata-complete descriptors, so that annotations are not
-     * scanned.
-     */
+    /** Like {@link #USUAL}, but the descriptors turn annotation scanning off. */
     METADATA_COMPLETE,
     /** The library is an EJB module. */
     LIBRARY_AS_MODULE,
@@ -124,10 +121,7 @@ final class StockArchive {
     return war.deleteClass(StockApplication.class).addClass(application);
   }
 
-  /**
-   * Adds a metadata-complete web.xml, and the application with an explicit class list that it
-   * requires.
-   */
+  /** Adds a metadata-complete web.xml, and the explicit JAX-RS class list that it requires. */
   static WebArchive makeMetadataComplete(WebArchive war, ServerKind server, String extras) {
     String dispatcher =
         server == ServerKind.WILDFLY

@@ -16,10 +16,7 @@ import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Tests that Justonce recovers from broker faults, or reports them in health, metrics, log and
- * console.
- */
+/** Tests that Justonce recovers from broker faults, or reports them to operators. */
 abstract class BrokerFaultsContract extends RealClientsContract {
 
   BrokerFaultsContract(TestBed bed, String name, BrokerProcess broker) {

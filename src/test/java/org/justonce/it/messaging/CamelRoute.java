@@ -29,10 +29,7 @@ import org.apache.camel.component.jms.JmsComponent;
 import org.apache.camel.component.jms.JmsConfiguration;
 import org.apache.camel.impl.DefaultCamelContext;
 
-/**
- * Compiles and runs the Camel route from the manual, on a JMS connection that loses the first
- * reply.
- */
+/** Runs the Camel route from the manual, on a JMS connection that loses the first reply. */
 final class CamelRoute implements AutoCloseable {
   private static final Pattern BLOCK = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
 

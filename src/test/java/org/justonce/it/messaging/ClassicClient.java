@@ -12,10 +12,7 @@ import java.util.List;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.BuildOutput;
 
-/**
- * Loads the ActiveMQ Classic client in its own class loader, to keep its jars off the test class
- * path.
- */
+/** Loads the ActiveMQ Classic client, whose jars are kept off the test class path. */
 final class ClassicClient {
   private ClassicClient() {}
 

@@ -23,9 +23,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
 
-/**
- * Tests outbound webhooks: managing endpoints, and delivering, retrying and resending order events.
- */
+/** Tests outbound webhooks: managing endpoints, and delivering, retrying and resending events. */
 abstract class EndpointsContract {
 
   private static final String RESENDS = Api.ADMIN + "/event-resends";

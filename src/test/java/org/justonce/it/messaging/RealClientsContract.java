@@ -32,10 +32,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Tests orders sent by third-party JMS, AMQP and STOMP clients, with the broker configuration from
- * the manual.
- */
+/** Tests orders from third-party JMS, AMQP and STOMP clients, with the manual's broker setup. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class RealClientsContract {
   static final String ORDERS = "justonce.orders";
@@ -118,9 +115,7 @@ abstract class RealClientsContract {
     return List.of("4001", "ID:host:1", UUID.randomUUID(), UnsignedLong.valueOf(4001));
   }
 
-  /**
-   * A second 201 proves that the inbox deduplicated: deduplication by order reference replies 200.
-   */
+  /** A second 201 proves that the inbox deduplicated: a repeated order reference gets 200. */
   @ParameterizedTest
   @MethodSource("amqpIds")
   void theIdOfAnAmqpMessageDeduplicatesAndCorrelates(Object messageId) throws ClientException {

@@ -44,9 +44,7 @@ interface RequestReplyContract {
 
   Site site();
 
-  /**
-   * Returns a connection factory that logs in as this user of the manual's broker configuration.
-   */
+  /** Returns a connection factory that logs in as this broker user. */
   ConnectionFactory broker(String user);
 
   private Requester requester(String user, String queue) {
@@ -75,10 +73,7 @@ interface RequestReplyContract {
         .count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", partner.id());
   }
 
-  /**
-   * Waits until the sender's message id has this many dead letters, and returns the id of the
-   * first.
-   */
+  /** Waits until the sender has this many dead letters, and returns the id of the first. */
   private String awaitDeadLetters(Requester sender, int count) {
     return await("the dead letters")
         .until(
@@ -310,10 +305,7 @@ interface RequestReplyContract {
     awaitDeadLetters(gateway, 1);
   }
 
-  /**
-   * Asserts that oversized messages are rejected. Called only for brokers that accept such
-   * messages.
-   */
+  /** This check applies only to brokers that accept oversized messages. */
   default void assertOversizedMessagesAreRejected() throws JMSException {
     Requester partner = partner();
     String longest = partner.order(1) + " ".repeat((1 << 20) - partner.order(1).length());

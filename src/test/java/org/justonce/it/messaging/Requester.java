@@ -41,10 +41,7 @@ record Requester(JmsTemplate jms, String queue, String id) {
         });
   }
 
-  /**
-   * Returns the reply queue. Opens a consumer briefly, which makes ActiveMQ Classic create the
-   * queue.
-   */
+  /** Returns the reply queue. Opening a consumer makes ActiveMQ Classic create the queue. */
   Queue replies(Session session) throws JMSException {
     Queue replies = session.createQueue("answers." + id);
     session.createConsumer(replies, "FALSE").close();

@@ -17,10 +17,7 @@ final class OpenPorts {
 
   private OpenPorts() {}
 
-  /**
-   * Returns one entry for each socket: {@code loopback}, or else its address and port in
-   * hexadecimal.
-   */
+  /** Returns "loopback" for each loopback socket, and the hex address and port for any other. */
   static List<String> of(long pid) throws IOException {
     Path process = Path.of("/proc", String.valueOf(pid));
     Set<String> openFiles = new HashSet<>();

@@ -73,9 +73,7 @@ abstract class OtherServerContract extends ProofsOnPostgres {
     broker.close();
   }
 
-  /**
-   * The shipped WAR has no test hook to pause a request, so a trigger blocks the product update.
-   */
+  /** The shipped WAR has no hook to pause a request, so a trigger blocks the product update. */
   @Test
   @Override
   void aRetryThatArrivesWhileTheFirstRequestIsInsideIsTurnedAway() {

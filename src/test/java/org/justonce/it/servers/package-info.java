@@ -1,4 +1,2 @@
-/**
- * Tests of the exactly-once guarantees on each server and database, and of the shipped WAR and jar.
- */
+/** Tests on each application server and database, and tests of the shipped WAR and jar. */
 package org.justonce.it.servers;

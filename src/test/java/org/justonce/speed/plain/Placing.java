@@ -42,10 +42,7 @@ record Placing(PlainOrder order, int remainingStock) {
     }
   }
 
-  /**
-   * Locks the product and reduces its stock in one statement. Returns empty if the stock is
-   * insufficient.
-   */
+  /** Like {@link #lockProduct}, but also reduces the stock in the same statement. */
   static Optional<Placing> reserveStock(Connection connection, JsonObject body)
       throws SQLException {
     try (PreparedStatement query =
