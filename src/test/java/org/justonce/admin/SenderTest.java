@@ -3,11 +3,11 @@ package org.justonce.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.servlet.http.HttpServletRequest;
-import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.platform.Proxies;
 
 class SenderTest {
 
@@ -15,14 +15,12 @@ class SenderTest {
     Map<String, String> headers = new HashMap<>();
     headers.put("Sec-Fetch-Site", site);
     headers.put("Origin", origin);
-    return (HttpServletRequest)
-        Proxy.newProxyInstance(
-            SenderTest.class.getClassLoader(),
-            new Class<?>[] {HttpServletRequest.class},
-            (request, method, arguments) ->
-                method.getName().equals("getRequestURL")
-                    ? new StringBuffer("http://" + host + "/admin/login.xhtml")
-                    : headers.get(arguments[0]));
+    return Proxies.of(
+        HttpServletRequest.class,
+        (request, method, arguments) ->
+            method.getName().equals("getRequestURL")
+                ? new StringBuffer("http://" + host + "/admin/login.xhtml")
+                : headers.get(arguments[0]));
   }
 
   @ParameterizedTest

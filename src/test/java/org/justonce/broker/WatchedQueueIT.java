@@ -13,7 +13,6 @@ import jakarta.resource.spi.endpoint.MessageEndpoint;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import jakarta.resource.spi.work.WorkManager;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -46,6 +45,7 @@ import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.TcpProxy;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.ConsumerActivity;
+import org.justonce.platform.Proxies;
 
 /**
  * Runs Artemis' adapter against two in-process brokers. The first dies, hangs or stops delivering.
@@ -318,15 +318,13 @@ class WatchedQueueIT {
 
   /** A stub that implements one method. All other methods return false or null. */
   private static <T> T stub(Class<T> type, String name, InvocationHandler body) {
-    return type.cast(
-        Proxy.newProxyInstance(
-            type.getClassLoader(),
-            new Class<?>[] {type},
-            (self, method, arguments) -> {
-              if (method.getName().equals(name)) {
-                return body.invoke(self, method, arguments);
-              }
-              return method.getReturnType() == boolean.class ? Boolean.FALSE : null;
-            }));
+    return Proxies.of(
+        type,
+        (self, method, arguments) -> {
+          if (method.getName().equals(name)) {
+            return body.invoke(self, method, arguments);
+          }
+          return method.getReturnType() == boolean.class ? Boolean.FALSE : null;
+        });
   }
 }

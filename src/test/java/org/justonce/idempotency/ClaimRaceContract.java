@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
@@ -27,17 +27,12 @@ abstract class ClaimRaceContract {
 
   private final RecordId key = new RecordId("acme", UUID.randomUUID().toString());
   private final Fingerprint request = fingerprint("first");
-  private final Rivals rivals = new Rivals();
+  @AutoClose private final Rivals rivals = new Rivals();
   private TestDatabase database;
 
   @BeforeEach
   void use(TestDatabase itsDatabase) {
     database = itsDatabase;
-  }
-
-  @AfterEach
-  void join() {
-    rivals.close();
   }
 
   TestDatabase database() {

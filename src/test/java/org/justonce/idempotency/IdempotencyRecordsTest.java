@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,17 +40,12 @@ class IdempotencyRecordsTest {
   private final String tenant = UUID.randomUUID().toString();
   private final RecordId key = new RecordId(tenant, "k/1");
   private final RecordId id = new RecordId(tenant, "k/1");
-  private final Rivals rivals = new Rivals();
+  @AutoClose private final Rivals rivals = new Rivals();
   private TestDatabase database;
 
   @BeforeEach
   void use(TestDatabase itsDatabase) {
     database = itsDatabase;
-  }
-
-  @AfterEach
-  void join() {
-    rivals.close();
   }
 
   private <T> T records(Function<IdempotencyRecords, T> work) {

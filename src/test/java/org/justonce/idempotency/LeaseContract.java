@@ -11,7 +11,7 @@ import static org.justonce.idempotency.IdempotencyStoreTest.store;
 
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
@@ -26,17 +26,12 @@ abstract class LeaseContract {
   private static final Fingerprint OTHER = fingerprint("other");
 
   private final RecordId key = new RecordId("acme", UUID.randomUUID().toString());
-  private final Rivals rivals = new Rivals();
+  @AutoClose private final Rivals rivals = new Rivals();
   private TestDatabase database;
 
   @BeforeEach
   void use(TestDatabase itsDatabase) {
     database = itsDatabase;
-  }
-
-  @AfterEach
-  void join() {
-    rivals.close();
   }
 
   @Test

@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
@@ -37,7 +37,7 @@ abstract class RecordPurgeContract {
         created_at, expires_at, lease_until)
       VALUES\s""";
 
-  private final Rivals rivals = new Rivals();
+  @AutoClose private final Rivals rivals = new Rivals();
   private final List<PurgedBatch> batches = new CopyOnWriteArrayList<>();
   private TestDatabase database;
 
@@ -45,11 +45,6 @@ abstract class RecordPurgeContract {
   void use(TestDatabase itsDatabase) {
     database = itsDatabase;
     database.execute("DELETE FROM idempotency_record");
-  }
-
-  @AfterEach
-  void joinRivals() {
-    rivals.close();
   }
 
   TestDatabase database() {

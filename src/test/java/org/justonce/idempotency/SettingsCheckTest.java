@@ -3,24 +3,22 @@ package org.justonce.idempotency;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.platform.Proxies;
 
 class SettingsCheckTest {
 
   private static void check(String setting, String value) {
     Map<String, String> settings = Map.of("justonce.idempotency." + setting, value);
     Config config =
-        (Config)
-            Proxy.newProxyInstance(
-                Config.class.getClassLoader(),
-                new Class<?>[] {Config.class},
-                (proxy, method, arguments) -> Optional.ofNullable(settings.get(arguments[0])));
+        Proxies.of(
+            Config.class,
+            (proxy, method, arguments) -> Optional.ofNullable(settings.get(arguments[0])));
     new SettingsCheck(config).check();
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.servlet.http.HttpServletRequest;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.justonce.platform.Proxies;
 
 class WaitingCallersTest {
 
@@ -34,17 +34,15 @@ class WaitingCallersTest {
   /** A request with this preference. */
   private static HttpServletRequest preferring(String preference) {
     Map<Object, Object> attributes = new HashMap<>();
-    return (HttpServletRequest)
-        Proxy.newProxyInstance(
-            WaitingCallersTest.class.getClassLoader(),
-            new Class<?>[] {HttpServletRequest.class},
-            (request, method, arguments) ->
-                switch (method.getName()) {
-                  case "setAttribute" -> attributes.put(arguments[0], arguments[1]);
-                  case "getAttribute" -> attributes.get(arguments[0]);
-                  case "getHeaders" -> Collections.enumeration(List.of(preference));
-                  default -> throw new UnsupportedOperationException(method.getName());
-                });
+    return Proxies.of(
+        HttpServletRequest.class,
+        (request, method, arguments) ->
+            switch (method.getName()) {
+              case "setAttribute" -> attributes.put(arguments[0], arguments[1]);
+              case "getAttribute" -> attributes.get(arguments[0]);
+              case "getHeaders" -> Collections.enumeration(List.of(preference));
+              default -> throw new UnsupportedOperationException(method.getName());
+            });
   }
 
   @Test

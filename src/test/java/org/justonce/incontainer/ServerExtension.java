@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jboss.arquillian.config.descriptor.api.ContainerDef;
@@ -18,6 +17,7 @@ import org.jboss.arquillian.core.spi.LoadableExtension;
 import org.jboss.arquillian.test.spi.event.suite.AfterSuite;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.ClassArchive;
+import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerStarts;
 
 /**
@@ -132,7 +132,7 @@ public class ServerExtension implements LoadableExtension {
       try (Stream<Path> folders = Files.list(servers)) {
         for (Path folder : folders.toList()) {
           if (folder.getFileName().toString().startsWith(prefix)) {
-            delete(folder);
+            ServerFolder.delete(folder);
           }
         }
       }
@@ -141,14 +141,6 @@ public class ServerExtension implements LoadableExtension {
     private static int freePort() throws IOException {
       try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
         return socket.getLocalPort();
-      }
-    }
-
-    private static void delete(Path folder) throws IOException {
-      try (Stream<Path> paths = Files.walk(folder)) {
-        for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(path);
-        }
       }
     }
   }

@@ -1,7 +1,7 @@
 package org.justonce.incontainer;
 
-import java.io.File;
-import java.net.URISyntaxException;
+import static org.justonce.it.rig.TicketsArchive.jarOf;
+
 import org.assertj.core.api.Assertions;
 import org.awaitility.Awaitility;
 import org.hamcrest.Matcher;
@@ -25,13 +25,5 @@ final class TestedArchive {
         .addClasses(Bench.class, Crowd.class, InContainer.class, Outcome.class, RecordedCalls.class)
         .addPackages(false, Filters.include(".*IT(\\$.*)?\\.class"), Bench.class.getPackage())
         .addAsLibraries(jarOf(Assertions.class), jarOf(Awaitility.class), jarOf(Matcher.class));
-  }
-
-  private static File jarOf(Class<?> type) {
-    try {
-      return new File(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

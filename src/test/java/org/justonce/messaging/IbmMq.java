@@ -37,7 +37,6 @@ import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -47,6 +46,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.justonce.platform.Proxies;
 
 /**
  * IBM MQ's client without a queue manager. Its own classes turn a message descriptor and bytes into
@@ -219,10 +219,6 @@ public final class IbmMq {
   }
 
   private static <T> T stub(Class<T> type, CallHandler handler) {
-    return type.cast(
-        Proxy.newProxyInstance(
-            type.getClassLoader(),
-            new Class<?>[] {type},
-            (proxy, method, args) -> handler.handle(method.getName(), args)));
+    return Proxies.of(type, (proxy, method, args) -> handler.handle(method.getName(), args));
   }
 }

@@ -11,7 +11,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,18 +24,13 @@ class IdempotentReceiverTest {
   private static final Delivery DELIVERY = new Delivery("payments", "1", "{}");
   private final RuntimeException inboxDenied = denied("inbox");
 
-  private final LoggedLines log = new LoggedLines(StoreOutage.class);
+  @AutoClose private final LoggedLines log = new LoggedLines(StoreOutage.class);
 
   /** One action for each coming attempt, which runs before the effect. */
   private final Queue<Runnable> attempts = new ArrayDeque<>();
 
   private IdempotentReceiver receiver = receiver(Optional.empty());
   private int effects;
-
-  @AfterEach
-  void stop() {
-    log.close();
-  }
 
   private IdempotentReceiver receiver(Optional<Duration> longestWait) {
     return new IdempotentReceiver(

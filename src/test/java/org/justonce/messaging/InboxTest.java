@@ -16,7 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.Product;
@@ -40,18 +40,13 @@ class InboxTest {
 
   private final String id = UUID.randomUUID().toString();
   private final Delivery delivery = new Delivery("payment-results", id, "{\"a\":1}");
-  private final Rivals rivals = new Rivals();
+  @AutoClose private final Rivals rivals = new Rivals();
   private TestDatabase database;
 
   @BeforeEach
   void use(TestDatabase itsDatabase) {
     database = itsDatabase;
     database.execute("DELETE FROM inbox");
-  }
-
-  @AfterEach
-  void join() {
-    rivals.close();
   }
 
   @Test

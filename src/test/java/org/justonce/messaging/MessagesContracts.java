@@ -22,5 +22,5 @@ abstract class MessagesContracts {
   class Events extends OutboxEventsTest {}
 
   @Nested
-  class Owners extends EventOwnerContract {}
+  class Owners extends EventOwnerTest {}
 }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.messaging.OutboxClaims.Claimed;
@@ -23,7 +23,7 @@ abstract class OutboxClaimsContract {
   private static final Duration SHORTEST = Duration.ofSeconds(1);
   private static final int MANY = 100;
 
-  private final Rivals rivals = new Rivals();
+  @AutoClose private final Rivals rivals = new Rivals();
   private TestDatabase database;
   private OutboxRows outbox;
 
@@ -32,11 +32,6 @@ abstract class OutboxClaimsContract {
     database = itsDatabase;
     database.execute("DELETE FROM outbox");
     outbox = new OutboxRows(database);
-  }
-
-  @AfterEach
-  void join() {
-    rivals.close();
   }
 
   private static List<WaitingEvent> all(Claimed claimed) {

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.messaging.EventParking.Parking;
@@ -30,7 +30,7 @@ class OutboxEventsTest {
   private static final int MANY = 100;
   private static final EventFilter ALL = new EventFilter(null, null, null);
 
-  private final Rivals rivals = new Rivals();
+  @AutoClose private final Rivals rivals = new Rivals();
   private TestDatabase database;
   private OutboxRows outbox;
 
@@ -39,11 +39,6 @@ class OutboxEventsTest {
     database = itsDatabase;
     database.execute("DELETE FROM outbox");
     outbox = new OutboxRows(database);
-  }
-
-  @AfterEach
-  void join() {
-    rivals.close();
   }
 
   private Claimed claim(String owner) {

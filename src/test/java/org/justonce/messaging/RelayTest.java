@@ -14,9 +14,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.LoggedLines;
 import org.justonce.platform.OnPostgres;
 import org.justonce.platform.Pace;
 import org.justonce.platform.TestDatabase;
@@ -383,34 +381,17 @@ class RelayTest {
 
   @Test
   void aRefusalIsToldOnceThoughItIsTriedAgainAndAgain() {
-    List<String> lines = new CopyOnWriteArrayList<>();
-    Logger logger = Logger.getLogger(Relay.class.getName());
-    Handler handler =
-        new Handler() {
-          @Override
-          public void publish(LogRecord line) {
-            lines.add(line.getLevel() + " " + line.getMessage());
-          }
-
-          @Override
-          public void flush() {}
-
-          @Override
-          public void close() {}
-        };
-    logger.addHandler(handler);
-    try {
+    try (LoggedLines logged = new LoggedLines(Relay.class)) {
       appendOrders(1);
       broker.refuse("placed-000");
       for (int i = 0; i < 3; i++) {
         relay.run();
       }
-    } finally {
-      logger.removeHandler(handler);
+      assertThat(logged.records())
+          .map(line -> line.getLevel() + " " + line.getMessage())
+          .singleElement()
+          .asString()
+          .contains("WARNING [trace=", "placed-000 (test)", "refused");
     }
-    assertThat(lines)
-        .singleElement()
-        .asString()
-        .contains("WARNING [trace=", "placed-000 (test)", "refused");
   }
 }

@@ -10,8 +10,6 @@ import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSProducer;
 import jakarta.jms.JMSRuntimeException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.justonce.platform.Proxies;
 
 /** Tests that a message counts as sent only once the broker cannot lose it in a crash. */
 @Timeout(120)
@@ -147,22 +146,18 @@ class StalledDiskTest {
       throws Exception {
     try (Connection real = broker.longTimeoutFactory().createConnection()) {
       Connection nonTransacted =
-          proxy(
+          Proxies.of(
               Connection.class,
               (self, method, arguments) ->
                   method.getName().equals("createSession") ? real.createSession() : null);
       ConnectionFactory pool =
-          proxy(ConnectionFactory.class, (self, method, arguments) -> nonTransacted);
+          Proxies.of(ConnectionFactory.class, (self, method, arguments) -> nonTransacted);
 
       assertThat(send(pool, "a").cause())
           .hasMessageContaining("justonce.outbox.transacted-factory");
       assertThat(send(sender(pool, false), "b", "b").sent()).hasSize(2);
     }
     assertThat(broker.receiveAll()).containsExactly("b", "b");
-  }
-
-  private static <T> T proxy(Class<T> type, InvocationHandler calls) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
   }
 
   private void assertNotConfirmed(String... ids) {

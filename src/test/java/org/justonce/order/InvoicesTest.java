@@ -6,8 +6,6 @@ import static org.justonce.order.TestedOrders.TENANT;
 
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -56,9 +54,7 @@ class InvoicesTest {
 
   private PlaceResult place(String fields, String... lines) {
     String json = "{'currency':'EUR',%s'lines':[%s]}".formatted(fields, String.join(",", lines));
-    try (JsonReader reader = Json.createReader(new StringReader(json.replace('\'', '"')))) {
-      return shop.orders.place(TENANT, PlaceOrder.read(new RequestDocument(reader.readObject())));
-    }
+    return shop.orders.place(TENANT, PlaceOrder.read(new RequestDocument(TestedOrders.json(json))));
   }
 
   private String placed(String... lines) {

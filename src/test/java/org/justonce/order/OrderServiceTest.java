@@ -7,7 +7,7 @@ import static org.justonce.order.TestedOrders.TENANT;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -31,7 +31,7 @@ class OrderServiceTest {
 
   private static final int CALLERS = 6;
 
-  private final Rivals callers = new Rivals();
+  @AutoClose private final Rivals callers = new Rivals();
   private TestDatabase database;
   private TestedOrders shop;
   private String sku;
@@ -47,11 +47,6 @@ class OrderServiceTest {
   void placeOrder() {
     sku = shop.product(10);
     order = shop.place(sku, 2, false);
-  }
-
-  @AfterAll
-  void stopCallers() {
-    callers.close();
   }
 
   private String pay(Door channel, String orderId, String reference, long amountMinor) {

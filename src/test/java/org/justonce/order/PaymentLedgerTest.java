@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.catalogue.Product;
@@ -35,7 +35,7 @@ class PaymentLedgerTest {
   private static final int RIVALS = 8;
 
   private final String reference = UUID.randomUUID().toString();
-  private final Rivals rivals = new Rivals();
+  @AutoClose private final Rivals rivals = new Rivals();
   private TestDatabase database;
   private String orderId;
   private String otherOrderId;
@@ -45,11 +45,6 @@ class PaymentLedgerTest {
     database = itsDatabase;
     orderId = placeOrder();
     otherOrderId = placeOrder();
-  }
-
-  @AfterEach
-  void join() {
-    rivals.close();
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -40,7 +40,7 @@ import org.justonce.platform.TestDatabase;
 @OnEachDatabase
 class PersonalDataTest {
 
-  private final Rivals rivals = new Rivals();
+  @AutoClose private final Rivals rivals = new Rivals();
   private TestedOrders shop;
   private Database database;
   private String email;
@@ -54,11 +54,6 @@ class PersonalDataTest {
   @BeforeEach
   void chooseEmail() {
     email = "ann." + UUID.randomUUID() + "@example.org";
-  }
-
-  @AfterAll
-  void stop() {
-    rivals.close();
   }
 
   private String place(String tenant, String reference, String key, String value) {

@@ -1,11 +1,8 @@
 package org.justonce.order;
 
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
 import jakarta.persistence.EntityManager;
-import java.io.StringReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +13,7 @@ import org.justonce.catalogue.Product;
 import org.justonce.catalogue.StockLevels;
 import org.justonce.catalogue.TestedCatalogue;
 import org.justonce.endpoint.TestedEndpoints;
+import org.justonce.it.rig.JsonText;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.query.OrderQueries;
@@ -205,9 +203,7 @@ public final class TestedOrders {
 
   /** Parses JSON in which single quotes stand for double quotes. */
   public static JsonObject json(String text) {
-    try (JsonReader reader = Json.createReader(new StringReader(text.replace('\'', '"')))) {
-      return reader.readObject();
-    }
+    return JsonText.object(text.replace('\'', '"'));
   }
 
   public static PlaceOrder command(

@@ -3,13 +3,8 @@ package org.justonce.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Random;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
@@ -23,36 +18,13 @@ class CallContextTest {
   private static final String PARENT = "00-" + TRACE + "-b7ad6b7169203331-01";
 
   private final Log log = Log.of(CallContextTest.class);
-  private final Logger logger = Logger.getLogger(CallContextTest.class.getName());
-  private final List<String> lines = new ArrayList<>();
-  private final Handler handler =
-      new Handler() {
-        @Override
-        public void publish(LogRecord line) {
-          lines.add(line.getMessage());
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
-      };
-
-  CallContextTest() {
-    logger.addHandler(handler);
-    logger.setUseParentHandlers(false);
-  }
-
-  @AfterEach
-  void end() {
-    logger.removeHandler(handler);
-    logger.setUseParentHandlers(true);
-  }
+  @AutoClose private final LoggedLines logged = new LoggedLines(CallContextTest.class);
 
   private String lineIn(CallContext context) {
     context.run(() -> log.warn("said"));
-    return lines.remove(0);
+    String line = logged.all().get(0);
+    logged.clear();
+    return line;
   }
 
   @Test
@@ -92,17 +64,17 @@ class CallContextTest {
   @Test
   void withoutAnythingKnownALineIsItsText() {
     log.warn("said");
-    assertThat(lines).containsExactly("said");
+    assertThat(logged.all()).containsExactly("said");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"[request=forged] said", "[] said", "["})
   void noTextLooksLikeFields(String text) {
     log.warn(text);
-    assertThat(lines).containsExactly("[] " + text);
-    lines.clear();
+    assertThat(logged.all()).containsExactly("[] " + text);
+    logged.clear();
     CallContext.ofRequest("r-1", false, PARENT, null).run(() -> log.warn(text));
-    assertThat(lines).containsExactly("[request=r-1 trace=" + TRACE + "] " + text);
+    assertThat(logged.all()).containsExactly("[request=r-1 trace=" + TRACE + "] " + text);
   }
 
   @ParameterizedTest
@@ -149,13 +121,13 @@ class CallContextTest {
           log.warn("said");
         });
     log.warn("said");
-    assertThat(lines).containsExactly("[request=outer trace=" + TRACE + "] said", "said");
+    assertThat(logged.all()).containsExactly("[request=outer trace=" + TRACE + "] said", "said");
   }
 
   @Test
   void whatIsNotedWithoutAContextStaysWithNobody() {
     CallContext.current().order("o-1").tenant("acme");
     log.warn("said");
-    assertThat(lines).containsExactly("said");
+    assertThat(logged.all()).containsExactly("said");
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.servlet.http.HttpServletRequest;
-import java.lang.reflect.Proxy;
 import java.security.Principal;
 import java.util.HashMap;
 import java.util.List;
@@ -23,17 +22,15 @@ class CallerTenantTest {
   private static HttpServletRequest of(String caller) {
     Map<Object, Object> attributes = new HashMap<>();
     Principal principal = caller == null ? null : () -> caller;
-    return (HttpServletRequest)
-        Proxy.newProxyInstance(
-            CallerTenantTest.class.getClassLoader(),
-            new Class<?>[] {HttpServletRequest.class},
-            (request, method, arguments) ->
-                switch (method.getName()) {
-                  case "setAttribute" -> attributes.put(arguments[0], arguments[1]);
-                  case "getAttribute" -> attributes.get(arguments[0]);
-                  case "getUserPrincipal" -> principal;
-                  default -> throw new UnsupportedOperationException(method.getName());
-                });
+    return Proxies.of(
+        HttpServletRequest.class,
+        (request, method, arguments) ->
+            switch (method.getName()) {
+              case "setAttribute" -> attributes.put(arguments[0], arguments[1]);
+              case "getAttribute" -> attributes.get(arguments[0]);
+              case "getUserPrincipal" -> principal;
+              default -> throw new UnsupportedOperationException(method.getName());
+            });
   }
 
   @Test

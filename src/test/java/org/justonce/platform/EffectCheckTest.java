@@ -10,7 +10,6 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.TransactionalException;
-import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,34 +32,30 @@ class EffectCheckTest {
   private String transaction = OUTER;
 
   private TransactionSynchronizationRegistry transactions() {
-    return (TransactionSynchronizationRegistry)
-        Proxy.newProxyInstance(
-            EffectCheckTest.class.getClassLoader(),
-            new Class<?>[] {TransactionSynchronizationRegistry.class},
-            (registry, invoked, arguments) ->
-                switch (invoked.getName()) {
-                  case "getTransactionKey" -> transaction;
-                  case "registerInterposedSynchronization" -> {
-                    synchronizations.add((Synchronization) arguments[0]);
-                    yield null;
-                  }
-                  default -> throw new UnsupportedOperationException(invoked.getName());
-                });
+    return Proxies.of(
+        TransactionSynchronizationRegistry.class,
+        (registry, invoked, arguments) ->
+            switch (invoked.getName()) {
+              case "getTransactionKey" -> transaction;
+              case "registerInterposedSynchronization" -> {
+                synchronizations.add((Synchronization) arguments[0]);
+                yield null;
+              }
+              default -> throw new UnsupportedOperationException(invoked.getName());
+            });
   }
 
   private static HttpServletRequest request(String method) {
     Map<Object, Object> attributes = new HashMap<>();
-    return (HttpServletRequest)
-        Proxy.newProxyInstance(
-            EffectCheckTest.class.getClassLoader(),
-            new Class<?>[] {HttpServletRequest.class},
-            (request, invoked, arguments) ->
-                switch (invoked.getName()) {
-                  case "setAttribute" -> attributes.put(arguments[0], arguments[1]);
-                  case "getAttribute" -> attributes.get(arguments[0]);
-                  case "getMethod" -> method;
-                  default -> throw new UnsupportedOperationException(invoked.getName());
-                });
+    return Proxies.of(
+        HttpServletRequest.class,
+        (request, invoked, arguments) ->
+            switch (invoked.getName()) {
+              case "setAttribute" -> attributes.put(arguments[0], arguments[1]);
+              case "getAttribute" -> attributes.get(arguments[0]);
+              case "getMethod" -> method;
+              default -> throw new UnsupportedOperationException(invoked.getName());
+            });
   }
 
   private void workIn(String other, int outcome) {

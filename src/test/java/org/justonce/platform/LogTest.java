@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,32 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LogTest {
 
   private final Log log = Log.of(LogTest.class);
-  private final Logger logger = Logger.getLogger(LogTest.class.getName());
-  private final List<LogRecord> records = new ArrayList<>();
-  private final Handler handler =
-      new Handler() {
-        @Override
-        public void publish(LogRecord line) {
-          records.add(line);
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
-      };
-
-  LogTest() {
-    logger.addHandler(handler);
-    logger.setUseParentHandlers(false);
-  }
-
-  @AfterEach
-  void end() {
-    logger.removeHandler(handler);
-    logger.setUseParentHandlers(true);
-  }
+  @AutoClose private final LoggedLines logged = new LoggedLines(LogTest.class);
 
   private static List<String> printed(Throwable thrown) {
     StringWriter text = new StringWriter();
@@ -56,13 +29,16 @@ class LogTest {
       ints = {'\n', '\r', 0, '\t', 0x1b, 0x7f, 0x85, 0x9b, 0x2028, 0x2029, 0x202e, 0x200b, 0xd800})
   void noCharacterBeginsALineOrSteersATerminal(int character) {
     log.warn("id" + Character.toString(character) + "[forged]");
-    assertThat(records).singleElement().extracting(LogRecord::getMessage).isEqualTo("id [forged]");
+    assertThat(logged.records())
+        .singleElement()
+        .extracting(LogRecord::getMessage)
+        .isEqualTo("id [forged]");
   }
 
   @Test
   void otherTextStaysAsItIs() {
     log.info("order é 日本 😀 {0} 100%");
-    assertThat(records)
+    assertThat(logged.records())
         .singleElement()
         .extracting(LogRecord::getMessage)
         .isEqualTo("order é 日本 😀 {0} 100%");
@@ -71,7 +47,7 @@ class LogTest {
   @Test
   void aLineIsBoundedAndEndsWithNoHalfCharacter() {
     log.warn("x".repeat(999) + "😀" + "y".repeat(1_000_000));
-    assertThat(records)
+    assertThat(logged.records())
         .singleElement()
         .extracting(LogRecord::getMessage)
         .isEqualTo("x".repeat(999) + "  [cut]");
@@ -83,7 +59,7 @@ class LogTest {
     IllegalStateException thrown = new IllegalStateException("outer\r\n[forged]", cause);
     thrown.addSuppressed(new IllegalStateException("beside\n[forged]" + "z".repeat(5_000)));
     log.error("failed", thrown);
-    List<String> lines = printed(records.get(0).getThrown());
+    List<String> lines = printed(logged.records().get(0).getThrown());
     assertThat(lines)
         .noneMatch(line -> line.startsWith("[forged]"))
         .allMatch(line -> line.length() < 1_100)
@@ -100,18 +76,19 @@ class LogTest {
     IllegalStateException two = new IllegalStateException("two", one);
     one.initCause(two);
     log.warn("failed", one);
-    assertThat(printed(records.get(0).getThrown()))
+    assertThat(printed(logged.records().get(0).getThrown()))
         .contains("java.lang.IllegalStateException: one");
-    assertThat(records.get(0).getThrown().getCause().getCause()).isNull();
+    assertThat(logged.records().get(0).getThrown().getCause().getCause()).isNull();
   }
 
   @Test
   void nothingIsPreparedForALevelThatNobodyReads() {
     log.trace("unseen", new IllegalStateException());
-    assertThat(records).isEmpty();
+    assertThat(logged.records()).isEmpty();
+    Logger logger = Logger.getLogger(LogTest.class.getName());
     logger.setLevel(Level.FINE);
     log.trace("seen", new IllegalStateException());
     logger.setLevel(null);
-    assertThat(records).hasSize(1);
+    assertThat(logged.records()).hasSize(1);
   }
 }

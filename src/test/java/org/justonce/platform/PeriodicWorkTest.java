@@ -8,58 +8,31 @@ import static org.hamcrest.Matchers.equalTo;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.logging.Handler;
 import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class PeriodicWorkTest {
 
   private static final Duration SHORT = Duration.ofMillis(1);
 
-  private final Logger logger = Logger.getLogger(PeriodicWork.class.getName());
-  private final Log log = new Log();
+  @AutoClose private final LoggedLines log = new LoggedLines(PeriodicWork.class);
   private final PeriodicWork work = new PeriodicWork(Thread::new);
 
-  /** What the class under test has logged. */
-  private static final class Log extends Handler {
-    private final List<LogRecord> records = new CopyOnWriteArrayList<>();
-
-    @Override
-    public void publish(LogRecord line) {
-      records.add(line);
-    }
-
-    @Override
-    public void flush() {}
-
-    @Override
-    public void close() {}
-
-    List<String> lines(Level level) {
-      return records.stream()
-          .filter(line -> line.getLevel().equals(level))
-          .map(line -> line.getMessage().replaceFirst("^\\[trace=[0-9a-f]{32}] ", ""))
-          .toList();
-    }
-  }
-
-  PeriodicWorkTest() {
-    logger.addHandler(log);
-    logger.setUseParentHandlers(false);
+  private List<String> lines(Level level) {
+    return log.records().stream()
+        .filter(line -> line.getLevel().equals(level))
+        .map(line -> line.getMessage().replaceFirst("^\\[trace=[0-9a-f]{32}] ", ""))
+        .toList();
   }
 
   @AfterEach
   void end() {
     work.stop();
-    logger.removeHandler(log);
-    logger.setUseParentHandlers(true);
   }
 
   @Test
@@ -67,7 +40,7 @@ class PeriodicWorkTest {
     AtomicInteger runs = new AtomicInteger();
     work.every(SHORT, "count", runs::incrementAndGet);
     await().until(() -> runs.get() >= 3);
-    assertThat(log.records).isEmpty();
+    assertThat(log.records()).isEmpty();
   }
 
   @Test
@@ -114,14 +87,14 @@ class PeriodicWorkTest {
           }
         });
     await().until(() -> runs.get() >= 5);
-    assertThat(log.lines(Level.WARNING)).containsExactly("fragile failed; retrying");
-    assertThat(log.records.get(0).getThrown()).hasMessage("as expected");
+    assertThat(lines(Level.WARNING)).containsExactly("fragile failed; retrying");
+    assertThat(log.records().get(0).getThrown()).hasMessage("as expected");
 
     broken.set(false);
-    await().until(() -> !log.lines(Level.INFO).isEmpty());
+    await().until(() -> !lines(Level.INFO).isEmpty());
     broken.set(true);
-    await().until(() -> log.lines(Level.WARNING).size() == 2);
-    assertThat(log.lines(Level.INFO)).containsExactly("fragile works again");
+    await().until(() -> lines(Level.WARNING).size() == 2);
+    assertThat(lines(Level.INFO)).containsExactly("fragile works again");
   }
 
   /**
@@ -140,7 +113,7 @@ class PeriodicWorkTest {
         });
     await().until(() -> runs.get() > states.size());
 
-    assertThat(log.records)
+    assertThat(log.records())
         .extracting(line -> line.getThrown().getMessage())
         .containsExactly("57P01", "25006", "42501");
   }
@@ -180,7 +153,7 @@ class PeriodicWorkTest {
     work.stop();
     assertThat(ended).isTrue();
     assertThat(runs).hasValue(1);
-    assertThat(log.records).as("the end is no failure").isEmpty();
+    assertThat(log.records()).as("the end is no failure").isEmpty();
   }
 
   @Test

@@ -8,7 +8,6 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,32 +30,28 @@ class RequestContextTest {
   private final Map<String, String> answered = new HashMap<>();
 
   private final HttpServletRequest request =
-      (HttpServletRequest)
-          Proxy.newProxyInstance(
-              RequestContextTest.class.getClassLoader(),
-              new Class<?>[] {HttpServletRequest.class},
-              (proxy, method, arguments) ->
-                  switch (method.getName()) {
-                    case "setAttribute" -> attributes.put(arguments[0], arguments[1]);
-                    case "getAttribute" -> attributes.get(arguments[0]);
-                    case "getHeaders" ->
-                        Collections.enumeration(sent.getOrDefault(arguments[0], List.of()));
-                    default -> throw new UnsupportedOperationException(method.getName());
-                  });
+      Proxies.of(
+          HttpServletRequest.class,
+          (proxy, method, arguments) ->
+              switch (method.getName()) {
+                case "setAttribute" -> attributes.put(arguments[0], arguments[1]);
+                case "getAttribute" -> attributes.get(arguments[0]);
+                case "getHeaders" ->
+                    Collections.enumeration(sent.getOrDefault(arguments[0], List.of()));
+                default -> throw new UnsupportedOperationException(method.getName());
+              });
 
   private final HttpServletResponse response =
-      (HttpServletResponse)
-          Proxy.newProxyInstance(
-              RequestContextTest.class.getClassLoader(),
-              new Class<?>[] {HttpServletResponse.class},
-              (proxy, method, arguments) -> {
-                switch (method.getName()) {
-                  case "setHeader" -> answered.put((String) arguments[0], (String) arguments[1]);
-                  case "reset" -> answered.clear();
-                  default -> throw new UnsupportedOperationException(method.getName());
-                }
-                return null;
-              });
+      Proxies.of(
+          HttpServletResponse.class,
+          (proxy, method, arguments) -> {
+            switch (method.getName()) {
+              case "setHeader" -> answered.put((String) arguments[0], (String) arguments[1]);
+              case "reset" -> answered.clear();
+              default -> throw new UnsupportedOperationException(method.getName());
+            }
+            return null;
+          });
 
   private static KeyHeader keysIn(String... names) {
     return new KeyHeader(List.of(names));

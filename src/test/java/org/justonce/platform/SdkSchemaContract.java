@@ -58,7 +58,7 @@ abstract class SdkSchemaContract {
     assertThat(tables).hasSizeGreaterThanOrEqualTo(4);
     tables.add("idempotency_tombstone");
     assertThat(describe(another, tables)).isEqualTo(describe(migrated, tables));
-    assertThat(tablesIn(another)).isEqualTo(tables);
+    assertThat(TestDatabase.tablesIn(another)).isEqualTo(tables);
   }
 
   @Test
@@ -116,18 +116,6 @@ abstract class SdkSchemaContract {
       }
     }
     return lines;
-  }
-
-  private static Set<String> tablesIn(DataSource dataSource) throws SQLException {
-    Set<String> names = new TreeSet<>();
-    try (Connection connection = dataSource.getConnection();
-        ResultSet tables =
-            connection.getMetaData().getTables(null, null, "%", new String[] {"TABLE"})) {
-      while (tables.next()) {
-        names.add(tables.getString("TABLE_NAME").toLowerCase());
-      }
-    }
-    return names;
   }
 
   private static void execute(DataSource dataSource, String sql) throws SQLException {

@@ -3,7 +3,6 @@ package org.justonce.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import org.junit.jupiter.api.Test;
@@ -11,11 +10,7 @@ import org.junit.jupiter.api.Test;
 class SqlDialectTest {
 
   private static <T> T stubReturning(Class<T> type, Object result) {
-    return type.cast(
-        Proxy.newProxyInstance(
-            SqlDialectTest.class.getClassLoader(),
-            new Class<?>[] {type},
-            (proxy, method, arguments) -> result));
+    return Proxies.of(type, (proxy, method, arguments) -> result);
   }
 
   @Test

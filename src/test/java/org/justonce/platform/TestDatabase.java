@@ -12,6 +12,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -168,5 +170,18 @@ public final class TestDatabase implements AutoCloseable {
     } catch (IOException | SQLException e) {
       throw new AssertionError(e);
     }
+  }
+
+  /** The names of all tables, in lower case. */
+  public static Set<String> tablesIn(DataSource dataSource) throws SQLException {
+    Set<String> names = new TreeSet<>();
+    try (Connection connection = dataSource.getConnection();
+        ResultSet tables =
+            connection.getMetaData().getTables(null, null, "%", new String[] {"TABLE"})) {
+      while (tables.next()) {
+        names.add(tables.getString("TABLE_NAME").toLowerCase());
+      }
+    }
+    return names;
   }
 }

@@ -12,7 +12,6 @@ import jakarta.transaction.Transactional.TxType;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -109,7 +108,7 @@ public final class Transactions {
   /** An event that nobody observes. */
   @SuppressWarnings("unchecked") // The proxy ignores the events, so their type does not matter.
   public static <T> Event<T> unobserved() {
-    return (Event<T>) proxy(Event.class, (proxy, method, arguments) -> null);
+    return (Event<T>) Proxies.of(Event.class, (proxy, method, arguments) -> null);
   }
 
   private static boolean needsNewTransaction(Method method) {
@@ -123,17 +122,13 @@ public final class Transactions {
   }
 
   private static <T> T threadBound(Class<T> type, Function<Current, T> part) {
-    return proxy(
+    return Proxies.of(
         type,
         (proxy, method, arguments) ->
             invoke(
                 part.apply(Objects.requireNonNull(CURRENT.get(), "no transaction")),
                 method,
                 arguments));
-  }
-
-  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
   private static Object invoke(Object target, Method method, Object[] arguments) {

@@ -1,7 +1,6 @@
 package org.justonce.platform;
 
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -55,23 +54,21 @@ public final class VirtualClock implements AutoCloseable {
   }
 
   static <T> T rewriting(Class<T> type, T real, Rewrite rewrite) {
-    return type.cast(
-        Proxy.newProxyInstance(
-            VirtualClock.class.getClassLoader(),
-            new Class<?>[] {type},
-            (proxy, method, arguments) -> {
-              if (method.getName().equals("prepareStatement")) {
-                arguments[0] = rewrite.of((Connection) real, (String) arguments[0]);
-              }
-              try {
-                Object result = method.invoke(real, arguments);
-                return method.getName().equals("getConnection")
-                    ? rewriting(Connection.class, (Connection) result, rewrite)
-                    : result;
-              } catch (InvocationTargetException e) {
-                throw e.getCause();
-              }
-            }));
+    return Proxies.of(
+        type,
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("prepareStatement")) {
+            arguments[0] = rewrite.of((Connection) real, (String) arguments[0]);
+          }
+          try {
+            Object result = method.invoke(real, arguments);
+            return method.getName().equals("getConnection")
+                ? rewriting(Connection.class, (Connection) result, rewrite)
+                : result;
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        });
   }
 
   @Override

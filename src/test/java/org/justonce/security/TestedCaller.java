@@ -3,9 +3,9 @@ package org.justonce.security;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.justonce.platform.Proxies;
 
 /** Runs test code with a given {@link CurrentCaller}. */
 public final class TestedCaller {
@@ -13,11 +13,7 @@ public final class TestedCaller {
 
   public static <T> T as(ApiClient caller, Supplier<T> work) {
     HttpServletRequest request =
-        (HttpServletRequest)
-            Proxy.newProxyInstance(
-                TestedCaller.class.getClassLoader(),
-                new Class<?>[] {HttpServletRequest.class},
-                (proxy, method, arguments) -> caller);
+        Proxies.of(HttpServletRequest.class, (proxy, method, arguments) -> caller);
     AtomicReference<T> result = new AtomicReference<>();
     try {
       CurrentCaller.serve(request, null, (same, response) -> result.set(work.get()));

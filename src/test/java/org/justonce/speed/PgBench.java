@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.SentStatement;
 import org.justonce.it.rig.StatementLog;
+import org.justonce.it.rig.UncheckedIo;
 
 /**
  * What the database alone makes of the statements of orders: pgbench sends what a server has sent,
@@ -145,10 +146,6 @@ final class PgBench {
   }
 
   private static Stream<String> lines(Path file) {
-    try {
-      return Files.readAllLines(file).stream();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> Files.readAllLines(file).stream());
   }
 }

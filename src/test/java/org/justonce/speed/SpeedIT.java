@@ -8,16 +8,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** The measurements' short form: that the answers are right, and that a wrong one is seen. */
-@ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("its JVM options and figures")
 @Tag("proof")
 class SpeedIT {

@@ -1,10 +1,9 @@
 package org.justonce.speed;
 
-import jakarta.json.Json;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.justonce.it.rig.JsonText;
 
 /**
  * Answered keys that the database makes itself, in place of as many requests: copies of the records
@@ -84,13 +83,11 @@ final class StoredKeys {
   }
 
   private static HttpAnswer copy(HttpAnswer model, String key) {
-    try (var reader = Json.createReader(new StringReader(model.text()))) {
-      String orderId = reader.readObject().getString("id");
-      return new HttpAnswer(
-          model.status(),
-          true,
-          model.location().replace(orderId, key),
-          model.text().replace(orderId, key).getBytes(StandardCharsets.UTF_8));
-    }
+    String orderId = JsonText.object(model.text()).getString("id");
+    return new HttpAnswer(
+        model.status(),
+        true,
+        model.location().replace(orderId, key),
+        model.text().replace(orderId, key).getBytes(StandardCharsets.UTF_8));
   }
 }

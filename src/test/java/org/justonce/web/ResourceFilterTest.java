@@ -6,12 +6,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import jakarta.ws.rs.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullAndEmptySource;
@@ -19,38 +15,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.order.api.OfOrder;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
+import org.justonce.platform.LoggedLines;
 
 class ResourceFilterTest {
 
   private static final String ORDER = "01a22c69-ad6a-7364-af32-2ddd15494557";
 
   private final Log log = Log.of(ResourceFilterTest.class);
-  private final Logger logger = Logger.getLogger(ResourceFilterTest.class.getName());
-  private final List<String> lines = new ArrayList<>();
-  private final Handler handler =
-      new Handler() {
-        @Override
-        public void publish(LogRecord line) {
-          lines.add(line.getMessage());
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
-      };
-
-  ResourceFilterTest() {
-    logger.addHandler(handler);
-    logger.setUseParentHandlers(false);
-  }
-
-  @AfterEach
-  void end() {
-    logger.removeHandler(handler);
-    logger.setUseParentHandlers(true);
-  }
+  @AutoClose private final LoggedLines logged = new LoggedLines(ResourceFilterTest.class);
 
   private String lineOfRequestFor(String id) {
     CallContext.ofWork()
@@ -59,7 +31,7 @@ class ResourceFilterTest {
               ResourceFilter.nameOrderInLog(id);
               log.warn("said");
             });
-    return lines.get(0);
+    return logged.all().get(0);
   }
 
   @Test

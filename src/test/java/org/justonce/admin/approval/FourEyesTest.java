@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -53,7 +53,7 @@ class FourEyesTest {
         }
       };
 
-  private final Rivals callers = new Rivals();
+  @AutoClose private final Rivals callers = new Rivals();
   private TestedOrders shop;
   private DualControl money;
   private Approvals approvals;
@@ -78,11 +78,6 @@ class FourEyesTest {
   @BeforeEach
   void placeOrder() {
     order = shop.place(shop.product(20), 20, true);
-  }
-
-  @AfterAll
-  void stop() {
-    callers.close();
   }
 
   private PaymentFact fact(long amount) {

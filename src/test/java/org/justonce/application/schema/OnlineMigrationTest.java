@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -12,12 +11,13 @@ import java.sql.Statement;
 import java.util.concurrent.Future;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.OnPostgres;
+import org.justonce.platform.Proxies;
 import org.justonce.platform.Rivals;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -28,18 +28,13 @@ class OnlineMigrationTest {
   private static final String WAITING_BUILDS =
       " FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE 'CREATE%CONCURRENTLY%'";
 
-  private final Rivals nodes = new Rivals();
+  @AutoClose private final Rivals nodes = new Rivals();
   private PGSimpleDataSource database;
 
   @BeforeEach
   void connect(DataSource empty) {
     database = (PGSimpleDataSource) empty;
     database.setOptions("-c lock_timeout=5s -c timezone=UTC");
-  }
-
-  @AfterEach
-  void stop() {
-    nodes.close();
   }
 
   private Flyway upTo(String version) {
@@ -215,12 +210,10 @@ class OnlineMigrationTest {
 
       @Override
       public Connection getConnection() {
-        return (Connection)
-            Proxy.newProxyInstance(
-                OnlineMigrationTest.class.getClassLoader(),
-                new Class<?>[] {Connection.class},
-                (proxy, method, arguments) ->
-                    method.getName().equals("close") ? null : method.invoke(connection, arguments));
+        return Proxies.of(
+            Connection.class,
+            (proxy, method, arguments) ->
+                method.getName().equals("close") ? null : method.invoke(connection, arguments));
       }
     };
   }

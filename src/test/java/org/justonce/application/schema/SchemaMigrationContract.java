@@ -6,22 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
-import java.lang.reflect.Proxy;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.justonce.it.rig.ApiKeys;
+import org.justonce.platform.Proxies;
 import org.justonce.platform.TestDatabase;
 
 /** What a migration does to an empty database, whichever it is. */
@@ -82,7 +80,7 @@ abstract class SchemaMigrationContract {
   @Test
   void itCreatesTheSchemaAndNoData(DataSource dataSource) throws Exception {
     SchemaMigration.migrate(dataSource, false);
-    assertThat(tables(dataSource)).isEqualTo(new TreeSet<>(TABLES));
+    assertThat(TestDatabase.tablesIn(dataSource)).isEqualTo(new TreeSet<>(TABLES));
     for (String table : TABLES) {
       if (!FILLED.contains(table)) {
         assertThat(count(dataSource, "SELECT count(*) FROM " + table)).as(table).isZero();
@@ -114,9 +112,9 @@ abstract class SchemaMigrationContract {
   @Test
   void developmentDataComesOnlyWhenItIsAskedForAlsoLater(DataSource dataSource) throws Exception {
     SchemaMigration.migrate(dataSource, false);
-    assertThat(tables(dataSource)).doesNotContain("development_data_history");
+    assertThat(TestDatabase.tablesIn(dataSource)).doesNotContain("development_data_history");
     SchemaMigration.migrate(dataSource, true);
-    assertThat(tables(dataSource)).contains("development_data_history");
+    assertThat(TestDatabase.tablesIn(dataSource)).contains("development_data_history");
     assertThat(count(dataSource, "SELECT count(*) FROM api_key")).isEqualTo(3);
     SchemaMigration.migrate(dataSource, false);
   }
@@ -132,9 +130,9 @@ abstract class SchemaMigrationContract {
                   (sku = 'espresso-beans-1kg' AND price_minor = 1290 AND available = 1000000
                    OR sku = 'limited-edition' AND price_minor = 9900 AND available = 10)"""))
         .isEqualTo(2);
-    assertThat(keyHash(dataSource, "demo-a")).isEqualTo(sha256("demo-key-a"));
-    assertThat(keyHash(dataSource, "demo-b")).isEqualTo(sha256("demo-key-b"));
-    assertThat(keyHash(dataSource, "demo-ops")).isEqualTo(sha256("demo-key-ops"));
+    assertThat(keyHash(dataSource, "demo-a")).isEqualTo(ApiKeys.sha256("demo-key-a"));
+    assertThat(keyHash(dataSource, "demo-b")).isEqualTo(ApiKeys.sha256("demo-key-b"));
+    assertThat(keyHash(dataSource, "demo-ops")).isEqualTo(ApiKeys.sha256("demo-key-ops"));
   }
 
   /** Its keys are public: a server that others can reach must not serve what is left over. */
@@ -210,18 +208,15 @@ abstract class SchemaMigrationContract {
   }
 
   private static DataSource breakingAt(DataSource whole, int number, AtomicInteger connections) {
-    return (DataSource)
-        Proxy.newProxyInstance(
-            SchemaMigrationContract.class.getClassLoader(),
-            new Class<?>[] {DataSource.class},
-            (proxy, method, arguments) -> {
-              Object result = method.invoke(whole, arguments);
-              if (result instanceof Connection connection
-                  && connections.incrementAndGet() == number) {
-                connection.close();
-              }
-              return result;
-            });
+    return Proxies.of(
+        DataSource.class,
+        (proxy, method, arguments) -> {
+          Object result = method.invoke(whole, arguments);
+          if (result instanceof Connection connection && connections.incrementAndGet() == number) {
+            connection.close();
+          }
+          return result;
+        });
   }
 
   @Test
@@ -234,18 +229,6 @@ abstract class SchemaMigrationContract {
               breakingAt(dataSource, 2, new AtomicInteger()), entityManager, Duration.ZERO);
       assertThatThrownBy(migration::prepare).hasStackTraceContaining("SQLException");
     }
-  }
-
-  private static Set<String> tables(DataSource dataSource) throws SQLException {
-    Set<String> names = new TreeSet<>();
-    try (Connection connection = dataSource.getConnection();
-        ResultSet tables =
-            connection.getMetaData().getTables(null, null, "%", new String[] {"TABLE"})) {
-      while (tables.next()) {
-        names.add(tables.getString("TABLE_NAME").toLowerCase());
-      }
-    }
-    return names;
   }
 
   private static String keyHash(DataSource dataSource, String client) throws SQLException {
@@ -261,12 +244,6 @@ abstract class SchemaMigrationContract {
     }
     assertThat(hashes).hasSize(1);
     return hashes.get(0);
-  }
-
-  private static String sha256(String text) throws Exception {
-    return HexFormat.of()
-        .formatHex(
-            MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   private static long count(DataSource dataSource, String query) throws SQLException {

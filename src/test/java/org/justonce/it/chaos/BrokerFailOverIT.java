@@ -10,7 +10,6 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.BrokerPair;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Rows;
@@ -18,13 +17,11 @@ import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.ZooKeeper;
 
 /** A short chaos test in which the primary of a replicated broker pair is frozen, then killed. */
 @OwnServers
 @Order(RunOrder.LONG)
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 @Tag("not-per-server")
 class BrokerFailOverIT {

@@ -5,17 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.BrokerPair;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.ZooKeeper;
 
 /**
  * The long chaos tests ("campaigns"), which inject faults into the servers and into the database,
  * broker and provider ("parts"). See src/docs/contributing.md.
  */
-@ExtendWith(TestBedExtension.class)
 @Tag("chaos")
 class Campaign {
 

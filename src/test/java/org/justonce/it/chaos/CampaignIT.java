@@ -6,11 +6,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * A short chaos test with faults in the servers and in the database, broker and provider ("parts").
@@ -18,7 +16,6 @@ import org.justonce.it.rig.TestBedExtension;
  */
 @OwnServers
 @Order(RunOrder.LONG)
-@ExtendWith(TestBedExtension.class)
 @Tag("not-per-server")
 class CampaignIT {
 

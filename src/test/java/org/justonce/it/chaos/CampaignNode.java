@@ -25,6 +25,7 @@ import org.justonce.it.rig.SkewedClock;
 import org.justonce.it.rig.SmallDisk;
 import org.justonce.it.rig.TcpProxy;
 import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.UncheckedIo;
 
 /**
  * A server of a campaign, and the ways to and from it.
@@ -152,10 +153,6 @@ record CampaignNode(
   }
 
   private static void disarm(KillPoint point, String killAt) {
-    try {
-      Files.deleteIfExists(point.file(killAt));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.deleteIfExists(point.file(killAt)));
   }
 }

@@ -1,6 +1,5 @@
 package org.justonce.it.chaos;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.justonce.it.chaos.CampaignSchedule.pause;
 
@@ -18,7 +17,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
@@ -56,9 +54,10 @@ final class CampaignReceiver implements AutoCloseable {
           checkAttempt(request);
           behaviour.answer(request, exchange);
         });
-    Answer response =
-        site.acme().post(Subscriber.ENDPOINTS, "{\"url\":\"" + receiver.url() + "\"}").send();
-    assertThat(response.status()).as(response.text()).isEqualTo(201);
+    site.acme()
+        .post(Subscriber.ENDPOINTS, "{\"url\":\"" + receiver.url() + "\"}")
+        .send()
+        .assertStatus(201);
     faultLoop =
         new FutureTask<>(
             () -> {

@@ -231,12 +231,6 @@ final class CampaignSchedule {
     deal(new Random(seed + 1), "parts", kinds, blows);
   }
 
-  /** Strikes what the servers lean on in one way, as often as told. */
-  void strikePart(List<Named> parts, String kind, int blows) {
-    List<Named> kinds = parts.stream().filter(part -> part.name().equals(kind)).toList();
-    deal(new Random(seed + 1), "parts", kinds, blows);
-  }
-
   private interface Touch {
     void touch(TcpProxy way);
   }

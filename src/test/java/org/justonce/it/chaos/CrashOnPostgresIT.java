@@ -2,19 +2,16 @@ package org.justonce.it.chaos;
 
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Runs the crash tests on PostgreSQL, which keeps running when the server is killed. */
 @OwnServers
 @Order(RunOrder.LONG)
-@ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class CrashOnPostgresIT extends CrashContract {
 

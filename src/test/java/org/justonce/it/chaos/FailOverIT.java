@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
@@ -27,12 +26,10 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Signal;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** A short chaos test in which Patroni replaces the primary three times; nodes need no operator. */
 @OwnServers
 @Order(RunOrder.LONG)
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 @Tag("not-per-server")
 class FailOverIT {

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.EventSubscription;
@@ -29,14 +28,12 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.SmallDisk;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests that a server recovers without a restart after the disk of its embedded broker and its log
  * was full. The database is on another disk.
  */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 @Tag("not-per-server")
@@ -185,9 +182,10 @@ class FullDiskIT {
   }
 
   private List<JsonObject> deadLetters(String messageId) {
-    Answer response =
-        site.as(Api.OPERATOR).get(Api.DEAD_LETTERS + "?messageId=" + messageId).send();
-    assertThat(response.status()).as(response.text()).isEqualTo(200);
-    return response.json().getJsonArray("items").getValuesAs(JsonObject.class);
+    return site.as(Api.OPERATOR)
+        .get(Api.DEAD_LETTERS + "?messageId=" + messageId)
+        .send()
+        .assertStatus(200)
+        .items();
   }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.OwnServers;
@@ -18,11 +17,9 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.SmallDisk;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests that a server recovers after the disk of its embedded database was full. */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 @Tag("not-per-server")
 @Tag("disk")

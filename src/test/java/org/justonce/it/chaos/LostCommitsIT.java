@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
@@ -31,12 +30,10 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Tests a failover to a standby that lacks two payments, of which the provider repeats one. */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class LostCommitsIT {
   private static final String RECOVERIES = Api.ADMIN + "/recoveries";

@@ -12,7 +12,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.OwnServers;
@@ -20,7 +19,6 @@ import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * A server purges expired records by itself while clients place orders. Few records in the normal
@@ -28,7 +26,6 @@ import org.justonce.it.rig.TestBedExtension;
  * notice.
  */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 @Tag("not-per-server")
 @Tag("purge")

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BrokerProcess;
@@ -28,13 +27,11 @@ import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.messaging.PausedRedrive;
 
 /** Dead letters at a stand-alone broker, when it or the server dies. */
 @OwnServers
 @Order(RunOrder.LONG)
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 @Tag("not-per-server")
@@ -76,9 +73,7 @@ class RedriveCrashIT {
   }
 
   private List<JsonObject> letters(String id) {
-    Answer answer = operator.get(Api.DEAD_LETTERS + "?limit=200").send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json().getJsonArray("items").getValuesAs(JsonObject.class).stream()
+    return operator.get(Api.DEAD_LETTERS + "?limit=200").send().assertStatus(200).items().stream()
         .filter(letter -> letter.getString("messageId").startsWith(id))
         .toList();
   }

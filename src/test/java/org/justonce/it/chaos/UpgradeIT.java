@@ -6,13 +6,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Release;
 import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Two nodes of which one is upgraded by one release and then the other by two, while clients go on:
@@ -21,7 +19,6 @@ import org.justonce.it.rig.TestBedExtension;
  */
 @OwnServers
 @Order(RunOrder.LONG)
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 @Tag("not-per-server")
 class UpgradeIT {

@@ -8,13 +8,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Campaigns against the product with one of its protections taken out, to see that they notice. One
@@ -22,7 +20,6 @@ import org.justonce.it.rig.TestBedExtension;
  */
 @OwnServers
 @Order(RunOrder.LONG)
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 @Tag("not-per-server")
 @Tag("weakened-chaos")

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,13 +21,11 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests that API clients, health probes and dashboards made for an earlier release work with this
  * build.
  */
-@ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class ApiPromiseIT {
 

@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.application.http.FileBody;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.it.rig.Answer;
@@ -28,10 +27,8 @@ import org.justonce.it.rig.Api;
 import org.justonce.it.rig.OpenApiDocument;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** What the server publishes about itself is what it does. */
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentationIT {
 

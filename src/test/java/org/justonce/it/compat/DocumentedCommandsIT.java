@@ -12,10 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.AppServer;
@@ -24,7 +23,6 @@ import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests that the commands in the manual print the output shown below them. The {@code bash} blocks
@@ -33,7 +31,6 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("proof")
 @Tag("not-per-server")
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DocumentedCommandsIT {
 
@@ -50,16 +47,11 @@ class DocumentedCommandsIT {
   private static final String BLOCK_SEPARATOR = "=== next block ===";
   private static final int TIMEOUT_MINUTES = 5;
 
-  private final AppServer server;
+  @AutoClose private final AppServer server;
 
   DocumentedCommandsIT(TestBed bed) {
     this.server =
         bed.start(ServerSetup.derby("documented", TestArchive.product()).withDemoProvider(9090));
-  }
-
-  @AfterAll
-  void close() {
-    server.close();
   }
 
   @ParameterizedTest

@@ -3,7 +3,6 @@ package org.justonce.it.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.it.rig.ProductSources;
+import org.justonce.it.rig.UncheckedIo;
 
 /**
  * Tests that the released names of settings, queues, topics and JNDI resources still occur in the
@@ -91,11 +91,7 @@ class NamesPromiseTest {
   }
 
   private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> Files.readString(file));
   }
 
   private static Set<String> names(String text) {

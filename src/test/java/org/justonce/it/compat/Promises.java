@@ -1,12 +1,11 @@
 package org.justonce.it.compat;
 
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.justonce.it.rig.UncheckedIo;
 
 /**
  * The files that record each release's public interface: API, names, metrics and library
@@ -33,11 +32,7 @@ final class Promises {
   }
 
   static List<String> releasedLines(String release, String name) {
-    try {
-      return Files.readAllLines(released(release, name).toPath());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> Files.readAllLines(released(release, name).toPath()));
   }
 
   /** Returns the lines of a release's file that the current build no longer has. */
@@ -49,18 +44,10 @@ final class Promises {
 
   /** Returns the path at which the current build's version of a file is written. */
   static Path outputFile(String name) {
-    try {
-      return Files.createDirectories(CURRENT_BUILD).resolve(name);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> Files.createDirectories(CURRENT_BUILD).resolve(name));
   }
 
   static void write(String name, Iterable<String> lines) {
-    try {
-      Files.write(outputFile(name), lines);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.write(outputFile(name), lines));
   }
 }

@@ -2,14 +2,12 @@ package org.justonce.it.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import jakarta.json.Json;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.JsonText;
 
 /** Tests that {@link PublishedApi} tells breaking API changes from compatible ones. */
 class PublishedApiTest {
@@ -40,9 +38,7 @@ class PublishedApiTest {
             "examples": {"order-not-found": {"value": {}}}}}}}}}}}""";
 
   private static PublishedApi api(String json) {
-    try (JsonReader reader = Json.createReader(new StringReader(json))) {
-      return PublishedApi.of(reader.readObject());
-    }
+    return PublishedApi.of(JsonText.object(json));
   }
 
   /** Returns the breaking changes caused by replacing a string in the sample document. */

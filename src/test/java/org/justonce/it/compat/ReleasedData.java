@@ -29,6 +29,7 @@ import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.UncheckedIo;
 
 /**
  * A snapshot of a stopped server of an earlier release, written by {@link ReleasedDataWriter}. It
@@ -74,11 +75,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
   private static Path folder(String release, String kind) {
     Path folder = ServerFolder.ofTests().resolve("data-of-" + release + "-" + kind);
     ServerFolder.delete(folder);
-    try {
-      return Files.createDirectories(folder);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> Files.createDirectories(folder));
   }
 
   /** Returns the setup of a server that uses this database and data folder. */

@@ -89,9 +89,7 @@ abstract class ReleasedDataContract {
   }
 
   private List<JsonObject> items(String list) {
-    Answer response = operator.get(Api.ADMIN + list).send();
-    assertThat(response.status()).as(response.text()).isEqualTo(200);
-    return response.json().getJsonArray("items").getValuesAs(JsonObject.class);
+    return operator.get(Api.ADMIN + list).send().assertStatus(200).items();
   }
 
   @Test
@@ -252,8 +250,7 @@ abstract class ReleasedDataContract {
   void anUnappliedPaymentCanBeAppliedToAnUnpaidOrder() {
     String payment = memory.getString("unapplied");
     assertThat(statusOf("waiting")).isEqualTo("INVENTORY_RESERVED");
-    Answer resolved = operator.resolve(payment, Api.applyTo(order("waiting"))).send();
-    assertThat(resolved.status()).as(resolved.text()).isEqualTo(200);
+    operator.resolve(payment, Api.applyTo(order("waiting"))).send().assertStatus(200);
     assertThat(statusOf("waiting")).isEqualTo("PAID");
   }
 

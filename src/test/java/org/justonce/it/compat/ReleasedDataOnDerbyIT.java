@@ -1,15 +1,12 @@
 package org.justonce.it.compat;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Runs the upgrade tests on schema 15 data in embedded Derby. */
 @Tag("not-per-server")
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class ReleasedDataOnDerbyIT extends ReleasedDataContract {
 

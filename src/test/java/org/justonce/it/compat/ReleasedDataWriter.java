@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
@@ -30,7 +29,6 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.StripeServer;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.WebhookSender;
 
 /**
@@ -44,7 +42,6 @@ import org.justonce.it.rig.WebhookSender;
  * ./mvnw verify -Dit.test=ReleasedDataWriter -Drelease=schema-55
  * </pre>
  */
-@ExtendWith(TestBedExtension.class)
 class ReleasedDataWriter {
 
   private static final String RELEASE = System.getProperty("release");
@@ -278,12 +275,7 @@ class ReleasedDataWriter {
   }
 
   private List<JsonObject> items(String list) {
-    return operator()
-        .get(Api.ADMIN + list)
-        .send()
-        .json()
-        .getJsonArray("items")
-        .getValuesAs(JsonObject.class);
+    return operator().get(Api.ADMIN + list).send().items();
   }
 
   private String payment(String reference) {

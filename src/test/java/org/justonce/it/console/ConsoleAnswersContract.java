@@ -12,7 +12,6 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ConsolePages;
@@ -20,13 +19,11 @@ import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests that the console explains problems with keys, payments and messages, and offers only
  * actions that can succeed.
  */
-@ExtendWith(TestBedExtension.class)
 abstract class ConsoleAnswersContract {
 
   private final String id = UUID.randomUUID().toString();

@@ -8,20 +8,17 @@ import java.time.ZoneOffset;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Browser test in which an operator finds a disabled webhook endpoint, enables it and resends
  * events.
  */
 @Tag("proof")
-@ExtendWith(TestBedExtension.class)
 class ConsoleEndpointsIT {
 
   private final Receiver receiver = new Receiver();

@@ -2,14 +2,11 @@ package org.justonce.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.it.rig.Answer;
@@ -22,12 +19,10 @@ import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests how console forms parse input, report errors and keep the entered values after a failure.
  */
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class ConsoleFormsIT {
 
@@ -42,16 +37,13 @@ class ConsoleFormsIT {
     this.operator = ConsolePages.of(site, Api.OPERATOR);
   }
 
-  private static String encode(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8);
-  }
-
   @Test
   void aSearchFindsTextInAnyLanguage() {
     String reference = "tx-é日本-" + id;
     String order = site.globex().newOrder();
     site.webhooks().deliver(id, Settlement.of(order).withReference(reference).asCallback()).send();
-    String found = operator.open("orders.xhtml?providerRef=" + encode(reference)).text();
+    String found =
+        operator.open("orders.xhtml?providerRef=" + ConsolePages.encode(reference)).text();
     assertThat(found).contains(order).contains("value=\"" + reference + "\"");
   }
 
@@ -62,7 +54,9 @@ class ConsoleFormsIT {
         .deliver(id, Settlement.of(order).withReference("caf\u00e9-" + id).asCallback())
         .send();
     assertThat(
-            operator.open("orders.xhtml?providerRef=" + encode("  cafe\u0301-" + id + " ")).text())
+            operator
+                .open("orders.xhtml?providerRef=" + ConsolePages.encode("  cafe\u0301-" + id + " "))
+                .text())
         .contains(order);
   }
 
@@ -182,7 +176,7 @@ class ConsoleFormsIT {
     String url = "/admin/order.xhtml?id=" + order;
     Answer sent = site.as(null).post(url, "payment_SUBMIT=1").send();
     String login = sent.header("Location").orElseThrow();
-    assertThat(login).endsWith("/admin/login.xhtml?refused=" + encode(url));
+    assertThat(login).endsWith("/admin/login.xhtml?refused=" + ConsolePages.encode(url));
     assertThat(site.as(null).get(login.substring(login.indexOf("/admin/"))).send().text())
         .contains("Your session ended. Nothing was changed.")
         .contains("name=\"page\" value=\"" + url + "\"");

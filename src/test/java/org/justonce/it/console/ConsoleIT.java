@@ -8,13 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
@@ -28,11 +27,9 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** The console as an operator meets it, in a real browser. */
 @Tag("proof")
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleIT {
 
@@ -44,7 +41,7 @@ class ConsoleIT {
 
   private final TestBed bed;
   private final Site site;
-  private final Browser browser;
+  @AutoClose private final Browser browser;
   private String key;
 
   ConsoleIT(TestBed bed) {
@@ -61,11 +58,6 @@ class ConsoleIT {
   @AfterEach
   void forgetTheSession() {
     browser.deleteCookies();
-  }
-
-  @AfterAll
-  void end() {
-    browser.close();
   }
 
   private void logIn(String apiKey) {

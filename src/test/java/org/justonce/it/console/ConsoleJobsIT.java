@@ -10,12 +10,11 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.PaymentQueue;
@@ -23,20 +22,18 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.openqa.selenium.Keys;
 
 /**
  * Browser tests of common operator tasks. They also count the clicks that a task takes from the
  * overview page; typing and pasting do not count.
  */
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("landing")
 class ConsoleJobsIT {
 
   private final Site site;
-  private final Browser browser;
+  @AutoClose private final Browser browser;
   private final Enquiries shop;
   private String id;
 
@@ -58,11 +55,6 @@ class ConsoleJobsIT {
   void reset() {
     id = UUID.randomUUID().toString();
     browser.setWidth(1280);
-  }
-
-  @AfterAll
-  void closeBrowser() {
-    browser.close();
   }
 
   private void startAtOverview() {

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.KeptPayments;
@@ -19,14 +18,12 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests in a browser that every console page and component is accessible and fits all screen
  * widths.
  */
 @Tag("proof")
-@ExtendWith(TestBedExtension.class)
 class ConsoleLooksIT {
 
   private static final Path PAGES = Path.of("src/main/webapp/admin");

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ConsolePages;
@@ -15,10 +14,8 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests finding, applying and refunding payments in the console. */
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class ConsolePaymentsIT {
 
@@ -34,15 +31,14 @@ class ConsolePaymentsIT {
 
   /** Places an order for two units at €1.00 each, and returns its id. */
   private String placeOrder(String extraFields) {
-    Answer placed =
-        site.acme()
-            .post(
-                Api.ORDERS,
-                "{\"currency\":\"EUR\",\"lines\":[{\"sku\":\"%s\",\"quantity\":2}]%s}"
-                    .formatted(sku, extraFields))
-            .send();
-    assertThat(placed.status()).as(placed.text()).isEqualTo(201);
-    return placed.orderId();
+    return site.acme()
+        .post(
+            Api.ORDERS,
+            "{\"currency\":\"EUR\",\"lines\":[{\"sku\":\"%s\",\"quantity\":2}]%s}"
+                .formatted(sku, extraFields))
+        .send()
+        .assertStatus(201)
+        .orderId();
   }
 
   private String paidOrder() {

@@ -2,38 +2,29 @@ package org.justonce.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests creating, stocking and withdrawing a product in the console. */
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class ConsoleProductsIT {
 
   private final String sku = "tea & co. " + UUID.randomUUID();
-  private final String productPage = "product.xhtml?sku=" + encode(sku);
+  private final String productPage = "product.xhtml?sku=" + ConsolePages.encode(sku);
   private final Site site;
   private final ConsolePages operator;
 
   ConsoleProductsIT(TestBed bed) {
     this.site = bed.onPostgres();
     this.operator = ConsolePages.of(site, Api.OPERATOR);
-  }
-
-  private static String encode(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
   private Answer submit(String page, String form, Map<String, String> fields) {
@@ -68,7 +59,7 @@ class ConsoleProductsIT {
     assertThat(site.acme().order(sku, 1).send().status()).isEqualTo(201);
 
     assertThat(submit(productPage, "withdrawal", Map.of()).status()).isEqualTo(302);
-    assertThat(operator.open("products.xhtml?search=" + encode(sku)).text())
+    assertThat(operator.open("products.xhtml?search=" + ConsolePages.encode(sku)).text())
         .contains("Withdrawn", "Green tea");
     assertThat(site.acme().order(sku, 1).send().summary()).isEqualTo("422 unknown-sku");
   }

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.OwnServers;
@@ -19,13 +18,11 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.StripeServer;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.stripe.StripeApi.Fault;
 
 /** Browser tests of provider polling, against a Stripe stub that sends no webhooks. */
 @Tag("proof")
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleProvidersIT {
   private final StripeServer stripe = new StripeServer();

@@ -24,7 +24,6 @@ import org.dhatim.fastexcel.reader.CellType;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
@@ -33,10 +32,8 @@ import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests the console's search, and the filtering, sorting and export of its lists. */
-@ExtendWith(TestBedExtension.class)
 abstract class ConsoleSearchContract {
 
   private final String id = UUID.randomUUID().toString();

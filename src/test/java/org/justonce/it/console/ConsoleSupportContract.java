@@ -15,20 +15,17 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests the console for a support agent of one tenant, who finds orders by e-mail address, amount
  * or reference.
  */
-@ExtendWith(TestBedExtension.class)
 abstract class ConsoleSupportContract {
 
   private final String tenant = UUID.randomUUID().toString();

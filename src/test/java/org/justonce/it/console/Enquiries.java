@@ -1,10 +1,7 @@
 package org.justonce.it.console;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
@@ -29,9 +26,7 @@ record Enquiries(Site site) {
         {"currency":"EUR","reference":"%s","lines":[{"sku":"%s","quantity":1}],
          "adjustments":[{"label":"Freight","amountMinor":%d}]}"""
             .formatted(reference, TestArchive.sku(46), totalMinor - 100);
-    Answer response = tenant.post(Api.ORDERS, body).send();
-    assertThat(response.status()).as(response.text()).isEqualTo(201);
-    return response.orderId();
+    return tenant.post(Api.ORDERS, body).send().assertStatus(201).orderId();
   }
 
   /** Reports a payment by webhook, and returns its id. */

@@ -2,16 +2,14 @@ package org.justonce.it.console;
 
 import static org.awaitility.Awaitility.await;
 
-import jakarta.json.Json;
-import jakarta.json.JsonReader;
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.justonce.it.rig.JsonText;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.ServerFolder;
@@ -63,9 +61,7 @@ final class IdentityProvider implements AutoCloseable {
                         .send(request, HttpResponse.BodyHandlers.ofString())
                         .body(),
                 text -> text.contains("access_token"));
-    try (JsonReader reader = Json.createReader(new StringReader(body))) {
-      return reader.readObject().getString("access_token");
-    }
+    return JsonText.object(body).getString("access_token");
   }
 
   @Override

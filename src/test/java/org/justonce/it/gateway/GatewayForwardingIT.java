@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
@@ -17,10 +16,8 @@ import org.justonce.it.rig.BackService;
 import org.justonce.it.rig.GatewayGrounds;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests the gateway's authentication, and the headers that it forwards in each direction. */
-@ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class GatewayForwardingIT {
 

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.client.JustonceClient;
 import org.justonce.client.Outcome;
 import org.justonce.it.rig.Answer;
@@ -51,7 +50,6 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.StompProducer;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.platform.Rivals;
 
 /**
@@ -62,7 +60,6 @@ import org.justonce.platform.Rivals;
 @Tag("not-per-server")
 @OwnServers
 @Order(RunOrder.LONG)
-@ExtendWith(TestBedExtension.class)
 class GatewayKillsIT {
 
   private static final int CLIENTS = 32;

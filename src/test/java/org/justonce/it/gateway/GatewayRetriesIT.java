@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.client.JustonceClient;
@@ -20,10 +19,8 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.GatewayGrounds;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests how the gateway recognizes a retry, and how it responds when the effect is unknown. */
-@ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class GatewayRetriesIT {
 

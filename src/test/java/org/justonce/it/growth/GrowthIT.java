@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.inquiry.Search;
 import org.justonce.it.growth.PagesRead.Cost;
 import org.justonce.it.rig.Api;
@@ -41,7 +40,6 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Checks that no request, page or job costs more in an old shop with many orders than in a young
@@ -50,7 +48,6 @@ import org.justonce.it.rig.TestBedExtension;
  */
 @Tag("proof")
 @Tag("not-per-server")
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GrowthIT {

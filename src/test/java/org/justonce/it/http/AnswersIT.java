@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.it.rig.Answer;
@@ -16,10 +15,8 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Gzip;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Every kind of answer is replayed as it was first given, byte for byte. */
-@ExtendWith(TestBedExtension.class)
 class AnswersIT {
 
   private static final String ANSWERS = "/api/v1/test/answers/";

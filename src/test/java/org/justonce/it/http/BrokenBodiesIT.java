@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
@@ -19,11 +18,9 @@ import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.Wire;
 
 /** A body that does not arrive whole never reaches the operation, and its key stays free. */
-@ExtendWith(TestBedExtension.class)
 class BrokenBodiesIT {
 
   private static final String ECHO = "/api/v1/test/echo/bytes";

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,10 +25,8 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** The fail-fast switch in the hands of an operator, with two nodes on one database. */
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class FailFastIT {
 
@@ -175,13 +172,7 @@ class FailFastIT {
   void whoHasSetItWhenAndWhyIsInTheAuditLogNewestFirst() {
     closeOnAllNodes("first " + id);
     set("automatic", "second " + id);
-    List<JsonObject> newest =
-        operator
-            .get(Api.ADMIN + "/audit?limit=2")
-            .send()
-            .json()
-            .getJsonArray("items")
-            .getValuesAs(JsonObject.class);
+    List<JsonObject> newest = operator.get(Api.ADMIN + "/audit?limit=2").send().items();
     assertThat(newest)
         .extracting(
             entry -> entry.getString("actor"),

@@ -3,7 +3,6 @@ package org.justonce.it.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.UUID;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,10 +10,8 @@ import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** An answer of the application's own mapper is one like any other; one that breaks off is none. */
-@ExtendWith(TestBedExtension.class)
 class FailedAnswersIT {
 
   private static final String SKU = TestArchive.sku(70);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,10 +15,8 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests that a failed request is reported as retryable only if it left nothing in the database. */
-@ExtendWith(TestBedExtension.class)
 class FailedRequestsIT {
 
   private static final String SKU = TestArchive.sku(71);
@@ -122,7 +119,7 @@ class FailedRequestsIT {
   }
 
   private long available() {
-    return site.rows().count("SELECT available FROM product WHERE sku = ?", SKU);
+    return site.rows().stock(SKU);
   }
 
   /**

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,10 +24,8 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Gzip;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Bodies made to break a parser: each door that takes JSON refuses them, and nothing is kept. */
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class HostileBodiesIT {
 

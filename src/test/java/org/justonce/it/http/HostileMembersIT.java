@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.it.rig.Answer;
@@ -17,13 +16,11 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Well-formed bodies with members that no order or payment can have: each is told by its path.
  * {@code InvalidFieldsTest} has the tables.
  */
-@ExtendWith(TestBedExtension.class)
 class HostileMembersIT {
 
   private static final String SKU = TestArchive.sku(0);

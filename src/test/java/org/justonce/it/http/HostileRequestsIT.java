@@ -7,7 +7,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,11 +17,9 @@ import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.Wire;
 
 /** Requests that no honest client sends get a problem like any other, and have no effect. */
-@ExtendWith(TestBedExtension.class)
 class HostileRequestsIT {
 
   private final String id = UUID.randomUUID().toString();

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import java.io.StringReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
@@ -24,6 +21,7 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.FullDisk;
 import org.justonce.it.rig.Gate;
+import org.justonce.it.rig.JsonText;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.PostgresDatabase;
@@ -33,12 +31,10 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.platform.Sha256;
 
 /** The API layer, the login and messages, with other settings than the default ones. */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class IdempotencySettingsIT {
 
@@ -164,9 +160,7 @@ class IdempotencySettingsIT {
     if (!line.startsWith("{")) {
       return Optional.empty();
     }
-    try (var reader = Json.createReader(new StringReader(line))) {
-      return Optional.of(reader.readObject());
-    }
+    return Optional.of(JsonText.object(line));
   }
 
   private void reuseIsUnprocessable(Site site) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
@@ -14,10 +13,8 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** The key as it comes over the wire, and what it covers. */
-@ExtendWith(TestBedExtension.class)
 class KeyHeaderIT {
 
   private final String id = UUID.randomUUID().toString();

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.idempotency.DownstreamKey;
 import org.justonce.idempotency.RecordId;
 import org.justonce.it.rig.Answer;
@@ -16,13 +15,11 @@ import org.justonce.it.rig.GatewayGrounds;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests retries that arrive after their idempotency key has expired, on a server that keeps a
  * tombstone for each expired key.
  */
-@ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class LateRetriesIT {
 

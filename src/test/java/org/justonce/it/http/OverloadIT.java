@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
@@ -31,14 +30,12 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests load shedding while the test blocks requests with database locks. It uses the shipped WAR,
  * because the test archive's filters prevent asynchronous requests on WildFly.
  */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class OverloadIT {
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,10 +20,8 @@ import org.justonce.it.rig.Gzip;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Every kind of body reaches the operation as it was sent, however it is sent. */
-@ExtendWith(TestBedExtension.class)
 class RequestBodiesIT {
 
   private static final String ECHO = "/api/v1/test/echo/";

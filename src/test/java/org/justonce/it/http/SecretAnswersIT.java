@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.it.rig.Answer;
@@ -21,11 +20,9 @@ import org.justonce.it.rig.Gate;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.Traces;
 
 /** An answer's secret is in the first answer and nowhere else, whichever way the others take. */
-@ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class SecretAnswersIT {
 

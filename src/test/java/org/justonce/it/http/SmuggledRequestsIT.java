@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Api;
@@ -14,7 +13,6 @@ import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.Wire;
 
 /**
@@ -22,7 +20,6 @@ import org.justonce.it.rig.Wire;
  * request, which could happen if a proxy accepts a Content-Length that the server does not
  * understand.
  */
-@ExtendWith(TestBedExtension.class)
 class SmuggledRequestsIT {
 
   private static final String SKU = TestArchive.sku(72);

@@ -11,13 +11,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.OpenApiDocument;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests that the OpenAPI document is short and gives code generators good names. */
-@ExtendWith(TestBedExtension.class)
 class ClientGenerationIT {
 
   private static final int MAX_LENGTH_PER_OPERATION = 3_000;

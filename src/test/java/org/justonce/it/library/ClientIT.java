@@ -26,7 +26,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.client.JustonceClient;
@@ -45,7 +44,6 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.TestedApplication;
 
 /**
@@ -53,7 +51,6 @@ import org.justonce.it.rig.TestedApplication;
  * responses. The shop runs on its own server, and uses that server's Jakarta REST client and
  * MicroProfile Rest Client.
  */
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnLibertyOnly("the example shop's configuration")
 @Tag("proof")

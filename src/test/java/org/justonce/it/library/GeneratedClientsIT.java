@@ -17,14 +17,12 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Generates Java and TypeScript clients with openapi-generator, and runs the manual's examples with
@@ -32,7 +30,6 @@ import org.justonce.it.rig.TestBedExtension;
  */
 @Tag("proof")
 @Tag("not-per-server")
-@ExtendWith(TestBedExtension.class)
 class GeneratedClientsIT {
 
   private static final Path EXAMPLES = Path.of("src/docs/examples").toAbsolutePath();

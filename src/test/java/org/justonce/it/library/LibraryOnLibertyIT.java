@@ -2,16 +2,13 @@ package org.justonce.it.library;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Runs the library tests on an Open Liberty with few features enabled. */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("it starts its own kind of server")
 @Tag("landing")
 class LibraryOnLibertyIT extends LibraryContract {

@@ -2,15 +2,12 @@ package org.justonce.it.library;
 
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Runs the library tests on a default WildFly, which has Hibernate and no MicroProfile Metrics. */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 @Tag("not-per-server")
 class LibraryOnWildFlyIT extends LibraryContract {

@@ -1,13 +1,12 @@
 package org.justonce.it.library;
 
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.it.rig.BuildOutput;
+import org.justonce.it.rig.UncheckedIo;
 
 /** The pom that is installed with a library. */
 record LibraryPom(String text) {
@@ -17,11 +16,8 @@ record LibraryPom(String text) {
           "(?s)<dependency>.*?<artifactId>(.*?)</artifactId>\\s*<version>(.*?)</version>");
 
   static LibraryPom of(String artifact) {
-    try {
-      return new LibraryPom(Files.readString(BuildOutput.ofLibraries(artifact + ".pom")));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(
+        () -> new LibraryPom(Files.readString(BuildOutput.ofLibraries(artifact + ".pom"))));
   }
 
   /**

@@ -14,10 +14,9 @@ import org.example.tickets.failing.FailingTicketResource;
 import org.example.tickets.failing.FailingTicketResource.Failure;
 import org.example.tickets.failing.FailingTicketResource.Till;
 import org.example.tickets.failing.Tills;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,7 +29,6 @@ import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.TicketsArchive;
 
 /**
@@ -38,14 +36,13 @@ import org.justonce.it.rig.TicketsArchive;
  * has written a ticket sale.
  */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnLibertyOnly("the example application's configuration")
 @Tag("proof")
 class SdkFailuresIT {
 
   private final PostgresDatabase database;
-  private final AppServer server;
+  @AutoClose private final AppServer server;
 
   SdkFailuresIT(TestBed bed) {
     this.database = bed.postgres().create("failing");
@@ -65,11 +62,6 @@ class SdkFailuresIT {
                 .withBroker("remote")
                 .without("justonce.dev-data")
                 .without("justonce.broker.acceptor"));
-  }
-
-  @AfterAll
-  void stopServer() {
-    server.close();
   }
 
   private Answer sell(Till till, Failure failure, String holder, boolean keyed) {

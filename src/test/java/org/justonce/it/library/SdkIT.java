@@ -15,7 +15,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BrokerProcess;
@@ -27,13 +26,11 @@ import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.TestedApplication;
 import org.justonce.it.rig.TicketsArchive;
 
 /** Another application, protected by the layers: it has the SDK's jar and nothing else of ours. */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnLibertyOnly("the example application's configuration")
 @Tag("proof")

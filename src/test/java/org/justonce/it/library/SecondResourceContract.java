@@ -11,7 +11,6 @@ import org.example.notes.mail.PostResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Api;
@@ -23,7 +22,6 @@ import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests an application whose effects use two transactional resources, the database and JMS. The
@@ -32,7 +30,6 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("proof")
 @Tag("not-per-server")
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class SecondResourceContract implements FormCases {
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,7 +31,6 @@ import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.TestedApplication;
 
 /**
@@ -40,7 +38,6 @@ import org.justonce.it.rig.TestedApplication;
  * The tests of the default deployment run first, because other layouts replace that deployment.
  */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @Tag("not-per-server")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -143,9 +140,7 @@ abstract class StockContract {
       String resource, String operation, String script, int status, String expectedRow) {
     Stock.Shelf shelf = usual.shelf();
 
-    Answer response = shelf.post(resource, operation, script).key(shelf.name()).send();
-
-    assertThat(response.status()).as(response.text()).isEqualTo(status);
+    shelf.post(resource, operation, script).key(shelf.name()).send().assertStatus(status);
     assertThat(shelf.items()).anyMatch(item -> item.matches(expectedRow));
   }
 
@@ -163,9 +158,7 @@ abstract class StockContract {
     usual.rows().run("INSERT INTO sign VALUES (?, 'title', 'story', 'red')", shelf.name());
     usual.rows().run("INSERT INTO sign_text VALUES (?, 'en', 'tea')", shelf.name());
 
-    Answer response = shelf.post("signs", "", steps).key(shelf.name()).send();
-
-    assertThat(response.status()).as(response.text()).isEqualTo(204);
+    shelf.post("signs", "", steps).key(shelf.name()).send().assertStatus(204);
     assertThat(
             usual
                 .rows()
@@ -299,8 +292,7 @@ abstract class StockContract {
     Stock.Shelf shelf = usual.shelf();
 
     for (String operation : List.of("/direct-insert", "/direct-update")) {
-      Answer response = shelf.post("items", operation, "").key(shelf.name() + operation).send();
-      assertThat(response.status()).as(response.text()).isEqualTo(204);
+      shelf.post("items", operation, "").key(shelf.name() + operation).send().assertStatus(204);
     }
 
     assertThat(shelf.items())

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
@@ -36,7 +35,6 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.messaging.PausedRedrive;
 
 /**
@@ -44,7 +42,6 @@ import org.justonce.messaging.PausedRedrive;
  * manual.
  */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 @Tag("not-per-server")
@@ -305,12 +302,11 @@ class ActiveMqClassicIT implements RequestReplyContract {
   }
 
   private List<JsonObject> deadLetters(String messageId, String queue) {
-    Answer reply =
-        site.as(Api.OPERATOR)
-            .get(Api.DEAD_LETTERS + "?messageId=" + messageId + "&queue=" + queue)
-            .send();
-    assertThat(reply.status()).as(reply.text()).isEqualTo(200);
-    return reply.json().getJsonArray("items").getValuesAs(JsonObject.class);
+    return site.as(Api.OPERATOR)
+        .get(Api.DEAD_LETTERS + "?messageId=" + messageId + "&queue=" + queue)
+        .send()
+        .assertStatus(200)
+        .items();
   }
 
   private Answer redrive(String messageId) {

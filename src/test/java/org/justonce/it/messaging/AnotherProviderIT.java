@@ -16,10 +16,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.ServerSetup;
@@ -27,7 +25,6 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests Justonce on Open Liberty's built-in JMS provider, configured by the file from the manual.
@@ -35,7 +32,6 @@ import org.justonce.it.rig.TestBedExtension;
  * connect.
  */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 @Tag("not-per-server")
@@ -75,22 +71,20 @@ class AnotherProviderIT {
   }
 
   private JsonObject request(String queue, String replyOptions, String messageId, String text) {
-    Answer response =
-        operator()
-            .post(
-                "/api/v1/test/requests/justonce." + queue + "?" + replyOptions,
-                message(messageId, text))
-            .send();
-    assertThat(response.status()).as(response.text()).isEqualTo(200);
-    return response.json();
+    return operator()
+        .post(
+            "/api/v1/test/requests/justonce." + queue + "?" + replyOptions,
+            message(messageId, text))
+        .send()
+        .assertStatus(200)
+        .json();
   }
 
   private void send(String messageId, String text) {
-    Answer response =
-        operator()
-            .post("/api/v1/test/queues/justonce.payment-results", message(messageId, text))
-            .send();
-    assertThat(response.status()).as(response.text()).isEqualTo(204);
+    operator()
+        .post("/api/v1/test/queues/justonce.payment-results", message(messageId, text))
+        .send()
+        .assertStatus(204);
   }
 
   private Api operator() {
@@ -98,9 +92,12 @@ class AnotherProviderIT {
   }
 
   private List<JsonObject> browse(String queue) {
-    Answer response = operator().get("/api/v1/test/queues/" + queue).send();
-    assertThat(response.status()).as(response.text()).isEqualTo(200);
-    return response.jsonArray().getValuesAs(JsonObject.class);
+    return operator()
+        .get("/api/v1/test/queues/" + queue)
+        .send()
+        .assertStatus(200)
+        .jsonArray()
+        .getValuesAs(JsonObject.class);
   }
 
   @Test

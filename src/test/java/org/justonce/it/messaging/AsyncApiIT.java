@@ -28,7 +28,6 @@ import java.util.regex.Pattern;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Billed;
@@ -40,11 +39,9 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.order.value.EventAudience;
 
 /** Tests that the AsyncAPI document is valid, and that real messages match its schemas. */
-@ExtendWith(TestBedExtension.class)
 class AsyncApiIT {
   private static final String LOCATION = "file:///asyncapi.yaml";
 

@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BrokerPair;
 import org.justonce.it.rig.EventSubscription;
@@ -29,7 +28,6 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.StalledBroker;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * A chaos test in which two nodes process payments while their primary broker is killed repeatedly.
@@ -38,7 +36,6 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
-@ExtendWith(TestBedExtension.class)
 class BrokerChaosIT {
   private static final int KILLS = Integer.getInteger("pair.kills", 20);
 

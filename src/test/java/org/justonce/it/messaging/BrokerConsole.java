@@ -8,8 +8,6 @@ import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +20,7 @@ import org.apache.activemq.artemis.api.core.management.ResourceNames;
 import org.apache.activemq.artemis.api.jms.management.JMSManagementHelper;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.justonce.it.rig.BrokerUsers;
+import org.justonce.it.rig.JsonText;
 import org.justonce.it.rig.ServerSetup;
 
 /** A stand-alone broker as its administrator sees it. */
@@ -104,7 +103,7 @@ final class BrokerConsole {
             request ->
                 JMSManagementHelper.putOperationInvocation(
                     request, ResourceNames.BROKER, operation, filter, 1, 1000));
-    return json(answer).getJsonArray("data").getValuesAs(JsonObject.class);
+    return JsonText.object(answer).getJsonArray("data").getValuesAs(JsonObject.class);
   }
 
   private static String text(JsonObject consumer, String field) {
@@ -152,7 +151,7 @@ final class BrokerConsole {
   }
 
   JsonObject settings(String address) {
-    return json(call(ResourceNames.BROKER, "getAddressSettingsAsJSON", address));
+    return JsonText.object(call(ResourceNames.BROKER, "getAddressSettingsAsJSON", address));
   }
 
   /** Calls a management operation. */
@@ -202,12 +201,6 @@ final class BrokerConsole {
       throw e;
     } catch (Exception e) {
       throw new IllegalStateException(e);
-    }
-  }
-
-  private static JsonObject json(String text) {
-    try (JsonReader reader = Json.createReader(new StringReader(text))) {
-      return reader.readObject();
     }
   }
 }

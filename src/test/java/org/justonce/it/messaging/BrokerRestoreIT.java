@@ -16,14 +16,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.it.rig.BrokerPair;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.BrokerWatch;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.Ports;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.ZooKeeper;
 
 /**
@@ -32,7 +30,6 @@ import org.justonce.it.rig.ZooKeeper;
  */
 @Tag("proof")
 @Tag("not-per-server")
-@ExtendWith(TestBedExtension.class)
 class BrokerRestoreIT {
 
   private final int primaryPort = Ports.free();

@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.justonce.it.rig.AppServer;
@@ -31,7 +30,6 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests a split brain: the primary of a replicated broker pair without a quorum freezes, and
@@ -40,7 +38,6 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
-@ExtendWith(TestBedExtension.class)
 class BrokerSplitIT {
   private static final Duration MAX_RECOVERY_TIME = Duration.ofSeconds(30);
 

@@ -10,7 +10,6 @@ import java.time.Duration;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.BrokerUsers;
 import org.justonce.it.rig.MessagePartner;
@@ -19,7 +18,6 @@ import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.StalledBroker;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Runs the client and broker fault tests on a separate Artemis process of the embedded broker's
@@ -28,7 +26,6 @@ import org.justonce.it.rig.TestBedExtension;
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
-@ExtendWith(TestBedExtension.class)
 class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesContract {
   ClientsOfArtemisIT(TestBed bed) {
     super(bed, "clients", BrokerProcess.start());

@@ -24,10 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.assertj.core.groups.Tuple;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
@@ -40,12 +39,10 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.messaging.PausedRedrive;
 import org.justonce.platform.Sha256;
 
 /** What operators see of messages that the broker has given up, and how they send them again. */
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class DeadLettersIT {
 
@@ -57,8 +54,8 @@ class DeadLettersIT {
   private final TestBed bed;
   private final Site site;
   private final Api operator;
-  private final PaymentQueue queue;
-  private final PaymentQueue dead;
+  @AutoClose private final PaymentQueue queue;
+  @AutoClose private final PaymentQueue dead;
 
   DeadLettersIT(TestBed bed) {
     this.bed = bed;
@@ -68,19 +65,13 @@ class DeadLettersIT {
     this.dead = PaymentQueue.at(site.server().setup().brokerUrl(), PaymentQueue.DEAD);
   }
 
-  @AfterEach
-  void disconnect() {
-    queue.close();
-    dead.close();
-  }
-
   private List<JsonObject> walk(int limit) {
     List<JsonObject> seen = new ArrayList<>();
     String path = Api.DEAD_LETTERS + "?limit=" + limit;
     while (path != null) {
       Answer page = operator.get(path).send();
       assertThat(page.status()).as(page.text()).isEqualTo(200);
-      List<JsonObject> items = page.json().getJsonArray("items").getValuesAs(JsonObject.class);
+      List<JsonObject> items = page.items();
       assertThat(items).hasSizeLessThanOrEqualTo(limit);
       seen.addAll(items);
       path = page.header("Link").map(DeadLettersIT::next).orElse(null);
@@ -237,10 +228,10 @@ class DeadLettersIT {
   }
 
   private Answer withId(String messageId, int limit) {
-    Answer page =
-        operator.get(Api.DEAD_LETTERS + "?messageId=" + messageId + "&limit=" + limit).send();
-    assertThat(page.status()).as(page.text()).isEqualTo(200);
-    return page;
+    return operator
+        .get(Api.DEAD_LETTERS + "?messageId=" + messageId + "&limit=" + limit)
+        .send()
+        .assertStatus(200);
   }
 
   @Test
@@ -256,7 +247,7 @@ class DeadLettersIT {
     awaitTaken(id);
     String front = operator.get(Api.DEAD_LETTERS + "?limit=3").send().text();
     assertThat(after(gone, 3).text()).isEqualTo(front);
-    assertThat(after(last, 200).json().getJsonArray("items").getValuesAs(JsonObject.class))
+    assertThat(after(last, 200).items())
         .extracting(letter -> letter.getString("messageId"))
         .contains(id + "-2")
         .doesNotContain(id + "-1");
@@ -609,9 +600,7 @@ class DeadLettersIT {
   }
 
   private List<JsonObject> found(String list, String query) {
-    Answer answer = operator.get(Api.ADMIN + "/" + list + "?" + query).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json().getJsonArray("items").getValuesAs(JsonObject.class);
+    return operator.get(Api.ADMIN + "/" + list + "?" + query).send().assertStatus(200).items();
   }
 
   @Test
@@ -666,7 +655,7 @@ class DeadLettersIT {
     Answer second = operator.get(Pages.next(first.header("Link").orElseThrow())).send();
     List<JsonObject> seen = new ArrayList<>();
     for (Answer page : List.of(first, second)) {
-      seen.addAll(page.json().getJsonArray("items").getValuesAs(JsonObject.class));
+      seen.addAll(page.items());
     }
     assertThat(seen).hasSizeGreaterThanOrEqualTo(3).doesNotHaveDuplicates();
     for (String wrong : List.of("limit=0", "after=x", "consumer=x%09y", "messageId=x%09y")) {

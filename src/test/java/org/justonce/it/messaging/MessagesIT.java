@@ -28,9 +28,8 @@ import org.apache.activemq.artemis.api.core.ActiveMQException;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.api.core.client.ClientMessage;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,30 +43,23 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.platform.Sha256;
 import org.postgresql.PGConnection;
 
 /** What becomes of messages that are not simply settled once. */
-@ExtendWith(TestBedExtension.class)
 class MessagesIT {
 
   private final String id = UUID.randomUUID().toString();
   private final TestBed bed;
   private final Site site;
   private final Rows rows;
-  private final PaymentQueue queue;
+  @AutoClose private final PaymentQueue queue;
 
   MessagesIT(TestBed bed) {
     this.bed = bed;
     this.site = bed.secondNode();
     this.rows = site.rows();
     this.queue = site.queue();
-  }
-
-  @AfterEach
-  void disconnect() {
-    queue.close();
   }
 
   private void awaitDead(String messageId) {

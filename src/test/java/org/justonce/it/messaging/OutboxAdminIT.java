@@ -6,13 +6,11 @@ import static org.awaitility.Awaitility.await;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,14 +21,12 @@ import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.Pages;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.platform.Sha256;
 
 /**
  * An operator finds an event that is not sent, keeps it back and lets it go. The relays of two
  * nodes run meanwhile: what waits here waits behind a parked event, which no relay takes.
  */
-@ExtendWith(TestBedExtension.class)
 class OutboxAdminIT {
 
   private static final String EVENTS = Api.ADMIN + "/outbox-events";
@@ -90,15 +86,11 @@ class OutboxAdminIT {
   }
 
   private static String outcome(Call call) {
-    Answer answer = call.send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json().getString("outcome");
+    return call.send().assertStatus(200).json().getString("outcome");
   }
 
   private JsonObject read(String id) {
-    Answer answer = operator.get(EVENTS + "/" + id).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json();
+    return operator.get(EVENTS + "/" + id).send().assertStatus(200).json();
   }
 
   private String state(String id) {
@@ -106,9 +98,7 @@ class OutboxAdminIT {
   }
 
   private List<JsonObject> search(String query) {
-    Answer answer = operator.get(EVENTS + "?" + query).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json().getJsonArray("items").getValuesAs(JsonObject.class);
+    return operator.get(EVENTS + "?" + query).send().assertStatus(200).items();
   }
 
   private List<String> found(String query) {
@@ -118,13 +108,7 @@ class OutboxAdminIT {
   }
 
   private List<String> audit(String id) {
-    return operator
-        .get(Api.ADMIN + "/audit?target=" + id)
-        .send()
-        .json()
-        .getJsonArray("items")
-        .getValuesAs(JsonObject.class)
-        .stream()
+    return operator.get(Api.ADMIN + "/audit?target=" + id).send().items().stream()
         .map(
             entry ->
                 "%s %s %s"
@@ -249,17 +233,8 @@ class OutboxAdminIT {
               ids.get(i),
               stream);
     }
-    List<String> seen = new ArrayList<>();
-    String next = EVENTS + "?state=PARKED&type=test&limit=2&order=" + order + "&stream=" + stream;
-    while (next != null) {
-      Answer page = operator.get(next).send();
-      assertThat(page.status()).as(next + " " + page.text()).isEqualTo(200);
-      page.json().getJsonArray("items").getValuesAs(JsonObject.class).stream()
-          .map(event -> event.getString("id"))
-          .forEach(seen::add);
-      next = page.header("Link").map(Pages::next).orElse(null);
-    }
-    assertThat(seen)
+    String path = EVENTS + "?state=PARKED&type=test&limit=2&order=" + order + "&stream=" + stream;
+    assertThat(Pages.collect(operator, path, "id"))
         .isEqualTo(ids.stream().sorted((one, other) -> -direction * one.compareTo(other)).toList());
   }
 

@@ -16,7 +16,6 @@ import java.util.Base64;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +25,6 @@ import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests that the manual's example webhook receivers accept the server's events and reject forged or
@@ -34,7 +32,6 @@ import org.justonce.it.rig.TestBedExtension;
  */
 @Tag("proof")
 @Tag("not-per-server")
-@ExtendWith(TestBedExtension.class)
 class ReceiverExamplesIT {
 
   private final int port = Ports.free();

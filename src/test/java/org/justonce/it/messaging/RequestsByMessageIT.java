@@ -14,9 +14,8 @@ import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.PaymentQueue;
@@ -24,10 +23,8 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests orders and stock movements that partners send by JMS. */
-@ExtendWith(TestBedExtension.class)
 class RequestsByMessageIT implements UnreadRepliesContract {
 
   private static final String ORDERS = "justonce.orders";
@@ -37,17 +34,12 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   private final String sku = TestArchive.sku(43);
   private final DataSource database;
   private final Site site;
-  private final MessagePartner partner;
+  @AutoClose private final MessagePartner partner;
 
   RequestsByMessageIT(TestBed bed) {
     this.database = bed.sharedDatabase().dataSource();
     this.site = bed.onPostgres();
     this.partner = MessagePartner.of(site);
-  }
-
-  @AfterEach
-  void disconnect() {
-    partner.close();
   }
 
   @Override

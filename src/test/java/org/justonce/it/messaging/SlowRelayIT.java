@@ -11,7 +11,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.CallerCrowd;
@@ -21,7 +20,6 @@ import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Pace;
 
@@ -30,7 +28,6 @@ import org.justonce.platform.Pace;
  * only when the node wakes it.
  */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 class SlowRelayIT {

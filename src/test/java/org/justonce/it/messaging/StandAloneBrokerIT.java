@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
@@ -56,7 +55,6 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.StompProducer;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Two nodes on one database at a stand-alone broker, made from Artemis' own distribution and the
@@ -64,7 +62,6 @@ import org.justonce.it.rig.TestBedExtension;
  */
 @OwnServers
 @Order(RunOrder.LONG)
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 @Tag("not-per-server")

@@ -7,20 +7,17 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.EventSubscription;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests resending events to the JMS topic. It uses the Derby server, whose events all go to one
  * broker.
  */
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class TopicResendIT {
 

@@ -3,7 +3,6 @@ package org.justonce.it.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.json.JsonObject;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.UUID;
@@ -11,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,10 +23,8 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** The admin API as operators and others meet it: pages, rights, keys, wrong input, two nodes. */
-@ExtendWith(TestBedExtension.class)
 class AdminApiIT {
 
   private static final int ROUNDS = 5;
@@ -76,17 +72,7 @@ class AdminApiIT {
   }
 
   private List<String> walk(String start) {
-    List<String> seen = new ArrayList<>();
-    String path = start;
-    while (path != null) {
-      Answer page = operator.get(path).send();
-      assertThat(page.status()).isEqualTo(200);
-      page.json().getJsonArray("items").getValuesAs(JsonObject.class).stream()
-          .map(payment -> payment.getString("id"))
-          .forEach(seen::add);
-      path = page.header("Link").map(Pages::next).orElse(null);
-    }
-    return seen;
+    return Pages.collect(operator, start, "id");
   }
 
   @ParameterizedTest
@@ -102,25 +88,13 @@ class AdminApiIT {
   void thePagesOfAHistoryLeadThroughIt() {
     String order = site.acme().newOrder();
     operator.resolve(kept.lost(), Api.applyTo(order)).send();
-    List<String> types = new ArrayList<>();
     String path = Api.ADMIN + "/orders/" + order + "/history?limit=1";
-    while (path != null) {
-      Answer page = operator.get(path).send();
-      page.json().getJsonArray("items").getValuesAs(JsonObject.class).stream()
-          .map(entry -> entry.getString("type"))
-          .forEach(types::add);
-      path = page.header("Link").map(Pages::next).orElse(null);
-    }
-    assertThat(types).containsExactly("placed", "paid", "payment-resolution");
+    assertThat(Pages.collect(operator, path, "type"))
+        .containsExactly("placed", "paid", "payment-resolution");
   }
 
   private List<JsonObject> history(String order) {
-    return operator
-        .get(Api.ADMIN_ORDERS + "/" + order + "/history")
-        .send()
-        .json()
-        .getJsonArray("items")
-        .getValuesAs(JsonObject.class);
+    return operator.get(Api.ADMIN_ORDERS + "/" + order + "/history").send().items();
   }
 
   private List<String> summaries(String order) {
@@ -136,12 +110,7 @@ class AdminApiIT {
   }
 
   private List<JsonObject> deeds(String target) {
-    return operator
-        .get(Api.ADMIN + "/audit?target=" + target)
-        .send()
-        .json()
-        .getJsonArray("items")
-        .getValuesAs(JsonObject.class);
+    return operator.get(Api.ADMIN + "/audit?target=" + target).send().items();
   }
 
   @Test
@@ -319,13 +288,7 @@ class AdminApiIT {
     String payment = kept.lost();
     operator.resolve(payment, Api.refund()).send();
     operator.resolve(payment, Api.refund()).send();
-    assertThat(
-            operator
-                .get(Api.ADMIN + "/audit?target=" + payment)
-                .send()
-                .json()
-                .getJsonArray("items")
-                .getValuesAs(JsonObject.class))
+    assertThat(operator.get(Api.ADMIN + "/audit?target=" + payment).send().items())
         .singleElement()
         .satisfies(
             entry -> {

@@ -12,7 +12,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,14 +24,12 @@ import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.platform.Sha256;
 
 /**
  * An operator finds out why a retry is refused, and frees its key. The leased calls are real ones,
  * which wait for a payment provider.
  */
-@ExtendWith(TestBedExtension.class)
 class AdminRecordsIT {
 
   private static final String RECORDS = Api.ADMIN + "/idempotency-records";
@@ -73,9 +70,7 @@ class AdminRecordsIT {
   }
 
   private List<JsonObject> search(String query) {
-    Answer answer = operator.get(RECORDS + "?" + query).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json().getJsonArray("items").getValuesAs(JsonObject.class);
+    return operator.get(RECORDS + "?" + query).send().assertStatus(200).items();
   }
 
   private JsonObject record() {
@@ -103,12 +98,7 @@ class AdminRecordsIT {
   }
 
   private List<JsonObject> audit() {
-    return operator
-        .get(Api.ADMIN + "/audit?target=acme%20" + key)
-        .send()
-        .json()
-        .getJsonArray("items")
-        .getValuesAs(JsonObject.class);
+    return operator.get(Api.ADMIN + "/audit?target=acme%20" + key).send().items();
   }
 
   @Test
@@ -225,9 +215,7 @@ class AdminRecordsIT {
     while (next != null && !seen.contains(key + "0")) {
       Answer page = operator.get(next).send();
       assertThat(page.status()).as(next + " " + page.text()).isEqualTo(200);
-      page.json().getJsonArray("items").getValuesAs(JsonObject.class).stream()
-          .map(record -> record.getString("key"))
-          .forEach(seen::add);
+      page.items().stream().map(record -> record.getString("key")).forEach(seen::add);
       next = page.header("Link").map(Pages::next).orElse(null);
     }
     assertThat(seen).doesNotHaveDuplicates().containsSubsequence(keys);

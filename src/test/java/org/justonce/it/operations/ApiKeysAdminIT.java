@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -17,11 +16,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,19 +25,17 @@ import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.Call;
+import org.justonce.it.rig.Pages;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.Traces;
 
 /** How operators make, find, replace and revoke the keys of clients. */
-@ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class ApiKeysAdminIT {
 
   private static final String KEYS = Api.ADMIN + "/api-keys";
-  private static final Pattern NEXT = Pattern.compile("<([^>]+)>; *rel=\"next\"");
   private static final int ROUNDS = 5;
 
   private final String id = UUID.randomUUID().toString();
@@ -72,9 +66,7 @@ class ApiKeysAdminIT {
   }
 
   private JsonObject create(String body) {
-    Answer answer = operator.post(KEYS, body).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(201);
-    return answer.json();
+    return operator.post(KEYS, body).send().assertStatus(201).json();
   }
 
   private static Call rotate(Api api, String keyId, String members) {
@@ -98,13 +90,7 @@ class ApiKeysAdminIT {
   }
 
   private List<String> audited(String target) {
-    return operator
-        .get(Api.ADMIN + "/audit?target=" + target)
-        .send()
-        .json()
-        .getJsonArray("items")
-        .getValuesAs(JsonObject.class)
-        .stream()
+    return operator.get(Api.ADMIN + "/audit?target=" + target).send().items().stream()
         .map(
             deed ->
                 String.join(
@@ -157,9 +143,7 @@ class ApiKeysAdminIT {
     return operator
         .get(KEYS + "?client=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
         .send()
-        .json()
-        .getJsonArray("items")
-        .getValuesAs(JsonObject.class);
+        .items();
   }
 
   @Test
@@ -211,24 +195,10 @@ class ApiKeysAdminIT {
     while (path != null) {
       Answer page = operator.get(path).send();
       assertThat(page.status()).as(page.text()).isEqualTo(200);
-      page.json().getJsonArray("items").getValuesAs(JsonObject.class).stream()
-          .map(key -> key.getString("id"))
-          .forEach(seen::add);
-      path = start.contains("client=") ? next(page) : null;
+      page.items().stream().map(key -> key.getString("id")).forEach(seen::add);
+      path = start.contains("client=") ? page.header("Link").map(Pages::next).orElse(null) : null;
     }
     return seen;
-  }
-
-  private static String next(Answer page) {
-    return page.header("Link")
-        .map(
-            link -> {
-              Matcher next = NEXT.matcher(link);
-              assertThat(next.find()).as(link).isTrue();
-              URI uri = URI.create(next.group(1));
-              return uri.getRawPath() + "?" + uri.getRawQuery();
-            })
-        .orElse(null);
   }
 
   @ParameterizedTest

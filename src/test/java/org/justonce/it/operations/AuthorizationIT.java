@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
@@ -28,14 +27,12 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.security.Roles;
 
 /**
  * Each operation of the published document, asked by everybody who may not. One that is new is
  * asked too, and fails here until it says who may.
  */
-@ExtendWith(TestBedExtension.class)
 class AuthorizationIT {
 
   private static final String ORDERS = "orders";

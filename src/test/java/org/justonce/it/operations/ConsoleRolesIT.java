@@ -12,21 +12,18 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.security.Roles;
 
 /**
  * Tests that each console page and form is open only to the roles that {@link RoleTable} lists for
  * it.
  */
-@ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class ConsoleRolesIT {
   private static final Path WEB = Path.of("src/main/webapp");

@@ -8,14 +8,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** What a platform is told that starts, watches and replaces nodes; nobody has to log in. */
-@ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class HealthIT {
 
@@ -85,9 +81,7 @@ class HealthIT {
   }
 
   private static JsonObject health(Site site, String of, int status) {
-    Answer answer = site.as(null).get("/health/" + of).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(status);
-    return answer.json();
+    return site.as(null).get("/health/" + of).send().assertStatus(status).json();
   }
 
   private static JsonObject check(JsonObject health, String name) {

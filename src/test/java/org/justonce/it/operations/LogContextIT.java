@@ -16,7 +16,6 @@ import org.apache.activemq.artemis.api.core.ActiveMQException;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,12 +29,10 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.Wire;
 import org.justonce.platform.Sha256;
 
 /** What the log and the answers say of a request and a message, and that nobody else says it. */
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class LogContextIT {
 

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
@@ -29,11 +28,9 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.Wire;
 
 /** Who may do what, and that nobody sees what belongs to others. */
-@ExtendWith(TestBedExtension.class)
 class SecurityIT {
 
   private final String id = UUID.randomUUID().toString();
@@ -271,13 +268,12 @@ class SecurityIT {
     assertThat(keysMade()).isZero();
     assertThat(site.rows().count("SELECT COUNT(*) FROM audit_entry WHERE reason = 'a test'"))
         .isEqualTo(deeds);
-    Answer sent =
-        operator
-            .sending("api-keys.xhtml", "create", own, fields)
-            .header("Origin", site.server().uri("").toString().replaceAll("/$", ""))
-            .header("Sec-Fetch-Site", "same-origin")
-            .send();
-    assertThat(sent.status()).as(sent.text()).isEqualTo(302);
+    operator
+        .sending("api-keys.xhtml", "create", own, fields)
+        .header("Origin", site.server().uri("").toString().replaceAll("/$", ""))
+        .header("Sec-Fetch-Site", "same-origin")
+        .send()
+        .assertStatus(302);
     assertThat(keysMade()).isOne();
   }
 

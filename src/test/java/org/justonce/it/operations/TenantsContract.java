@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
@@ -20,13 +19,11 @@ import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests operators who are restricted to one tenant: data isolation, metadata erasure and audit
  * entries.
  */
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TenantsContract {
   private final Site site;

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
@@ -22,12 +21,10 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * A trace goes on through each hop, under another parent-id. On a node whose events no other sends.
  */
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class TracesIT {
 
@@ -128,15 +125,14 @@ class TracesIT {
   void theProviderIsAskedInTheTraceOfTheRequest() {
     String order = site.acme().newOrder();
     String trace = newTrace();
-    Answer opened =
-        site.acme()
-            .requestPayment(order, "test-pay")
-            .key(id)
-            .header("traceparent", parent(trace))
-            .header("tracestate", "rojo=00f067aa0ba902b7")
-            .header("tracestate", "congo=t61rcWkgMzE")
-            .send();
-    assertThat(opened.status()).as(opened.text()).isEqualTo(202);
+    site.acme()
+        .requestPayment(order, "test-pay")
+        .key(id)
+        .header("traceparent", parent(trace))
+        .header("tracestate", "rojo=00f067aa0ba902b7")
+        .header("tracestate", "congo=t61rcWkgMzE")
+        .send()
+        .assertStatus(202);
     Headers sent = provider.lastRequest(order).headers();
     assertThat(sent.get("traceparent")).hasSize(1);
     assertGoesOn(sent.getFirst("traceparent"), trace);

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Gate;
@@ -23,10 +22,8 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Orders that race for one key or for the last pieces, on two nodes with one database. */
-@ExtendWith(TestBedExtension.class)
 class ConcurrentOrdersIT {
 
   private static final String IN_PROGRESS = "409 idempotency-request-in-progress";
@@ -195,12 +192,12 @@ class ConcurrentOrdersIT {
 
       assertThat(refused.join().summary()).isEqualTo("409 insufficient-inventory");
       assertThat(cancellation.join().status()).isEqualTo(200);
-      await().until(() -> stock(sku) == 1);
+      await().until(() -> rows.stock(sku) == 1);
       Answer replay = node(1).order(sku, 1).key(id).send();
       assertThat(replay.isReplay()).isTrue();
       assertThat(replay.body()).isEqualTo(refused.join().body());
     }
-    assertThat(stock(sku)).isEqualTo(1);
+    assertThat(rows.stock(sku)).isEqualTo(1);
   }
 
   /** The refusing request loses its claim, as if its node had vanished, and a twin is served. */
@@ -227,7 +224,7 @@ class ConcurrentOrdersIT {
     assertThat(Metrics.of(bed.onPostgres()).outcomesSince(before))
         .isEqualTo(Map.of(Metrics.outcome("api", "replayed"), 1));
     assertThat(linesOf(sku)).isEqualTo(1);
-    assertThat(stock(sku)).isZero();
+    assertThat(rows.stock(sku)).isZero();
   }
 
   @Test
@@ -243,7 +240,7 @@ class ConcurrentOrdersIT {
     assertThat(replay.status()).isEqualTo(409);
     assertThat(replay.isReplay()).isTrue();
     assertThat(replay.body()).isEqualTo(refused.body());
-    assertThat(stock(sku)).isEqualTo(1);
+    assertThat(rows.stock(sku)).isEqualTo(1);
   }
 
   /** Ends, from the database's side, the session whose transaction has locked the product's row. */
@@ -268,7 +265,7 @@ class ConcurrentOrdersIT {
                 .toList());
 
     assertThat(bySummary(answers)).isEqualTo(Map.of("201", 10L, "409 insufficient-inventory", 40L));
-    assertThat(stock(sku)).isZero();
+    assertThat(rows.stock(sku)).isZero();
     assertThat(linesOf(sku)).isEqualTo(10);
   }
 
@@ -288,7 +285,7 @@ class ConcurrentOrdersIT {
 
     Map<String, Long> seen = bySummary(answers);
     assertThat(seen.keySet()).isSubsetOf("201", "503 busy", "503 store-unavailable");
-    assertThat(stock(sku)).isEqualTo(1_000_000 - seen.get("201"));
+    assertThat(rows.stock(sku)).isEqualTo(1_000_000 - seen.get("201"));
     assertThat(linesOf(sku)).isEqualTo(seen.get("201"));
   }
 
@@ -307,7 +304,7 @@ class ConcurrentOrdersIT {
                 .toList());
 
     assertThat(bySummary(answers)).isEqualTo(Map.of("201", 40L));
-    assertThat(skus).allSatisfy(sku -> assertThat(stock(sku)).isEqualTo(1_000_000 - 40));
+    assertThat(skus).allSatisfy(sku -> assertThat(rows.stock(sku)).isEqualTo(1_000_000 - 40));
   }
 
   private static String ofAll(List<String> skus, int shift) {
@@ -323,10 +320,6 @@ class ConcurrentOrdersIT {
 
   private void setStock(String sku, int pieces) {
     rows.run("UPDATE product SET available = " + pieces + " WHERE sku = '" + sku + "'");
-  }
-
-  private long stock(String sku) {
-    return rows.count("SELECT available FROM product WHERE sku = ?", sku);
   }
 
   private long linesOf(String sku) {

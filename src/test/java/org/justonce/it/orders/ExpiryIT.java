@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Gate;
@@ -19,10 +18,8 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Orders whose time is over, on two nodes that both expire them. */
-@ExtendWith(TestBedExtension.class)
 @Tag("landing")
 class ExpiryIT {
 
@@ -71,10 +68,6 @@ class ExpiryIT {
     return status.equals("INVENTORY_RESERVED");
   }
 
-  private long stock(String sku) {
-    return rows.count("SELECT available FROM product WHERE sku = ?", sku);
-  }
-
   private long expiries(String order) {
     return rows.count(
         "SELECT COUNT(*) FROM order_history WHERE order_id = ? AND type = 'EXPIRED'", order);
@@ -96,7 +89,7 @@ class ExpiryIT {
               assertThat(expiries(order)).isOne();
             });
     assertThat(node(0).statusOf(inTime)).isEqualTo("INVENTORY_RESERVED");
-    assertThat(stock(sku)).isEqualTo(STOCK - 5);
+    assertThat(rows.stock(sku)).isEqualTo(STOCK - 5);
   }
 
   @Test
@@ -125,7 +118,7 @@ class ExpiryIT {
       }
       assertThat(rows.payments(orders.get(i)) + expiries(orders.get(i))).isOne();
     }
-    assertThat(stock(sku)).isEqualTo(STOCK - paid);
+    assertThat(rows.stock(sku)).isEqualTo(STOCK - paid);
   }
 
   @Test
@@ -144,7 +137,7 @@ class ExpiryIT {
       assertThat(cancellations.get(i).join().summary())
           .isEqualTo(status.equals("CANCELLED") ? "200" : "409 order-state-conflict");
     }
-    assertThat(stock(sku)).isEqualTo(STOCK);
+    assertThat(rows.stock(sku)).isEqualTo(STOCK);
   }
 
   @Test
@@ -171,7 +164,7 @@ class ExpiryIT {
     }
     endTimeOf(orders);
     assertThat(node(1).statusOf(beingPaid)).isEqualTo("PAID");
-    assertThat(stock(sku)).isEqualTo(STOCK - 1);
+    assertThat(rows.stock(sku)).isEqualTo(STOCK - 1);
   }
 
   @Test
@@ -187,7 +180,7 @@ class ExpiryIT {
 
     assertThat(node(0).statusOf(stuck)).isEqualTo("INVENTORY_RESERVED");
     rows.run("UPDATE product SET available = 0 WHERE sku = '%s'".formatted(full));
-    await("all pieces are back").until(() -> stock(full) == 1 + MORE_THAN_A_LOOK_FINDS);
+    await("all pieces are back").until(() -> rows.stock(full) == 1 + MORE_THAN_A_LOOK_FINDS);
   }
 
   /** Orders like this one whose time was over before. */
@@ -230,6 +223,6 @@ class ExpiryIT {
                       .equals(List.of("order-state-conflict")));
     }
     assertThat(node(1).statusOf(order)).isEqualTo("EXPIRED");
-    assertThat(stock(TestArchive.sku(64))).isEqualTo(STOCK);
+    assertThat(rows.stock(TestArchive.sku(64))).isEqualTo(STOCK);
   }
 }

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
@@ -24,10 +23,8 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** What an order tells of what happened to it, and which layer has stopped which duplicate. */
-@ExtendWith(TestBedExtension.class)
 class HistoryIT {
 
   private static final Pattern NEXT = Pattern.compile("<(.*)>; rel=\"next\"");
@@ -53,7 +50,7 @@ class HistoryIT {
 
   private static List<JsonObject> items(Answer answer) {
     assertThat(answer.status()).isEqualTo(200);
-    return answer.json().getJsonArray("items").getValuesAs(JsonObject.class);
+    return answer.items();
   }
 
   private List<String> summaries(String order) {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.it.rig.Answer;
@@ -20,12 +19,10 @@ import org.justonce.it.rig.FullDisk;
 import org.justonce.it.rig.Gate;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests that claiming an idempotency key neither waits for a product lock nor changes the stock.
  */
-@ExtendWith(TestBedExtension.class)
 class KeysAndStockIT {
 
   private static final long STOCK = 10;

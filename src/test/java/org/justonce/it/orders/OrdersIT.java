@@ -11,28 +11,22 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
+import org.justonce.it.rig.Pages;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Orders as a client works with them: place, read, list, pay, cancel. */
-@ExtendWith(TestBedExtension.class)
 class OrdersIT {
-
-  private static final Pattern NEXT = Pattern.compile("<([^>]+)>; *rel=\"next\"");
 
   private final String id = UUID.randomUUID().toString();
   private final Site site;
@@ -102,7 +96,7 @@ class OrdersIT {
   void aCancellationPutsThePiecesBackOnce() {
     String sku = TestArchive.sku(51);
     String order = site.acme().order(sku, 5).send().orderId();
-    assertThat(stock(sku)).isEqualTo(1_000_000 - 5);
+    assertThat(site.rows().stock(sku)).isEqualTo(1_000_000 - 5);
 
     Answer first = site.acme().cancel(order).key(id).send();
     Answer replay = site.acme().cancel(order).key(id).send();
@@ -111,14 +105,10 @@ class OrdersIT {
     assertThat(first.json().getString("status")).isEqualTo("CANCELLED");
     assertThat(replay.isReplay()).isTrue();
     assertThat(again.status()).isEqualTo(200);
-    assertThat(stock(sku)).isEqualTo(1_000_000);
+    assertThat(site.rows().stock(sku)).isEqualTo(1_000_000);
     assertThat(site.rows().events(order, "order.cancelled")).isEqualTo(1);
     assertThat(site.acme().pay(Settlement.of(order)).send().summary())
         .isEqualTo("409 order-state-conflict");
-  }
-
-  private long stock(String sku) {
-    return site.rows().count("SELECT available FROM product WHERE sku = ?", sku);
   }
 
   @ParameterizedTest
@@ -191,22 +181,12 @@ class OrdersIT {
     while (path != null) {
       Answer page = client.get(path).send();
       assertThat(page.status()).isEqualTo(200);
-      List<String> ids =
-          page.json().getJsonArray("items").getValuesAs(JsonObject.class).stream()
-              .map(order -> order.getString("id"))
-              .toList();
+      List<String> ids = page.items().stream().map(order -> order.getString("id")).toList();
       sizes.add(ids.size());
       seen.addAll(ids);
-      path = page.header("Link").map(OrdersIT::next).orElse(null);
+      path = page.header("Link").map(Pages::next).orElse(null);
     }
     return seen;
-  }
-
-  private static String next(String link) {
-    Matcher next = NEXT.matcher(link);
-    assertThat(next.find()).as(link).isTrue();
-    URI uri = URI.create(next.group(1));
-    return uri.getRawPath() + "?" + uri.getRawQuery();
   }
 
   /** A client of a tenant that has no orders yet. */

@@ -12,16 +12,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests the import and export of price lists and stock lists. */
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class ProductFilesIT {
 
@@ -245,12 +242,11 @@ class ProductFilesIT {
   }
 
   private void putProduct(String json) {
-    Answer response =
-        operator
-            .call("PUT", "/api/v1/products/a-" + id, json.getBytes(UTF_8))
-            .header("Content-Type", "application/json")
-            .send();
-    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    operator
+        .call("PUT", "/api/v1/products/a-" + id, json.getBytes(UTF_8))
+        .header("Content-Type", "application/json")
+        .send()
+        .assertStatus(200);
   }
 
   @Test

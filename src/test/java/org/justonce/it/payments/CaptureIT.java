@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
@@ -17,10 +16,8 @@ import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests captures, releases and invoices through each channel. Unit tests cover their rules. */
-@ExtendWith(TestBedExtension.class)
 class CaptureIT {
 
   private static final String ORDERS = "justonce.orders";

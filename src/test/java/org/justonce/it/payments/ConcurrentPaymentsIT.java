@@ -8,9 +8,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
@@ -20,11 +19,9 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.WebhookSender;
 
 /** Payment facts that race through all doors of two nodes with one database. */
-@ExtendWith(TestBedExtension.class)
 class ConcurrentPaymentsIT {
 
   private static final int ROUNDS = 5;
@@ -36,8 +33,8 @@ class ConcurrentPaymentsIT {
   private final WebhookSender firstWebhooks;
   private final WebhookSender secondWebhooks;
   private final Rows rows;
-  private final PaymentQueue firstQueue;
-  private final PaymentQueue secondQueue;
+  @AutoClose private final PaymentQueue firstQueue;
+  @AutoClose private final PaymentQueue secondQueue;
 
   ConcurrentPaymentsIT(TestBed bed) {
     this.bed = bed;
@@ -49,12 +46,6 @@ class ConcurrentPaymentsIT {
     this.rows = bed.onPostgres().rows();
     this.firstQueue = bed.onPostgres().queue();
     this.secondQueue = bed.secondNode().queue();
-  }
-
-  @AfterEach
-  void disconnect() {
-    firstQueue.close();
-    secondQueue.close();
   }
 
   private void awaitInbox(String... messageIds) {
@@ -80,9 +71,7 @@ class ConcurrentPaymentsIT {
   }
 
   private static String outcome(CompletableFuture<Answer> callback) {
-    Answer answer = callback.join();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json().getString("outcome");
+    return callback.join().assertStatus(200).json().getString("outcome");
   }
 
   @Test

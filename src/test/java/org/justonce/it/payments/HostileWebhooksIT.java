@@ -10,7 +10,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,12 +23,10 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.WebhookSender;
 import org.justonce.it.rig.Wire;
 
 /** Callbacks that no honest provider sends have no effect, and leave their id as it was. */
-@ExtendWith(TestBedExtension.class)
 class HostileWebhooksIT {
 
   private static final String NOT_SIGNED = "401 signature-invalid";

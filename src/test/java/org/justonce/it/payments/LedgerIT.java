@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.it.rig.Api;
@@ -19,13 +18,11 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Whatever is done, in whatever order and however often: no order has two payments; what is on the
  * shelf, reserved and sold is what there was; every settled payment is applied or unapplied once.
  */
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class LedgerIT {
 
@@ -66,7 +63,7 @@ class LedgerIT {
                                     sku)
                                 == 1));
     for (String sku : SKUS) {
-      long missing = PIECES - rows.count("SELECT available FROM product WHERE sku = ?", sku);
+      long missing = PIECES - rows.stock(sku);
       if (missing != 0) {
         Call movement = nodes.get(0).as(Api.OPERATOR).moveStock(sku, missing, "seed-" + seed);
         assertThat(movement.send().status()).isEqualTo(201);

@@ -72,9 +72,11 @@ abstract class MoneyByDayContract {
             .asCallback()
             .replace("payment.settled", type)
             .replace("\"orderId\"", field + "\"orderId\"");
-    Answer response =
-        site.webhooks().as(payment.provider()).deliver(id + "-" + deliveries, event).send();
-    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    site.webhooks()
+        .as(payment.provider())
+        .deliver(id + "-" + deliveries, event)
+        .send()
+        .assertStatus(200);
   }
 
   private void refund(String type, String reference, Settlement payment) {
@@ -93,8 +95,7 @@ abstract class MoneyByDayContract {
                 payment.providerRef(),
                 payment.provider())
             .get(0);
-    Answer response = operator.resolve(paymentId, decision).send();
-    assertThat(response.status()).as(response.text()).isEqualTo(200);
+    operator.resolve(paymentId, decision).send().assertStatus(200);
   }
 
   private void makeProduct() {
@@ -179,9 +180,7 @@ abstract class MoneyByDayContract {
   }
 
   private List<JsonObject> items(String path) {
-    Answer response = operator.get(path).send();
-    assertThat(response.status()).as(response.text()).isEqualTo(200);
-    return response.json().getJsonArray("items").getValuesAs(JsonObject.class).stream()
+    return operator.get(path).send().assertStatus(200).items().stream()
         .filter(item -> !item.isNull("currency") && item.getString("currency").equals(CURRENCY))
         .toList();
   }
@@ -212,7 +211,7 @@ abstract class MoneyByDayContract {
       String next = MONEY + "/" + day + "?currency=" + CURRENCY + "&limit=3";
       while (next != null) {
         Answer page = operator.get(next).send();
-        for (JsonObject item : page.json().getJsonArray("items").getValuesAs(JsonObject.class)) {
+        for (JsonObject item : page.items()) {
           if (item.get("countsAs") != JsonValue.NULL) {
             count(sums, item.getString("countsAs"), item.getJsonNumber("amountMinor").longValue());
           }

@@ -8,19 +8,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Checks that after a random {@link MoneyScenario} every cent received is applied to an order,
  * waits for an operator, or was refunded.
  */
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 class MoneyLedgerIT {
 

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ProviderServer;
@@ -16,10 +15,8 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests partial payments, and payments whose amount differs from the order's total. */
-@ExtendWith(TestBedExtension.class)
 class PartialPaymentsIT {
 
   private static final long TOTAL = 10 * Api.PRICE;
@@ -39,13 +36,12 @@ class PartialPaymentsIT {
 
   private String placeOrder(boolean inParts) {
     String body = Api.orderBody(TestArchive.sku(45), 10).strip();
-    Answer placed =
-        shop.post(
-                Api.ORDERS,
-                body.substring(0, body.length() - 1) + ",\"partialPayments\":" + inParts + "}")
-            .send();
-    assertThat(placed.status()).as(placed.text()).isEqualTo(201);
-    return placed.orderId();
+    return shop.post(
+            Api.ORDERS,
+            body.substring(0, body.length() - 1) + ",\"partialPayments\":" + inParts + "}")
+        .send()
+        .assertStatus(201)
+        .orderId();
   }
 
   private Settlement part(String order, long amount) {

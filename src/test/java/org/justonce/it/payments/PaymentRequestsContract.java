@@ -330,8 +330,7 @@ abstract class PaymentRequestsContract {
   @ValueSource(strings = {"disconnect", "break"})
   void aConnectionThatBreaksOnceIsNotSeenByTheCaller(String how) {
     provider.fail(order, how);
-    Answer opened = node(0).requestPayment(order, PROVIDER).key(id).send();
-    assertThat(opened.status()).as(opened.text()).isEqualTo(202);
+    node(0).requestPayment(order, PROVIDER).key(id).send().assertStatus(202);
     assertThat(provider.requestCount(order)).isEqualTo(2);
     assertThat(provider.keys(order)).isEqualTo(1);
     assertThat(rows()).isEqualTo(1);

@@ -1,11 +1,8 @@
 package org.justonce.it.payments;
 
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Two nodes on one PostgreSQL. */
-@ExtendWith(TestBedExtension.class)
 class PaymentRequestsOnPostgresIT extends PaymentRequestsContract {
 
   PaymentRequestsOnPostgresIT(TestBed bed) {

@@ -51,10 +51,13 @@ abstract class PaymentReversalContract {
             .replace("payment.settled", type)
             .replace("\"orderId\"", "\"%s\":\"%s-%s\",\"orderId\"".formatted(field, reference, id));
     deliveries++;
-    Answer response =
-        site.webhooks().as(payment.provider()).deliver(id + "-" + deliveries, event).send();
-    assertThat(response.status()).as(response.text()).isEqualTo(200);
-    return response.json().getString("outcome");
+    return site.webhooks()
+        .as(payment.provider())
+        .deliver(id + "-" + deliveries, event)
+        .send()
+        .assertStatus(200)
+        .json()
+        .getString("outcome");
   }
 
   private String orderInParts() {

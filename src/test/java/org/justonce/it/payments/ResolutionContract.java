@@ -102,11 +102,7 @@ abstract class ResolutionContract {
   }
 
   private static List<JsonObject> history(Api api, String order) {
-    return api.get(order + "/history")
-        .send()
-        .json()
-        .getJsonArray("items")
-        .getValuesAs(JsonObject.class);
+    return api.get(order + "/history").send().items();
   }
 
   @Test
@@ -207,9 +203,7 @@ abstract class ResolutionContract {
   }
 
   private JsonObject read(String payment) {
-    Answer answer = operator.get(Api.ADMIN_PAYMENTS + "/" + payment).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-    return answer.json();
+    return operator.get(Api.ADMIN_PAYMENTS + "/" + payment).send().assertStatus(200).json();
   }
 
   private void assertPaidOnce(Api owner, String order) {

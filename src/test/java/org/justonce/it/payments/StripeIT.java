@@ -20,7 +20,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,12 +33,10 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.StripeServer;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.stripe.StripeApi;
 
 /** Tests payments, refunds and disputes against a stand-in for Stripe. */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 class StripeIT {
@@ -90,13 +87,12 @@ class StripeIT {
 
   private String deliver(String event) {
     String time = String.valueOf(Instant.now().getEpochSecond());
-    Answer response =
-        site.as(null)
-            .post("/api/v1/webhooks/stripe", event)
-            .header("Stripe-Signature", "t=" + time + ",v1=" + sign(time + "." + event))
-            .send();
-    assertThat(response.status()).as(response.text()).isEqualTo(200);
-    return response.text();
+    return site.as(null)
+        .post("/api/v1/webhooks/stripe", event)
+        .header("Stripe-Signature", "t=" + time + ",v1=" + sign(time + "." + event))
+        .send()
+        .assertStatus(200)
+        .text();
   }
 
   private static String sign(String text) {
@@ -118,11 +114,10 @@ class StripeIT {
   }
 
   private JsonObject refund(String order, long amountMinor) {
-    Answer response =
-        shop.post(Api.ORDERS + "/" + order + "/refunds", "{\"amountMinor\":" + amountMinor + "}")
-            .send();
-    assertThat(response.status()).as(response.text()).isEqualTo(201);
-    return response.json();
+    return shop.post(Api.ORDERS + "/" + order + "/refunds", "{\"amountMinor\":" + amountMinor + "}")
+        .send()
+        .assertStatus(201)
+        .json();
   }
 
   private void awaitRefund(String order, String status) {

@@ -298,8 +298,7 @@ abstract class WebhooksContract {
   @Test
   void aPaymentThatWasOpenedAtItsProviderIsSettledByThatProvidersCallback() {
     String order = site.acme().newOrder();
-    Answer opened = site.acme().requestPayment(order, "test-pay").key(id).send();
-    assertThat(opened.status()).as(opened.text()).isEqualTo(202);
+    site.acme().requestPayment(order, "test-pay").key(id).send().assertStatus(202);
     WebhookSender webhooks = site.webhooks().as("test-pay");
 
     assertOutcome(provider.settle(order, webhooks), "APPLIED", null);

@@ -1,13 +1,10 @@
 package org.justonce.it.payments;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** With everything embedded. */
-@ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("Derby")
 @Tag("landing")
 class WebhooksOnDerbyIT extends WebhooksContract {

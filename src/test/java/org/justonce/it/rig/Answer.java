@@ -1,5 +1,7 @@
 package org.justonce.it.rig;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import jakarta.json.Json;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -16,6 +18,12 @@ public record Answer(HttpResponse<byte[]> response) {
     return response.statusCode();
   }
 
+  /** Fails, showing the body, unless the response has this status. */
+  public Answer assertStatus(int expected) {
+    assertThat(status()).as(text()).isEqualTo(expected);
+    return this;
+  }
+
   public byte[] body() {
     return response.body();
   }
@@ -25,9 +33,12 @@ public record Answer(HttpResponse<byte[]> response) {
   }
 
   public JsonObject json() {
-    try (var reader = Json.createReader(new StringReader(text()))) {
-      return reader.readObject();
-    }
+    return JsonText.object(text());
+  }
+
+  /** The entries on this page of a list. */
+  public List<JsonObject> items() {
+    return json().getJsonArray("items").getValuesAs(JsonObject.class);
   }
 
   public JsonArray jsonArray() {

@@ -187,20 +187,13 @@ public final class AppServer implements AutoCloseable {
 
   /** What the server has logged since its last start. */
   public String log() {
-    try {
-      return Files.exists(folder.messages()) ? Files.readString(folder.messages()) : "";
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(
+        () -> Files.exists(folder.messages()) ? Files.readString(folder.messages()) : "");
   }
 
   /** The warnings and errors of all its starts, as its standard output has them. */
   public String console() {
-    try {
-      return Files.readString(folder.console());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> Files.readString(folder.console()));
   }
 
   /**
@@ -208,11 +201,7 @@ public final class AppServer implements AutoCloseable {
    * it has noted in files of their own.
    */
   public List<String> complaints() {
-    try {
-      return folder.complaints();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(folder::complaints);
   }
 
   /** How many threads of the server are inside the class at this moment. */

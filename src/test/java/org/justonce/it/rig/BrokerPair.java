@@ -3,7 +3,6 @@ package org.justonce.it.rig;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,11 +79,8 @@ public final class BrokerPair implements AutoCloseable {
   }
 
   private static String example(String name) {
-    try {
-      return Files.readString(BrokerProcess.CONFIGURATION.resolveSibling(name));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(
+        () -> Files.readString(BrokerProcess.CONFIGURATION.resolveSibling(name)));
   }
 
   private BrokerProcess start(

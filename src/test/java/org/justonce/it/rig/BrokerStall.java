@@ -1,7 +1,5 @@
 package org.justonce.it.rig;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -59,10 +57,6 @@ public final class BrokerStall implements ActiveMQServerMessagePlugin {
   }
 
   private void appendLine(String line) {
-    try {
-      Files.writeString(file, line + "\n", StandardOpenOption.APPEND);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.writeString(file, line + "\n", StandardOpenOption.APPEND));
   }
 }

@@ -1,7 +1,5 @@
 package org.justonce.it.rig;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -47,10 +45,6 @@ public final class ClassArchive {
   /** Ends the server, whose classes, and more, those have that start later. */
   public static void leave(AppServer server) {
     server.stopAndLeaveFirstStart();
-    try {
-      Files.move(unfinished(), file(), StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.move(unfinished(), file(), StandardCopyOption.ATOMIC_MOVE));
   }
 }

@@ -4,10 +4,7 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,9 +102,9 @@ public final class EventSubscription {
   }
 
   private static Arrived read(Message message) {
-    try (JsonReader reader = Json.createReader(new StringReader(message.getBody(String.class)))) {
+    try {
       return new Arrived(
-          reader.readObject(),
+          JsonText.object(message.getBody(String.class)),
           message.getStringProperty("traceparent"),
           message.getStringProperty("tracestate"));
     } catch (JMSException e) {

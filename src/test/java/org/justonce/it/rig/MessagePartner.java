@@ -7,10 +7,7 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.time.Duration;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 
@@ -86,9 +83,11 @@ public final class MessagePartner implements AutoCloseable {
   public Reply receive() {
     Message message = consumer.receive(REPLY_TIMEOUT.toMillis());
     assertThat(message).as("an answer").isNotNull();
-    try (JsonReader reader = Json.createReader(new StringReader(message.getBody(String.class)))) {
+    try {
       return new Reply(
-          message.getIntProperty("status"), message.getJMSCorrelationID(), reader.readObject());
+          message.getIntProperty("status"),
+          message.getJMSCorrelationID(),
+          JsonText.object(message.getBody(String.class)));
     } catch (JMSException e) {
       throw new IllegalStateException(e);
     }

@@ -7,10 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import java.io.IOException;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -68,9 +65,7 @@ public final class ProviderServer implements AutoCloseable {
     }
 
     public JsonObject json() {
-      try (JsonReader reader = Json.createReader(new StringReader(body.isEmpty() ? "{}" : body))) {
-        return reader.readObject();
-      }
+      return JsonText.object(body.isEmpty() ? "{}" : body);
     }
 
     public String subject() {
@@ -104,11 +99,8 @@ public final class ProviderServer implements AutoCloseable {
   /** Starts a provider that passes requests without a scripted response to the responder. */
   public ProviderServer(int port, Responder defaultResponder) {
     this.defaultResponder = defaultResponder;
-    try {
-      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    server = UncheckedIo.get(() -> HttpServer.create(address, 0));
     server.createContext("/payments", this::serve);
     server.createContext("/refunds", this::serve);
     server.setExecutor(threads);

@@ -7,11 +7,8 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,9 +36,7 @@ public final class Receiver implements AutoCloseable {
     }
 
     public JsonObject event() {
-      try (JsonReader reader = Json.createReader(new StringReader(body))) {
-        return reader.readObject();
-      }
+      return JsonText.object(body);
     }
 
     /** Empty for a test event. */

@@ -23,9 +23,14 @@ public interface Rows {
     return count("SELECT COUNT(*) FROM payment WHERE order_id = ?", orderId);
   }
 
+  /** How many units of the product are available. */
+  default long stock(String sku) {
+    return count("SELECT available FROM product WHERE sku = ?", sku);
+  }
+
   /** The pieces of a product on the shelf, reserved, and sold. */
   default long pieces(String sku) {
-    return count("SELECT available FROM product WHERE sku = ?", sku)
+    return stock(sku)
         + count(
             """
             SELECT COALESCE(SUM(l.quantity), 0) FROM order_line l

@@ -57,11 +57,7 @@ public record SkewedClock(Path library, Path skew) {
 
   /** Sets the clock that much ahead of the machine's, or behind it. */
   public void skew(Duration by) {
-    try {
-      write(by);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> write(by));
   }
 
   /** In place, since the server has mapped the file. */

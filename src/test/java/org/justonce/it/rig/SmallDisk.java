@@ -105,11 +105,7 @@ public final class SmallDisk implements AutoCloseable {
 
   /** Frees the space that {@link #fill} has taken. */
   public void free() {
-    try {
-      Files.deleteIfExists(filler());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.deleteIfExists(filler()));
   }
 
   private long usableBytes() {

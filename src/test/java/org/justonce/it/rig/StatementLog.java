@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,11 +40,7 @@ public final class StatementLog {
   /** For a PostgreSQL that is about to start; it makes one folder itself, but none above it. */
   static EmbeddedPostgres.Builder switchOn(EmbeddedPostgres.Builder builder) {
     ServerFolder.delete(folder());
-    try {
-      Files.createDirectories(folder());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.createDirectories(folder()));
     return builder
         .setServerConfig("logging_collector", "on")
         .setServerConfig("log_directory", folder().toString())

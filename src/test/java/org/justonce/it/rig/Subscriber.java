@@ -1,7 +1,6 @@
 package org.justonce.it.rig;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.json.JsonObject;
@@ -28,9 +27,7 @@ public final class Subscriber implements AutoCloseable {
 
   /** Makes an endpoint for all events, and returns its id. */
   public String subscribe(Receiver receiver) {
-    Answer response = create(receiver.url()).send();
-    assertThat(response.status()).as(response.text()).isEqualTo(201);
-    return response.json().getString("id");
+    return create(receiver.url()).send().assertStatus(201).json().getString("id");
   }
 
   public static Call patch(Api caller, String path, String json) {
@@ -41,11 +38,7 @@ public final class Subscriber implements AutoCloseable {
 
   /** The items of the list at this path, which is relative to {@link #ENDPOINTS}. */
   public List<JsonObject> list(String path) {
-    return api.get(ENDPOINTS + path)
-        .send()
-        .json()
-        .getJsonArray("items")
-        .getValuesAs(JsonObject.class);
+    return api.get(ENDPOINTS + path).send().items();
   }
 
   public JsonObject read(String endpointId) {

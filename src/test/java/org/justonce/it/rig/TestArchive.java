@@ -157,11 +157,7 @@ public final class TestArchive {
   }
 
   private static Path export(WebArchive archive, Path file) {
-    try {
-      Files.createDirectories(file.getParent());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.createDirectories(file.getParent()));
     archive.as(ZipExporter.class).exportTo(file.toFile(), true);
     return file;
   }

@@ -4,7 +4,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Hands the one {@link TestBed} of the run to tests that ask for it. */
+/**
+ * Hands the one {@link TestBed} of the run to tests that ask for it. JUnit finds this extension in
+ * {@code META-INF/services}, so no test has to name it.
+ */
 public final class TestBedExtension implements ParameterResolver {
 
   private static final ExtensionContext.Namespace NAMESPACE =

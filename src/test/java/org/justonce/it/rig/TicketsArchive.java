@@ -69,7 +69,7 @@ public final class TicketsArchive {
     }
   }
 
-  static File jarOf(Class<?> type) {
+  public static File jarOf(Class<?> type) {
     try {
       return new File(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {

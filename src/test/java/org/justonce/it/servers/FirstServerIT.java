@@ -7,7 +7,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.ClassArchive;
 import org.justonce.it.rig.OnLibertyOnly;
@@ -17,7 +16,6 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * The first server of a whole run, with everything embedded. It purges, ends as it should, and
@@ -25,7 +23,6 @@ import org.justonce.it.rig.TestBedExtension;
  */
 @OwnServers
 @Order(RunOrder.FIRST)
-@ExtendWith(TestBedExtension.class)
 @Tag("first")
 @OnLibertyOnly("its archive of classes")
 @Tag("landing")
@@ -76,8 +73,6 @@ class FirstServerIT {
   }
 
   private Answer order(String key) {
-    Answer answer = site.acme().order(TestArchive.sku(0), 1).key(key).send();
-    assertThat(answer.status()).as(answer.text()).isEqualTo(201);
-    return answer;
+    return site.acme().order(TestArchive.sku(0), 1).key(key).send().assertStatus(201);
   }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,11 +18,9 @@ import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests the server jar's {@code migrate} command, with real psql and PgBouncer processes. */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @Tag("not-per-server")
 @Tag("proof")
 class MigrateIT {

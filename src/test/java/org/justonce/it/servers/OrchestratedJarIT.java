@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.application.Version;
 import org.justonce.it.rig.Api;
@@ -18,11 +17,9 @@ import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.Receiver;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests the server jar with the settings that are typical of a container platform. */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @Tag("not-per-server")
 @Tag("proof")
 class OrchestratedJarIT {

@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.transaction.Status;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests that overlapping calls of one bean leave {@code UserTransaction} usable. The idempotency
  * layer needs it to complete a protected request.
  */
-@ExtendWith(TestBedExtension.class)
 class OverlappingTransactionsIT {
 
   @Test

@@ -3,10 +3,8 @@ package org.justonce.it.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BuildOutput;
+import org.justonce.it.rig.JsonText;
 import org.justonce.it.rig.Maven;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ServerStarts;
@@ -127,9 +126,7 @@ final class PackagedServer implements AutoCloseable {
       throws IOException, InterruptedException {
     HttpResponse<String> response = call(apiKey, method, path, json);
     assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
-    try (var reader = Json.createReader(new StringReader(response.body()))) {
-      return reader.readObject();
-    }
+    return JsonText.object(response.body());
   }
 
   /** Stops the process with SIGTERM, as a service manager does, and waits for it to exit. */

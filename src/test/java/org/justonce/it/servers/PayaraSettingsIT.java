@@ -5,21 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests that malformed settings fail the startup on Payara, which would otherwise use their
  * defaults.
  */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @Tag("proof")
 @Tag("not-per-server")
 class PayaraSettingsIT {

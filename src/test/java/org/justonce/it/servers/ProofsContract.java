@@ -75,7 +75,7 @@ abstract class ProofsContract {
       assertThat(first.join().status()).isEqualTo(201);
     }
     assertThat(site.acme().order(sku, 1).key(id).send().isReplay()).isTrue();
-    assertThat(stock(sku)).isEqualTo(1_000_000 - 1);
+    assertThat(site.rows().stock(sku)).isEqualTo(1_000_000 - 1);
   }
 
   @Test
@@ -86,7 +86,7 @@ abstract class ProofsContract {
     assertThat(failed.summary()).isEqualTo("500 internal-error");
     assertThat(failed.json().getString("keyAction")).isEqualTo("reuse");
     assertThat(records()).isZero();
-    assertThat(stock(sku)).as("what the operation took is back").isEqualTo(1_000_000);
+    assertThat(site.rows().stock(sku)).as("what the operation took is back").isEqualTo(1_000_000);
 
     site.rows().run("ALTER TABLE order_line DROP CONSTRAINT out_of_order");
     Answer retried = site.acme().order(sku, 777).key(id).send();
@@ -94,16 +94,12 @@ abstract class ProofsContract {
     assertThat(retried.status()).isEqualTo(201);
     assertThat(retried.isReplay()).isFalse();
     assertThat(records()).isEqualTo(1);
-    assertThat(stock(sku)).isEqualTo(1_000_000 - 777);
+    assertThat(site.rows().stock(sku)).isEqualTo(1_000_000 - 777);
   }
 
   private long records() {
     return site.rows()
         .count("SELECT COUNT(*) FROM idempotency_record WHERE idempotency_key = ?", id);
-  }
-
-  private long stock(String sku) {
-    return site.rows().count("SELECT available FROM product WHERE sku = ?", sku);
   }
 
   @Test

@@ -2,13 +2,10 @@ package org.justonce.it.servers;
 
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** The proofs with everything embedded, as a newcomer runs it. */
-@ExtendWith(TestBedExtension.class)
 @OnLibertyOnly("Derby")
 @Tag("landing")
 class ProofsOnDerbyIT extends ProofsContract {

@@ -12,13 +12,12 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.archive.refused.AsyncSalesResource;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
@@ -30,7 +29,6 @@ import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Tests that unsafe deployments fail at startup: an operation that the idempotency layer cannot
@@ -40,7 +38,6 @@ import org.justonce.it.rig.TestBedExtension;
  * start it.
  */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnLibertyOnly("its way to deploy")
 @Tag("proof")
@@ -53,7 +50,7 @@ class RefusedApplicationIT {
   private static final String HTTP_HOST = "192.0.2.1";
 
   private final PostgresDatabase database;
-  private final AppServer server;
+  @AutoClose private final AppServer server;
   private int logOffset;
 
   RefusedApplicationIT(TestBed bed) throws IOException {
@@ -88,11 +85,6 @@ class RefusedApplicationIT {
   @AfterEach
   void resetConfiguration() {
     server.configure("");
-  }
-
-  @AfterAll
-  void stopServer() {
-    server.close();
   }
 
   @Test

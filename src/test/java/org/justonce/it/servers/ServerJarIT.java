@@ -19,7 +19,6 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.application.Version;
 import org.justonce.it.rig.Api;
@@ -36,12 +35,10 @@ import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /** Tests the executable {@code justonce-server.jar} from the command line. */
 @OwnServers
 @Order(RunOrder.LONG)
-@ExtendWith(TestBedExtension.class)
 @Tag("not-per-server")
 @Tag("landing")
 class ServerJarIT {

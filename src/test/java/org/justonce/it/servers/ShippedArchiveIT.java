@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.jms.JMSRuntimeException;
-import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BrokerProcess;
@@ -37,7 +35,6 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 import org.justonce.it.rig.TestCertificate;
 import org.justonce.it.rig.Traces;
 
@@ -46,7 +43,6 @@ import org.justonce.it.rig.Traces;
  * broker, and a bootstrap operator key from the configuration.
  */
 @OwnServers
-@ExtendWith(TestBedExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnLibertyOnly("its settings for TLS")
 @Tag("proof")
@@ -86,12 +82,11 @@ class ShippedArchiveIT {
     Api operator = site.as(BOOTSTRAP_KEY);
     String product = "/api/v1/products/" + TestArchive.sku(0);
     String json = "{\"name\":\"First\",\"currency\":\"EUR\",\"priceMinor\":100}";
-    Answer creation =
-        operator
-            .call("PUT", product, json.getBytes(StandardCharsets.UTF_8))
-            .header("Content-Type", "application/json")
-            .send();
-    assertThat(creation.status()).as(creation.text()).isEqualTo(201);
+    operator
+        .call("PUT", product, json.getBytes(StandardCharsets.UTF_8))
+        .header("Content-Type", "application/json")
+        .send()
+        .assertStatus(201);
     assertThat(operator.moveStock(TestArchive.sku(0), 50, "first").send().status()).isEqualTo(201);
   }
 
@@ -99,9 +94,12 @@ class ShippedArchiveIT {
     String command =
         """
         {"client":"shop","tenant":"acme","roles":["orders","payments"],"reason":"the first"}""";
-    Answer creation = site.as(BOOTSTRAP_KEY).post(Api.ADMIN + "/api-keys", command).send();
-    assertThat(creation.status()).as(creation.text()).isEqualTo(201);
-    return creation.json().getString("key");
+    return site.as(BOOTSTRAP_KEY)
+        .post(Api.ADMIN + "/api-keys", command)
+        .send()
+        .assertStatus(201)
+        .json()
+        .getString("key");
   }
 
   /**
@@ -125,13 +123,7 @@ class ShippedArchiveIT {
     assertThat(site.rows().run("SELECT sku FROM product"))
         .as("the product of these tests")
         .containsExactly(TestArchive.sku(0));
-    assertThat(
-            site.as(BOOTSTRAP_KEY)
-                .get(Api.ADMIN + "/audit")
-                .send()
-                .json()
-                .getJsonArray("items")
-                .getValuesAs(JsonObject.class))
+    assertThat(site.as(BOOTSTRAP_KEY).get(Api.ADMIN + "/audit").send().items())
         .last()
         .satisfies(
             entry -> {

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
-import org.justonce.it.rig.TestBedExtension;
 
 /**
  * Starts the two shared nodes at the same time, while the in-container tests run. This test only
@@ -19,7 +17,6 @@ import org.justonce.it.rig.TestBedExtension;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(RunOrder.FIRST)
-@ExtendWith(TestBedExtension.class)
 @Tag("not-per-server")
 class StartingTogetherIT {
 

@@ -4,8 +4,6 @@ import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.justonce.it.rig.JsonText;
 import org.justonce.platform.StoredInstant;
 import org.justonce.stripe.StripeApi.Fault;
 import org.justonce.stripe.StripeApi.Response;
@@ -115,15 +114,13 @@ public final class GenericAccount {
     }
     Instant now = StoredInstant.now();
     keys.values().removeIf(stored -> stored.until().isBefore(now));
-    try (JsonReader reader = Json.createReader(new StringReader(body))) {
-      JsonObject request = reader.readObject();
-      return keys.computeIfAbsent(
-              key,
-              unknown ->
-                  new StoredResponse(execute(path, request, fault), now.plus(Duration.ofDays(1))))
-          .response()
-          .get();
-    }
+    JsonObject request = JsonText.object(body);
+    return keys.computeIfAbsent(
+            key,
+            unknown ->
+                new StoredResponse(execute(path, request, fault), now.plus(Duration.ofDays(1))))
+        .response()
+        .get();
   }
 
   private Supplier<Response> execute(String path, JsonObject request, Fault fault) {

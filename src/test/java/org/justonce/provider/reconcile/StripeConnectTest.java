@@ -7,8 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -17,6 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.LoggedLines;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.platform.OnEachDatabase.AfterDatabase;
+import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.stripe.StripeApi;
@@ -25,7 +26,8 @@ import org.justonce.stripe.StripeLedger;
 
 /** A provider with a connected account, whose payments are on that account or on the platform. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class StripeConnectContract {
+@OnEachDatabase
+class StripeConnectTest {
 
   private static final String CONNECTED = "acct_shop";
   private static final String PLATFORM = "platform";
@@ -35,7 +37,7 @@ abstract class StripeConnectContract {
   private Map<String, StripeLedger> ledgers;
   private Map<String, StripeApi> apis;
 
-  @BeforeAll
+  @BeforeDatabase
   void wire(DataSource empty) {
     shop = new TestedShop(empty);
   }
@@ -48,7 +50,7 @@ abstract class StripeConnectContract {
     apis = Map.of(PLATFORM, shop.api, ACCOUNT, shop.api.connect(CONNECTED, connected));
   }
 
-  @AfterAll
+  @AfterDatabase
   void close() {
     shop.close();
   }

@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
 /** Applications that share the table of the outbox, on any database. */
-abstract class EventOwnerContract {
+@OnEachDatabase
+class EventOwnerTest {
   private static final String RELAY = "01a22e55-cd0a-7039-8cf9-e89c9c73454d";
 
   private final EventOwner shop = application("sales", "shop", null);

@@ -1,6 +1,0 @@
-package org.justonce.provider.reconcile;
-
-import org.justonce.platform.OnPostgres;
-
-@OnPostgres
-class StripeConnectPostgresTest extends StripeConnectContract {}
