@@ -22,10 +22,7 @@ import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Tests that API clients, health probes and dashboards made for an earlier release work with this
- * build.
- */
+/** Tests that API clients, health probes and dashboards made for earlier releases still work. */
 @Tag("landing")
 class ApiPromiseIT {
 

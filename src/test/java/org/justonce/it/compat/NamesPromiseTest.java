@@ -27,10 +27,7 @@ class NamesPromiseTest {
 
   private static final String FILE = "names.txt";
 
-  /**
-   * Matches a complete name in a Java string, an XML attribute, a server variable or a property
-   * key.
-   */
+  /** Matches a complete name in a Java string, XML attribute, server variable or property key. */
   private static final Pattern NAME =
       Pattern.compile(
           "(?m)(?:\"|\\$\\{|^)"
@@ -48,9 +45,7 @@ class NamesPromiseTest {
 
   private static final Pattern ROUTE_SETTING = Pattern.compile("\\bof \\+ \"([a-z-]+)\"");
 
-  /**
-   * Settings that are still accepted, although the sending modes that they tuned no longer exist.
-   */
+  /** Settings that are still accepted, although the sending modes that they tuned are gone. */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("justonce.outbox.async-factory", "justonce.outbox.senders");
 

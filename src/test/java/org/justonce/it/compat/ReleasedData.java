@@ -160,10 +160,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
         .replaceAll(time -> Instant.parse(time.group()).plus(offset).toString());
   }
 
-  /**
-   * Returns the updates that shift the hold deadlines, of which orders keep a copy in a JSON
-   * column.
-   */
+  /** Returns the updates that shift the hold deadlines in the orders' JSON column. */
   private static List<String> holdDeadlineUpdates(Rows rows, Duration offset) {
     return rows
         .run("SELECT authorization_json FROM customer_order WHERE authorization_json IS NOT NULL")

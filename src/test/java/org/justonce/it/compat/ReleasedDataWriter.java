@@ -147,9 +147,7 @@ class ReleasedDataWriter {
     return new Api(server, Api.OPERATOR);
   }
 
-  /**
-   * Sends a POST twice, records the replay for later comparison, and returns the first response.
-   */
+  /** Sends a POST twice, records the replay, and returns the first response. */
   private Answer command(String apiKey, String key, String path, String body) {
     RecordedRequest request = new RecordedRequest(apiKey, path, key, body);
     Answer first = request.send(server);

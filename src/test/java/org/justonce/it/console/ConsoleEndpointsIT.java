@@ -14,10 +14,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Browser test in which an operator finds a disabled webhook endpoint, enables it and resends
- * events.
- */
+/** Tests the console's webhook endpoint pages in a browser. */
 @Tag("proof")
 class ConsoleEndpointsIT {
 

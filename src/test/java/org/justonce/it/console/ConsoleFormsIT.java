@@ -20,9 +20,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Tests how console forms parse input, report errors and keep the entered values after a failure.
- */
+/** Tests how console forms parse input, report errors and keep their values after a failure. */
 @Tag("proof")
 class ConsoleFormsIT {
 

@@ -19,10 +19,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Tests in a browser that every console page and component is accessible and fits all screen
- * widths.
- */
+/** Tests in a browser that every console page is accessible and fits all screen widths. */
 @Tag("proof")
 class ConsoleLooksIT {
 

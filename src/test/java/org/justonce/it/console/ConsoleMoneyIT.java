@@ -12,9 +12,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Tests the console's daily totals and their CSV exports, which accountants use for reconciliation.
- */
+/** Tests the console's daily totals and their CSV exports. */
 @Tag("proof")
 class ConsoleMoneyIT {
 

@@ -49,9 +49,7 @@ class ConsolePaymentsIT {
     return order;
   }
 
-  /**
-   * Reports by webhook a payment that cannot be applied to the claimed order, and returns its id.
-   */
+  /** Reports a payment that cannot be applied to the claimed order, and returns its id. */
   private String unappliedPayment(long amountMinor, String claimedOrderId) {
     site.webhooks()
         .deliver(

@@ -22,10 +22,7 @@ import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 
-/**
- * Tests the console for a support agent of one tenant, who finds orders by e-mail address, amount
- * or reference.
- */
+/** Tests the console as a support agent of one tenant uses it. */
 abstract class ConsoleSupportContract {
 
   private final String tenant = UUID.randomUUID().toString();

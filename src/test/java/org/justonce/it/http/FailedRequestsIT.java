@@ -21,9 +21,7 @@ class FailedRequestsIT {
 
   private static final String SKU = TestArchive.sku(71);
 
-  /**
-   * A quantity that no other test orders, so that the injected fault hits only this test's rows.
-   */
+  /** A quantity that no other test orders, so that the injected fault hits only this test. */
   private static final int RARE_QUANTITY = 778;
 
   private final String id = UUID.randomUUID().toString();
@@ -122,9 +120,7 @@ class FailedRequestsIT {
     return site.rows().stock(SKU);
   }
 
-  /**
-   * Without an idempotency key, the order has already committed when writing the response fails.
-   */
+  /** Without a key, the order has already committed when writing the response fails. */
   @ParameterizedTest
   @ValueSource(strings = {"bad-view", "no-writer"})
   void aFailureToWriteTheResponseIsRetryableOnlyWithAKey(String operation) {

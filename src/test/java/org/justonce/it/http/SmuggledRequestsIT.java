@@ -48,9 +48,7 @@ class SmuggledRequestsIT {
         .formatted(path, apiKey, length);
   }
 
-  /**
-   * Sends a request whose body is an order request. Returns all output until the connection closes.
-   */
+  /** Sends a request whose body is an order request, and returns all responses. */
   private String smuggle(String path, String apiKey, String length) {
     String order = orderRequest();
     int bytes = order.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8).length;

@@ -24,10 +24,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Generates Java and TypeScript clients with openapi-generator, and runs the manual's examples with
- * them.
- */
+/** Runs the manual's Java and TypeScript examples with clients made by openapi-generator. */
 @Tag("proof")
 @Tag("not-per-server")
 class GeneratedClientsIT {

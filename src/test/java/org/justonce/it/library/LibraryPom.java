@@ -20,10 +20,7 @@ record LibraryPom(String text) {
         () -> new LibraryPom(Files.readString(BuildOutput.ofLibraries(artifact + ".pom"))));
   }
 
-  /**
-   * Returns the jars of the pom's dependencies, taken from the test class path in the same
-   * versions.
-   */
+  /** Returns the jars of the pom's dependencies, taken from the test class path. */
   List<File> dependencies() {
     return DEPENDENCY
         .matcher(text)

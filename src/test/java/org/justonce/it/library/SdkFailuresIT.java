@@ -88,10 +88,7 @@ class SdkFailuresIT {
         .flatMap(till -> Stream.of(Failure.values()).map(failure -> Arguments.of(till, failure)));
   }
 
-  /**
-   * Without an idempotency key, the sale has committed before the failure, in every transaction
-   * mode.
-   */
+  /** Without a key, the sale has committed before the failure, in every transaction mode. */
   @ParameterizedTest
   @MethodSource("failedSales")
   void withoutAKeyAFailureAfterTheSaleIsNotRetryable(Till till, Failure failure) {

@@ -37,10 +37,7 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.messaging.PausedRedrive;
 
-/**
- * Tests Justonce with ActiveMQ Classic as its broker. Both use the configuration files from the
- * manual.
- */
+/** Tests Justonce on ActiveMQ Classic, with the configuration files from the manual. */
 @OwnServers
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
@@ -272,9 +269,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
     return jms.createDurableConsumer(jms.createTopic("justonce.order-events"), "events");
   }
 
-  /**
-   * Returns the order's next event. Skips duplicates, because ActiveMQ Classic does not drop them.
-   */
+  /** Returns the order's next event. Skips duplicates, which ActiveMQ Classic does not drop. */
   private String nextEvent(JMSConsumer events, String order) {
     while (true) {
       Message event = events.receive(PATIENCE_MS);

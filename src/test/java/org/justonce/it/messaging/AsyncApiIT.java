@@ -96,9 +96,7 @@ class AsyncApiIT {
     assertThat(validationErrors("PlaceOrder", invalidOrder)).hasSize(1);
   }
 
-  /**
-   * Subscribes on both shared nodes, because each has its own broker and either may relay an event.
-   */
+  /** Subscribes on both nodes, because each has its own broker and either may relay an event. */
   @Test
   void eachTypeOfEventFitsItsSchemaAndCanBeSelectedByTenant()
       throws JMSException, InterruptedException {

@@ -138,10 +138,7 @@ class BrokerChaosIT {
     pay(List.of(order));
   }
 
-  /**
-   * Sends payment messages as a payment gateway would: retries until the broker confirms, then
-   * stops.
-   */
+  /** Sends payment messages as a gateway would: retries until the broker confirms, then stops. */
   private void pay(List<String> orderIds) {
     orders.addAll(orderIds);
     Map<String, String> messages =

@@ -24,10 +24,7 @@ import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ZooKeeper;
 
-/**
- * Runs the manual's backup and restore commands on a replicated pair of stand-alone Artemis
- * brokers.
- */
+/** Runs the manual's backup and restore commands on a replicated pair of Artemis brokers. */
 @Tag("proof")
 @Tag("not-per-server")
 class BrokerRestoreIT {

@@ -19,10 +19,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.StalledBroker;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Runs the client and broker fault tests on a separate Artemis process of the embedded broker's
- * version.
- */
+/** Runs the client and fault tests on an Artemis process of the embedded broker's version. */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")

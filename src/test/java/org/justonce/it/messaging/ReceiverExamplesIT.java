@@ -26,10 +26,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Tests that the manual's example webhook receivers accept the server's events and reject forged or
- * stale requests.
- */
+/** Tests the manual's example webhook receivers against a real server. */
 @Tag("proof")
 @Tag("not-per-server")
 class ReceiverExamplesIT {

@@ -144,9 +144,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
         .containsExactly(0, 1_000_000);
   }
 
-  /**
-   * The overdue order is about to expire and free its reference, so the conflict is only transient.
-   */
+  /** The overdue order is about to expire and free its reference, so the conflict is transient. */
   @Test
   void aTransientFailureIsRetriedInsteadOfSentAsAReply() {
     String firstOrderId = partner.ask(ORDERS, "1-" + id, order(1)).body().getString("id");

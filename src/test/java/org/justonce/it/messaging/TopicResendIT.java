@@ -14,10 +14,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Tests resending events to the JMS topic. It uses the Derby server, whose events all go to one
- * broker.
- */
+/** Tests resending events to the JMS topic, on a server whose events all go to one broker. */
 @Tag("proof")
 class TopicResendIT {
 

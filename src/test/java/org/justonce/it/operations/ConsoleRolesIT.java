@@ -20,10 +20,7 @@ import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.TestBed;
 import org.justonce.security.Roles;
 
-/**
- * Tests that each console page and form is open only to the roles that {@link RoleTable} lists for
- * it.
- */
+/** Tests that each console page and form is open only to its roles in {@link RoleTable}. */
 @Tag("landing")
 class ConsoleRolesIT {
   private static final Path WEB = Path.of("src/main/webapp");

@@ -20,10 +20,7 @@ import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 
-/**
- * Tests operators who are restricted to one tenant: data isolation, metadata erasure and audit
- * entries.
- */
+/** Tests data isolation, metadata erasure and audit entries for operators of a single tenant. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TenantsContract {
   private final Site site;

@@ -20,9 +20,7 @@ import org.justonce.it.rig.Gate;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Tests that claiming an idempotency key neither waits for a product lock nor changes the stock.
- */
+/** Tests that claiming an idempotency key neither waits for a product lock nor changes stock. */
 class KeysAndStockIT {
 
   private static final long STOCK = 10;

@@ -25,9 +25,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Tests the optional fields of an order: the shop's reference, adjustments, metadata and expiry.
- */
+/** Tests the optional fields of an order: reference, adjustments, metadata and expiry. */
 class ShopOrdersIT {
 
   private static final int CALLERS = 32;

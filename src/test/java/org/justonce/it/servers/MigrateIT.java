@@ -27,9 +27,7 @@ class MigrateIT {
 
   @TempDir private Path folder;
 
-  /**
-   * Runs the jar and asserts its exit status. Returns stdout for status 0, and stderr otherwise.
-   */
+  /** Runs the jar and asserts its exit status. Returns stdout on success, and stderr otherwise. */
   private String run(int status, Map<String, String> variables, String... arguments)
       throws IOException {
     try (PackagedServer command = new PackagedServer(folder, variables, arguments)) {

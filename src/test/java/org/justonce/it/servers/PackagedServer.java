@@ -57,9 +57,7 @@ final class PackagedServer implements AutoCloseable {
     launcher = builder.start();
   }
 
-  /**
-   * Returns the stderr file of a run with arguments. Otherwise stderr is part of {@link #lines}.
-   */
+  /** Returns the stderr file of a run with arguments. Otherwise stderr is in {@link #lines}. */
   Path errors() {
     return output.resolveSibling(output.getFileName() + ".errors");
   }

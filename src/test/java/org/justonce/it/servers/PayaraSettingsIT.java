@@ -12,10 +12,7 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Tests that malformed settings fail the startup on Payara, which would otherwise use their
- * defaults.
- */
+/** Tests that malformed settings fail the startup. Payara by itself would use their defaults. */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")

@@ -102,10 +102,7 @@ class ShippedArchiveIT {
         .getString("key");
   }
 
-  /**
-   * Also asserts a clean shutdown, and that the bootstrap key is in neither the log nor the
-   * database.
-   */
+  /** Also asserts a clean shutdown, and that the bootstrap key was neither logged nor stored. */
   @AfterAll
   void stopServers() {
     site.server().stop();
