@@ -293,7 +293,7 @@ class ArchitectureTest {
         .that()
         .resideInAPackage(ROOT + "console..")
         .and()
-        .haveNameNotMatching(".*\\.(Chart|FormMembers)")
+        .haveNameNotMatching(".*\\.(Chart|FormFields)")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("jakarta.json..")

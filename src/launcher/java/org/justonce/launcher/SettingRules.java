@@ -36,7 +36,7 @@ final class SettingRules {
   private static Optional<String> validate(Rule rule, String variable, String value) {
     return value.endsWith("\r")
         ? Optional.of(variable + " ends with a carriage return, but must have a Unix line end")
-        : rule.fault(variable, value);
+        : rule.validate(variable, value);
   }
 
   /**

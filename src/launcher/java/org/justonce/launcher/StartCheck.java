@@ -92,7 +92,7 @@ final class StartCheck {
             (variable, value) -> {
               Matcher provider = secretsVariable.matcher(variable);
               if (provider.matches() && isGeneric(provider.group(1))) {
-                rule.fault(variable, value).ifPresent(errors::add);
+                rule.validate(variable, value).ifPresent(errors::add);
               }
             });
   }
@@ -152,7 +152,7 @@ final class StartCheck {
               false);
       settings
           .get("db.ssl-root-cert")
-          .flatMap(file -> readable.fault("JUSTONCE_DB_SSL_ROOT_CERT", file))
+          .flatMap(file -> readable.validate("JUSTONCE_DB_SSL_ROOT_CERT", file))
           .ifPresent(errors::add);
     }
   }
@@ -186,7 +186,7 @@ final class StartCheck {
   }
 
   private void checkPortIsFree(String messagePrefix, String host, String port) {
-    if (Rule.number(1, 65535).fault(messagePrefix, port).isPresent()) {
+    if (Rule.number(1, 65535).validate(messagePrefix, port).isPresent()) {
       return;
     }
     try (ServerSocket socket = new ServerSocket()) {

@@ -137,7 +137,7 @@ final class ContextPerBean {
         unintercepted.hasEjbInterceptors(bean.getTarget().getClass(), bean.getMethod());
     boolean hasPendingWrites = hasInsertsOrDeletes();
     if ((hasPendingWrites && !beanCalled && !hasInterceptors)
-        || unintercepted.isInsideNonCdiBean()) {
+        || unintercepted.reportIfInsideNonCdiBean()) {
       ownsTransaction = hasPendingWrites && !beanCalled;
       mode = Mode.UNTOUCHED;
       return;

@@ -115,7 +115,7 @@ final class UninterceptedBeans {
   }
 
   /** Whether the call stack has an enterprise bean unknown to CDI, as after a JNDI lookup. */
-  boolean isInsideNonCdiBean() {
+  boolean reportIfInsideNonCdiBean() {
     Optional<Class<?>> found =
         STACK.walk(
             frames ->

@@ -84,18 +84,18 @@ public class AuditLog implements AuditTrail {
 
   @Override
   @Transactional
-  public <T> T noting(
+  public <T> T runAndRecord(
       AuditAction action, String target, String reason, Supplier<T> work, Predicate<T> hasChanged) {
     T result = work.get();
     if (hasChanged.test(result)) {
-      note(action, target, reason);
+      record(action, target, reason);
     }
     return result;
   }
 
   @Override
   @Transactional
-  public void note(AuditAction action, String target, String reason) {
+  public void record(AuditAction action, String target, String reason) {
     CurrentCaller.find()
         .filter(ApiClient::isOperator)
         .ifPresent(caller -> record(caller.name(), action, target, reason));
@@ -103,7 +103,7 @@ public class AuditLog implements AuditTrail {
 
   @Override
   @Transactional
-  public void noteMoney(
+  public void recordMoney(
       String actor, AuditAction action, String target, String reason, AuditedMoney money) {
     SqlQuery<Optional<String>> reference =
         new SqlQuery<>(
@@ -121,7 +121,7 @@ public class AuditLog implements AuditTrail {
 
   @Override
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void noteSession(AuditAction action, ApiClient client, String address, String reason) {
+  public void recordSession(AuditAction action, ApiClient client, String address, String reason) {
     database.connect();
     entityManager.persist(
         new AuditEntry(

@@ -27,7 +27,7 @@ public class AuditedEndpoints {
   @Inject private AuditLog log;
 
   public Endpoint setEnabled(String id, boolean enabled, String reason, String operator) {
-    Endpoint endpoint = endpoints.change(TenantScope.ALL, id, EndpointChange.switching(enabled));
+    Endpoint endpoint = endpoints.change(TenantScope.ALL, id, EndpointChange.enabledOnly(enabled));
     log.record(
         operator,
         enabled ? AuditAction.ENDPOINT_ENABLED : AuditAction.ENDPOINT_DISABLED,
@@ -36,7 +36,7 @@ public class AuditedEndpoints {
     return endpoint;
   }
 
-  public Resend resend(AskResend command, String operator) {
+  public Resend resend(ResendEvents command, String operator) {
     Resend resend =
         command.endpointId() == null
             ? resends.toTopic(command.choice())

@@ -43,7 +43,7 @@ public class AuditedRedrives {
     if (letter.isEmpty()) {
       return false;
     }
-    String kept = closed.keepAhead(from, letter.get(), reason, operator);
+    String kept = closed.saveBeforeDiscard(from, letter.get(), reason, operator);
     boolean isDiscarded = letters.discard(from, letter.get());
     if (isDiscarded) {
       closed.confirm(kept);

@@ -22,7 +22,7 @@ import org.justonce.security.AuditAction;
 @ApplicationScoped
 public class ClosedMessages {
 
-  static final Duration KEPT = Duration.ofDays(90);
+  static final Duration RETENTION = Duration.ofDays(90);
 
   private static final String FROM_FAILURE =
       " FROM message_failure WHERE consumer = ? AND message_id = ? AND body_hash = ?";
@@ -60,7 +60,7 @@ public class ClosedMessages {
 
   /** Returns the latest 25 entries for the message id, newest first. Transaction: required. */
   @Transactional
-  public List<Closed> named(String messageId) {
+  public List<Closed> findByMessageId(String messageId) {
     SqlQuery.RowReader<Closed> reader =
         row ->
             new Closed(
@@ -107,7 +107,7 @@ public class ClosedMessages {
 
   /** Saves a dead letter and returns the id to pass to {@link #confirm}. Transaction: new. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  String keepAhead(ConsumedQueue queue, DeadLetter letter, String reason, String operator) {
+  String saveBeforeDiscard(ConsumedQueue queue, DeadLetter letter, String reason, String operator) {
     String text = letter.message().text();
     return insertAndAudit(
         new Closed(

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.TimeMember;
+import org.justonce.application.json.TimestampField;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
@@ -53,7 +53,7 @@ public record CreateApiKey(NewApiKey key, String reason, String operator) {
     if (isRight(document, "tenant")) {
       checkTenant(document, members.tenant(), members.roles());
     }
-    Instant expiresAt = TimeMember.optional(document, "expiresAt");
+    Instant expiresAt = TimestampField.optional(document, "expiresAt");
     if (expiresAt != null && !expiresAt.isAfter(StoredInstant.now())) {
       document.note("expiresAt", "range", "must be in the future");
     }

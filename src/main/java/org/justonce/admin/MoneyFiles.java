@@ -54,7 +54,7 @@ public class MoneyFiles {
   /** An xlsx file has readable titles. CSV keeps the API's field names, because scripts read it. */
   private static List<String> xlsxMovementTitles() {
     return List.of(
-        BusinessTime.titled("Time"),
+        BusinessTime.withZoneName("Time"),
         "Type",
         "Status",
         "Counts as",
@@ -69,7 +69,7 @@ public class MoneyFiles {
 
   private static List<String> xlsxDayTitles() {
     return Stream.of(
-            Stream.of(BusinessTime.titled("Day"), "Provider", "Currency"),
+            Stream.of(BusinessTime.withZoneName("Day"), "Provider", "Currency"),
             Stream.of(MoneyFigure.values()).map(MoneyFigure::title),
             Stream.of("Unreadable"))
         .flatMap(titles -> titles)
@@ -81,7 +81,8 @@ public class MoneyFiles {
    *
    * @return a temporary file, to be deleted by the caller
    */
-  public Path ofDays(MoneyDays days, TableFormat format, Locale language) throws IOException {
+  public Path exportDailyTotals(MoneyDays days, TableFormat format, Locale language)
+      throws IOException {
     List<MoneyOfDay> dailyTotals = days.list(money);
     return format.write(
         "Days",
@@ -118,7 +119,7 @@ public class MoneyFiles {
    * @param currency null for any
    * @param hasReferences whether to add a column of order references, which the API's file lacks
    */
-  public record Movements(
+  public record MovementSelection(
       MoneyDays days, String provider, String currency, boolean hasReferences) {}
 
   /**
@@ -128,7 +129,7 @@ public class MoneyFiles {
    *
    * @return a temporary file, to be deleted by the caller
    */
-  public Path ofMovements(Movements selection, TableFormat format, Locale language)
+  public Path exportMovements(MovementSelection selection, TableFormat format, Locale language)
       throws IOException {
     List<String> titles =
         new ArrayList<>(format == TableFormat.XLSX ? xlsxMovementTitles() : CSV_MOVEMENT_TITLES);
@@ -147,7 +148,8 @@ public class MoneyFiles {
         });
   }
 
-  private void writeDay(TableWriter table, TableFormat format, Movements selection, LocalDate day)
+  private void writeDay(
+      TableWriter table, TableFormat format, MovementSelection selection, LocalDate day)
       throws IOException {
     Function<ListCursor, List<MoneyMovement>> pageAfter =
         cursor ->
@@ -189,7 +191,7 @@ public class MoneyFiles {
 
   private static List<Object> row(MoneyMovement entry) {
     return Arrays.asList(
-        BusinessTime.cell(entry.at()),
+        BusinessTime.toExportValue(entry.at()),
         entry.state().type(),
         entry.state().name(),
         entry.countsAs(),

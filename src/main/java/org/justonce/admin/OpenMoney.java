@@ -60,7 +60,7 @@ public class OpenMoney {
    * Transaction: required.
    */
   @Transactional
-  public List<Instant> refunds() {
+  public List<Instant> unresolvedRefundTimes() {
     database.connect();
     return entityManager
         .createQuery(

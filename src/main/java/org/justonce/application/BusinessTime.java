@@ -12,7 +12,7 @@ public final class BusinessTime {
   private BusinessTime() {}
 
   /** Sets the zone, from the value of {@code justonce.time-zone}. */
-  public static void use(String name) {
+  public static void setZone(String name) {
     zone = ZoneId.of(name);
   }
 
@@ -25,17 +25,17 @@ public final class BusinessTime {
   }
 
   /** The first instant of the day. The next day may start 23 or 25 hours later. */
-  public static Instant start(LocalDate day) {
+  public static Instant startOfDay(LocalDate day) {
     return day.atStartOfDay(zone).toInstant();
   }
 
   /** Appends the zone to a column title, as in "Created (Europe/Berlin)". */
-  public static String titled(String title) {
+  public static String withZoneName(String title) {
     return title + " (" + zone + ")";
   }
 
   /** Converts a value for an export: instants get the zone's offset, others are unchanged. */
-  public static Object cell(Object value) {
+  public static Object toExportValue(Object value) {
     return value instanceof Instant time ? time.atZone(zone).toOffsetDateTime() : value;
   }
 }

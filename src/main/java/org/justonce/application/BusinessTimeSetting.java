@@ -19,6 +19,6 @@ public class BusinessTimeSetting {
 
   @PostConstruct
   void apply() {
-    BusinessTime.use(zone);
+    BusinessTime.setZone(zone);
   }
 }

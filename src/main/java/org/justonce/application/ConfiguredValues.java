@@ -86,7 +86,7 @@ class ConfiguredValues {
     Optional<Setting> setting = setting(point);
     if (setting.isPresent()) {
       String key = setting.get().key();
-      return rawValue(key).flatMap(value -> setting.get().rule().fault(key, value));
+      return rawValue(key).flatMap(value -> setting.get().rule().validate(key, value));
     }
     Format format =
         FORMATS.get(

@@ -29,9 +29,9 @@ final class ActiveBroker {
   /**
    * Probes a broker, and switches to it if needed. Use a thread per broker, as a probe may hang.
    */
-  void look(BrokerProbe broker) {
+  void check(BrokerProbe broker) {
     if (isUsed(broker) || !currentResponds) {
-      recordPing(broker, broker.ask());
+      recordPing(broker, broker.ping());
     } else {
       broker.disconnect();
     }
@@ -43,7 +43,7 @@ final class ActiveBroker {
     } else if (connection.isPresent() && !currentResponds && !isReleased) {
       try {
         for (ArtemisPair adapter : adapters) {
-          adapter.leadTo(broker.address(), connection.get());
+          adapter.redirectTo(broker.address(), connection.get());
         }
       } catch (ReflectiveOperationException e) {
         throw new IllegalStateException(

@@ -16,7 +16,7 @@ import java.util.Optional;
 record ArtemisActivation(String queue, Object activation) {
 
   /** All activations of the factory's resource adapter; empty if the provider is not Artemis. */
-  static Optional<List<ArtemisActivation>> behind(ConnectionFactory factory)
+  static Optional<List<ArtemisActivation>> allOf(ConnectionFactory factory)
       throws ReflectiveOperationException {
     if (!isArtemis(factory)) {
       return Optional.empty();
@@ -37,12 +37,12 @@ record ArtemisActivation(String queue, Object activation) {
     return factory.getClass().getName().startsWith("org.apache.activemq.artemis.ra.");
   }
 
-  int wanted() throws ReflectiveOperationException {
+  int configuredConsumers() throws ReflectiveOperationException {
     return (Integer) call(call(activation, "getActivationSpec"), "getMaxSession");
   }
 
   /** The number of consumers that are connected and receive messages. */
-  int consumers() throws ReflectiveOperationException {
+  int activeConsumers() throws ReflectiveOperationException {
     int open = 0;
     for (Object handler : ((List<?>) field(activation, "handlers")).toArray()) {
       if (handler != null
@@ -65,7 +65,7 @@ record ArtemisActivation(String queue, Object activation) {
    * Makes the adapter replace the consumers in the background, unless it is still creating some.
    */
   void restart() throws ReflectiveOperationException {
-    if (progress().made() >= wanted()) {
+    if (progress().createdConsumers() >= configuredConsumers()) {
       reconnect();
     }
   }
@@ -75,7 +75,7 @@ record ArtemisActivation(String queue, Object activation) {
    *
    * @param factory the connection factory, which is new for each attempt; null between attempts
    */
-  record Progress(Object factory, int made) {}
+  record Progress(Object factory, int createdConsumers) {}
 
   Progress progress() throws ReflectiveOperationException {
     return new Progress(

@@ -49,8 +49,7 @@ final class ArtemisPair {
 
   /** The pair of the factory's adapter; empty for a single broker, or another JMS provider. */
   @SuppressWarnings("unchecked")
-  static Optional<ArtemisPair> behind(ConnectionFactory factory)
-      throws ReflectiveOperationException {
+  static Optional<ArtemisPair> of(ConnectionFactory factory) throws ReflectiveOperationException {
     if (!ArtemisActivation.isArtemis(factory)) {
       return Optional.empty();
     }
@@ -66,7 +65,7 @@ final class ArtemisPair {
    * brokers. WildFly gives each factory its own adapter.
    */
   List<ArtemisPair> withAdapterOf(ConnectionFactory other) throws ReflectiveOperationException {
-    return behind(other)
+    return of(other)
         // Compare by identity, because adapters with the same properties are equal.
         .filter(otherPair -> otherPair.adapter != adapter)
         .filter(
@@ -112,7 +111,7 @@ final class ArtemisPair {
    *
    * @param target a connection to the broker at this address
    */
-  void leadTo(String address, Connection target) throws ReflectiveOperationException {
+  void redirectTo(String address, Connection target) throws ReflectiveOperationException {
     connectors.forEach(connector -> overwrite(connector, parametersByAddress.get(address)));
     Object targetAddress =
         call(field(call(target, "getSessionFactory"), "connection"), "getRemoteAddress");

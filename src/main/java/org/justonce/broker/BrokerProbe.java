@@ -41,7 +41,7 @@ final class BrokerProbe implements AutoCloseable {
    * Pings the broker and returns the connection; empty if the broker is passive, down or hung. Two
    * successes in a row prove that it was active in between, since the connection has lasted.
    */
-  Optional<Connection> ask() {
+  Optional<Connection> ping() {
     try {
       if (isClosed) {
         return Optional.empty();

@@ -52,7 +52,7 @@ public class BrokerTerms {
 
   /** The terms that have not ended, oldest first. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  List<Term> open() {
+  List<Term> findOpen() {
     return database.read(
         "SELECT address, active_since, seen_at, split_at FROM broker_term ORDER BY active_since",
         row ->
@@ -65,7 +65,7 @@ public class BrokerTerms {
 
   /** Records that a broker has responded, which may begin its term. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void see(String address, Instant after) {
+  void recordSeen(String address, Instant after) {
     Timestamp time = Timestamp.from(after);
     String update = "UPDATE broker_term SET seen_at = ? WHERE address = ? AND seen_at < ?";
     if (database.execute(update, time, address, time) == 0) {
@@ -79,7 +79,7 @@ public class BrokerTerms {
 
   /** Records that two brokers were active at once. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void split(String one, String other, Instant at) {
+  void recordSplit(String one, String other, Instant at) {
     database.execute(
         "UPDATE broker_term SET split_at = ? WHERE address IN (?, ?) AND split_at IS NULL",
         Timestamp.from(at),

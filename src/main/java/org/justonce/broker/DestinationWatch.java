@@ -95,7 +95,7 @@ public class DestinationWatch {
     jobs.every(
         PROGRESS_INTERVAL,
         "Watch of the progress of " + name,
-        () -> progress.look(queue.state(), BrokerQuestions.ofApplication()));
+        () -> progress.check(queue.state(), BrokerQueries.ofApplication()));
   }
 
   /** The state of each consumed queue, as of the last check a few seconds ago. */
@@ -105,7 +105,7 @@ public class DestinationWatch {
 
   /** Counts the messages that wait in a queue, up to the limit; empty if browsing fails. */
   public OptionalInt depth(ConsumedQueue queue, int limit) {
-    return BrokerQuestions.ofApplication().countWaiting(queue.queue(), limit);
+    return BrokerQueries.ofApplication().countWaiting(queue.queue(), limit);
   }
 
   /** The destinations for which the broker has reported the policy {@code DROP}. */
@@ -117,9 +117,9 @@ public class DestinationWatch {
     OptionalInt pullers = pulledQueues.consumers(queue.state().queue());
     try {
       if (pullers.isPresent()) {
-        queue.lookAtPullers(pullers.getAsInt());
+        queue.checkPullers(pullers.getAsInt());
       } else {
-        queue.lookAtListener(BrokerQuestions.ofApplication());
+        queue.checkListener(BrokerQueries.ofApplication());
       }
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(
@@ -132,7 +132,7 @@ public class DestinationWatch {
         || queues().stream().allMatch(queue -> queue.since() != null)) {
       return;
     }
-    BrokerQuestions broker = BrokerQuestions.ofApplication();
+    BrokerQueries broker = BrokerQueries.ofApplication();
     boolean gotPolicies = checkPolicies(broker);
     boolean gotDeadLetters =
         queues().stream().allMatch(state -> unreadableLetters.check(state.queue(), broker));
@@ -142,7 +142,7 @@ public class DestinationWatch {
     nextQueryAt = Instant.now().plus(QUERY_INTERVAL.multipliedBy((1L << failedQueries) - 1));
   }
 
-  private boolean checkPolicies(BrokerQuestions broker) {
+  private boolean checkPolicies(BrokerQueries broker) {
     Destinations names = Destinations.configured();
     Set<String> all = new TreeSet<>(Set.of("answers.any"));
     names.topic().ifPresent(all::add);
@@ -151,7 +151,7 @@ public class DestinationWatch {
             state -> all.addAll(List.of(state.queue().queue(), names.deadLetters(state.queue()))));
     List<String> found = new ArrayList<>();
     for (String name : all) {
-      Optional<Boolean> drops = broker.drops(name);
+      Optional<Boolean> drops = broker.dropsWhenFull(name);
       if (drops.isEmpty()) {
         return false;
       }

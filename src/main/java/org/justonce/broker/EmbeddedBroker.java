@@ -98,7 +98,7 @@ public class EmbeddedBroker {
   @Configured(Setting.MAX_REDELIVERY_DELAY)
   private Duration maxRedeliveryDelay;
 
-  private LastingBroker broker;
+  private RestartingBroker broker;
 
   @PostConstruct
   void start() {
@@ -106,7 +106,7 @@ public class EmbeddedBroker {
       return;
     }
     broker =
-        new LastingBroker(
+        new RestartingBroker(
             new Settings(
                 dataFolder + "/broker",
                 user.orElseThrow(() -> missing("user")),

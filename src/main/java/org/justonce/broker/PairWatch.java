@@ -57,7 +57,7 @@ public class PairWatch {
     try {
       Optional<ArtemisPair> pair =
           kind.equals("remote")
-              ? ArtemisPair.behind(BrokerQuestions.ofApplication().broker())
+              ? ArtemisPair.of(BrokerQueries.ofApplication().factory())
               : Optional.empty();
       if (pair.isPresent()) {
         watch(jobs, pair.get());
@@ -79,7 +79,7 @@ public class PairWatch {
     detector =
         new SplitDetector(
             List.copyOf(detectorProbes.keySet()),
-            address -> detectorProbes.get(address).ask().isPresent(),
+            address -> detectorProbes.get(address).ping().isPresent(),
             terms,
             database::time);
     // Failover has its own probes, because the detector's probes wait for the database.
@@ -90,11 +90,11 @@ public class PairWatch {
                 : List.of(pair));
     probes.addAll(pair.probes());
     for (BrokerProbe broker : probes) {
-      jobs.every(INTERVAL, "Watch of " + broker.address(), () -> activeBroker.look(broker));
+      jobs.every(INTERVAL, "Watch of " + broker.address(), () -> activeBroker.check(broker));
       jobs.every(INTERVAL, "Reading " + broker.address(), () -> readDuringSplit(broker));
     }
     probes.addAll(detectorProbes.values());
-    jobs.every(SPLIT_INTERVAL, "Watch for a split of the brokers", detector::look);
+    jobs.every(SPLIT_INTERVAL, "Watch for a split of the brokers", detector::check);
   }
 
   /** The split that any node has detected. It lasts until one broker has been gone for 30 s. */

@@ -15,7 +15,7 @@ import org.justonce.platform.Log;
  */
 final class QueueProgress {
 
-  static final Duration LONGEST_STANDSTILL = Duration.ofSeconds(15);
+  static final Duration STALL_THRESHOLD = Duration.ofSeconds(15);
 
   private static final Log LOG = Log.of(QueueProgress.class);
   private static final String NOT_DELIVERED =
@@ -53,21 +53,21 @@ final class QueueProgress {
   }
 
   /** Checks for progress. Ignores a queue without consumers, which {@link WatchedQueue} reports. */
-  void look(QueueState state, BrokerQuestions broker) {
+  void check(QueueState state, BrokerQueries broker) {
     Instant now = clock.instant();
     Snapshot snapshot = Integer.valueOf(0).equals(state.consumers()) ? null : takeSnapshot(broker);
     if (snapshot == null || !snapshot.equals(lastSnapshot)) {
       since = now;
     }
     lastSnapshot = snapshot;
-    boolean isStalled = snapshot != null && !now.isBefore(since.plus(LONGEST_STANDSTILL));
+    boolean isStalled = snapshot != null && !now.isBefore(since.plus(STALL_THRESHOLD));
     if (isStalled && stall == null) {
       LOG.warn("Queue " + queue.queue() + " is not consumed. " + snapshot.fault());
     }
     stall = isStalled ? new Stall(snapshot, since) : null;
   }
 
-  private Snapshot takeSnapshot(BrokerQuestions broker) {
+  private Snapshot takeSnapshot(BrokerQueries broker) {
     ConsumerActivity.Count count = count();
     if (count.running() > 0) {
       return new Snapshot(

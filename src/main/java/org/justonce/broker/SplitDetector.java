@@ -62,7 +62,7 @@ final class SplitDetector {
   }
 
   /** Transaction: none may be active. */
-  void look() {
+  void check() {
     Instant now = databaseClock.instant().truncatedTo(ChronoUnit.MICROS);
     if (lastCheckAt.plus(GONE_AFTER).isBefore(now)) {
       // The database may have been down, so that no node could record its observations.
@@ -71,11 +71,11 @@ final class SplitDetector {
     lastCheckAt = now;
     respondingBrokers.forEach(address -> respondingSince.putIfAbsent(address, now));
     List<Term> openTerms =
-        terms.open().stream().filter(t -> addresses.contains(t.address())).toList();
+        terms.findOpen().stream().filter(t -> addresses.contains(t.address())).toList();
     report(openTerms);
     addresses.forEach(this::ping);
     for (String address : respondingBrokers) {
-      terms.see(address, now);
+      terms.recordSeen(address, now);
       openTerms.stream()
           .filter(other -> !other.address().equals(address))
           .forEach(other -> compare(address, other, now));
@@ -99,7 +99,7 @@ final class SplitDetector {
     if (other.seenAt().isBefore(longAgo) && since.isBefore(longAgo)) {
       terms.end(other, address);
     } else if (!other.seenAt().isBefore(since)) {
-      terms.split(address, other.address(), now);
+      terms.recordSplit(address, other.address(), now);
     } else if (isFailover) {
       // End the term now. If that broker returns, it is the newer one, so few events are resent.
       terms.end(other, address);

@@ -32,7 +32,7 @@ public class UnreadableDeadLetters {
   }
 
   /** Finds unreadable messages, and makes listings skip them. False if the broker query fails. */
-  boolean check(ConsumedQueue queue, BrokerQuestions broker) {
+  boolean check(ConsumedQueue queue, BrokerQueries broker) {
     Optional<Long> total = broker.countDeadLetters(queue);
     if (total.isEmpty()) {
       return false;

@@ -53,8 +53,8 @@ final class WatchedQueue {
   }
 
   /** Checks a queue that a message-driven bean consumes. */
-  void lookAtListener(BrokerQuestions broker) throws ReflectiveOperationException {
-    Optional<List<ArtemisActivation>> activations = ArtemisActivation.behind(broker.broker());
+  void checkListener(BrokerQueries broker) throws ReflectiveOperationException {
+    Optional<List<ArtemisActivation>> activations = ArtemisActivation.allOf(broker.factory());
     if (activations.isEmpty()) {
       return;
     }
@@ -69,22 +69,22 @@ final class WatchedQueue {
       updateState(0, 1);
       return;
     }
-    updateState(activation.get().consumers(), activation.get().wanted());
+    updateState(activation.get().activeConsumers(), activation.get().configuredConsumers());
     if (missingSince != null && !clock.instant().isBefore(nextRestart)) {
       restart(activation.get(), broker);
     }
   }
 
   /** Checks a queue that {@link PulledQueues} consumes, which reconnects by itself. */
-  void lookAtPullers(int consumers) {
+  void checkPullers(int consumers) {
     cause = "The broker is away, or lacks the queue. The log has the cause.";
     updateState(consumers, 1);
   }
 
   /** Restarts only if the queue is reachable, or the adapter would log a failure every second. */
-  private void restart(ArtemisActivation activation, BrokerQuestions broker)
+  private void restart(ArtemisActivation activation, BrokerQueries broker)
       throws ReflectiveOperationException {
-    Optional<String> accessError = broker.obstacle(queue.queue());
+    Optional<String> accessError = broker.accessError(queue.queue());
     if (accessError.isPresent()) {
       cause = "The broker is away, or lacks the queue: " + accessError.get();
       restarts = 0;
@@ -100,7 +100,7 @@ final class WatchedQueue {
         activation.restart();
       }
       progressAtLastRestart = now;
-      if (restarts == 0 && now.made() >= activation.wanted()) {
+      if (restarts == 0 && now.createdConsumers() >= activation.configuredConsumers()) {
         LOG.info(
             "Replacing the consumers of "
                 + queue.queue()

@@ -17,26 +17,26 @@ public class AuditedCatalogue {
     this.audit = audit;
   }
 
-  public boolean make(PutProduct command) {
-    return audit.noting(
+  public boolean createIfAbsent(PutProduct command) {
+    return audit.runAndRecord(
         AuditAction.PRODUCT_SAVED,
         command.sku(),
         describePrice(command),
-        () -> catalogue.make(command),
+        () -> catalogue.createIfAbsent(command),
         wasCreated -> wasCreated);
   }
 
   public ProductResult put(PutProduct command) {
-    return audit.noting(
+    return audit.runAndRecord(
         AuditAction.PRODUCT_SAVED,
         command.sku(),
         describePrice(command),
         () -> catalogue.put(command),
-        result -> !(result instanceof ProductResult.Refused));
+        result -> !(result instanceof ProductResult.Rejected));
   }
 
   public ProductResult withdraw(String sku) {
-    return audit.noting(
+    return audit.runAndRecord(
         AuditAction.PRODUCT_WITHDRAWN,
         sku,
         null,
@@ -45,7 +45,7 @@ public class AuditedCatalogue {
   }
 
   public MovementResult move(MoveStock command, String actor) {
-    return audit.noting(
+    return audit.runAndRecord(
         AuditAction.STOCK_MOVED,
         command.sku(),
         command.quantity() + ", " + command.reference(),

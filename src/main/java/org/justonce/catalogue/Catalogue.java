@@ -52,14 +52,14 @@ public class Catalogue {
    * <p>Transaction: required.
    */
   public ProductResult put(PutProduct command) {
-    boolean isNew = make(command);
+    boolean isNew = createIfAbsent(command);
     StockLevel levelBefore = level(command.sku());
     Product product = lock(command.sku()).orElseThrow();
     if (isNew) {
       return new ProductResult.Created(ProductView.of(product, levelBefore));
     }
     if (!product.currency().equals(command.currency()) && level(command.sku()).reserved() > 0) {
-      return new ProductResult.Refused(
+      return new ProductResult.Rejected(
           Problem.of(
               CatalogueProblem.PRODUCT_CURRENCY_IN_USE,
               "Orders in " + product.currency() + " wait for their payment."));
@@ -75,7 +75,7 @@ public class Catalogue {
    *
    * @return whether this call created the product
    */
-  public boolean make(PutProduct command) {
+  public boolean createIfAbsent(PutProduct command) {
     return database.insertIfAbsent(
         """
         INSERT INTO product (sku, name, currency, price_minor, available, opening, track_stock)
@@ -97,7 +97,7 @@ public class Catalogue {
     StockLevel levelBefore = level(sku);
     Optional<Product> found = lock(sku);
     if (found.isEmpty()) {
-      return new ProductResult.Refused(CatalogueProblem.notFound(sku));
+      return new ProductResult.Rejected(CatalogueProblem.notFound(sku));
     }
     Product product = found.get();
     product.withdraw(StoredInstant.now());
@@ -115,7 +115,7 @@ public class Catalogue {
     database.connect();
     Optional<Product> found = lock(command.sku());
     if (found.isEmpty()) {
-      return new MovementResult.Refused(CatalogueProblem.notFound(command.sku()));
+      return new MovementResult.Rejected(CatalogueProblem.notFound(command.sku()));
     }
     Product product = found.get();
     StockMovement existing =
@@ -123,12 +123,12 @@ public class Catalogue {
             StockMovement.class, new StockMovement.Key(command.sku(), command.reference()));
     if (existing != null) {
       return existing.quantity() == command.quantity()
-          ? new MovementResult.MovedBefore(existing)
-          : new MovementResult.Refused(referenceUsed(existing));
+          ? new MovementResult.AlreadyMoved(existing)
+          : new MovementResult.Rejected(referenceUsed(existing));
     }
     long newAvailable = (long) product.available() + command.quantity();
     if (newAvailable < 0 || newAvailable > MAX_AVAILABLE) {
-      return new MovementResult.Refused(
+      return new MovementResult.Rejected(
           newAvailable < 0 ? insufficientStock(product) : stockTooLarge());
     }
     product.move(command.quantity());

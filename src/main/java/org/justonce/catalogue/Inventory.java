@@ -29,7 +29,7 @@ public class Inventory {
 
   /**
    * Locks the products with these skus until the transaction ends; unknown skus are left out.
-   * Changes to the products are saved only through {@link #writing}.
+   * Changes to the products are saved only through {@link #stockUpdates}.
    *
    * <p>Transaction: mandatory. It waits for any transaction that has locked a product.
    *
@@ -70,17 +70,17 @@ public class Inventory {
    * Returns an UPDATE for each locked product whose available quantity has changed. The caller runs
    * the statements in the same transaction.
    */
-  public List<SqlChange> writing(Collection<Product> products) {
+  public List<SqlChange> stockUpdates(Collection<Product> products) {
     List<SqlChange> changes = new ArrayList<>();
     for (Product product : products) {
       if (!product.isAsItsRow()) {
-        changes.add(writing(product));
+        changes.add(stockUpdates(product));
       }
     }
     return changes;
   }
 
-  private SqlChange writing(Product product) {
+  private SqlChange stockUpdates(Product product) {
     return SqlChange.of(
         "UPDATE product SET available = ? WHERE sku = ?", product.available(), product.sku());
   }

@@ -9,8 +9,8 @@ public sealed interface MovementResult {
   record Moved(StockMovement movement) implements MovementResult {}
 
   /** The same movement was recorded earlier, and was not applied again. */
-  record MovedBefore(StockMovement movement) implements MovementResult {}
+  record AlreadyMoved(StockMovement movement) implements MovementResult {}
 
   /** Nothing was changed. */
-  record Refused(Problem problem) implements MovementResult {}
+  record Rejected(Problem problem) implements MovementResult {}
 }

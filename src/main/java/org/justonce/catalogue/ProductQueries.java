@@ -46,7 +46,7 @@ public class ProductQueries {
   }
 
   /** Returns the existing products among these SKUs, keyed by SKU. Transaction: required. */
-  public Map<String, Product> named(Collection<String> skus) {
+  public Map<String, Product> findBySkus(Collection<String> skus) {
     database.connect();
     List<String> validSkus =
         skus.stream().filter(StoredText.FORM.asMatchPredicate()).distinct().toList();
@@ -100,7 +100,7 @@ public class ProductQueries {
    */
   public Optional<List<StockMovement>> movements(String sku, String after, int limit) {
     database.connect();
-    if (named(List.of(sku)).isEmpty()) {
+    if (findBySkus(List.of(sku)).isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.application.paging.TextCursor;
 import org.justonce.idempotency.Idempotent;
@@ -65,7 +65,7 @@ public class ProductResource {
     int size = PageLimit.read(limit);
     String cursor = QueryParameter.cursor(after, TextCursor::decode);
     List<ProductView> found = queries.list(new ProductFilter(text, isWithdrawn), cursor, size + 1);
-    return ListAnswer.of(
+    return PageResponse.of(
         uri, found, size, ProductView::json, last -> TextCursor.encode(last.sku()));
   }
 
@@ -107,7 +107,7 @@ public class ProductResource {
     if (result instanceof ProductResult.Changed changed) {
       return Response.ok(changed.product().json()).build();
     }
-    return ((ProductResult.Refused) result).problem().toResponse();
+    return ((ProductResult.Rejected) result).problem().toResponse();
   }
 
   /** 200 with a page of movements, newest first; 400, 404. */
@@ -124,7 +124,7 @@ public class ProductResource {
     if (found.isEmpty()) {
       return CatalogueProblem.notFound(sku).toResponse();
     }
-    return ListAnswer.of(
+    return PageResponse.of(
         uri, found.get(), size, StockMovement::json, last -> TextCursor.encode(last.id()));
   }
 
@@ -140,10 +140,10 @@ public class ProductResource {
     if (result instanceof MovementResult.Moved moved) {
       return Response.status(Response.Status.CREATED).entity(moved.movement().json()).build();
     }
-    if (result instanceof MovementResult.MovedBefore duplicate) {
+    if (result instanceof MovementResult.AlreadyMoved duplicate) {
       return Response.ok(duplicate.movement().json()).build();
     }
-    return ((MovementResult.Refused) result).problem().toResponse();
+    return ((MovementResult.Rejected) result).problem().toResponse();
   }
 
   /**

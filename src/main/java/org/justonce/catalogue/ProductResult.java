@@ -12,5 +12,5 @@ public sealed interface ProductResult {
   record Changed(ProductView product) implements ProductResult {}
 
   /** Nothing was changed. */
-  record Refused(Problem problem) implements ProductResult {}
+  record Rejected(Problem problem) implements ProductResult {}
 }

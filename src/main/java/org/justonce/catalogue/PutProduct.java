@@ -17,14 +17,14 @@ import org.justonce.platform.StoredText;
  * @param sku 1 to 64 characters
  * @param name the display name, 1 to 255 characters
  * @param currency an ISO 4217 code
- * @param priceMinor the unit price in minor units of the currency; 0 to {@value #MAX_PRICE}
+ * @param priceMinor the unit price in minor units of the currency; 0 to {@value #MAX_PRICE_MINOR}
  * @param trackStock whether orders use up stock; null keeps the value, which is initially true
  */
 public record PutProduct(
     @NotNull @Size(min = 1, max = PutProduct.MAX_SKU_LENGTH) @StoredText String sku,
     @NotNull @Size(min = 1, max = 255) @StoredText String name,
     @NotNull @Size(min = 1, max = 3) @CurrencyCode String currency,
-    @Min(0) @Max(PutProduct.MAX_PRICE) long priceMinor,
+    @Min(0) @Max(PutProduct.MAX_PRICE_MINOR) long priceMinor,
     Boolean trackStock) {
 
   private static final Pattern RESERVED_SKU =
@@ -32,7 +32,7 @@ public record PutProduct(
 
   public static final int MAX_SKU_LENGTH = 64;
 
-  public static final long MAX_PRICE = 1_000_000_000_000L;
+  public static final long MAX_PRICE_MINOR = 1_000_000_000_000L;
 
   /** Whether the SKU collides with the API's import or export path. */
   public static boolean isReserved(String sku) {

@@ -10,7 +10,7 @@ import jakarta.jms.MessageListener;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.Destinations;
 import org.justonce.messaging.QueueReader;
-import org.justonce.reply.Answer;
+import org.justonce.reply.CommandResult;
 import org.justonce.reply.ReplyingInbox;
 
 /**
@@ -38,15 +38,15 @@ public class StockMovementsListener implements MessageListener {
         CONSUMER, message, document -> MoveStock.read(document.text("sku"), document), this::move);
   }
 
-  private Answer move(MoveStock command) {
+  private CommandResult move(MoveStock command) {
     MovementResult result = catalogue.move(command, "justonce.stock-movements");
     if (result instanceof MovementResult.Moved moved) {
-      return new Answer.Done(CREATED, moved.movement().json());
+      return new CommandResult.Done(CREATED, moved.movement().json());
     }
-    if (result instanceof MovementResult.MovedBefore before) {
-      return new Answer.Done(OK, before.movement().json());
+    if (result instanceof MovementResult.AlreadyMoved before) {
+      return new CommandResult.Done(OK, before.movement().json());
     }
-    return new Answer.Refused(((MovementResult.Refused) result).problem());
+    return new CommandResult.Rejected(((MovementResult.Rejected) result).problem());
   }
 
   /** The same listener as a CDI bean, through which the queue is monitored, or polled. */

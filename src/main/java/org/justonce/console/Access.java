@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import org.justonce.inquiry.Ownership;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.security.ApiClient;
 import org.justonce.security.ConsoleAnswer;
 import org.justonce.security.CurrentCaller;
@@ -35,16 +35,16 @@ public class Access {
           "money-day");
 
   /** The pages that every operator may open if the {@code id} parameter is within their tenant. */
-  private static final Map<String, Owned> DETAIL_PAGES =
+  private static final Map<String, TenantTable> DETAIL_PAGES =
       Map.of(
           "order",
-          Owned.CUSTOMER_ORDER,
+          TenantTable.CUSTOMER_ORDER,
           "payment",
-          Owned.PAYMENT,
+          TenantTable.PAYMENT,
           "refund",
-          Owned.REFUND,
+          TenantTable.REFUND,
           "approval",
-          Owned.APPROVAL);
+          TenantTable.APPROVAL);
 
   /** The lowest role that may submit a form, by form id. */
   private static final Map<String, String> ROLE_BY_FORM =
@@ -71,7 +71,7 @@ public class Access {
   @Inject private Ownership ownership;
 
   /** Returns true if the request is allowed. Otherwise sends a 403 or 404 page. */
-  boolean admits(HttpServletRequest request, HttpServletResponse response) throws IOException {
+  boolean authorize(HttpServletRequest request, HttpServletResponse response) throws IOException {
     String page = request.getServletPath();
     if (!page.startsWith("/admin/") || page.equals("/admin/login.xhtml")) {
       return true;
@@ -81,12 +81,12 @@ public class Access {
       ConsoleAnswer.forbidden(request, response);
       return false;
     }
-    Owned rowType = DETAIL_PAGES.get(pageName(page));
+    TenantTable rowType = DETAIL_PAGES.get(pageName(page));
     String id = request.getParameter("id");
     if (!caller.scope().isAll()
         && rowType != null
         && id != null
-        && !ownership.has(caller.scope(), rowType, id)) {
+        && !ownership.owns(caller.scope(), rowType, id)) {
       ConsoleAnswer.page(
           request,
           response,

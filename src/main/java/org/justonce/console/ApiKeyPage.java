@@ -10,7 +10,7 @@ import org.justonce.admin.NewKeys;
 import org.justonce.admin.RotateApiKey;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormDeeds;
-import org.justonce.console.page.FormMembers;
+import org.justonce.console.page.FormFields;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.ApiKeyService;
@@ -88,15 +88,16 @@ public class ApiKeyPage {
     try {
       RotateApiKey command =
           RotateApiKey.read(
-              new FormMembers().with("overlap", overlap).with("reason", reason).document(),
+              new FormFields().with("overlap", overlap).with("reason", reason).document(),
               ConsolePage.operator());
       if (!deeds.isKnown(form)) {
-        ConsolePage.refusedHere("This page has expired. Nothing was changed. Open the page again.");
+        ConsolePage.showErrorHere(
+            "This page has expired. Nothing was changed. Open the page again.");
         return null;
       }
       return deeds.once(form, () -> rotate(command)).map(this::afterRotation).orElse(null);
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, LABELS);
+      ConsolePage.showErrorHere(e, LABELS);
       return null;
     }
   }
@@ -107,28 +108,28 @@ public class ApiKeyPage {
       made.keep(rotated.key().id(), rotated.text());
       return rotated.key().id();
     }
-    ConsolePage.refusedHere(words(((KeyChange.Refused) change).problem()));
+    ConsolePage.showErrorHere(words(((KeyChange.Refused) change).problem()));
     return null;
   }
 
   private String afterRotation(FormDeeds.Done done) {
     if (done.before()) {
-      ConsolePage.done("The form was sent twice, but only one key was created. This is it.");
+      ConsolePage.showSuccess("The form was sent twice, but only one key was created. This is it.");
     }
     return place(done.result()) + "&replaces=" + id;
   }
 
   /** Disables the key for good. */
   public String revoke() {
-    if (!ConsolePage.isReason(reason, MAX_REASON)) {
+    if (!ConsolePage.validateReason(reason, MAX_REASON)) {
       return null;
     }
     KeyChange change = changes.revoke(id, reason, ConsolePage.operator());
     if (change instanceof KeyChange.Refused refused) {
-      ConsolePage.refusedHere(words(refused.problem()));
+      ConsolePage.showErrorHere(words(refused.problem()));
       return null;
     }
-    ConsolePage.done(
+    ConsolePage.showSuccess(
         ((KeyChange.Revoked) change).before()
             ? "The key was already disabled. Nothing was changed."
             : "The key is revoked. This node rejects it now, the others within 5 seconds.");

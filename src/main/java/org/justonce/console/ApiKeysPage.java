@@ -21,7 +21,7 @@ import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormDeeds;
-import org.justonce.console.page.FormMembers;
+import org.justonce.console.page.FormFields;
 import org.justonce.console.page.PagedList;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
@@ -115,15 +115,17 @@ public class ApiKeysPage extends PagedList<ApiKeyView> {
       CreateApiKey command = CreateApiKey.read(members().document(), ConsolePage.operator());
       Optional<FormDeeds.Done> done = deeds.once(form, () -> create(command));
       if (done.isEmpty()) {
-        ConsolePage.refusedHere("This page has expired. No key was created. Open the page again.");
+        ConsolePage.showErrorHere(
+            "This page has expired. No key was created. Open the page again.");
         return null;
       }
       if (done.get().before()) {
-        ConsolePage.done("The form was sent twice, but only one key was created. This is it.");
+        ConsolePage.showSuccess(
+            "The form was sent twice, but only one key was created. This is it.");
       }
       return ApiKeyPage.place(done.get().result());
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, LABELS);
+      ConsolePage.showErrorHere(e, LABELS);
       return null;
     }
   }
@@ -134,12 +136,12 @@ public class ApiKeysPage extends PagedList<ApiKeyView> {
     return issued.key().id();
   }
 
-  private FormMembers members() {
+  private FormFields members() {
     List<String> roles =
         Roles.ALL.stream().filter(role -> Boolean.TRUE.equals(ticked.get(role))).toList();
     LocalDate day = QueryParameter.day("Last day", lastDay);
-    return new FormMembers()
-        .with("expiresAt", day == null ? null : BusinessTime.start(day.plusDays(1)).toString())
+    return new FormFields()
+        .with("expiresAt", day == null ? null : BusinessTime.startOfDay(day.plusDays(1)).toString())
         .with("client", newClient)
         .with("tenant", newTenant)
         .with("roles", roles)

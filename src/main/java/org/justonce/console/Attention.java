@@ -25,7 +25,7 @@ public class Attention {
     if (concerns == null && !CurrentCaller.get().isAtLeast(Roles.OPS)) {
       concerns = business.find();
     } else if (concerns == null) {
-      concerns = address.getPage().equals("index.xhtml") ? recent.now() : recent.recently();
+      concerns = address.getPage().equals("index.xhtml") ? recent.refresh() : recent.cached();
     }
     return concerns;
   }

@@ -10,12 +10,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.Span;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.Amounts;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
+import org.justonce.console.page.PageParameters;
 import org.justonce.idempotency.RecordId;
 import org.justonce.inquiry.AuditList;
 import org.justonce.security.AuditAction;
@@ -31,16 +31,19 @@ public class AuditPage extends ListPage<AuditList.Row> {
 
   @Override
   protected List<AuditList.Row> read(String after, int limit) {
-    String actor = Asked.text("operator");
-    String action = Asked.text("action");
-    Span span = Asked.span("done", (actor != null && action != null) || !Asked.sort().isByTime());
+    String actor = PageParameters.text("operator");
+    String action = PageParameters.text("action");
+    TimeRange span =
+        PageParameters.span(
+            "done", (actor != null && action != null) || !PageParameters.sort().isByTime());
     return log.page(
-        new AuditList.Filter(actor, action, Asked.text("target"), span), Asked.page(after, limit));
+        new AuditList.Filter(actor, action, PageParameters.text("target"), span),
+        PageParameters.page(after, limit));
   }
 
   @Override
   protected String cursor(AuditList.Row row) {
-    return Asked.sort().cursor(row);
+    return PageParameters.sort().cursor(row);
   }
 
   @Override
@@ -51,7 +54,7 @@ public class AuditPage extends ListPage<AuditList.Row> {
   @Override
   protected List<FileColumn<AuditList.Row>> columns() {
     return List.of(
-        new FileColumn<>(BusinessTime.titled("Time"), AuditList.Row::at),
+        new FileColumn<>(BusinessTime.withZoneName("Time"), AuditList.Row::at),
         new FileColumn<>("Operator", AuditList.Row::actor),
         new FileColumn<>("Action", row -> new Labels().of(row.action())),
         new FileColumn<>("Target", AuditList.Row::target),

@@ -10,7 +10,7 @@ import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.Span;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.console.page.Concern;
 import org.justonce.inquiry.DisputeList;
@@ -37,7 +37,7 @@ class BusinessConcerns {
   List<Concern> find() {
     PaymentList.Filter unapplied =
         new PaymentList.Filter(
-            Payment.Status.UNAPPLIED, null, null, null, null, Span.ALWAYS, false);
+            Payment.Status.UNAPPLIED, null, null, null, null, TimeRange.ALWAYS, false);
     return Stream.of(
             approvals(),
             overdrawn(),
@@ -62,7 +62,11 @@ class BusinessConcerns {
                 "refunds.xhtml?status=PENDING"),
             concern(
                 disputes
-                    .page(CurrentCaller.scope(), DisputeList.State.OPEN, Span.ALWAYS, OLDEST_FIRST)
+                    .page(
+                        CurrentCaller.scope(),
+                        DisputeList.State.OPEN,
+                        TimeRange.ALWAYS,
+                        OLDEST_FIRST)
                     .stream()
                     .map(DisputeList.Row::at),
                 "open dispute",
@@ -98,7 +102,7 @@ class BusinessConcerns {
   Concern lapsing() {
     OrderList.Filter filter =
         new OrderList.Filter(
-            TenantScope.ALL, OrderList.State.LAPSING, null, null, null, null, Span.ALWAYS);
+            TenantScope.ALL, OrderList.State.LAPSING, null, null, null, null, TimeRange.ALWAYS);
     return concern(
         orders.page(filter, OLDEST_FIRST).stream().map(OrderList.Row::at),
         "lapsing authorization",
@@ -110,7 +114,8 @@ class BusinessConcerns {
       Stream<Instant> times, String noun, String advice, String address) {
     List<Instant> all = times.toList();
     return new Concern(
-        (all.size() < OLDEST_FIRST.limit() ? "" : "At least ") + Concern.some(all.size(), noun),
+        (all.size() < OLDEST_FIRST.limit() ? "" : "At least ")
+            + Concern.countWithNoun(all.size(), noun),
         all.size(),
         all.isEmpty() ? null : all.get(0),
         advice,

@@ -31,7 +31,7 @@ import org.justonce.platform.StoreFailure;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
-import org.justonce.provider.reconcile.WorkItems;
+import org.justonce.provider.reconcile.WorkItemStore;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 
@@ -51,7 +51,7 @@ class Concerns {
   @Inject private OpenMoney money;
   @Inject private Backlogs backlogs;
   @Inject private PaymentProviders providers;
-  @Inject private WorkItems work;
+  @Inject private WorkItemStore work;
   @Inject private QueuesPage queues;
   @Inject private Recoveries recoveries;
   @Inject private Database database;
@@ -126,7 +126,7 @@ class Concerns {
     return Optional.of(
         new Concern(
             (isBrokerDown ? "Broker unavailable: " : "Delayed: ")
-                + Concern.some(waiting, "unsent event"),
+                + Concern.countWithNoun(waiting, "unsent event"),
             waiting,
             waiting == 0 ? null : StoredInstant.now().minus(oldest),
             "Check the broker and its disk. Events and payment results wait, and resume automatically.",
@@ -139,7 +139,7 @@ class Concerns {
         "%s%s of %s"
             .formatted(
                 dead.count() < DeadLetterFigures.MOST ? "" : "At least ",
-                Concern.some(dead.count(), "dead letter"),
+                Concern.countWithNoun(dead.count(), "dead letter"),
                 dead.queue().consumer()),
         dead.count(),
         dead.since(),
@@ -159,7 +159,7 @@ class Concerns {
         .map(
             longest ->
                 new Concern(
-                    Concern.some(slow.size(), "stuck request") + " on this node",
+                    Concern.countWithNoun(slow.size(), "stuck request") + " on this node",
                     slow.size(),
                     StoredInstant.now().minus(longest.elapsed()),
                     "Look for locks in the database. Their retries get 409 until they end.",
@@ -169,17 +169,19 @@ class Concerns {
 
   private Stream<Concern> moneyConcerns() {
     Backlog unapplied = backlogs.unappliedPayments();
-    List<Instant> refunds = money.refunds();
+    List<Instant> refunds = money.unresolvedRefundTimes();
     return Stream.of(
         new Concern(
-            Concern.some(unapplied.count(), "unapplied payment") + ": " + sums(money.unapplied()),
+            Concern.countWithNoun(unapplied.count(), "unapplied payment")
+                + ": "
+                + sums(money.unapplied()),
             unapplied.count(),
             unapplied.since(),
             "Apply the money to an order, or refund it.",
             "payments.xhtml?status=UNAPPLIED",
             true),
         new Concern(
-            Concern.some(refunds.size(), "refund")
+            Concern.countWithNoun(refunds.size(), "refund")
                 + (refunds.size() == 1 ? " needs" : " need")
                 + " manual action",
             refunds.size(),
@@ -193,7 +195,7 @@ class Concerns {
     Instant now = StoredInstant.now();
     return Stream.of(
         concern(
-            backlogs.keptEvents("refund-doubled", now.minus(Duration.ofDays(7))),
+            backlogs.providerEventsWithReason("refund-doubled", now.minus(Duration.ofDays(7))),
             "duplicate refund",
             "A provider made two refunds for one request. Ask the customer to return one.",
             "provider-events.xhtml?reason=REFUND_DOUBLED"),
@@ -208,7 +210,7 @@ class Concerns {
             "Missed webhooks go unnoticed meanwhile. Its page has the cause.",
             "providers.xhtml"),
         concern(
-            backlogs.keptEvents("webhook-missed", now.minus(Duration.ofDays(1))),
+            backlogs.providerEventsWithReason("webhook-missed", now.minus(Duration.ofDays(1))),
             "missed webhook",
             "Polling has booked the money. Check the webhook's URL, secret and event types at the provider.",
             "provider-events.xhtml?reason=WEBHOOK_MISSED"));
@@ -219,19 +221,19 @@ class Concerns {
   }
 
   private Stream<Concern> workQueueConcernsOf(String provider) {
-    WorkItems.Backlog backlog = work.backlog(provider);
+    WorkItemStore.Backlog backlog = work.backlog(provider);
     String page = Address.of("provider", "id", provider);
     long delayedCount = backlog.oldestWait().compareTo(DELAY_THRESHOLD) < 0 ? 0 : backlog.due();
     return Stream.of(
         new Concern(
-            Concern.some(backlog.stuck(), "stuck item") + " at " + provider,
+            Concern.countWithNoun(backlog.stuck(), "stuck item") + " at " + provider,
             backlog.stuck(),
             backlog.stuckSince(),
             "Lookups, captures or refunds keep failing, and are retried. The provider's page says why.",
             page,
             false),
         new Concern(
-            Concern.some(delayedCount, "delayed item") + " at " + provider,
+            Concern.countWithNoun(delayedCount, "delayed item") + " at " + provider,
             delayedCount,
             StoredInstant.now().minus(backlog.oldestWait()),
             "Lookups, captures and refunds wait, because the provider is slow or limits our requests.",
@@ -245,7 +247,7 @@ class Concerns {
             total ->
                 total.currency() == null
                     ? total.payments() + " with an unreadable amount"
-                    : Amounts.written(total.sumMinor(), total.currency()))
+                    : Amounts.format(total.sumMinor(), total.currency()))
         .collect(Collectors.joining(", "));
   }
 
@@ -262,7 +264,7 @@ class Concerns {
             "They are being retried, or are dead letters. Acknowledge those that need no action.",
             "message-failures.xhtml"),
         concern(
-            backlogs.troubledEndpoints(),
+            backlogs.failingEndpoints(),
             "failing webhook endpoint",
             "Show the tenant the last response. Enable an endpoint that works again.",
             "endpoints.xhtml?troubled=true"),
@@ -280,7 +282,7 @@ class Concerns {
 
   private static Concern concern(Backlog backlog, String noun, String advice, String address) {
     return new Concern(
-        Concern.some(backlog.count(), noun),
+        Concern.countWithNoun(backlog.count(), noun),
         backlog.count(),
         backlog.since(),
         advice,

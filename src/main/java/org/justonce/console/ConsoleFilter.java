@@ -84,7 +84,7 @@ public class ConsoleFilter extends HttpFilter {
             "You are not logged in. Allow scripts for this page in your browser, then open it again.");
         return;
       }
-      if (access.admits(request, response) && awaitTurn(request, response)) {
+      if (access.authorize(request, response) && awaitTurn(request, response)) {
         CurrentCaller.serve(request, served, chain);
       }
     } catch (ServletException | RuntimeException e) {
@@ -95,7 +95,7 @@ public class ConsoleFilter extends HttpFilter {
     } finally {
       unprotected.end(request);
       if (!KeyHeader.isSafe(request.getMethod())) {
-        concerns.forget();
+        concerns.invalidate();
       }
       served.send();
     }

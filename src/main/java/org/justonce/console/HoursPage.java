@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.Chart;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
+import org.justonce.console.page.PageParameters;
 import org.justonce.inquiry.HourlyFigure;
 import org.justonce.inquiry.HourlyFigures;
 
@@ -31,15 +31,15 @@ public class HoursPage {
 
   /** Reads the {@code day} parameter, which defaults to today. */
   public void load() {
-    day = ConsolePage.orTell(HoursPage::requestedDay, day);
+    day = ConsolePage.searchOrShowError(HoursPage::requestedDay, day);
   }
 
   private static LocalDate requestedDay() {
     LocalDate today = BusinessTime.today();
-    LocalDate first = today.minusDays(HourlyFigures.KEPT.toDays() - DAYS_PER_WEEK - 1);
-    LocalDate day = Objects.requireNonNullElse(Asked.day("day"), today);
+    LocalDate first = today.minusDays(HourlyFigures.RETENTION.toDays() - DAYS_PER_WEEK - 1);
+    LocalDate day = Objects.requireNonNullElse(PageParameters.day("day"), today);
     if (day.isAfter(today) || day.isBefore(first)) {
-      throw Asked.invalid("'day' must be between %s and today.".formatted(first));
+      throw PageParameters.invalid("'day' must be between %s and today.".formatted(first));
     }
     return day;
   }

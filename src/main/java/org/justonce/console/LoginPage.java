@@ -50,14 +50,14 @@ public class LoginPage {
       if (refusal.isEmpty()) {
         return toPage();
       }
-      ConsolePage.refusedHere(text(refusal.get()));
+      ConsolePage.showErrorHere(text(refusal.get()));
     } catch (IOException e) {
       LOG.trace("The browser has closed the connection", e);
     } catch (RuntimeException e) {
       if (database.classify(e) == StoreFailure.OTHER) {
         LOG.warn("Cannot check an operator's API key", e);
       }
-      ConsolePage.refusedHere(
+      ConsolePage.showErrorHere(
           "Cannot check the API key because the database does not respond. Try again.");
     }
     return null;
@@ -83,7 +83,7 @@ public class LoginPage {
   }
 
   public boolean isByKey() {
-    return singleSignOn.takesKeys();
+    return singleSignOn.acceptsApiKeys();
   }
 
   /** Where single sign-on begins; null without it. */

@@ -18,21 +18,21 @@ class RecentConcerns {
 
   private volatile Snapshot last;
 
-  List<Concern> recently() {
+  List<Concern> cached() {
     Snapshot cached = last;
     return cached != null && System.nanoTime() - cached.takenAtNanos() < MAX_AGE.toNanos()
         ? cached.concerns()
-        : now();
+        : refresh();
   }
 
-  List<Concern> now() {
+  List<Concern> refresh() {
     Snapshot snapshot = new Snapshot(concerns.find(), System.nanoTime());
     last = snapshot;
     return snapshot.concerns();
   }
 
   /** Clears the cache. Called after an operator has changed something. */
-  void forget() {
+  void invalidate() {
     last = null;
   }
 }

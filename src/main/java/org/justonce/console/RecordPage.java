@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.admin.AuditedRecords;
-import org.justonce.admin.KeyRefusals;
+import org.justonce.admin.KeyRejectionStore;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ReleaseRecord;
 import org.justonce.console.page.ConsolePage;
@@ -34,7 +34,7 @@ public class RecordPage {
   @Inject private IdempotencyRecords records;
   @Inject private KeyRules rules;
   @Inject private AuditedRecords changes;
-  @Inject private KeyRefusals refusals;
+  @Inject private KeyRejectionStore refusals;
 
   private String id;
 
@@ -81,7 +81,7 @@ public class RecordPage {
   }
 
   /** Of the requests with this key, since its record was made. */
-  public List<KeyRefusals.Refusals> getRefusals() {
+  public List<KeyRejectionStore.RejectionCount> getRefusals() {
     return found.map(StoredRecord::id).map(refusals::of).orElse(List.of()).stream()
         .filter(
             refused -> refused.last().isAfter(found.orElseThrow().createdAt().minus(CLOCKS_DIFFER)))
@@ -89,7 +89,7 @@ public class RecordPage {
   }
 
   /** Why requests were refused, and what their client has to do. */
-  public String why(KeyRefusals.Refusals refused) {
+  public String why(KeyRejectionStore.RejectionCount refused) {
     String first = getFirstRequest();
     return switch (refused.code()) {
       case "idempotency-request-in-progress" ->
@@ -138,7 +138,7 @@ public class RecordPage {
 
   /** Takes the key from the run that the page has shown. */
   public String release() {
-    if (!ConsolePage.isReason(reason, MAX_REASON)) {
+    if (!ConsolePage.validateReason(reason, MAX_REASON)) {
       return null;
     }
     IdempotencyRecords.Release outcome =
@@ -149,9 +149,10 @@ public class RecordPage {
             .orElse(IdempotencyRecords.Release.UNKNOWN);
     switch (outcome) {
       case RELEASED ->
-          ConsolePage.done(
+          ConsolePage.showSuccess(
               "The key is released. The next retry runs the operation, unless its route of the gateway is at-most-once.");
-      case NOT_HELD -> ConsolePage.done("The key was no longer in use. Nothing was changed.");
+      case NOT_HELD ->
+          ConsolePage.showSuccess("The key was no longer in use. Nothing was changed.");
       case HELD_BY_ANOTHER -> {
         return stay("Another request is using the key now. Nothing was changed.");
       }
@@ -165,7 +166,7 @@ public class RecordPage {
 
   /** Ends the record before its time. */
   public String expire() {
-    if (!ConsolePage.isReason(reason, MAX_REASON)) {
+    if (!ConsolePage.validateReason(reason, MAX_REASON)) {
       return null;
     }
     IdempotencyRecords.Expiry outcome =
@@ -173,8 +174,9 @@ public class RecordPage {
             .map(one -> changes.expire(one, new Reason(reason), ConsolePage.operator()))
             .orElse(IdempotencyRecords.Expiry.UNKNOWN);
     switch (outcome) {
-      case EXPIRED -> ConsolePage.done("The key has expired and can be used again.");
-      case ALREADY_EXPIRED -> ConsolePage.done("The key had already expired. Nothing was changed.");
+      case EXPIRED -> ConsolePage.showSuccess("The key has expired and can be used again.");
+      case ALREADY_EXPIRED ->
+          ConsolePage.showSuccess("The key had already expired. Nothing was changed.");
       case RUNNING -> {
         return stay("A request is using the key. Nothing was changed.");
       }
@@ -188,7 +190,7 @@ public class RecordPage {
 
   /** With what was typed in, and the record as it is now. */
   private String stay(String refusal) {
-    ConsolePage.refusedHere(refusal);
+    ConsolePage.showErrorHere(refusal);
     owner = null;
     load();
     return null;

@@ -6,9 +6,9 @@ import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.admin.api.RecordSearch;
 import org.justonce.application.BusinessTime;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
+import org.justonce.console.page.PageParameters;
 import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.StoredRecord;
 import org.justonce.security.KeyScopes;
@@ -25,7 +25,11 @@ public class RecordsPage extends ListPage<StoredRecord> {
   protected List<StoredRecord> read(String after, int limit) {
     RecordSearch.Page page =
         new RecordSearch(
-                Asked.text("tenant"), Asked.text("key"), Asked.text("state"), after, PAGE_SIZE)
+                PageParameters.text("tenant"),
+                PageParameters.text("key"),
+                PageParameters.text("state"),
+                after,
+                PAGE_SIZE)
             .read(scopes);
     return records.list(page.filter(), page.after(), limit);
   }
@@ -38,12 +42,12 @@ public class RecordsPage extends ListPage<StoredRecord> {
   @Override
   protected List<FileColumn<StoredRecord>> columns() {
     return List.of(
-        new FileColumn<>(BusinessTime.titled("Created"), StoredRecord::createdAt),
+        new FileColumn<>(BusinessTime.withZoneName("Created"), StoredRecord::createdAt),
         new FileColumn<>("Tenant", row -> row.id().tenant()),
         new FileColumn<>("Key", row -> row.id().key()),
         new FileColumn<>("State", row -> new Labels().of(row.state())),
         new FileColumn<>("Response status", StoredRecord::status),
-        new FileColumn<>(BusinessTime.titled("Expires"), StoredRecord::expiresAt));
+        new FileColumn<>(BusinessTime.withZoneName("Expires"), StoredRecord::expiresAt));
   }
 
   public StoredRecord.State[] getStates() {

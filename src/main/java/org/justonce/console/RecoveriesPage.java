@@ -64,7 +64,7 @@ public class RecoveriesPage extends ReasonForm {
 
   /** Marks the recovery shown in the form as checked, even if a newer one has been detected. */
   public String check() {
-    if (!ConsolePage.isReason(getReason())) {
+    if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
     changes
@@ -73,8 +73,8 @@ public class RecoveriesPage extends ReasonForm {
             new Reason(getReason()),
             ConsolePage.operator())
         .ifPresentOrElse(
-            checked -> ConsolePage.done("Marked as checked by " + checked.checkedBy() + "."),
-            () -> ConsolePage.refused("This recovery does not exist. Nothing was changed."));
+            checked -> ConsolePage.showSuccess("Marked as checked by " + checked.checkedBy() + "."),
+            () -> ConsolePage.showError("This recovery does not exist. Nothing was changed."));
     return "/admin/recoveries.xhtml?faces-redirect=true";
   }
 }

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.justonce.admin.DeadLetterFigures;
 import org.justonce.console.messages.DeadLettersPage;
 import org.justonce.console.page.Address;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
+import org.justonce.console.page.PageParameters;
 import org.justonce.idempotency.RecordId;
 import org.justonce.inquiry.Hit;
 import org.justonce.inquiry.Search;
@@ -58,7 +58,7 @@ public class SearchPage {
 
   /** Runs the search in the {@code q} parameter. */
   public void load() {
-    String text = ConsolePage.orTell(() -> Asked.text("q"), null);
+    String text = ConsolePage.searchOrShowError(() -> PageParameters.text("q"), null);
     if (text == null) {
       return;
     }
@@ -74,12 +74,12 @@ public class SearchPage {
             .toList();
     // A match by order total may be a coincidence, so it is listed rather than opened.
     if (items.size() == 1 && found.total() == null) {
-      if (!found.isWhole() && deadLetters.isEmpty()) {
+      if (!found.isExact() && deadLetters.isEmpty()) {
         ConsolePage.warn(
             "“%s” matches only a part of an id or name here. Check that this is the right one."
                 .formatted(text));
       }
-      ConsolePage.leadTo(items.get(0).address());
+      ConsolePage.redirectTo(items.get(0).address());
       return;
     }
     List<String> ids =
@@ -107,7 +107,7 @@ public class SearchPage {
       return deadLetterFigures.queues().stream()
           .filter(backlog -> backlog.count() < DeadLetterFigures.MOST)
           .flatMap(
-              backlog -> letters.list(backlog.queue(), messageId, null, Search.MOST_HITS).stream())
+              backlog -> letters.list(backlog.queue(), messageId, null, Search.MAX_HITS).stream())
           .map(
               letter ->
                   new Found(
@@ -173,8 +173,8 @@ public class SearchPage {
     return String.format(
         Locale.ENGLISH,
         "Up to %d results of each type are shown. A partial match needs %d characters, and covers the newest %,d entries of each type.",
-        Search.MOST_HITS,
-        Search.SHORTEST_PART,
+        Search.MAX_HITS,
+        Search.MIN_SUBSTRING_LENGTH,
         Search.NEWEST_ROWS);
   }
 }

@@ -68,18 +68,18 @@ public class SwitchPage {
   }
 
   private String set(FailFastMode mode, String done) {
-    if (!ConsolePage.isReason(reason, MAX_REASON)) {
+    if (!ConsolePage.validateReason(reason, MAX_REASON)) {
       return null;
     }
     try {
       service.set(new SetFailFast(mode, reason, ConsolePage.operator()));
       failFast.look();
-      ConsolePage.done(done);
+      ConsolePage.showSuccess(done);
     } catch (RuntimeException e) {
       if (database.classify(e) == StoreFailure.OTHER) {
         throw e;
       }
-      ConsolePage.refusedHere(
+      ConsolePage.showErrorHere(
           "The database did not confirm the change. Check the mode below, and set it again if it is"
               + " wrong.");
       return null;

@@ -18,7 +18,7 @@ public record EndpointChange(
   }
 
   /** A change that only enables or disables the endpoint. */
-  public static EndpointChange switching(boolean enabled) {
+  public static EndpointChange enabledOnly(boolean enabled) {
     return new EndpointChange(null, null, enabled);
   }
 

@@ -100,7 +100,7 @@ final class EndpointClient implements AutoCloseable {
             .setTlsSocketStrategy(tls)
             .build();
     pools.add(pool);
-    return OutboundClients.on(pool, clientProxy).setUserAgent("Justonce").build();
+    return OutboundClients.builder(pool, clientProxy).setUserAgent("Justonce").build();
   }
 
   private final class PermittedAddresses implements DnsResolver {

@@ -107,7 +107,7 @@ public class EndpointQueries {
   }
 
   /** Counts the pending events of the endpoint, up to the limit. */
-  public int waiting(Endpoint endpoint, int limit) {
+  public int countWaiting(Endpoint endpoint, int limit) {
     String sql =
         """
         SELECT COUNT(*) FROM (SELECT event_id FROM webhook_delivery

@@ -2,7 +2,7 @@ package org.justonce.endpoint;
 
 import java.time.Instant;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.TimeMember;
+import org.justonce.application.json.TimestampField;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 
@@ -21,8 +21,8 @@ public record EventChoice(String eventId, Instant from, Instant to) {
     EventChoice choice =
         new EventChoice(
             Identifiers.inSmallLetters(document.optionalText("eventId")),
-            TimeMember.optional(document, "from"),
-            TimeMember.optional(document, "to"));
+            TimestampField.optional(document, "from"),
+            TimestampField.optional(document, "to"));
     if (document.errors().size() == errorsBefore) {
       choice.check(document);
     }

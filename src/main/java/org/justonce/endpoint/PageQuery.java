@@ -8,7 +8,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.application.paging.TextCursor;
 import org.justonce.platform.Identifiers;
@@ -33,7 +33,7 @@ public class PageQuery {
     String cursor =
         QueryParameter.cursor(
             after, text -> TextCursor.decode(text).filter(Identifiers::isWellFormed));
-    return ListAnswer.of(
+    return PageResponse.of(
         uri,
         pageLoader.apply(cursor, size + 1),
         size,

@@ -13,7 +13,7 @@ import org.justonce.application.json.NullableText;
  *
  * @param endpointId the target webhook endpoint; null if the target is the JMS topic
  * @param beyondRetention whether some events of the time span may already have been purged
- * @param place the id of the last event processed, in time order
+ * @param cursor the id of the last event processed, in time order
  * @param events the number of events published or queued so far
  * @param endedAt null while the resend is running
  */
@@ -22,7 +22,7 @@ public record Resend(
     String endpointId,
     EventChoice choice,
     boolean beyondRetention,
-    String place,
+    String cursor,
     long events,
     Instant askedAt,
     Instant endedAt) {

@@ -172,7 +172,7 @@ public class Resends {
                         .findFirst()
                         .orElse(""));
     return choice.eventId() == null
-        ? pastEvents.page(tenant, resend.place(), choice.from(), choice.to())
+        ? pastEvents.page(tenant, resend.cursor(), choice.from(), choice.to())
         : new PastEvents.Page(pastEvents.find(choice.eventId()).stream().toList(), null);
   }
 
@@ -213,10 +213,10 @@ public class Resends {
     return database.execute(
             "UPDATE event_resend SET last_event_id = ?, events = events + ?, %s%s WHERE id = ? AND last_event_id = ? AND ended_at IS NULL"
                 .formatted(assignment, database.now()),
-            cursor == null ? resend.place() : cursor,
+            cursor == null ? resend.cursor() : cursor,
             events,
             resend.id(),
-            resend.place())
+            resend.cursor())
         == 1;
   }
 }

@@ -52,7 +52,9 @@ class CallerAuthenticator {
       return Optional.of(new Caller(null, null, CallerTenant.scopeOf(route.name() + "/")));
     }
     if (route.authUrl().isEmpty()) {
-      return login.admit(request, response.forProblem()).map(CallerAuthenticator::fromApiKey);
+      return login
+          .authenticate(request, response.forProblem())
+          .map(CallerAuthenticator::fromApiKey);
     }
     StoredAnswer checkResponse = callLoginCheck(service, requests);
     if (REJECTION_STATUSES.contains(checkResponse.status())) {

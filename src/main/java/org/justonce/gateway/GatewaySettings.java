@@ -78,7 +78,7 @@ record GatewaySettings(
 
     Route route(String name) {
       String prefix = "routes." + name + ".";
-      String urlRequirement = Setting.ROUTE_URL.rule().demand();
+      String urlRequirement = Setting.ROUTE_URL.rule().requirement();
       requireSet(prefix + "url");
       return new Route(
           name,
@@ -169,7 +169,7 @@ record GatewaySettings(
       Rule rule = setting.rule();
       return parse(
           setting.key(route).substring(PREFIX.length()),
-          rule.demand(),
+          rule.requirement(),
           text -> rule.test().test(text) ? text : null);
     }
 

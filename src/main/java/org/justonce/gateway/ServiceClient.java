@@ -40,7 +40,7 @@ final class ServiceClient implements AutoCloseable {
     this.maxBufferedBytes = maxBufferedBytes;
     this.deadlines = deadlines;
     HttpClientBuilder builder =
-        OutboundClients.on(
+        OutboundClients.builder(
                 OutboundClients.pool(CONNECT_TIMEOUT, route.timeout().plus(EXTRA_IDLE_TIME))
                     .build(),
                 proxy)

@@ -62,24 +62,25 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
   public void filter(ContainerRequestContext context, ContainerResponseContext response) {
     ProtectedRequest state = ProtectedRequest.of(request);
     ProtectedCall call = state.call;
-    if (state.replayed != null && responsesMayBeRewritten) {
-      state.finished = FinishedResponse.replaying(state.replayed, state.replayed.isVerbatim());
+    if (state.replayedResponse != null && responsesMayBeRewritten) {
+      state.finishedResponse =
+          FinishedResponse.replaying(state.replayedResponse, state.replayedResponse.isVerbatim());
     } else if (call != null && call.isClaimed()) {
       call.answering(response);
       if (!response.hasEntity()) {
-        state.finished = complete(call, answer(call, null, new byte[0])).orElse(null);
+        state.finishedResponse = complete(call, answer(call, null, new byte[0])).orElse(null);
       }
     }
-    if (state.finished != null) {
-      state.finished.restore(response, storedHeaders.names());
+    if (state.finishedResponse != null) {
+      state.finishedResponse.restore(response, storedHeaders.names());
     }
   }
 
   @Override
   public void aroundWriteTo(WriterInterceptorContext context) throws IOException {
     ProtectedRequest state = ProtectedRequest.of(request);
-    if (state.finished != null) {
-      state.finished.write(context, storedHeaders.names());
+    if (state.finishedResponse != null) {
+      state.finishedResponse.write(context, storedHeaders.names());
     } else if (state.call != null && state.call.isClaimed()) {
       recordAndSend(state.call, context);
     } else {

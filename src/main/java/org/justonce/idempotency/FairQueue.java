@@ -46,7 +46,7 @@ final class FairQueue {
   }
 
   /** Adds a lane. Call it before the queue is used. */
-  Lane lane(int permits) {
+  Lane addLane(int permits) {
     Lane lane = new Lane(permits);
     lanes.add(lane);
     return lane;
@@ -74,7 +74,7 @@ final class FairQueue {
     private boolean isWaiting;
     private boolean isGranted;
     private boolean isBorrowed;
-    private boolean isOfBusiest;
+    private boolean isForBusiestTenant;
 
     private Permit(Tenant tenant, Set<String> rows) {
       this.tenant = tenant;
@@ -105,11 +105,11 @@ final class FairQueue {
     }
 
     /** Whether no other tenant had more requests in the lane when this permit was granted. */
-    boolean isOfBusiest() {
-      return isOfBusiest;
+    boolean isForBusiestTenant() {
+      return isForBusiestTenant;
     }
 
-    void giveBack() {
+    void release() {
       lock.lock();
       try {
         tenant.lane.release(this);
@@ -185,7 +185,7 @@ final class FairQueue {
       running++;
       tenant.running++;
       permit.rows.forEach(row -> runningByRow.merge(row, 1, Integer::sum));
-      permit.isOfBusiest =
+      permit.isForBusiestTenant =
           tenants.values().stream()
               .allMatch(
                   other ->

@@ -195,7 +195,7 @@ public class IdempotencyFilter implements ContainerRequestFilter {
 
   private void replay(ContainerRequestContext context, StoredAnswer answer) {
     outcomes.count(ApiOutcome.REPLAYED);
-    ProtectedRequest.of(request).replayed = answer;
+    ProtectedRequest.of(request).replayedResponse = answer;
     context.abortWith(answer.replay());
   }
 

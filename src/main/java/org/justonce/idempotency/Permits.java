@@ -37,9 +37,9 @@ class Permits {
           Duration admissionWait) {
     this.admissionWait = admissionWait;
     FairQueue queue = new FairQueue(maxQueued);
-    this.inTransaction = queue.lane(maxConcurrent);
-    this.unprotected = queue.lane(maxConcurrentUnprotected);
-    this.leased = new FairQueue(maxConcurrentLeased).lane(maxConcurrentLeased);
+    this.inTransaction = queue.addLane(maxConcurrent);
+    this.unprotected = queue.addLane(maxConcurrentUnprotected);
+    this.leased = new FairQueue(maxConcurrentLeased).addLane(maxConcurrentLeased);
   }
 
   /**

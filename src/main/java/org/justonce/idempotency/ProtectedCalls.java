@@ -87,12 +87,12 @@ class ProtectedCalls {
 
   private FairQueue.Permit takePermit(HttpServletRequest request, ProtectedOperation operation) {
     String tenant = Permits.tenantOf(request);
-    rates.require(tenant, System.nanoTime());
+    rates.acquire(tenant, System.nanoTime());
     FairQueue.Permit permit =
         permits
             .take(operation.hold(), tenant, LockedRows.of(request))
             .orElseThrow(() -> permits.rejection(request));
-    if (permit.isOfBusiest()) {
+    if (permit.isForBusiestTenant()) {
       pace.await();
     }
     return permit;
@@ -263,7 +263,7 @@ class ProtectedCalls {
       if (call.isKeyed()) {
         running.leave(call.claim());
       }
-      call.permit().giveBack();
+      call.permit().release();
     }
   }
 

@@ -46,7 +46,7 @@ public class ProtectedOperationDescription implements OpenApiContribution {
     if (tombstones.lifetime().isEmpty()) {
       problems.remove(IdempotencyProblem.KEY_EXPIRED);
     }
-    if (!rates.isOn()) {
+    if (!rates.isEnabled()) {
       problems.remove(IdempotencyProblem.RATE_LIMITED);
     }
     problems.addAll(SHARED_PROBLEMS);

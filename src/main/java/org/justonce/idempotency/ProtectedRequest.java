@@ -18,16 +18,16 @@ final class ProtectedRequest {
   ProtectedCall call;
 
   /** The stored response that the request gets; null unless it is a retry. */
-  StoredAnswer replayed;
+  StoredAnswer replayedResponse;
 
   /** The response to send regardless of the application's filters; null for none. */
-  FinishedResponse finished;
+  FinishedResponse finishedResponse;
 
   /** The scope in which 1.0.0 has stored this caller's keys; null unless that is another scope. */
   String formerScope;
 
   /** The permit that the request holds from {@link UnprotectedCalls}; null for none. */
-  FairQueue.Permit unprotected;
+  FairQueue.Permit unprotectedPermit;
 
   /** Whether the request was rejected while its tenant was flooding the queue. */
   boolean isRejectedInFlood;

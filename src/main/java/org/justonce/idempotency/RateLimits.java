@@ -21,7 +21,7 @@ import org.justonce.platform.ProblemException;
 class RateLimits {
 
   private static final String ENTRY = " *([^,]+=)?[1-9][0-9]{0,5} *";
-  static final Pattern FORM = Pattern.compile(ENTRY + "(," + ENTRY + ")*");
+  static final Pattern SETTING_FORMAT = Pattern.compile(ENTRY + "(," + ENTRY + ")*");
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
   private static final String DEFAULT_TENANT = "";
 
@@ -45,7 +45,7 @@ class RateLimits {
             });
   }
 
-  boolean isOn() {
+  boolean isEnabled() {
     return !limits.isEmpty();
   }
 
@@ -54,7 +54,7 @@ class RateLimits {
    *
    * @throws ProblemException 429 {@code rate-limited}; the request does not count then
    */
-  void require(String tenant, long nowNanos) {
+  void acquire(String tenant, long nowNanos) {
     Integer limit = limits.getOrDefault(tenant, limits.get(DEFAULT_TENANT));
     if (limit != null) {
       fullAt

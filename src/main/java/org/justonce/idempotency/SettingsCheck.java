@@ -63,7 +63,7 @@ public class SettingsCheck {
     number("fail-fast-failures", 1, Integer.MAX_VALUE);
     require(
         "rate-limit",
-        RateLimits.FORM.asMatchPredicate(),
+        RateLimits.SETTING_FORMAT.asMatchPredicate(),
         "requests a second, such as 100 or 100,acme=500");
     number("max-queued", 0, Integer.MAX_VALUE);
     duration("purge-interval", Duration.ofMillis(1), LONGEST_RETENTION);

@@ -39,20 +39,20 @@ public class UnprotectedCalls {
   public boolean tryBegin(HttpServletRequest request) {
     ProtectedRequest state = ProtectedRequest.of(request);
     String tenant = Permits.tenantOf(request);
-    if (state.unprotected != null || tenant.isEmpty()) {
+    if (state.unprotectedPermit != null || tenant.isEmpty()) {
       return true;
     }
-    state.unprotected = permits.takeUnprotected(tenant).orElse(null);
-    return state.unprotected != null;
+    state.unprotectedPermit = permits.takeUnprotected(tenant).orElse(null);
+    return state.unprotectedPermit != null;
   }
 
   /** Releases the request's permit, if it has one. */
   public void end(HttpServletRequest request) {
     ProtectedRequest state = ProtectedRequest.of(request);
-    FairQueue.Permit permit = state.unprotected;
+    FairQueue.Permit permit = state.unprotectedPermit;
     if (permit != null) {
-      state.unprotected = null;
-      permit.giveBack();
+      state.unprotectedPermit = null;
+      permit.release();
     }
   }
 }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Selection;
 import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.Span;
+import org.justonce.application.paging.SortedQuery;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.ProblemException;
@@ -41,7 +41,7 @@ public class AuditList {
       implements Sort.Row {}
 
   /** The search criteria. An entry must match every field that is not null. */
-  public record Filter(String actor, String action, String target, Span span) {}
+  public record Filter(String actor, String action, String target, TimeRange span) {}
 
   /**
    * Returns a page of the matching entries. Transaction: required.
@@ -49,7 +49,7 @@ public class AuditList {
    * @throws ProblemException 400 {@code invalid-parameter} for an invalid cursor
    */
   public List<Row> page(Filter filter, Paging page) {
-    return new Selection(SELECT, "done_at", "COALESCE(amount_minor, -1)")
+    return new SortedQuery(SELECT, "done_at", "COALESCE(amount_minor, -1)")
         .and("actor = ?", filter.actor())
         .and("action = ?", filter.action())
         .and("target = ?", filter.target())

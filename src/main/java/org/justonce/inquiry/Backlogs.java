@@ -53,7 +53,9 @@ public class Backlogs {
   }
 
   public Backlog openDisputes() {
-    return count("told_at", "money_back b WHERE state = 'OPEN' AND " + Movements.isOurs("b"));
+    return count(
+        "told_at",
+        "money_back b WHERE state = 'OPEN' AND " + Movements.excludeOtherApplications("b"));
   }
 
   /** Counts providers whose reconciliation began failing before the time and is still retried. */
@@ -66,7 +68,7 @@ public class Backlogs {
   }
 
   /** Counts the provider events that were stored for this reason since the given time. */
-  public Backlog keptEvents(String reason, Instant since) {
+  public Backlog providerEventsWithReason(String reason, Instant since) {
     return count(
         "received_at",
         "provider_event WHERE repeated_at > ? AND reason = ?",
@@ -105,7 +107,7 @@ public class Backlogs {
   }
 
   /** Counts webhook endpoints that are failing or were disabled automatically. */
-  public Backlog troubledEndpoints() {
+  public Backlog failingEndpoints() {
     return count(
         "COALESCE(failing_since, off_since)",
         "webhook_endpoint WHERE state IN ('GONE', 'GIVEN_UP') OR state = 'ENABLED' AND failures > 0");
@@ -120,7 +122,7 @@ public class Backlogs {
   }
 
   /** Counts inbound webhooks rejected for their signature or timestamp since the given time. */
-  public Backlog refusedCallbacks(Instant since) {
+  public Backlog rejectedWebhooks(Instant since) {
     return count(
         "received_at",
         "provider_event WHERE repeated_at > ? AND reason IN ('wrong-signature', 'wrong-time')",

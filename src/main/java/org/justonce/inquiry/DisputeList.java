@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Selection;
 import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.Span;
-import org.justonce.order.ownership.Owned;
+import org.justonce.application.paging.SortedQuery;
+import org.justonce.application.paging.TimeRange;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.report.Movements;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
@@ -62,13 +62,13 @@ public class DisputeList {
       implements Sort.Row {}
 
   /** Returns a page of disputes; a null state matches all. Transaction: required. */
-  public List<Row> page(TenantScope tenant, State state, Span span, Paging page) {
+  public List<Row> page(TenantScope tenant, State state, TimeRange span, Paging page) {
     return visible(
         tenant,
         page,
         () ->
             all()
-                .and("kind = 'DISPUTE' AND " + Movements.isOurs("money_back"))
+                .and("kind = 'DISPUTE' AND " + Movements.excludeOtherApplications("money_back"))
                 .and("state = ?", state)
                 .within(span));
   }
@@ -89,12 +89,12 @@ public class DisputeList {
                     orderId));
   }
 
-  private static Selection all() {
-    return new Selection(SELECT, "told_at", "amount_minor");
+  private static SortedQuery all() {
+    return new SortedQuery(SELECT, "told_at", "amount_minor");
   }
 
-  private List<Row> visible(TenantScope tenant, Paging page, Supplier<Selection> query) {
-    return Owned.MONEY_BACK.page(
+  private List<Row> visible(TenantScope tenant, Paging page, Supplier<SortedQuery> query) {
+    return TenantTable.MONEY_BACK.page(
         database,
         tenant,
         ownership ->

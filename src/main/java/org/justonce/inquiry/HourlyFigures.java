@@ -23,7 +23,7 @@ import org.justonce.platform.StoredInstant;
 public class HourlyFigures {
 
   /** The retention period of the statistics. */
-  public static final Duration KEPT = Duration.ofDays(42);
+  public static final Duration RETENTION = Duration.ofDays(42);
 
   private static final Duration HOUR = Duration.ofHours(1);
 
@@ -52,10 +52,10 @@ public class HourlyFigures {
    */
   public List<Long> ofDay(HourlyFigure figure, LocalDate day) {
     Instant now = StoredInstant.now();
-    Instant end = BusinessTime.start(day.plusDays(1));
-    Map<Instant, Long> storedCounts = storedCounts(figure, BusinessTime.start(day), end);
+    Instant end = BusinessTime.startOfDay(day.plusDays(1));
+    Map<Instant, Long> storedCounts = storedCounts(figure, BusinessTime.startOfDay(day), end);
     List<Long> counts = new ArrayList<>();
-    for (Instant hour = BusinessTime.start(day);
+    for (Instant hour = BusinessTime.startOfDay(day);
         hour.isBefore(end) && !hour.isAfter(now);
         hour = hour.plus(HOUR)) {
       int localHour = hour.atZone(BusinessTime.zone()).getHour();

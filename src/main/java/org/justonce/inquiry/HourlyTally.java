@@ -37,7 +37,7 @@ public class HourlyTally {
             "hourly_figure",
             List.of("begins_at", "figure"),
             "begins_at",
-            HourlyFigures.KEPT,
+            HourlyFigures.RETENTION,
             "1 = 1");
     jobs.every(INTERVAL, "Update of the figures by hour", this::add);
     jobs.every(

@@ -4,7 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import org.justonce.application.TenantScope;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 
@@ -23,7 +23,7 @@ public class Ownership {
 
   /** Whether the tenant owns the row; always true for all tenants. Transaction: required. */
   @Transactional
-  public boolean has(TenantScope tenant, Owned kind, String id) {
+  public boolean owns(TenantScope tenant, TenantTable kind, String id) {
     if (tenant.isAll()) {
       return true;
     }

@@ -22,9 +22,9 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.Span;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.order.Payment;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
 import org.justonce.platform.Database;
@@ -43,13 +43,13 @@ import org.justonce.security.Roles;
 public class Search {
 
   /** The minimum length of a substring search. */
-  public static final int SHORTEST_PART = 4;
+  public static final int MIN_SUBSTRING_LENGTH = 4;
 
   /** A substring search has no index, so it scans only this many newest rows of each table. */
   public static final int NEWEST_ROWS = 100_000;
 
   /** The maximum number of hits per table. */
-  public static final int MOST_HITS = 10;
+  public static final int MAX_HITS = 10;
 
   private static final int MAX_LENGTH = 255;
   private static final int MIN_PREFIX_LENGTH = 8;
@@ -71,11 +71,11 @@ public class Search {
   /**
    * The result of a search.
    *
-   * @param isWhole whether the match is exact, rather than a prefix or substring
+   * @param isExact whether the match is exact, rather than a prefix or substring
    * @param metadata the metadata value by which orders were found; null for none
    * @param total the amount by which orders or payments were found; null for none
    */
-  public record Result(List<Hit> hits, boolean isWhole, String metadata, BigDecimal total) {}
+  public record Result(List<Hit> hits, boolean isExact, String metadata, BigDecimal total) {}
 
   /**
    * Searches for the operator's input. Waits for no lock. Transaction: required.
@@ -102,7 +102,7 @@ public class Search {
       return new Result(distinct(hits.stream()), true, null, null);
     }
     BigDecimal total = null;
-    for (BigDecimal amount : TypedAmount.readings(trimmed)) {
+    for (BigDecimal amount : AmountParser.parse(trimmed)) {
       if (hits.addAll(
           Stream.concat(findOrders(amount, null).stream(), unapplied(amount)).toList())) {
         total = amount;
@@ -139,7 +139,7 @@ public class Search {
         isUuidPrefix(text)
             ? preferNonEvents(inAllTables(table -> findPrefix(table, text)))
             : List.of();
-    return hits.isEmpty() && text.length() >= SHORTEST_PART
+    return hits.isEmpty() && text.length() >= MIN_SUBSTRING_LENGTH
         ? inAllTables(table -> findSubstring(table, text))
         : hits;
   }
@@ -149,8 +149,8 @@ public class Search {
     return payments
         .page(
             new PaymentList.Filter(
-                Payment.Status.UNAPPLIED, null, null, null, amount, Span.ALWAYS, false),
-            new Paging(Sort.NEWEST, null, MOST_HITS))
+                Payment.Status.UNAPPLIED, null, null, null, amount, TimeRange.ALWAYS, false),
+            new Paging(Sort.NEWEST, null, MAX_HITS))
         .stream()
         .map(
             row ->
@@ -167,8 +167,9 @@ public class Search {
   private List<Hit> findOrders(BigDecimal total, String metadata) {
     return orders
         .page(
-            new OrderList.Filter(TenantScope.ALL, null, null, null, total, metadata, Span.ALWAYS),
-            new Paging(Sort.NEWEST, null, MOST_HITS))
+            new OrderList.Filter(
+                TenantScope.ALL, null, null, null, total, metadata, TimeRange.ALWAYS),
+            new Paging(Sort.NEWEST, null, MAX_HITS))
         .stream()
         .map(
             row ->
@@ -188,14 +189,14 @@ public class Search {
     return others.isEmpty() ? hits : others;
   }
 
-  private static List<Hit> inAllTables(Function<Searched, Stream<Hit>> search) {
+  private static List<Hit> inAllTables(Function<SearchTable, Stream<Hit>> search) {
     return distinct(
-        Searched.ALL.stream()
+        SearchTable.ALL.stream()
             .filter(
                 table ->
                     CurrentCaller.get().isAtLeast(Roles.OPS)
-                        || Owned.ofTable(table.table()).isPresent())
-            .flatMap(table -> search.apply(table).limit(MOST_HITS))
+                        || TenantTable.ofTable(table.table()).isPresent())
+            .flatMap(table -> search.apply(table).limit(MAX_HITS))
             .filter(hit -> hit.id() != null));
   }
 
@@ -205,8 +206,8 @@ public class Search {
     return List.copyOf(hits.values());
   }
 
-  private Stream<Hit> findExact(Searched table, String text) {
-    Set<String> forms = new LinkedHashSet<>(Nfc.stored(text));
+  private Stream<Hit> findExact(SearchTable table, String text) {
+    Set<String> forms = new LinkedHashSet<>(Nfc.storedForms(text));
     forms.add(Identifiers.inSmallLetters(text));
     return table.exactConditions().stream()
         .flatMap(
@@ -222,8 +223,8 @@ public class Search {
   }
 
   /** Both bounds are complete UUIDs, because a collation may ignore hyphens. */
-  private Stream<Hit> findPrefix(Searched table, String text) {
-    return table.exactConditions().contains(Searched.BY_ID)
+  private Stream<Hit> findPrefix(SearchTable table, String text) {
+    return table.exactConditions().contains(SearchTable.BY_ID)
         ? read(
             table,
             rows -> rows + " AND id >= ? AND id <= ?",
@@ -232,7 +233,7 @@ public class Search {
         : Stream.empty();
   }
 
-  private Stream<Hit> findSubstring(Searched table, String text) {
+  private Stream<Hit> findSubstring(SearchTable table, String text) {
     String pattern = "%" + text.replaceAll("[!%_]", "!$0") + "%";
     UnaryOperator<String> rows =
         visible ->
@@ -250,22 +251,22 @@ public class Search {
   }
 
   /** Returns "table WHERE condition" for each way in which the caller can own a row. */
-  private static Stream<String> visible(Searched table) {
+  private static Stream<String> visible(SearchTable table) {
     List<String> conditions =
         CurrentCaller.scope().isAll()
             ? List.of("1 = 1")
-            : Owned.ofTable(table.table()).orElseThrow().conditions();
+            : TenantTable.ofTable(table.table()).orElseThrow().conditions();
     return conditions.stream().map(condition -> table.table() + " WHERE " + condition);
   }
 
-  private Stream<Hit> read(Searched table, UnaryOperator<String> narrowing, Object... values) {
+  private Stream<Hit> read(SearchTable table, UnaryOperator<String> narrowing, Object... values) {
     return visible(table).flatMap(rows -> query(table, narrowing.apply(rows), values));
   }
 
-  private Stream<Hit> query(Searched table, String rows, Object... values) {
+  private Stream<Hit> query(SearchTable table, String rows, Object... values) {
     String sql =
         "SELECT %s FROM %s FETCH FIRST %s ROWS ONLY%s"
-            .formatted(table.columns(), rows, MOST_HITS, database.withoutWaiting());
+            .formatted(table.columns(), rows, MAX_HITS, database.withoutWaiting());
     SqlQuery.RowReader<Hit> reader =
         row ->
             new Hit(

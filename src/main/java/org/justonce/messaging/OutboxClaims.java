@@ -130,7 +130,8 @@ class OutboxClaims {
       }
     }
     // only now: before the claim, an event could be parked behind the question
-    List<List<WaitingEvent>> toSend = new ParkedInStreams(entityManager, database).upToParked(own);
+    List<List<WaitingEvent>> toSend =
+        new ParkedEventFilter(entityManager, database).upToParked(own);
     return new Claimed(toSend, rows.size(), streams.isEmpty() ? START : lastHead(streams));
   }
 

@@ -26,7 +26,7 @@ final class OutboxScanCursor {
   private String oldestAppendedId;
 
   /** Makes the next scan a full one, because an old event may be waiting. */
-  void fromTheFirst() {
+  void requestFullScan() {
     isFullScanDue = true;
   }
 

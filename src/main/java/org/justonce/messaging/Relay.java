@@ -103,7 +103,7 @@ final class Relay {
       pace.isLevel();
       if (!isDone) {
 
-        start.fromTheFirst();
+        start.requestFullScan();
       }
     }
   }
@@ -120,7 +120,7 @@ final class Relay {
 
   /** The next run finds also what has waited for long, as an event does that was parked. */
   void lookFromTheFirst() {
-    start.fromTheFirst();
+    start.requestFullScan();
   }
 
   /** The next runs find this event, however old its id is. */
@@ -165,7 +165,7 @@ final class Relay {
 
   private void lookForBroker() {
     try {
-      sender.ask(topic, brokerIsDoubtful);
+      sender.probe(topic, brokerIsDoubtful);
     } catch (RuntimeException e) {
       brokerIsDoubtful = true;
       throw e;

@@ -144,7 +144,7 @@ public final class TransactedSender {
    * @param mustWrite whether a broker whose disk stalls counts as not responding
    * @throws jakarta.jms.JMSRuntimeException when it does not respond
    */
-  void ask(String topic, boolean mustWrite) {
+  void probe(String topic, boolean mustWrite) {
     try (Connection connection = broker.createConnection()) {
       if (mustWrite) {
         session(connection).awaitJournal(topic, true);

@@ -35,7 +35,7 @@ public final class WriteBarrier {
    */
   public void await() {
     // Wait twice, because a paged message reaches the journal only after its page is written.
-    sender.ask(topic, true);
-    sender.ask(topic, true);
+    sender.probe(topic, true);
+    sender.probe(topic, true);
   }
 }

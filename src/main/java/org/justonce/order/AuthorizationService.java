@@ -31,8 +31,8 @@ public class AuthorizationService {
 
   private OrderStore orders;
   private AuthorizationStore store;
-  private AuthorizationLedger lifecycle;
-  private PaymentReversalLedger reversals;
+  private AuthorizationLifecycle lifecycle;
+  private PaymentReversalStore reversals;
   private PaymentResolutionService resolutions;
   private ProviderTenants providerTenants;
 
@@ -43,8 +43,8 @@ public class AuthorizationService {
   AuthorizationService(
       OrderStore orders,
       AuthorizationStore store,
-      AuthorizationLedger lifecycle,
-      PaymentReversalLedger reversals,
+      AuthorizationLifecycle lifecycle,
+      PaymentReversalStore reversals,
       PaymentResolutionService resolutions,
       ProviderTenants providerTenants) {
     this.orders = orders;
@@ -56,7 +56,7 @@ public class AuthorizationService {
   }
 
   /** Whether the order uses manual capture, allows the provider, and may use this reference. */
-  public boolean takesHolds(PaymentFact money) {
+  public boolean acceptsHolds(PaymentFact money) {
     return lock(money).isPresent();
   }
 
@@ -74,7 +74,7 @@ public class AuthorizationService {
   private List<PaymentAuthorization> matchingHolds(Order order, AuthorizationFact fact) {
     List<PaymentAuthorization> all = lifecycle.of(order);
     List<PaymentAuthorization> byReference =
-        all.stream().filter(hold -> hold.isOf(fact.money())).toList();
+        all.stream().filter(hold -> hold.matches(fact.money())).toList();
     return !byReference.isEmpty()
         ? byReference
         : all.stream()
@@ -84,33 +84,33 @@ public class AuthorizationService {
   }
 
   /**
-   * Records a hold, for an order that {@link #takesHolds}.
+   * Records a hold, for an order that {@link #acceptsHolds}.
    *
    * @param likelyPage the page to assume if the fact names none and no other hold has it; may be
    *     null
    */
-  public void take(AuthorizationFact fact, String likelyPage, Arrival arrival) {
+  public void recordHold(AuthorizationFact fact, String likelyPage, Arrival arrival) {
     Order order = lock(fact.money()).orElseThrow();
     List<PaymentAuthorization> known = matchingHolds(order, fact);
     for (PaymentAuthorization hold : known) {
-      hold.learn(fact);
-      lifecycle.show(order, hold);
+      hold.updateFrom(fact);
+      lifecycle.copyToOrder(order, hold);
     }
     if (known.isEmpty()) {
       boolean isLikely =
-          fact.pageId() == null && matchingHolds(order, fact.on(likelyPage)).isEmpty();
+          fact.pageId() == null && matchingHolds(order, fact.withPageId(likelyPage)).isEmpty();
       PaymentAuthorization hold =
-          store.add(isLikely ? fact.on(likelyPage) : fact, StoredInstant.now());
+          store.add(isLikely ? fact.withPageId(likelyPage) : fact, StoredInstant.now());
       Optional<Payment> reported =
           lifecycle.payment(hold).filter(payment -> payment.door().keepsRefused());
       reported.ifPresentOrElse(
           payment -> applyEarlyCapture(order, hold, payment),
-          () -> lifecycle.admit(order, hold, arrival));
+          () -> lifecycle.attachOrRelease(order, hold, arrival));
     }
   }
 
   /**
-   * Records that a hold ended without a capture, for an order that {@link #takesHolds}.
+   * Records that a hold ended without a capture, for an order that {@link #acceptsHolds}.
    *
    * @param isCancelled whether the provider reports the hold as cancelled rather than expired
    */
@@ -121,7 +121,7 @@ public class AuthorizationService {
       // Store the hold as ended, so that a late report of its authorization does not revive it.
       PaymentAuthorization endedHold = store.add(fact, StoredInstant.now());
       endedHold.end(isCancelled, StoredInstant.now());
-      store.forgetRelease(endedHold);
+      store.deleteReleaseRefund(endedHold);
     }
     known.stream()
         .filter(hold -> hold.status().isLive())
@@ -130,14 +130,14 @@ public class AuthorizationService {
 
   /**
    * Links a payment to the hold on its page, before it goes to {@link OrderService#markPaid} or is
-   * found to be booked. The order must be one that {@link #takesHolds}.
+   * found to be booked. The order must be one that {@link #acceptsHolds}.
    *
    * @param pageId null when the payment does not name its page
    * @param capturedAt null when the provider does not say
    * @param isOwnPage whether the page was opened for the order, which implies a hold of the order's
    *     total even if none was reported
    */
-  public void noteCapture(PaymentFact money, String pageId, Instant capturedAt, boolean isOwnPage) {
+  public void linkCapture(PaymentFact money, String pageId, Instant capturedAt, boolean isOwnPage) {
     Order order = lock(money).orElseThrow();
     List<PaymentAuthorization> holds =
         matchingHolds(order, new AuthorizationFact(money, pageId, null));
@@ -153,7 +153,7 @@ public class AuthorizationService {
     }
     for (PaymentAuthorization hold : holds) {
       if (!hold.is(AuthorizationStatus.CAPTURED)) {
-        hold.isPaidAs(money.providerRef(), capturedAt);
+        hold.setCaptureDetails(money.providerRef(), capturedAt);
         lifecycle.payment(hold).ifPresent(payment -> applyEarlyCapture(order, hold, payment));
       }
     }
@@ -162,11 +162,11 @@ public class AuthorizationService {
   /** Handles a capture that was booked before its hold was known, perhaps as an amount mismatch. */
   private void applyEarlyCapture(Order order, PaymentAuthorization hold, Payment payment) {
     PaymentFact money = payment.factFor(order);
-    lifecycle.captured(order, hold, money);
+    lifecycle.markCaptured(order, hold, money);
     if (OrderProblem.AMOUNT_MISMATCH.code().equals(payment.reason())
         && payment.isFor(order.id())
         && order.canAccept(money)
-        && AuthorizationLedger.settles(order, hold, money)) {
+        && AuthorizationLifecycle.isPartialCapture(order, hold, money)) {
       reversals.reopenUnlessRefunded(payment);
       orders.flush();
       resolutions.apply(
@@ -175,17 +175,17 @@ public class AuthorizationService {
           null,
           true,
           new Decision(
-              PaymentReversalLedger.BY_PROVIDER + money.provider(),
+              PaymentReversalStore.BY_PROVIDER + money.provider(),
               "It was captured from the order's authorization."));
     }
-    lifecycle.follow(order);
+    lifecycle.releaseUnneeded(order);
   }
 
-  /** Matches a refund to the release of a hold; see {@link AuthorizationStore#isRelease}. */
-  public boolean isRelease(PaymentReversalFact refund) {
-    return !refund.change().isOfDispute()
+  /** Matches a refund to the release of a hold; see {@link AuthorizationStore#tryMatchRelease}. */
+  public boolean tryMatchRelease(PaymentReversalFact refund) {
+    return !refund.change().isDispute()
         && refund.details().occurredAt() != null
-        && holdOf(refund.payment()).filter(hold -> store.isRelease(hold, refund)).isPresent();
+        && holdOf(refund.payment()).filter(hold -> store.tryMatchRelease(hold, refund)).isPresent();
   }
 
   /** Whether the payment's reference belongs to a hold that is not known to have ended. */
@@ -198,6 +198,6 @@ public class AuthorizationService {
         .orderOf(money)
         .flatMap(id -> orders.lock(TenantScope.ALL, id))
         .flatMap(
-            order -> lifecycle.of(order).stream().filter(hold -> hold.isOf(money)).findFirst());
+            order -> lifecycle.of(order).stream().filter(hold -> hold.matches(money)).findFirst());
   }
 }

@@ -72,7 +72,9 @@ public class Balance {
   /** Whether the currency matches and the amount is due exactly, or is an allowed partial one. */
   boolean fits(PaymentFact fact) {
     return fact.currency().equals(currency)
-        && (takesParts() ? fact.amountMinor() <= dueMinor() : fact.amountMinor() == dueMinor());
+        && (allowsPartialPayments()
+            ? fact.amountMinor() <= dueMinor()
+            : fact.amountMinor() == dueMinor());
   }
 
   /** Whether the currency matches, but the amount differs from the amount due. */
@@ -81,23 +83,23 @@ public class Balance {
   }
 
   /** Adds a payment that {@link #fits}, and returns whether the total is now paid. */
-  boolean take(PaymentFact fact) {
+  boolean addPayment(PaymentFact fact) {
     long paid = paidMinor(false) + fact.amountMinor();
     paidMinor = paid == totalMinor ? null : paid;
     return paidMinor == null;
   }
 
   /** Adds a final payment of any amount, whose difference from the amount due is accepted. */
-  void accept(PaymentFact fact) {
+  void addFinalPayment(PaymentFact fact) {
     paidMinor = paidMinor(false) + fact.amountMinor();
   }
 
   /** Resets the paid amount. The caller must release the payments themselves. */
-  void giveUp() {
+  void clearPayments() {
     paidMinor = null;
   }
 
-  void miss(long refunded, long disputed) {
+  void setReversals(long refunded, long disputed) {
     refundedMinor = refunded;
     disputedMinor = disputed;
   }
@@ -110,7 +112,7 @@ public class Balance {
     return totalMinor;
   }
 
-  boolean takesParts() {
+  boolean allowsPartialPayments() {
     return partialPayments == 1;
   }
 

@@ -29,8 +29,8 @@ import org.justonce.platform.StoredInstant;
 public class CaptureService {
 
   private OrderStore orders;
-  private AuthorizationLedger lifecycle;
-  private PaymentLedger payments;
+  private AuthorizationLifecycle lifecycle;
+  private PaymentStore payments;
   private Database database;
   private Event<Outcome> outcomes;
 
@@ -40,8 +40,8 @@ public class CaptureService {
   @Inject
   CaptureService(
       OrderStore orders,
-      AuthorizationLedger lifecycle,
-      PaymentLedger payments,
+      AuthorizationLifecycle lifecycle,
+      PaymentStore payments,
       Database database,
       Event<Outcome> outcomes) {
     this.orders = orders;
@@ -68,7 +68,7 @@ public class CaptureService {
       return new ChangeResult.Refused(Refusal.orderNotFound(orderId));
     }
     PaymentAuthorization hold =
-        lifecycle.of(order).stream().filter(order::shows).findFirst().orElse(null);
+        lifecycle.of(order).stream().filter(order::isCurrentHold).findFirst().orElse(null);
     if (hold == null) {
       return conflict("No payment of the order is authorized.");
     }
@@ -95,7 +95,7 @@ public class CaptureService {
     if (hasLapsed(hold)) {
       return conflict("The order's authorization has lapsed.");
     }
-    lifecycle.capture(order, hold, captureMinor, arrival);
+    lifecycle.requestCapture(order, hold, captureMinor, arrival);
     orders.flush();
     return new ChangeResult.Changed(OrderView.of(order, List.of()), false);
   }
@@ -127,26 +127,26 @@ public class CaptureService {
     Order order = lock(request.orderId());
     PaymentAuthorization hold = find(order, request);
     // A node of release 1.0.0 may have ended the order without releasing its holds.
-    lifecycle.follow(order);
+    lifecycle.releaseUnneeded(order);
     if (hold.isSpare() && order.isWaiting() && !order.isHeld()) {
-      lifecycle.admit(order, hold, Arrival.byNobody());
+      lifecycle.attachOrRelease(order, hold, Arrival.byNobody());
     }
     if (hold.is(AuthorizationStatus.HELD) && hasLapsed(hold)) {
-      lifecycle.release(order, hold, PaymentAuthorization.EXPIRED);
+      lifecycle.requestRelease(order, hold, PaymentAuthorization.EXPIRED);
     } else if (hold.is(AuthorizationStatus.CAPTURING)
         && (isStillHeld || hasLapsed(hold))
         && !order.isWaiting()) {
-      lifecycle.release(order, hold, "order-ended");
+      lifecycle.requestRelease(order, hold, "order-ended");
     }
     if (hold.is(AuthorizationStatus.CAPTURING) || hold.is(AuthorizationStatus.RELEASING)) {
-      hold.noteSending(StoredInstant.now());
+      hold.markSent(StoredInstant.now());
     }
     return hold.request();
   }
 
   /** Schedules the hold's next lookup, unless its status or key has changed meanwhile. */
   public void checkAgain(AuthorizationRequest request, Duration delay) {
-    ifUnchanged(request, (order, hold) -> hold.checkAt(StoredInstant.now().plus(delay)));
+    ifUnchanged(request, (order, hold) -> hold.scheduleLookup(StoredInstant.now().plus(delay)));
   }
 
   /** Gives a capture a new key, after a lookup has shown that the old one has captured nothing. */
@@ -165,7 +165,7 @@ public class CaptureService {
         (order, hold) -> {
           lifecycle.failCapture(order, hold, reason, Arrival.byNobody());
           if (!order.isWaiting()) {
-            lifecycle.release(order, hold, "order-ended");
+            lifecycle.requestRelease(order, hold, "order-ended");
           }
         });
   }
@@ -174,7 +174,7 @@ public class CaptureService {
       AuthorizationRequest request, BiConsumer<Order, PaymentAuthorization> change) {
     Order order = lock(request.orderId());
     PaymentAuthorization hold = find(order, request);
-    if (hold.isAsIn(request)) {
+    if (hold.isUnchangedSince(request)) {
       change.accept(order, hold);
     }
   }

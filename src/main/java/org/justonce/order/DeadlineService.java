@@ -25,7 +25,7 @@ public class DeadlineService {
 
   private OrderStore orders;
   private OrderPlacement placement;
-  private PaymentLedger payments;
+  private PaymentStore payments;
   private OrderHistory history;
   private Database database;
 
@@ -36,7 +36,7 @@ public class DeadlineService {
   DeadlineService(
       OrderStore orders,
       OrderPlacement placement,
-      PaymentLedger payments,
+      PaymentStore payments,
       OrderHistory history,
       Database database) {
     this.orders = orders;
@@ -65,7 +65,7 @@ public class DeadlineService {
     if (!errors.isEmpty()) {
       return new ChangeResult.Invalid(errors);
     }
-    boolean hasMoved = order.deadlines().move(command.dueAt(), command.expiresAt());
+    boolean hasMoved = order.deadlines().reschedule(command.dueAt(), command.expiresAt());
     if (hasMoved) {
       history.noted(
           order.id(), new MoneyNote("extended", null, null, null, arrival), StoredInstant.now());
@@ -99,7 +99,7 @@ public class DeadlineService {
   private void announce(Order order) {
     Instant now = StoredInstant.now();
     String dueAt = order.deadlines().dueAt().orElseThrow().toString();
-    orders.tellAbout(
+    orders.appendEventAbout(
         order,
         "order.overdue",
         dueAt,

@@ -94,7 +94,7 @@ public record HistoryView(
         if (entry.outcome() != AttemptOutcome.APPLIED) {
           yield "payment-attempt";
         }
-        yield order.balance().takesParts() && entry.amountMinor() < order.totalMinor()
+        yield order.balance().allowsPartialPayments() && entry.amountMinor() < order.totalMinor()
             ? "part-paid"
             : "paid";
       }

@@ -113,7 +113,7 @@ public class Order {
     this.tenant = tenant;
     this.balance = new Balance(currency, lines, details);
     this.lines = new ArrayList<>(lines);
-    lines.forEach(line -> line.putInto(this));
+    lines.forEach(line -> line.setOrder(this));
     this.reference = details.reference();
     this.metadata = details.metadata().isEmpty() ? null : details.metadata().toString();
     this.adjustments =
@@ -165,7 +165,7 @@ public class Order {
             adjustments,
             currency(),
             totalMinor(),
-            balance.takesParts() ? 1 : 0,
+            balance.allowsPartialPayments() ? 1 : 0,
             isManualCapture() ? 1 : 0,
             dueAt,
             dueAt));
@@ -174,9 +174,9 @@ public class Order {
   }
 
   /** Whether the command describes this same order. Deadlines are not compared. */
-  boolean isPlacedBy(PlaceOrder command) {
+  boolean matches(PlaceOrder command) {
     Map<PlaceOrder.Line, Long> ownLines =
-        lines.stream().collect(Collectors.groupingBy(OrderLine::asAsked, Collectors.counting()));
+        lines.stream().collect(Collectors.groupingBy(OrderLine::toRequest, Collectors.counting()));
     Map<PlaceOrder.Line, Long> requestedLines =
         command.lines().stream()
             .collect(Collectors.groupingBy(line -> line, Collectors.counting()));
@@ -185,7 +185,7 @@ public class Order {
         && (ERASED.equals(metadata) || metadata().equals(command.details().metadata()))
         && adjustments().equals(command.details().adjustments())
         && isManualCapture() == command.details().manualCapture()
-        && balance.takesParts() == command.details().partialPayments();
+        && balance.allowsPartialPayments() == command.details().partialPayments();
   }
 
   /** Whether the order is unpaid but open, or paid, so that its reference cannot be reused. */
@@ -229,12 +229,12 @@ public class Order {
   }
 
   /** Copies the state of the authorization hold. The order cannot expire while it is held. */
-  void show(PaymentAuthorization hold) {
+  void setCurrentHold(PaymentAuthorization hold) {
     authorization.copy(hold);
-    deadlines.suspend(isHeld());
+    deadlines.setExpirySuspended(isHeld());
   }
 
-  boolean shows(PaymentAuthorization hold) {
+  boolean isCurrentHold(PaymentAuthorization hold) {
     return authorization.isCopyOf(hold);
   }
 
@@ -278,7 +278,7 @@ public class Order {
   Refusal amountMismatch() {
     return new Refusal(
         OrderProblem.AMOUNT_MISMATCH,
-        balance.takesParts()
+        balance.allowsPartialPayments()
             ? "The amount due is " + dueMinor() + " " + currency() + " in minor units."
             : "The order's total is " + totalMinor() + " " + currency() + " in minor units.");
   }
@@ -290,7 +290,7 @@ public class Order {
    */
   void markPaid(PaymentFact fact) {
     requireNoRejection(refusalToPay(fact));
-    if (balance.take(fact)) {
+    if (balance.addPayment(fact)) {
       end(OrderStatus.PAID);
     }
   }
@@ -304,7 +304,7 @@ public class Order {
     if (!canAccept(fact)) {
       throw new IllegalStateException("it cannot be accepted");
     }
-    balance.accept(fact);
+    balance.addFinalPayment(fact);
     end(OrderStatus.PAID);
   }
 
@@ -344,7 +344,7 @@ public class Order {
   boolean cancel() {
     requireNoRejection(refusalToCancel());
     boolean wasWaiting = status == OrderStatus.INVENTORY_RESERVED;
-    balance.giveUp();
+    balance.clearPayments();
     end(OrderStatus.CANCELLED);
     return wasWaiting;
   }
@@ -356,7 +356,7 @@ public class Order {
    */
   void expire() {
     requireNoRejection(refusalUnlessWaiting());
-    balance.giveUp();
+    balance.clearPayments();
     end(OrderStatus.EXPIRED);
   }
 

@@ -17,16 +17,16 @@ class OrderEnding {
 
   private final OrderStore orders;
   private final Reservations reservations;
-  private final PaymentReversalLedger reversals;
-  private final AuthorizationLedger authorizations;
+  private final PaymentReversalStore reversals;
+  private final AuthorizationLifecycle authorizations;
   private final OrderHistory history;
 
   @Inject
   OrderEnding(
       OrderStore orders,
       Reservations reservations,
-      PaymentReversalLedger reversals,
-      AuthorizationLedger authorizations,
+      PaymentReversalStore reversals,
+      AuthorizationLifecycle authorizations,
       OrderHistory history) {
     this.orders = orders;
     this.reservations = reservations;
@@ -48,7 +48,7 @@ class OrderEnding {
               "The order's payment is being captured. Refund it when the order is paid."));
     }
     Instant now = StoredInstant.now();
-    reversals.release(order, "order-cancelled", arrival, now);
+    reversals.releasePayments(order, "order-cancelled", arrival, now);
     boolean wasWaiting = order.cancel();
     if (wasWaiting) {
       history.cancelled(order.id(), arrival, now);
@@ -59,7 +59,7 @@ class OrderEnding {
 
   void expire(Order order) {
     Instant now = StoredInstant.now();
-    reversals.release(order, "order-expired", Arrival.byNobody(), now);
+    reversals.releasePayments(order, "order-expired", Arrival.byNobody(), now);
     order.expire();
     history.expired(order.id(), now);
     release(order, "order.expired", now);
@@ -67,8 +67,8 @@ class OrderEnding {
 
   private void release(Order order, String event, Instant now) {
     reservations.release(order);
-    orders.tell(order, event, now);
-    authorizations.follow(order);
+    orders.appendEvent(order, event, now);
+    authorizations.releaseUnneeded(order);
     orders.flush();
   }
 }

@@ -75,7 +75,7 @@ public class OrderLine {
     name = row.getString("name");
   }
 
-  PlaceOrder.Line asAsked() {
+  PlaceOrder.Line toRequest() {
     return new PlaceOrder.Line(sku(), quantity, name, name == null ? null : unitPriceMinor);
   }
 
@@ -83,7 +83,7 @@ public class OrderLine {
     return sku != null;
   }
 
-  void putInto(Order owner) {
+  void setOrder(Order owner) {
     order = owner;
   }
 

@@ -53,7 +53,7 @@ class OrderPlacement {
     record Known(Order order) implements Draft {}
 
     /** Nothing was reserved. */
-    record Rejected(PlaceResult why) implements Draft {}
+    record Rejected(PlaceResult reason) implements Draft {}
   }
 
   private final Inventory inventory;
@@ -115,7 +115,7 @@ class OrderPlacement {
       return refuse(
           CommonProblem.BUSY, "The order with this reference is about to expire. Try again.");
     }
-    return order.isPlacedBy(command)
+    return order.matches(command)
         ? new Draft.Known(order)
         : refuse(
             OrderProblem.ORDER_REFERENCE_USED,
@@ -141,7 +141,7 @@ class OrderPlacement {
       return invalid(new FieldError("adjustments", "total-negative", "make the total less than 0"));
     }
     String reference = command.details().reference();
-    if (reference != null && !references.give(tenant, reference, newest, order.id())) {
+    if (reference != null && !references.tryAssign(tenant, reference, newest, order.id())) {
       // after a first try the caller looks for the rival itself
       return newest
           .flatMap(replaced -> references.newest(tenant, reference))

@@ -39,7 +39,7 @@ public class OrderService {
   private OrderPlacement placement;
   private OrderSettlement settlement;
   private Reservations reservations;
-  private PaymentLedger payments;
+  private PaymentStore payments;
   private OrderEnding ending;
   private OrderHistory history;
   private Event<Outcome> outcomes;
@@ -53,7 +53,7 @@ public class OrderService {
       OrderPlacement placement,
       OrderSettlement settlement,
       Reservations reservations,
-      PaymentLedger payments,
+      PaymentStore payments,
       OrderEnding ending,
       OrderHistory history,
       Event<Outcome> outcomes) {
@@ -94,7 +94,7 @@ public class OrderService {
       String tenant, PlaceOrder command, Consumer<OrderStore.NewOrder> store) {
     OrderPlacement.Draft draft = placement.reserve(tenant, command);
     if (draft instanceof OrderPlacement.Draft.Rejected rejected) {
-      return rejected.why();
+      return rejected.reason();
     }
     if (draft instanceof OrderPlacement.Draft.Known known) {
       Order order = known.order();
@@ -144,7 +144,7 @@ public class OrderService {
     PaymentResult result =
         order
             .map(found -> settlement.settle(found, fact, arrival, acceptsDifference, now))
-            .orElseGet(() -> settlement.refuse(fact, arrival, now));
+            .orElseGet(() -> settlement.rejectUnknownOrder(fact, arrival, now));
     outcomes.fire(result.outcome(arrival.door()));
     return result;
   }
@@ -157,8 +157,8 @@ public class OrderService {
    *
    * @param claimedOrderId the order id in the event, up to 255 characters; null for none
    */
-  public void keepUnreadable(String provider, String claimedOrderId, Arrival arrival) {
-    settlement.keepUnreadable(
+  public void recordUnreadable(String provider, String claimedOrderId, Arrival arrival) {
+    settlement.recordUnreadable(
         provider, claimedOrderId, orders.lock(TenantScope.ALL, claimedOrderId), arrival);
     outcomes.fire(PaymentOutcome.UNAPPLIED);
   }
@@ -169,7 +169,7 @@ public class OrderService {
    *
    * <p>Transaction: required.
    */
-  public void noteDuplicate(PaymentFact fact, Arrival arrival) {
+  public void recordDuplicate(PaymentFact fact, Arrival arrival) {
     orders
         .find(TenantScope.ALL, fact.orderId())
         .ifPresent(
@@ -192,7 +192,7 @@ public class OrderService {
    * @param tenant who must own the order
    * @param fact the payment in the request; empty if it is unreadable
    */
-  public void noteReplay(
+  public void recordReplay(
       TenantScope tenant, String orderId, Optional<PaymentFact> fact, Arrival arrival) {
     orders
         .find(tenant, orderId)
@@ -207,7 +207,7 @@ public class OrderService {
    *
    * @return whether there is such an order
    */
-  public boolean note(String orderId, MoneyNote note) {
+  public boolean addNote(String orderId, MoneyNote note) {
     Optional<Order> found = orders.lock(TenantScope.ALL, orderId);
     found.ifPresent(order -> history.noted(order.id(), note, StoredInstant.now()));
     return found.isPresent();
@@ -284,7 +284,8 @@ public class OrderService {
    */
   public boolean expire(String orderId) {
     reservations.lockBeforeOrder(orderId);
-    Optional<Order> expiring = orders.lockOverdue(orderId).filter(order -> !postponeExpiry(order));
+    Optional<Order> expiring =
+        orders.lockPastExpiry(orderId).filter(order -> !postponeExpiry(order));
     expiring.ifPresent(ending::expire);
     return expiring.isPresent();
   }
@@ -295,6 +296,6 @@ public class OrderService {
     return order.isHeld()
         || order
             .deadlines()
-            .holdForProvider(StoredInstant.now(), from.plus(placement.longestReservation()));
+            .tryPostponeExpiry(StoredInstant.now(), from.plus(placement.longestReservation()));
   }
 }

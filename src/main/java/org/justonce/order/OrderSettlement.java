@@ -24,19 +24,19 @@ import org.justonce.platform.StoredInstant;
 class OrderSettlement {
 
   private final OrderStore orders;
-  private final PaymentLedger payments;
-  private final PaymentReversalLedger reversals;
+  private final PaymentStore payments;
+  private final PaymentReversalStore reversals;
   private final OrderHistory history;
-  private final AuthorizationLedger authorizations;
+  private final AuthorizationLifecycle authorizations;
   private final ProviderTenants accounts;
 
   @Inject
   OrderSettlement(
       OrderStore orders,
-      PaymentLedger payments,
-      PaymentReversalLedger reversals,
+      PaymentStore payments,
+      PaymentReversalStore reversals,
       OrderHistory history,
-      AuthorizationLedger authorizations,
+      AuthorizationLifecycle authorizations,
       ProviderTenants accounts) {
     this.authorizations = authorizations;
     this.orders = orders;
@@ -49,14 +49,14 @@ class OrderSettlement {
   /** Inserts the payment first, and looks for an earlier report only if nothing was inserted. */
   PaymentResult settle(
       Order order, PaymentFact fact, Arrival arrival, boolean acceptsDifference, Instant now) {
-    boolean isCapture = arrival.door().keepsRefused() && authorizations.takeReport(order, fact);
+    boolean isCapture = arrival.door().keepsRefused() && authorizations.recordCapture(order, fact);
     boolean isDifferenceAccepted = (isCapture || acceptsDifference) && order.canAccept(fact);
     Optional<Refusal> rejection =
         accounts
             .refusal(fact.provider(), order.tenant())
             .or(() -> authorizations.refusalToBook(order, fact, arrival.door()))
             .or(() -> isDifferenceAccepted ? Optional.empty() : order.refusalToPay(fact));
-    Optional<PaymentLedger.Recorded> recorded =
+    Optional<PaymentStore.Recorded> recorded =
         rejection.isEmpty() ? payments.recordNew(fact, arrival.door(), now) : Optional.empty();
     if (recorded.isPresent()) {
       return apply(order, fact, recorded.get(), isDifferenceAccepted, arrival, now);
@@ -74,13 +74,13 @@ class OrderSettlement {
   }
 
   /** Rejects a payment whose order does not exist. */
-  PaymentResult refuse(PaymentFact fact, Arrival arrival, Instant now) {
+  PaymentResult rejectUnknownOrder(PaymentFact fact, Arrival arrival, Instant now) {
     return recordIfUnapplied(
         new PaymentResult.Refused(Refusal.orderNotFound(fact.orderId())), fact, null, arrival, now);
   }
 
   /** Records a provider event with unreadable data as an unapplied payment. */
-  void keepUnreadable(
+  void recordUnreadable(
       String provider, String claimedOrderId, Optional<Order> claimedOrder, Arrival arrival) {
     Instant now = StoredInstant.now();
     boolean isOtherTenantsAccount =
@@ -90,7 +90,7 @@ class OrderSettlement {
     claimedOrder.ifPresent(
         order ->
             history.attemptedUnreadably(
-                order.id(), provider, arrival, PaymentLedger.UNREADABLE_DATA, now));
+                order.id(), provider, arrival, PaymentStore.UNREADABLE_DATA, now));
   }
 
   /**
@@ -104,22 +104,22 @@ class OrderSettlement {
   private PaymentResult apply(
       Order order,
       PaymentFact fact,
-      PaymentLedger.Recorded recorded,
+      PaymentStore.Recorded recorded,
       boolean isDifferenceAccepted,
       Arrival arrival,
       Instant now) {
     Payment payment = recorded.payment();
 
     if (recorded.hasMoneyBack()) {
-      reversals.countWith(order, payment);
+      reversals.updateBalanceWith(order, payment);
     }
     List<SqlChange> changes =
-        new ArrayList<>(settling(order, fact, isDifferenceAccepted, arrival, now));
+        new ArrayList<>(applyToOrder(order, fact, isDifferenceAccepted, arrival, now));
     if (recorded.hasMoneyBack()) {
-      reversals.join(order, payment, now);
+      reversals.attachToOrder(order, payment, now);
     }
     changes.add(history.applying(order.id(), fact, arrival, now));
-    authorizations.follow(order);
+    authorizations.releaseUnneeded(order);
     orders.flush();
     orders.write(changes);
     return new PaymentResult.Applied(
@@ -131,7 +131,7 @@ class OrderSettlement {
    *
    * @return the inserts of the {@code order.paid} event, if it is now paid; the caller runs them
    */
-  List<SqlChange> settling(
+  List<SqlChange> applyToOrder(
       Order order, PaymentFact fact, boolean isDifferenceAccepted, Arrival arrival, Instant now) {
     if (isDifferenceAccepted) {
       long difference = fact.amountMinor() - order.dueMinor();
@@ -150,7 +150,7 @@ class OrderSettlement {
     } else {
       order.markPaid(fact);
     }
-    return order.isWaiting() ? List.of() : orders.telling(order, "order.paid", now);
+    return order.isWaiting() ? List.of() : orders.nextEventInserts(order, "order.paid", now);
   }
 
   /**
@@ -170,7 +170,7 @@ class OrderSettlement {
     PaymentFact kept = order != null && linkedOrder == null ? fact.withoutOrder() : fact;
     if (result instanceof PaymentResult.Refused rejected
         && payments.recordUnapplied(kept, arrival, now, rejected.refusal().problem())) {
-      reversals.leave(linkedOrder, payments.find(fact).orElseThrow(), now);
+      reversals.detachFromOrder(linkedOrder, payments.find(fact).orElseThrow(), now);
       return result;
     }
     payments.shared().recordShare(fact, kept, arrival, now);
@@ -179,7 +179,9 @@ class OrderSettlement {
 
   private OrderView view(Order order, Payment payment) {
     return OrderView.paidBy(
-        payment, order, order.balance().takesParts() ? payments.of(order) : List.of(payment));
+        payment,
+        order,
+        order.balance().allowsPartialPayments() ? payments.of(order) : List.of(payment));
   }
 
   private PaymentResult resultOfRepeat(Order order, Payment existing, PaymentFact fact, Door door) {

@@ -97,12 +97,12 @@ public class OrderStore {
     database.connect();
     return Optional.ofNullable(
             entityManager.find(
-                Order.class, known(orderId).orElse(""), LockModeType.PESSIMISTIC_WRITE))
+                Order.class, normalizeId(orderId).orElse(""), LockModeType.PESSIMISTIC_WRITE))
         .filter(order -> tenant.includes(order.tenant()));
   }
 
   /** Normalizes an order id, and adds it to the log context. Returns empty if it is malformed. */
-  static Optional<String> known(String orderId) {
+  static Optional<String> normalizeId(String orderId) {
     Optional<String> id =
         Optional.ofNullable(orderId)
             .map(Identifiers::inSmallLetters)
@@ -115,7 +115,7 @@ public class OrderStore {
    * Locks an order if it is unpaid and past its expiry by the database's clock. If another
    * transaction holds the lock, the condition is checked after that transaction ends.
    */
-  Optional<Order> lockOverdue(String orderId) {
+  Optional<Order> lockPastExpiry(String orderId) {
     database.connect();
     return entityManager
         .createQuery(
@@ -134,14 +134,14 @@ public class OrderStore {
   /** The order as it is committed, or as this transaction has changed it. */
   public Optional<Order> find(TenantScope tenant, String orderId) {
     database.connect();
-    return known(orderId)
+    return normalizeId(orderId)
         .map(id -> entityManager.find(Order.class, id))
         .filter(order -> tenant.includes(order.tenant()));
   }
 
   /** As {@link #find}, with its lines, in one query. */
   public Optional<Order> read(TenantScope tenant, String orderId) {
-    return known(orderId)
+    return normalizeId(orderId)
         .flatMap(
             id ->
                 entityManager
@@ -156,7 +156,7 @@ public class OrderStore {
 
   /** Returns the tenant's order with its lines and payments. Transaction: none may be active. */
   public Optional<OrderView> findCommitted(String tenant, String orderId) {
-    return known(orderId).flatMap(id -> reader.read(tenant, id));
+    return normalizeId(orderId).flatMap(id -> reader.read(tenant, id));
   }
 
   void add(NewOrder order) {
@@ -179,7 +179,7 @@ public class OrderStore {
   private List<SqlChange> statements(NewOrder placed) {
     Order order = placed.order();
     CallContext.current().order(order.id());
-    List<SqlChange> statements = new ArrayList<>(inventory.writing(placed.products()));
+    List<SqlChange> statements = new ArrayList<>(inventory.stockUpdates(placed.products()));
     statements.addAll(order.inserts());
     placed.events().forEach(event -> statements.addAll(eventInserts(order, event)));
     statements.addAll(index.inserts(order.id(), order.metadata()));
@@ -197,17 +197,18 @@ public class OrderStore {
   }
 
   /** Appends an event to the outbox. The caller has locked or just created the order. */
-  void tell(Order order, String type, Instant occurredAt) {
-    write(telling(order, type, occurredAt));
+  void appendEvent(Order order, String type, Instant occurredAt) {
+    write(nextEventInserts(order, type, occurredAt));
   }
 
   /**
-   * As {@link #tell}, for a refund or dispute. No second event is appended when the same refund or
-   * dispute is attached to the order again with its payment.
+   * As {@link #appendEvent}, for a refund or dispute. No second event is appended when the same
+   * refund or dispute is attached to the order again with its payment.
    *
    * @param recurrence {@link PaymentReversal#recurrence}
    */
-  void tellMoneyBack(Order order, PaymentReversalFact fact, int recurrence, Instant occurredAt) {
+  void appendReversalEvent(
+      Order order, PaymentReversalFact fact, int recurrence, Instant occurredAt) {
     String type = "order." + fact.change().code();
     appendEventOnce(
         EventIds.of(order.id(), type, fact, recurrence),
@@ -217,8 +218,8 @@ public class OrderStore {
         eventDataWithAmounts(order).addAll(fact.json()));
   }
 
-  /** As {@link #tell}, for an event type that occurs once for each subject. */
-  void tellAbout(
+  /** As {@link #appendEvent}, for an event type that occurs once for each subject. */
+  void appendEventAbout(
       Order order, String type, String subject, JsonObjectBuilder extraData, Instant now) {
     appendEventOnce(
         EventIds.derived(order.id(), type, subject),
@@ -250,7 +251,7 @@ public class OrderStore {
   }
 
   /** Numbers the order's next event, and returns the statements that append it to the outbox. */
-  List<SqlChange> telling(Order order, String type, Instant occurredAt) {
+  List<SqlChange> nextEventInserts(Order order, String type, Instant occurredAt) {
     return eventInserts(order, nextEvent(order, type, occurredAt));
   }
 
@@ -293,10 +294,10 @@ public class OrderStore {
   /** Whether the order is past its expiry, and no database recovery has suspended expiry. */
   boolean isAboutToExpire(Order order, Instant now) {
     return order.isPastExpiry(now)
-        && order.createdAt().isAfter(new Recoveries(database).holdOrdersUpTo());
+        && order.createdAt().isAfter(new Recoveries(database).ordersHeldUpTo());
   }
 
-  /** As {@link #lockOverdue}, if the order's due date has passed and no event says so yet. */
+  /** As {@link #lockPastExpiry}, if the order's due date has passed and no event says so yet. */
   Optional<Order> lockPastDue(String orderId) {
     return entityManager
         .createQuery(

@@ -59,7 +59,7 @@ public record OrderView(
   public record Line(String sku, String name, int quantity, long unitPriceMinor) {
 
     private static Line of(OrderLine line) {
-      return new Line(line.sku(), line.asAsked().name(), line.quantity(), line.unitPriceMinor());
+      return new Line(line.sku(), line.toRequest().name(), line.quantity(), line.unitPriceMinor());
     }
 
     private JsonObjectBuilder json() {
@@ -134,7 +134,7 @@ public record OrderView(
         order.reference(),
         metadata,
         order.adjustments(),
-        order.balance().takesParts(),
+        order.balance().allowsPartialPayments(),
         order.paidMinor(),
         order.dueMinor(),
         order.balance().refundedMinor(),

@@ -223,7 +223,7 @@ public class Payment {
 
   /** Whether the money can be read from it. */
   public boolean isReadable() {
-    return !PaymentLedger.UNREADABLE_DATA.equals(reason);
+    return !PaymentStore.UNREADABLE_DATA.equals(reason);
   }
 
   /** The fact, as one that pays the order. */

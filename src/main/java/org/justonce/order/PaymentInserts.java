@@ -8,7 +8,7 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlChange;
 
-/** The statements that insert a payment's row; {@link PaymentLedger} runs them. */
+/** The statements that insert a payment's row; {@link PaymentStore} runs them. */
 final class PaymentInserts {
 
   private static final String INSERT =
@@ -72,7 +72,7 @@ final class PaymentInserts {
         claimedOrderId,
         null,
         null,
-        PaymentLedger.UNREADABLE_DATA,
+        PaymentStore.UNREADABLE_DATA,
         arrival.door().name(),
         arrival.rawEvent(),
         Timestamp.from(now),

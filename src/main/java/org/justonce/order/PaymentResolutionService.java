@@ -38,9 +38,9 @@ public class PaymentResolutionService {
   private OrderStore orders;
   private OrderService settlement;
   private OrderSettlement rules;
-  private AuthorizationLedger authorizations;
-  private PaymentLedger payments;
-  private PaymentReversalLedger reversals;
+  private AuthorizationLifecycle authorizations;
+  private PaymentStore payments;
+  private PaymentReversalStore reversals;
   private Refundables refundables;
   private OrderHistory history;
   private Database database;
@@ -54,9 +54,9 @@ public class PaymentResolutionService {
       OrderStore orders,
       OrderService settlement,
       OrderSettlement rules,
-      AuthorizationLedger authorizations,
-      PaymentLedger payments,
-      PaymentReversalLedger reversals,
+      AuthorizationLifecycle authorizations,
+      PaymentStore payments,
+      PaymentReversalStore reversals,
       Refundables refundables,
       OrderHistory history,
       Database database,
@@ -141,10 +141,10 @@ public class PaymentResolutionService {
         payment.isResolvedAs(fact),
         ResolutionAction.APPLY,
         () -> {
-          long missing = refundables.missing(payment);
+          long missing = refundables.reversedMinor(payment);
           if (missing > 0 && !acceptDifference) {
             return Optional.of(
-                Refusal.moneyIsGone(payment.amountMinor(), payment.currency(), missing));
+                Refusal.paymentReversed(payment.amountMinor(), payment.currency(), missing));
           }
           Instant now = StoredInstant.now();
           // then the operator has accepted that some is missing, and not another amount
@@ -158,8 +158,9 @@ public class PaymentResolutionService {
             return refusal;
           }
           attach(payment, order, decision, now);
-          reversals.countWith(order, payment);
-          orders.write(rules.settling(order, fact, isAccepted, Arrival.byOperator(decision), now));
+          reversals.updateBalanceWith(order, payment);
+          orders.write(
+              rules.applyToOrder(order, fact, isAccepted, Arrival.byOperator(decision), now));
           history.attempted(
               order.id(),
               fact,
@@ -167,9 +168,9 @@ public class PaymentResolutionService {
               AttemptOutcome.APPLIED,
               null,
               now);
-          reversals.join(order, payment, now);
+          reversals.attachToOrder(order, payment, now);
           history.resolved(order, payment, decision, now);
-          authorizations.follow(order);
+          authorizations.releaseUnneeded(order);
           return Optional.empty();
         });
   }

@@ -71,17 +71,17 @@ public class PaymentReversal {
   protected PaymentReversal() {}
 
   /** Whether the reversal belongs to this order or, if the argument is null, to no order. */
-  boolean isAt(Order order) {
+  boolean belongsTo(Order order) {
     return Objects.equals(orderId, order == null ? null : order.id());
   }
 
   /** Whether the reversal is completed, and has the refund's order and amount. */
   boolean isDoneFor(Refund refund) {
-    return state == State.DONE && isLike(refund);
+    return state == State.DONE && matches(refund);
   }
 
   /** Whether the reversal has the refund's order and amount. */
-  boolean isLike(Refund refund) {
+  boolean matches(Refund refund) {
     return Objects.equals(refund.orderId(), orderId) && refund.amountMinor() == amountMinor;
   }
 
@@ -107,7 +107,7 @@ public class PaymentReversal {
   }
 
   /** Sets the provider's id of a refund that an operator recorded without one. */
-  void isNamed(String newReference) {
+  void setReference(String newReference) {
     reference = newReference;
   }
 
@@ -131,7 +131,7 @@ public class PaymentReversal {
   }
 
   /** Applies a later report unless it is stale; returns whether the state or amount changed. */
-  boolean turn(PaymentReversalFact fact) {
+  boolean update(PaymentReversalFact fact) {
     if (isStale(fact)) {
       return false;
     }
@@ -166,12 +166,12 @@ public class PaymentReversal {
       return false;
     }
     return time.equals(providerTime)
-        ? reported != State.WON && fact.payment().amountMinor() > missingMinor()
+        ? reported != State.WON && fact.payment().amountMinor() > reversedMinor()
         : time.isBefore(providerTime);
   }
 
   /** Whether this dispute blocks refunds, because it is open or was lost in another currency. */
-  boolean holdsRefunds(String currencyOfPayment) {
+  boolean blocksRefunds(String currencyOfPayment) {
     return state == State.OPEN || (state == State.LOST && !currency.equals(currencyOfPayment));
   }
 
@@ -179,7 +179,7 @@ public class PaymentReversal {
    * How often the reversal had its current state and amount before. This distinguishes the two
    * losses of a dispute that is lost, won, and lost again.
    */
-  int round() {
+  int recurrence() {
     return formerStates == null
         ? 0
         : Collections.frequency(List.of(formerStates.split(" ", -1)), stateAndAmount());
@@ -194,7 +194,7 @@ public class PaymentReversal {
   }
 
   /** The amount that is refunded or disputed; 0 for a failed refund or a won dispute. */
-  long missingMinor() {
+  long reversedMinor() {
     return state == State.WON || state == State.FAILED ? 0 : amountMinor;
   }
 }

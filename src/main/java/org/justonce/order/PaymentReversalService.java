@@ -28,8 +28,8 @@ import org.justonce.platform.StoredInstant;
 public class PaymentReversalService {
 
   private OrderStore orders;
-  private PaymentLedger payments;
-  private PaymentReversalLedger store;
+  private PaymentStore payments;
+  private PaymentReversalStore store;
   private RefundStore refunds;
   private OrderHistory history;
   private Database database;
@@ -40,8 +40,8 @@ public class PaymentReversalService {
   @Inject
   PaymentReversalService(
       OrderStore orders,
-      PaymentLedger payments,
-      PaymentReversalLedger store,
+      PaymentStore payments,
+      PaymentReversalStore store,
       RefundStore refunds,
       OrderHistory history,
       Database database) {
@@ -61,13 +61,13 @@ public class PaymentReversalService {
    * <p>Transaction: mandatory. The order's row is locked, then the payment's, so concurrent reports
    * are applied one after the other.
    *
-   * @return anything but {@link PaymentReversalResult#TAKEN} when an operator must look, for
+   * @return anything but {@link PaymentReversalResult#RECORDED} when an operator must look, for
    *     example when the report is about an unapplied payment and does not resolve it
    * @throws PessimisticLockException when the payment is concurrently applied to an order, or
    *     removed from one
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  public PaymentReversalResult take(PaymentReversalFact reported, Arrival arrival) {
+  public PaymentReversalResult record(PaymentReversalFact reported, Arrival arrival) {
     database.connect();
     PaymentReversalFact routed = routeToShare(reported);
     PaymentFact source = routed.payment();
@@ -84,7 +84,7 @@ public class PaymentReversalService {
         payment.isPresent() && namesRefundOfOtherPayment(routed)
             ? routed.withRefundId(null)
             : routed;
-    if (!fact.change().isOfDispute()
+    if (!fact.change().isDispute()
         && payment.filter(found -> !source.currency().equals(found.currency())).isPresent()) {
       return PaymentReversalResult.UNKNOWN_SUBJECT;
     }
@@ -99,7 +99,7 @@ public class PaymentReversalService {
       return PaymentReversalResult.DOUBLED;
     }
     return payment.filter(Payment::isOfOtherApplication).isPresent()
-        ? PaymentReversalResult.TAKEN
+        ? PaymentReversalResult.RECORDED
         : result;
   }
 
@@ -114,7 +114,7 @@ public class PaymentReversalService {
     if (shares.isEmpty()) {
       return fact;
     }
-    Optional<String> known = refunds.paymentOf(fact);
+    Optional<String> known = refunds.paymentRefOf(fact);
     return Stream.concat(payments.find(source).stream(), shares.stream())
         .filter(
             one ->
@@ -122,7 +122,7 @@ public class PaymentReversalService {
         .findFirst()
         .or(() -> shares.stream().filter(one -> known.isEmpty() && one.isRemainder()).findFirst())
         .filter(Payment::isShare)
-        .map(share -> fact.at(share.provider(), share.providerRef()))
+        .map(share -> fact.withPayment(share.provider(), share.providerRef()))
         .orElse(fact);
   }
 
@@ -137,7 +137,7 @@ public class PaymentReversalService {
   /** Records a pending refund or an inquiry, neither of which has moved money. */
   private PaymentReversalResult recordPending(
       PaymentReversalFact fact, Optional<Order> namedOrder, Arrival arrival) {
-    boolean isInquiry = fact.change().isOfDispute();
+    boolean isInquiry = fact.change().isDispute();
     MoneyNote note = fact.note(arrival);
     if (isInquiry || (store.find(fact).isEmpty() && refunds.addPending(fact))) {
       namedOrder
@@ -146,9 +146,9 @@ public class PaymentReversalService {
     }
     if (!isInquiry) {
       refunds
-          .told(fact)
+          .findFor(fact)
           .filter(requested -> requested.isPending() && requested.backRef() == null)
-          .ifPresent(requested -> requested.isKnownAs(fact.reference()));
+          .ifPresent(requested -> requested.recordRefundRef(fact.reference()));
     }
     return result(!isInquiry || namedOrder.isPresent());
   }
@@ -157,7 +157,7 @@ public class PaymentReversalService {
     if (fact.refundId() == null) {
       return false;
     }
-    String known = refunds.told(fact).map(Refund::backRef).orElse(null);
+    String known = refunds.findFor(fact).map(Refund::backRef).orElse(null);
     return refunds.reported(fact.payment().provider(), fact.payment().providerRef()).stream()
             .filter(one -> fact.refundId().equals(one.refundId()) || one.refundRef().equals(known))
             .filter(one -> one.status() != RefundStatus.FAILED)
@@ -179,19 +179,19 @@ public class PaymentReversalService {
     if (!tryRecord(fact, owningOrder.orElse(null), namedOrder, arrival, now)) {
       return PaymentReversalResult.UNKNOWN_SUBJECT;
     }
-    if (settledOrderId.isPresent() && fact.change().isOfDispute()) {
+    if (settledOrderId.isPresent() && fact.change().isDispute()) {
       // A dispute may exceed the refundable amount, and may be in another currency.
-      return PaymentReversalResult.TAKEN;
+      return PaymentReversalResult.RECORDED;
     }
     if (!isUnapplied) {
-      boolean isTooMuch = payment.filter(store::isOverdrawn).isPresent();
+      boolean isTooMuch = payment.filter(store::isOverReversed).isPresent();
       return isTooMuch ? PaymentReversalResult.OTHER_AMOUNT : result(owningOrder.isPresent());
     }
     if (store.reopenUnlessRefunded(payment.get())) {
-      return PaymentReversalResult.TAKEN;
+      return PaymentReversalResult.RECORDED;
     }
-    boolean isRefunded = store.endIfRefunded(payment.get(), now);
-    if (payment.get().isRemainder() && store.isOverdrawn(payment.get())) {
+    boolean isRefunded = store.resolveIfRefunded(payment.get(), now);
+    if (payment.get().isRemainder() && store.isOverReversed(payment.get())) {
       // The excess came out of the orders' shares, and only an operator can find out which.
       return PaymentReversalResult.OTHER_AMOUNT;
     }
@@ -199,7 +199,7 @@ public class PaymentReversalService {
   }
 
   private static PaymentReversalResult result(boolean isRecorded) {
-    return isRecorded ? PaymentReversalResult.TAKEN : PaymentReversalResult.UNKNOWN_SUBJECT;
+    return isRecorded ? PaymentReversalResult.RECORDED : PaymentReversalResult.UNKNOWN_SUBJECT;
   }
 
   /** Whether the report's amount contradicts the known amount of the refund. */
@@ -210,7 +210,7 @@ public class PaymentReversalService {
     long reportedMinor = fact.payment().amountMinor();
     return store.find(fact).filter(known -> known.amountMinor() != reportedMinor).isPresent()
         || refunds
-            .told(fact)
+            .findFor(fact)
             .filter(requested -> requested.amountMinor() != reportedMinor)
             .isPresent();
   }
@@ -229,24 +229,24 @@ public class PaymentReversalService {
       Arrival arrival,
       Instant now) {
     Optional<PaymentReversal> known = store.find(fact).or(() -> linkManualRefund(fact));
-    if (known.isPresent() && !known.get().isAt(order)) {
+    if (known.isPresent() && !known.get().belongsTo(order)) {
       return false;
     }
-    if (known.isPresent() && !known.get().turn(fact)) {
+    if (known.isPresent() && !known.get().update(fact)) {
       return true;
     }
-    if (known.isEmpty() && !store.add(fact, order, now)) {
+    if (known.isEmpty() && !store.tryAdd(fact, order, now)) {
       return false;
     }
     Optional<Refund> requested =
-        fact.change().isOfDispute() ? Optional.empty() : refunds.told(fact);
-    requested.ifPresent(refund -> refund.endAs(fact, now));
+        fact.change().isDispute() ? Optional.empty() : refunds.findFor(fact);
+    requested.ifPresent(refund -> refund.applyResult(fact, now));
     if (order != null) {
-      store.count(order);
-      orders.tellMoneyBack(
+      store.updateBalance(order);
+      orders.appendReversalEvent(
           order,
           requested.map(refund -> fact.withRefundId(refund.id())).orElse(fact),
-          known.map(PaymentReversal::round).orElse(0),
+          known.map(PaymentReversal::recurrence).orElse(0),
           now);
     }
     namedOrder.ifPresent(found -> history.noted(found.id(), fact.note(arrival), now));
@@ -259,8 +259,10 @@ public class PaymentReversalService {
     Optional<PaymentReversal> manualRefund = findManualRefund(fact);
     manualRefund.ifPresent(
         found -> {
-          refunds.find(found.reference()).ifPresent(refund -> refund.isKnownAs(fact.reference()));
-          found.isNamed(fact.reference());
+          refunds
+              .find(found.reference())
+              .ifPresent(refund -> refund.recordRefundRef(fact.reference()));
+          found.setReference(fact.reference());
         });
     return manualRefund;
   }
@@ -271,7 +273,7 @@ public class PaymentReversalService {
       return store.find(fact.payment().provider(), fact.refundId());
     }
     boolean isNew =
-        fact.change() == PaymentReversalFact.Change.REFUNDED && refunds.told(fact).isEmpty();
-    return isNew ? store.findUnnamed(fact) : Optional.empty();
+        fact.change() == PaymentReversalFact.Change.REFUNDED && refunds.findFor(fact).isEmpty();
+    return isNew ? store.findWithoutProviderId(fact) : Optional.empty();
   }
 }

@@ -33,7 +33,7 @@ import org.justonce.platform.StoredInstant;
 public class PaymentSplitService {
 
   private OrderStore orders;
-  private PaymentLedger payments;
+  private PaymentStore payments;
   private Refundables refundables;
   private PaymentResolutionService resolutions;
   private ProviderTenants providerTenants;
@@ -45,7 +45,7 @@ public class PaymentSplitService {
   @Inject
   PaymentSplitService(
       OrderStore orders,
-      PaymentLedger payments,
+      PaymentStore payments,
       Refundables refundables,
       PaymentResolutionService resolutions,
       ProviderTenants providerTenants,
@@ -66,7 +66,7 @@ public class PaymentSplitService {
    * the shares exceed the payment.
    */
   public ResolutionResult split(String paymentId, List<PaymentShare> shares, Decision decision) {
-    Optional<ResolutionResult> unchanged = obstacle(paymentId, shares);
+    Optional<ResolutionResult> unchanged = lockAndCheck(paymentId, shares);
     if (unchanged.isPresent()) {
       return unchanged.get();
     }
@@ -79,7 +79,8 @@ public class PaymentSplitService {
       String id =
           payments
               .shared()
-              .carve(original, number++, share.orderId(), share.amountMinor(), Payment.SHARE);
+              .addSplitShare(
+                  original, number++, share.orderId(), share.amountMinor(), Payment.SHARE);
       if (!(resolutions.apply(id, share.orderId(), null, share.acceptDifference(), decision)
           instanceof ResolutionResult.Resolved)) {
         throw new IllegalStateException("a share that was checked cannot be applied");
@@ -89,13 +90,14 @@ public class PaymentSplitService {
     if (remainderMinor > 0) {
       payments
           .shared()
-          .carve(original, number, original.claimedOrderId(), remainderMinor, Payment.REMAINDER);
+          .addSplitShare(
+              original, number, original.claimedOrderId(), remainderMinor, Payment.REMAINDER);
     }
     return new ResolutionResult.Resolved(PaymentView.of(original), false);
   }
 
   /** Takes the locks. Returns the result of a rejected or repeated split, otherwise empty. */
-  Optional<ResolutionResult> obstacle(String paymentId, List<PaymentShare> shares) {
+  Optional<ResolutionResult> lockAndCheck(String paymentId, List<PaymentShare> shares) {
     database.connect();
     shares.stream()
         .map(PaymentShare::orderId)
@@ -128,10 +130,10 @@ public class PaymentSplitService {
   private Optional<Refusal> checkPayment(Payment payment, List<PaymentShare> shares) {
     if (!payment.isReadable()
         || payment.isOfOtherApplication()
-        || payments.shared().isCopy(payment)) {
+        || payments.shared().isBookedAtOtherProvider(payment)) {
       return conflict("The payment is unreadable, or it is another application's or provider's.");
     }
-    if (refundables.of(payment).leftMinor() < payment.amountMinor()) {
+    if (refundables.of(payment).refundableMinor() < payment.amountMinor()) {
       return conflict("Some of the payment is refunded, being refunded or disputed.");
     }
     BigInteger sum =

@@ -144,9 +144,9 @@ public class Refund {
         !isFirst || command.returnLines().isEmpty()
             ? null
             : ReturnLines.json(command.returnLines()).toString();
-    this.backRef = part.made().map(ReportedRefund::refundRef).orElse(null);
+    this.backRef = part.existingRefund().map(ReportedRefund::refundRef).orElse(null);
     this.status =
-        part.made()
+        part.existingRefund()
             .map(ReportedRefund::status)
             .orElse(amountMinor == 0 ? RefundStatus.DONE : RefundStatus.PENDING);
     this.failure = status == RefundStatus.FAILED ? BY_PROVIDER : null;
@@ -160,7 +160,7 @@ public class Refund {
     return first.id.equals(partOf);
   }
 
-  boolean isKnownBy(AskRefund command) {
+  boolean hasReferenceOf(AskRefund command) {
     return reference.equals(command.reference());
   }
 
@@ -168,11 +168,11 @@ public class Refund {
   boolean hasLinesOf(AskRefund command) {
     Map<String, Integer> wanted = new TreeMap<>();
     command.returnLines().forEach(line -> wanted.put(line.sku(), line.quantity()));
-    return returned().equals(wanted);
+    return returnedQuantities().equals(wanted);
   }
 
   /** The returned quantity of each SKU. */
-  Map<String, Integer> returned() {
+  Map<String, Integer> returnedQuantities() {
     Map<String, Integer> quantities = new TreeMap<>();
     lines().forEach(line -> quantities.put(line.sku(), line.quantity()));
     return quantities;
@@ -188,7 +188,7 @@ public class Refund {
   }
 
   /** Whether this is a pending refund of the given payment. */
-  boolean isPendingOf(String providerName, String reference) {
+  boolean isPendingFor(String providerName, String reference) {
     return isPending() && provider.equals(providerName) && providerRef.equals(reference);
   }
 
@@ -203,23 +203,23 @@ public class Refund {
   }
 
   /** Whether the refund is being sent to the provider, or will be. */
-  public boolean isToBeTried() {
+  public boolean isToBeSent() {
     return dueAt != null;
   }
 
   /** Records the provider's id of the refund, and stops sending it. */
-  void isKnownAs(String refundRef) {
+  void recordRefundRef(String refundRef) {
     backRef = refundRef;
     dueAt = null;
   }
 
   /** Stops sending the refund, so that an operator decides its result. */
-  void needsDecision() {
+  void leaveToOperator() {
     dueAt = null;
   }
 
   /** Records which operator decided the refund's result, and why. */
-  void decide(Decision decision) {
+  void recordDecision(Decision decision) {
     endedBy = decision.operator();
     endNote = decision.note();
   }
@@ -233,9 +233,9 @@ public class Refund {
   }
 
   /** Applies the provider's result. A duplicate refund does not overwrite a completed one. */
-  void endAs(PaymentReversalFact fact, Instant now) {
+  void applyResult(PaymentReversalFact fact, Instant now) {
     if (status != RefundStatus.DONE || fact.reference().equals(Nfc.of(backRef))) {
-      isKnownAs(fact.reference());
+      recordRefundRef(fact.reference());
       end(
           fact.change().refundStatus(),
           Objects.requireNonNullElse(fact.details().reason(), BY_PROVIDER),
@@ -244,7 +244,7 @@ public class Refund {
   }
 
   /** Whether this may duplicate a refund whose request a restore lost, retried under a new key. */
-  boolean mayRepeat(ReportedRefund lost) {
+  boolean mayDuplicate(ReportedRefund lost) {
     return askedBy == null
         && lost.amountMinor() == amountMinor
         && lost.status() != RefundStatus.FAILED;
@@ -263,7 +263,7 @@ public class Refund {
         keyNumber,
         askedAt,
         firstTriedAt,
-        isToBeTried(),
+        isToBeSent(),
         backRef);
   }
 
@@ -298,7 +298,7 @@ public class Refund {
     return new MoneyNote(type, provider, backRef, amountMinor, currency, failure, arrival);
   }
 
-  boolean isOf(String providerName) {
+  boolean hasProvider(String providerName) {
     return provider.equals(providerName);
   }
 

@@ -29,8 +29,8 @@ public class RefundOutcomeService {
   private static final Log LOG = Log.of(RefundOutcomeService.class);
 
   private OrderStore orders;
-  private PaymentLedger payments;
-  private PaymentReversalLedger reversalStore;
+  private PaymentStore payments;
+  private PaymentReversalStore reversalStore;
   private PaymentReversalService reversals;
   private RefundStore refunds;
   private Refundables refundables;
@@ -43,8 +43,8 @@ public class RefundOutcomeService {
   @Inject
   RefundOutcomeService(
       OrderStore orders,
-      PaymentLedger payments,
-      PaymentReversalLedger reversalStore,
+      PaymentStore payments,
+      PaymentReversalStore reversalStore,
       PaymentReversalService reversals,
       RefundStore refunds,
       Refundables refundables,
@@ -69,17 +69,17 @@ public class RefundOutcomeService {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public boolean beginSending(String id) {
     Refund refund = lock(id);
-    if (!refund.isToBeTried()) {
+    if (!refund.isToBeSent()) {
       return false;
     }
     Optional<Order> order = orders.lock(TenantScope.ALL, refund.orderId());
-    if (refund.amountMinor() <= refundables.leftFor(refund, order)) {
+    if (refund.amountMinor() <= refundables.refundableMinorFor(refund, order)) {
       refund.beginSending(StoredInstant.now());
       return true;
     }
-    if (refund.wasSent() || reversalStore.findUnclaimed(refund).isPresent()) {
+    if (refund.wasSent() || reversalStore.findUnlinked(refund).isPresent()) {
       LOG.warn("Refund " + id + " needs an operator: less is left of its payment");
-      refund.needsDecision();
+      refund.leaveToOperator();
     } else {
       fail(refund, OrderProblem.REFUND_TOO_HIGH.code(), Arrival.byNobody());
     }
@@ -87,8 +87,8 @@ public class RefundOutcomeService {
   }
 
   /** Records that the refund's status was looked up. Transaction: a new one. */
-  public void noteChecked(String id) {
-    refunds.noteChecked(id);
+  public void markChecked(String id) {
+    refunds.markChecked(id);
   }
 
   /** The refund with this id, unless it has ended. Transaction: a new one. */
@@ -112,13 +112,13 @@ public class RefundOutcomeService {
    * <p>Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public boolean mayRepeatALostOne(RefundRequest request) {
+  public boolean mayDuplicateLostRefund(RefundRequest request) {
     return refunds.reported(request.provider(), request.providerRef()).stream()
         .filter(
             one ->
                 Identifiers.isWellFormed(one.refundId()) && refunds.find(one.refundId()).isEmpty())
         .filter(one -> refunds.find(request.provider(), one.refundRef()).isEmpty())
-        .anyMatch(lost -> refunds.find(request.id()).orElseThrow().mayRepeat(lost));
+        .anyMatch(lost -> refunds.find(request.id()).orElseThrow().mayDuplicate(lost));
   }
 
   /** Leaves the refund to an operator, who asks the provider. Transaction: a new one. */
@@ -136,26 +136,27 @@ public class RefundOutcomeService {
    * @param failure the provider's code, up to 64 characters; null for none
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void take(RefundRequest request, String reference, RefundStatus status, String failure) {
+  public void recordResponse(
+      RefundRequest request, String reference, RefundStatus status, String failure) {
     Refund refund = lock(request.id());
     if (!refund.isPending()) {
       return;
     }
     Optional<PaymentReversal> reversal = reversalStore.find(refund.provider(), reference);
     if (belongsToOtherRefund(refund, reference)
-        || reversal.filter(one -> !one.isLike(refund)).isPresent()) {
+        || reversal.filter(one -> !one.matches(refund)).isPresent()) {
       LOG.warn(
           "The provider calls refund " + refund.id() + " as it calls another one: " + reference);
-      refund.needsDecision();
+      refund.leaveToOperator();
       orders.flush();
       return;
     }
-    refund.isKnownAs(reference);
+    refund.recordRefundRef(reference);
     orders.flush();
     if (reversal.isPresent()) {
-      refund.endAs(reversal.get().fact(), StoredInstant.now());
+      refund.applyResult(reversal.get().fact(), StoredInstant.now());
     } else if (status != RefundStatus.PENDING) {
-      reversals.take(
+      reversals.record(
           refund.fact(PaymentReversalFact.Change.to(status), failure), Arrival.byNobody());
     }
   }
@@ -166,7 +167,7 @@ public class RefundOutcomeService {
    * @param failureCode a code, up to 64 characters
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void refuse(RefundRequest request, String failureCode) {
+  public void recordRejection(RefundRequest request, String failureCode) {
     Refund refund = lock(request.id());
     if (refund.isPending()) {
       fail(refund, failureCode, Arrival.byNobody());
@@ -180,7 +181,7 @@ public class RefundOutcomeService {
     found.ifPresent(
         order -> {
           history.noted(order.id(), refund.note("refund-failed", arrival), now);
-          orders.tellMoneyBack(
+          orders.appendReversalEvent(
               order, refund.fact(PaymentReversalFact.Change.REFUND_FAILED, failureCode), 0, now);
         });
     orders.flush();
@@ -209,18 +210,18 @@ public class RefundOutcomeService {
     Refund refund = lock(found.get().id());
     RefundStatus wanted = isRefunded ? RefundStatus.DONE : RefundStatus.FAILED;
     if (refund.is(wanted)) {
-      return new RefundResult.DoneBefore(refund);
+      return new RefundResult.Repeated(refund);
     }
-    if (!refund.isPending() || refund.isToBeTried()) {
+    if (!refund.isPending() || refund.isToBeSent()) {
       return new RefundResult.Refused(refund.conflict());
     }
     if (!isRefunded) {
-      refund.decide(decision);
+      refund.recordDecision(decision);
       fail(refund, Refund.BY_OPERATOR, Arrival.byOperator(decision));
-      return new RefundResult.Asked(refund);
+      return new RefundResult.Accepted(refund);
     }
     return tryRecordRefund(refund, Nfc.of(reference), decision)
-        ? new RefundResult.Asked(refund)
+        ? new RefundResult.Accepted(refund)
         : new RefundResult.Refused(
             new Refusal(
                 OrderProblem.REFUND_STATE_CONFLICT,
@@ -238,15 +239,15 @@ public class RefundOutcomeService {
     String refundRef = reference == null ? refund.backRef() : reference;
     Optional<PaymentReversal> reversal =
         refundRef == null
-            ? reversalStore.findUnclaimed(refund)
+            ? reversalStore.findUnlinked(refund)
             : reversalStore.find(refund.provider(), refundRef);
     if ((refundRef != null && belongsToOtherRefund(refund, refundRef))
         || reversal.filter(one -> !one.isDoneFor(refund)).isPresent()) {
       return false;
     }
     Arrival arrival = Arrival.byOperator(decision);
-    refund.decide(decision);
-    refund.isKnownAs(
+    refund.recordDecision(decision);
+    refund.recordRefundRef(
         reversal
             .map(PaymentReversal::reference)
             .orElse(refundRef == null ? refund.id() : refundRef));
@@ -260,7 +261,7 @@ public class RefundOutcomeService {
       orders.flush();
       return true;
     }
-    reversals.take(refund.fact(PaymentReversalFact.Change.REFUNDED, null), arrival);
+    reversals.record(refund.fact(PaymentReversalFact.Change.REFUNDED, null), arrival);
     return refund.is(RefundStatus.DONE);
   }
 

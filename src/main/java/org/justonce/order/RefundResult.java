@@ -7,15 +7,15 @@ import org.justonce.order.value.Refusal;
 public sealed interface RefundResult {
 
   /** The command took effect. A new refund is sent to its provider after the commit. */
-  record Asked(List<Refund> parts) implements RefundResult {
-    Asked(Refund refund) {
+  record Accepted(List<Refund> parts) implements RefundResult {
+    Accepted(Refund refund) {
       this(List.of(refund));
     }
   }
 
   /** The same command had already taken effect, and nothing was changed. */
-  record DoneBefore(List<Refund> parts) implements RefundResult {
-    DoneBefore(Refund refund) {
+  record Repeated(List<Refund> parts) implements RefundResult {
+    Repeated(Refund refund) {
       this(List.of(refund));
     }
   }

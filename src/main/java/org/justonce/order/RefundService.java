@@ -84,7 +84,7 @@ public class RefundService {
   /**
    * Records a refund to be sent, and restocks the returned units. Refunds never exceed the amount
    * paid, even for concurrent requests, since pending refunds and disputes count too. The money
-   * comes from the named payment, or otherwise {@linkplain RefundPart#shares from as few payments
+   * comes from the named payment, or otherwise {@linkplain RefundPart#allocate from as few payments
    * as needed}.
    *
    * <p>Rejected: 404 {@code order-not-found}, {@code payment-not-found}; 409 {@code
@@ -96,18 +96,19 @@ public class RefundService {
    * @param tenant who must own the order
    * @throws ProblemException 422 when the stock would exceed its limit; nothing is recorded
    */
-  public RefundResult ask(TenantScope tenant, String orderId, AskRefund command, Arrival arrival) {
+  public RefundResult request(
+      TenantScope tenant, String orderId, AskRefund command, Arrival arrival) {
     RefundResult result = plan(tenant, orderId, command, arrival.actor());
-    if (result instanceof RefundResult.Asked planned) {
+    if (result instanceof RefundResult.Accepted planned) {
       Order order = orders.find(tenant, orderId).orElseThrow();
       planned.parts().forEach(refund -> record(order, refund, arrival));
-    } else if (result instanceof RefundResult.DoneBefore) {
+    } else if (result instanceof RefundResult.Repeated) {
       outcomes.fire(DuplicateRequest.REFUND_ALREADY_REQUESTED);
     }
     return result;
   }
 
-  /** A dry run of {@link #ask}, which takes the same locks and changes nothing. */
+  /** A dry run of {@link #request}, which takes the same locks and changes nothing. */
   public RefundResult plan(TenantScope tenant, String orderId, AskRefund command, String operator) {
     database.connect();
     reservations.lockBeforeOrder(command.returnLines());
@@ -117,7 +118,8 @@ public class RefundService {
     }
     Order order = found.get();
     List<Refund> earlier = refunds.ofOrder(order.id());
-    Optional<Refund> known = earlier.stream().filter(one -> one.isKnownBy(command)).findFirst();
+    Optional<Refund> known =
+        earlier.stream().filter(one -> one.hasReferenceOf(command)).findFirst();
     if (known.isPresent()) {
       return repeated(order, known.get(), earlier, command);
     }
@@ -137,11 +139,11 @@ public class RefundService {
     List<RefundPart> parts = parts(id, command.amountMinor(), refundable);
     if (parts.stream().mapToLong(RefundPart::amountMinor).sum() != command.amountMinor()) {
       return new RefundResult.Refused(
-          parts.stream().anyMatch(part -> part.made().isPresent())
+          parts.stream().anyMatch(part -> part.existingRefund().isPresent())
               ? referenceUsed(id)
               : tooHigh(order, refundable));
     }
-    return new RefundResult.Asked(
+    return new RefundResult.Accepted(
         parts.stream()
             .map(part -> new Refund(id, part, order.id(), order.currency(), command, operator))
             .toList());
@@ -156,12 +158,12 @@ public class RefundService {
             || refundablePayments(order, all, command).stream()
                 .anyMatch(
                     payment ->
-                        first.isOf(payment.provider())
+                        first.hasProvider(payment.provider())
                             && first.providerRef().equals(payment.providerRef()));
     return isSamePayment
             && first.hasLinesOf(command)
             && parts.stream().mapToLong(Refund::amountMinor).sum() == command.amountMinor()
-        ? new RefundResult.DoneBefore(parts)
+        ? new RefundResult.Repeated(parts)
         : new RefundResult.Refused(referenceUsed(first.id()));
   }
 
@@ -196,14 +198,15 @@ public class RefundService {
     }
     long unallocatedMinor =
         amountMinor - parts.values().stream().mapToLong(RefundPart::amountMinor).sum();
-    for (Refundable share : RefundPart.shares(unallocatedMinor, untouched)) {
+    for (Refundable share : RefundPart.allocate(unallocatedMinor, untouched)) {
       ids.stream()
           .filter(one -> !parts.containsKey(one))
           .findFirst()
           .ifPresent(
               freeId ->
                   parts.put(
-                      freeId, new RefundPart(freeId, share, share.leftMinor(), Optional.empty())));
+                      freeId,
+                      new RefundPart(freeId, share, share.refundableMinor(), Optional.empty())));
     }
     return ids.stream().filter(parts::containsKey).map(parts::get).toList();
   }
@@ -230,7 +233,8 @@ public class RefundService {
         OrderProblem.REFUND_TOO_HIGH,
         "At most %d %s in minor units can be refunded. Pending refunds count, and a disputed payment cannot be refunded."
             .formatted(
-                refundable.stream().mapToLong(Refundable::leftMinor).sum(), order.currency()));
+                refundable.stream().mapToLong(Refundable::refundableMinor).sum(),
+                order.currency()));
   }
 
   private static Optional<Refusal> refusalToReturn(
@@ -240,7 +244,8 @@ public class RefundService {
         .filter(line -> line.sku() != null)
         .forEach(line -> returnable.put(line.sku(), line.quantity()));
     for (Refund one : earlier) {
-      one.returned().forEach((sku, quantity) -> returnable.merge(sku, -quantity, Integer::sum));
+      one.returnedQuantities()
+          .forEach((sku, quantity) -> returnable.merge(sku, -quantity, Integer::sum));
     }
     return command.returnLines().stream()
         .filter(line -> line.quantity() > returnable.getOrDefault(line.sku(), 0))
@@ -255,14 +260,14 @@ public class RefundService {
 
   private void restock(Order order, Refund refund) {
     for (OrderLine line : order.lines()) {
-      if (line.holdsStock() && refund.returned().containsKey(line.sku())) {
+      if (line.holdsStock() && refund.returnedQuantities().containsKey(line.sku())) {
         MoveStock command =
             new MoveStock(
                 line.sku(),
-                refund.returned().get(line.sku()),
+                refund.returnedQuantities().get(line.sku()),
                 "refund:" + refund.id(),
                 RETURN_REASON + order.id());
-        if (catalogue.move(command, "refund") instanceof MovementResult.Refused refused) {
+        if (catalogue.move(command, "refund") instanceof MovementResult.Rejected refused) {
           throw new ProblemException(refused.problem());
         }
       }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.TimeSlice;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.ReportedRefund;
@@ -58,7 +58,7 @@ class RefundStore {
   void add(Refund refund) {
     entityManager.persist(refund);
     entityManager.flush();
-    if (refund.isToBeTried()) {
+    if (refund.isToBeSent()) {
       database.execute(
           "UPDATE refund SET due_at = " + database.now() + " WHERE id = ?", refund.id());
     }
@@ -83,11 +83,11 @@ class RefundStore {
   }
 
   /** Finds the refund that a provider's report is about, by our id or by the provider's. */
-  Optional<Refund> told(PaymentReversalFact fact) {
+  Optional<Refund> findFor(PaymentReversalFact fact) {
     String provider = fact.payment().provider();
     return Optional.ofNullable(fact.refundId())
         .flatMap(this::find)
-        .filter(refund -> refund.isOf(provider))
+        .filter(refund -> refund.hasProvider(provider))
         .or(() -> find(provider, fact.reference()));
   }
 
@@ -98,7 +98,7 @@ class RefundStore {
             "SELECT r FROM Refund r WHERE r.provider = :provider AND r.backRef IN :references",
             Refund.class)
         .setParameter("provider", provider)
-        .setParameter("references", Nfc.stored(refundRef))
+        .setParameter("references", Nfc.storedForms(refundRef))
         .getResultStream()
         .findFirst();
   }
@@ -108,7 +108,7 @@ class RefundStore {
     database.limitStatements();
     Comparator<Refund> oldestFirst =
         Comparator.comparing(Refund::askedAt).thenComparing(Refund::id);
-    return Owned.REFUND.page(
+    return TenantTable.REFUND.page(
         database,
         tenant,
         ownership ->
@@ -150,7 +150,7 @@ class RefundStore {
    * The reference of the payment for which the reversal is booked or was requested. This loads no
    * entity, which would be stale once the order is locked.
    */
-  Optional<String> paymentOf(PaymentReversalFact fact) {
+  Optional<String> paymentRefOf(PaymentReversalFact fact) {
     String query =
         """
         SELECT provider_ref FROM money_back WHERE provider = ? AND kind IN ('REFUND', 'DISPUTE') AND back_ref = ?
@@ -182,7 +182,7 @@ class RefundStore {
 
   /** Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void noteChecked(String id) {
+  void markChecked(String id) {
     database.execute("UPDATE refund SET checked_at = " + database.now() + " WHERE id = ?", id);
   }
 }

@@ -16,15 +16,15 @@ import org.justonce.order.value.ResolutionAction;
 @ApplicationScoped
 class Refundables {
 
-  private PaymentLedger payments;
-  private PaymentReversalLedger store;
+  private PaymentStore payments;
+  private PaymentReversalStore store;
   private RefundStore refunds;
 
   /** For the container. */
   Refundables() {}
 
   @Inject
-  Refundables(PaymentLedger payments, PaymentReversalLedger store, RefundStore refunds) {
+  Refundables(PaymentStore payments, PaymentReversalStore store, RefundStore refunds) {
     this.payments = payments;
     this.store = store;
     this.refunds = refunds;
@@ -50,7 +50,7 @@ class Refundables {
     }
     for (PaymentReversal reversal : unmatched) {
       long uncoveredMinor =
-          deduct(reversal.missingMinor(), refundables, reversal.provider()::equals);
+          deduct(reversal.reversedMinor(), refundables, reversal.provider()::equals);
       deduct(uncoveredMinor, refundables, anyProvider -> true);
     }
     return refundables;
@@ -67,7 +67,7 @@ class Refundables {
   }
 
   /** The refundable amount, ignoring this refund itself. The caller locks its order or payment. */
-  long leftFor(Refund refund, Optional<Order> order) {
+  long refundableMinorFor(Refund refund, Optional<Order> order) {
     List<Refund> others =
         refunds.ofPayment(refund.provider(), refund.providerRef()).stream()
             .filter(one -> !one.id().equals(refund.id()))
@@ -88,8 +88,8 @@ class Refundables {
                             others))
                 .toList();
     return refundables.stream()
-        .filter(one -> refund.isPendingOf(one.provider(), one.providerRef()))
-        .mapToLong(Refundable::leftMinor)
+        .filter(one -> refund.isPendingFor(one.provider(), one.providerRef()))
+        .mapToLong(Refundable::refundableMinor)
         .sum();
   }
 
@@ -97,8 +97,8 @@ class Refundables {
    * The refunded or disputed amount. A split's remainder or a reported share also bears the excess
    * reversals of the other payments with its reference.
    */
-  long missing(Payment payment) {
-    return store.missing(payment)
+  long reversedMinor(Payment payment) {
+    return store.reversedMinor(payment)
         + (payment.isShare() && !Payment.SHARE.equals(payment.reason())
             ? siblingExcessMinor(payment)
             : 0);
@@ -124,9 +124,9 @@ class Refundables {
       Payment payment, String reference, List<PaymentReversal> reversals, List<Refund> requested) {
     long netMinor =
         payment.ownMinor()
-            - missing(reversals)
+            - reversedMinor(reversals)
             - pendingRefundsMinor(payment.provider(), reference, requested);
-    boolean isBlocked = reversals.stream().anyMatch(one -> one.holdsRefunds(payment.currency()));
+    boolean isBlocked = reversals.stream().anyMatch(one -> one.blocksRefunds(payment.currency()));
     return isBlocked ? Math.min(0, netMinor) : netMinor;
   }
 
@@ -156,7 +156,7 @@ class Refundables {
   private long pendingRefundsMinor(String provider, String reference, List<Refund> requested) {
     long requestedMinor =
         requested.stream()
-            .filter(one -> one.isPendingOf(provider, reference))
+            .filter(one -> one.isPendingFor(provider, reference))
             .mapToLong(Refund::amountMinor)
             .sum();
     return requestedMinor
@@ -168,8 +168,8 @@ class Refundables {
             .sum();
   }
 
-  private static long missing(List<PaymentReversal> reversals) {
-    return reversals.stream().mapToLong(PaymentReversal::missingMinor).sum();
+  private static long reversedMinor(List<PaymentReversal> reversals) {
+    return reversals.stream().mapToLong(PaymentReversal::reversedMinor).sum();
   }
 
   /** Deducts an amount from the matching providers' payments; returns the part not covered. */
@@ -179,9 +179,9 @@ class Refundables {
     for (int i = 0; i < payments.size(); i++) {
       Refundable one = payments.get(i);
       long deductedMinor =
-          providers.test(one.provider()) ? Math.min(uncoveredMinor, one.leftMinor()) : 0;
+          providers.test(one.provider()) ? Math.min(uncoveredMinor, one.refundableMinor()) : 0;
       uncoveredMinor -= deductedMinor;
-      payments.set(i, one.limitedTo(one.leftMinor() - deductedMinor));
+      payments.set(i, one.limitedTo(one.refundableMinor() - deductedMinor));
     }
     return uncoveredMinor;
   }

@@ -48,7 +48,7 @@ class Reservations {
   /** Locks an unpaid order's products. JPA is avoided, since it would cache the unlocked order. */
   void lockBeforeOrder(String orderId) {
 
-    OrderStore.known(orderId)
+    OrderStore.normalizeId(orderId)
         .filter(id -> database.read(STATUS, id).contains(OrderStatus.INVENTORY_RESERVED))
         .ifPresent(id -> inventory.lock(database.read(SKUS, id)));
   }
@@ -64,6 +64,6 @@ class Reservations {
     List<OrderLine> lines = order.lines().stream().filter(OrderLine::holdsStock).toList();
     Map<String, Product> products = inventory.lock(lines.stream().map(OrderLine::sku).toList());
     lines.forEach(line -> products.get(line.sku()).release(line.quantity()));
-    orders.write(inventory.writing(products.values()));
+    orders.write(inventory.stockUpdates(products.values()));
   }
 }

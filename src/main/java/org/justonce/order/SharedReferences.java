@@ -17,7 +17,7 @@ import org.justonce.platform.Identifiers;
  * was split or was reported with another order or amount. All methods join the caller's
  * transaction.
  */
-record SharedReferences(PaymentLedger payments, Database database) {
+record SharedReferences(PaymentStore payments, Database database) {
 
   /**
    * Records a payment whose reference is in use as a new share, unless it is already recorded.
@@ -25,7 +25,7 @@ record SharedReferences(PaymentLedger payments, Database database) {
    * @param toStore the fact in the form in which it is stored
    */
   void recordShare(PaymentFact fact, PaymentFact toStore, Arrival arrival, Instant now) {
-    for (int number = 2; !has(fact); number++) {
+    for (int number = 2; !isRecorded(fact); number++) {
       PaymentFact share = toStore.asShare(number);
       if (payments.recordUnapplied(share, arrival, now, OrderProblem.PAYMENT_REFERENCE_USED)) {
         database.execute(
@@ -45,7 +45,8 @@ record SharedReferences(PaymentLedger payments, Database database) {
    * @param firstNumber the first share number to try
    * @return the share's id
    */
-  String carve(Payment original, int firstNumber, String orderId, long amountMinor, String reason) {
+  String addSplitShare(
+      Payment original, int firstNumber, String orderId, long amountMinor, String reason) {
     String id = Identifiers.next();
     int number = firstNumber;
     while (!database.insertIfAbsent(
@@ -82,7 +83,7 @@ record SharedReferences(PaymentLedger payments, Database database) {
   }
 
   /** Whether this exact payment is recorded, under its reference or as a share. */
-  boolean has(PaymentFact fact) {
+  boolean isRecorded(PaymentFact fact) {
     return payments
         .find(fact)
         .filter(
@@ -95,7 +96,7 @@ record SharedReferences(PaymentLedger payments, Database database) {
   }
 
   /** Whether another provider has booked this Stripe payment. Stripe's ids are globally unique. */
-  boolean isCopy(Payment payment) {
+  boolean isBookedAtOtherProvider(Payment payment) {
     return payment.providerRef().startsWith("pi_")
         && !database
             .readWithoutWaiting(

@@ -52,7 +52,7 @@ public class Stakes {
       SELECT SUM(amount_minor) FROM payment
       WHERE claimed_order_id = ? AND status IN ('REFUNDED', 'DISMISSED') AND settled_as IS NULL AND (split_id IS NULL OR split_id <> id)
         AND resolved_by <> '%s' || provider"""
-          .formatted(PaymentReversalLedger.BY_PROVIDER);
+          .formatted(PaymentReversalStore.BY_PROVIDER);
 
   /** Sums the payments of an order that no provider has reported for that order. */
   private static final String UNPROVEN_PAYMENTS =
@@ -61,7 +61,7 @@ public class Stakes {
       AND (door = 'OPERATOR' OR shared_ref IS NOT NULL OR claimed_order_id IS NULL OR claimed_order_id <> order_id)""";
 
   private OrderStore orders;
-  private PaymentLedger payments;
+  private PaymentStore payments;
   private Refundables refundables;
   private RefundService refunds;
   private RefundOutcomeService refundOutcomes;
@@ -75,7 +75,7 @@ public class Stakes {
   @Inject
   Stakes(
       OrderStore orders,
-      PaymentLedger payments,
+      PaymentStore payments,
       Refundables refundables,
       RefundService refunds,
       RefundOutcomeService refundOutcomes,
@@ -92,9 +92,10 @@ public class Stakes {
     this.database = database;
   }
 
-  /** The stake of {@link RefundService#ask}. */
+  /** The stake of {@link RefundService#request}. */
   public Optional<Stake> ofRefund(String orderId, AskRefund command, String operator) {
-    return refunds.plan(TenantScope.ALL, orderId, command, operator) instanceof RefundResult.Asked
+    return refunds.plan(TenantScope.ALL, orderId, command, operator)
+            instanceof RefundResult.Accepted
         ? orders
             .lock(TenantScope.ALL, orderId)
             .map(order -> outgoing(order, command.amountMinor(), ""))
@@ -113,7 +114,7 @@ public class Stakes {
                     : outgoing(
                         order,
                         refundables.of(order, requested).stream()
-                            .mapToLong(Refundable::leftMinor)
+                            .mapToLong(Refundable::refundableMinor)
                             .sum(),
                         ""));
   }
@@ -123,7 +124,7 @@ public class Stakes {
     return refunds
         .find(refundId)
         .map(found -> refundOutcomes.lock(found.id()))
-        .filter(refund -> refund.isPending() && !refund.isToBeTried())
+        .filter(refund -> refund.isPending() && !refund.isToBeSent())
         .map(
             refund ->
                 orders
@@ -146,7 +147,7 @@ public class Stakes {
   public Optional<Stake> ofUnappliedRefund(String paymentId) {
     return lockWithItsOrder(paymentId)
         .filter(payment -> payment.isReadable() && !payment.isOfOtherApplication())
-        .filter(payment -> refundables.of(payment).leftMinor() > 0)
+        .filter(payment -> refundables.of(payment).refundableMinor() > 0)
         .map(payment -> outgoing(payment, payment.amountMinor(), ""));
   }
 
@@ -202,7 +203,7 @@ public class Stakes {
    * in small steps, and the differences that are accepted.
    */
   public Optional<Stake> ofSplit(String paymentId, List<PaymentShare> shares) {
-    if (splits.obstacle(paymentId, shares).isPresent()) {
+    if (splits.lockAndCheck(paymentId, shares).isPresent()) {
       return Optional.empty();
     }
     Payment payment = payments.find(paymentId).orElseThrow();
@@ -246,7 +247,7 @@ public class Stakes {
             && order.id().equals(payment.claimedOrderId())
             && payment.door() != Door.OPERATOR
             && !payment.isShare();
-    long proven = isProven ? refundables.of(payment).leftMinor() : 0;
+    long proven = isProven ? refundables.of(payment).refundableMinor() : 0;
     long difference = acceptsDifference ? Math.abs(order.dueMinor() - proven) : 0;
     long atRiskMinor = Math.max(difference, isProven ? 0 : fact.amountMinor());
     return isApplicable

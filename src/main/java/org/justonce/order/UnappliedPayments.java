@@ -30,8 +30,8 @@ import org.justonce.platform.StoredInstant;
 public class UnappliedPayments {
 
   private OrderStore orders;
-  private PaymentLedger payments;
-  private PaymentReversalLedger reversalStore;
+  private PaymentStore payments;
+  private PaymentReversalStore reversalStore;
   private Refundables refundables;
   private RefundStore refunds;
   private Database database;
@@ -43,8 +43,8 @@ public class UnappliedPayments {
   @Inject
   UnappliedPayments(
       OrderStore orders,
-      PaymentLedger payments,
-      PaymentReversalLedger reversalStore,
+      PaymentStore payments,
+      PaymentReversalStore reversalStore,
       Refundables refundables,
       RefundStore refunds,
       Database database,
@@ -66,20 +66,20 @@ public class UnappliedPayments {
    *
    * @return false when its order or the payment itself is known here, and nothing was recorded
    */
-  public boolean keepApart(PaymentFact fact, Arrival arrival) {
+  public boolean recordForOtherApplication(PaymentFact fact, Arrival arrival) {
     Instant now = StoredInstant.now();
     if (orders.lock(TenantScope.ALL, fact.orderId()).isPresent()) {
       return false;
     }
     if (payments.recordUnapplied(fact, arrival, now, Payment.OTHER_APPLICATION)) {
-      reversalStore.leave(null, payments.find(fact).orElseThrow(), now);
+      reversalStore.detachFromOrder(null, payments.find(fact).orElseThrow(), now);
     }
     return payments.find(fact).orElseThrow().isOfOtherApplication();
   }
 
   /** Whether this exact payment is recorded, applied or not. Transaction: required. */
   public boolean isRecorded(PaymentFact fact) {
-    return payments.shared().has(fact);
+    return payments.shared().isRecorded(fact);
   }
 
   /**
@@ -107,7 +107,7 @@ public class UnappliedPayments {
               ? "The payment belongs to another application."
               : "The payment's data is unreadable.");
     }
-    if (payments.shared().isCopy(payment)) {
+    if (payments.shared().isBookedAtOtherProvider(payment)) {
       return conflict("Another provider on the same account has this payment.");
     }
     Refundable refundable = refundables.of(payment);
@@ -116,8 +116,8 @@ public class UnappliedPayments {
         earlier.stream()
             .filter(one -> one.orderId() == null && !one.is(RefundStatus.FAILED))
             .reduce((first, later) -> later);
-    if (known.isPresent() && refundable.leftMinor() == 0) {
-      return new RefundResult.DoneBefore(known.get());
+    if (known.isPresent() && refundable.refundableMinor() == 0) {
+      return new RefundResult.Repeated(known.get());
     }
     return payment
         .refusalTo(ResolutionAction.REFUND)
@@ -127,7 +127,7 @@ public class UnappliedPayments {
 
   private RefundResult requestRefund(
       Payment payment, Refundable refundable, List<Refund> earlier, Decision decision) {
-    if (refundable.leftMinor() == 0) {
+    if (refundable.refundableMinor() == 0) {
       return conflict("All of the payment is disputed, refunded or being refunded.");
     }
     String id =
@@ -138,14 +138,14 @@ public class UnappliedPayments {
     Refund refund =
         new Refund(
             id,
-            new RefundPart(id, refundable, refundable.leftMinor(), Optional.empty()),
+            new RefundPart(id, refundable, refundable.refundableMinor(), Optional.empty()),
             null,
             payment.currency(),
-            new AskRefund(refundable.leftMinor(), decision.note(), null, List.of()),
+            new AskRefund(refundable.refundableMinor(), decision.note(), null, List.of()),
             decision.operator());
     refunds.add(refund);
     workDue.fire(new ProviderWorkDue(refund.provider()));
-    return new RefundResult.Asked(refund);
+    return new RefundResult.Accepted(refund);
   }
 
   private static RefundResult conflict(String detail) {

@@ -76,7 +76,7 @@ public final class OutboundClients {
   }
 
   /** A client that throws {@link ConnectException} if the proxy rejects the login or tunnel. */
-  public static HttpClientBuilder on(HttpClientConnectionManager pool, OutboundProxy proxy) {
+  public static HttpClientBuilder builder(HttpClientConnectionManager pool, OutboundProxy proxy) {
     CredentialsProviderBuilder logins = CredentialsProviderBuilder.create();
     proxy.login().ifPresent(login -> logins.add(proxy.host().orElseThrow(), login));
     return HttpClients.custom()

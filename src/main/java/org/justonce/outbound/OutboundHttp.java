@@ -74,7 +74,7 @@ public class OutboundHttp implements AutoCloseable {
   private void openOn(ThreadFactory threads, DnsResolver resolver) {
     executor = Executors.newCachedThreadPool(threads);
     HttpClientBuilder builder =
-        OutboundClients.on(
+        OutboundClients.builder(
                 OutboundClients.pool(POOL_TIMEOUT, POOL_TIMEOUT)
                     .setDnsResolver(resolver)
                     .setTlsSocketStrategy(DefaultClientTlsStrategy.createSystemDefault())

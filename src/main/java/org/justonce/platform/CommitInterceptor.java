@@ -24,7 +24,7 @@ class CommitInterceptor implements Serializable {
     if (commits == null) {
       commits = CDI.current().select(CommitWatch.class).get();
     }
-    commits.called();
+    commits.recordCall();
     return call.proceed();
   }
 }

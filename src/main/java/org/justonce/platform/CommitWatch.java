@@ -15,14 +15,14 @@ import java.lang.ref.WeakReference;
 class CommitWatch {
 
   /** The findings for one operation. Only the request holds it strongly, so it ends with that. */
-  static final class Watched {
+  static final class WatchedOperation {
 
     private final Object callerTransaction;
     private Object lastInnerTransaction;
     private boolean workedOutside;
     private volatile boolean committedSeparately;
 
-    private Watched(Object callerTransaction) {
+    private WatchedOperation(Object callerTransaction) {
       this.callerTransaction = callerTransaction;
     }
 
@@ -37,7 +37,7 @@ class CommitWatch {
     }
   }
 
-  private static final ThreadLocal<WeakReference<Watched>> CURRENT = new ThreadLocal<>();
+  private static final ThreadLocal<WeakReference<WatchedOperation>> CURRENT = new ThreadLocal<>();
 
   @Resource private TransactionSynchronizationRegistry transactions;
 
@@ -49,16 +49,16 @@ class CommitWatch {
   }
 
   /** Starts watching a new operation on this thread, in place of the previous one. */
-  Watched begin() {
-    Watched operation = new Watched(transactions.getTransactionKey());
+  WatchedOperation begin() {
+    WatchedOperation operation = new WatchedOperation(transactions.getTransactionKey());
     CURRENT.set(new WeakReference<>(operation));
     return operation;
   }
 
   /** Records a call of a bean method. Must run inside that method's transaction, if it has one. */
-  void called() {
-    WeakReference<Watched> reference = CURRENT.get();
-    Watched operation = reference == null ? null : reference.get();
+  void recordCall() {
+    WeakReference<WatchedOperation> reference = CURRENT.get();
+    WatchedOperation operation = reference == null ? null : reference.get();
     if (operation == null) {
       return;
     }
@@ -73,7 +73,7 @@ class CommitWatch {
   }
 
   /** Records that a separate transaction has ended other than by a rollback. */
-  private record CommitListener(Watched operation) implements Synchronization {
+  private record CommitListener(WatchedOperation operation) implements Synchronization {
 
     @Override
     public void beforeCompletion() {}

@@ -18,7 +18,7 @@ class DerbyDialect extends PlainDialect {
    * waited for.
    */
   @Override
-  String choosingForPurge() {
+  String purgeLockClause() {
     return " WITH UR";
   }
 

@@ -73,7 +73,7 @@ public class EffectCheck {
    * @param thrown the operation's exception; may be null
    */
   public boolean isRepeatable(HttpServletRequest request, Throwable thrown) {
-    CommitWatch.Watched operation = RequestState.of(request).operation;
+    CommitWatch.WatchedOperation operation = RequestState.of(request).operation;
     if (operation == null) {
       return true;
     }
@@ -81,14 +81,14 @@ public class EffectCheck {
       case ROLLED_BACK ->
           !operation.hasCommitted()
               && (effectsInTransactions || !operation.hasWorkedOutside())
-              && !wasLostDuringCommit(thrown);
+              && !isCommitOutcomeUnknown(thrown);
       case REPEATABLE -> true;
       case UNKNOWN -> false;
     };
   }
 
   /** Whether the transaction manager reports a commit whose outcome it does not know. */
-  static boolean wasLostDuringCommit(Throwable thrown) {
+  static boolean isCommitOutcomeUnknown(Throwable thrown) {
     for (Throwable t = thrown; t != null && t != t.getCause(); t = t.getCause()) {
       if (t instanceof HeuristicMixedException
           || t instanceof HeuristicRollbackException

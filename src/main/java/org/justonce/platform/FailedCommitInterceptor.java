@@ -29,7 +29,7 @@ class FailedCommitInterceptor implements Serializable {
 
   @AroundInvoke
   Object wrapCommitFailure(InvocationContext call) throws Exception {
-    PayaraInvocation.Note savedState = PayaraInvocation.note();
+    PayaraInvocation.SavedState savedState = PayaraInvocation.saveState();
     try {
       return call.proceed();
     } catch (RollbackException

@@ -57,7 +57,7 @@ public final class FailureAnswer {
                   : "The database did not answer.",
               thrown);
       case OTHER ->
-          wasEndedByTheContainer(thrown)
+          isTransactionTimeout(thrown)
               ? failureResponse(CommonProblem.BUSY, "The transaction took too long.", thrown)
               : failureResponse(CommonProblem.INTERNAL_ERROR, "The operation failed.", thrown);
     };
@@ -81,7 +81,7 @@ public final class FailureAnswer {
   }
 
   /** Whether the transaction timed out: it was rolled back although no statement failed. */
-  static boolean wasEndedByTheContainer(Throwable thrown) {
+  static boolean isTransactionTimeout(Throwable thrown) {
     boolean rolledBack = false;
     for (Throwable t = thrown; t != null && t != t.getCause(); t = t.getCause()) {
       if (t instanceof SQLException) {

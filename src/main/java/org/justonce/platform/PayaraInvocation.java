@@ -10,11 +10,11 @@ import java.util.Optional;
  */
 final class PayaraInvocation {
 
-  interface Note {
+  interface SavedState {
     void restore() throws ReflectiveOperationException;
   }
 
-  private static final Note NONE = () -> {};
+  private static final SavedState NONE = () -> {};
   private static final Optional<PayaraInvocation> OF_THIS_SERVER = find();
 
   private final Object invocationManager;
@@ -32,11 +32,11 @@ final class PayaraInvocation {
   }
 
   /** Saves the calling thread's state. On other servers, restoring it does nothing. */
-  static Note note() throws ReflectiveOperationException {
+  static SavedState saveState() throws ReflectiveOperationException {
     return OF_THIS_SERVER.isPresent() ? OF_THIS_SERVER.get().ofThisThread() : NONE;
   }
 
-  private Note ofThisThread() throws ReflectiveOperationException {
+  private SavedState ofThisThread() throws ReflectiveOperationException {
     Object invocation = getInvocation.invoke(invocationManager);
     if (invocation == null) {
       return NONE;

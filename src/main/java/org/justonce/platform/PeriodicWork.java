@@ -149,7 +149,7 @@ public class PeriodicWork {
         if (threads.isShutdown()) {
           return;
         }
-        if (SqlFailures.isNews(e, failures)) {
+        if (SqlFailures.recordIfNew(e, failures)) {
           LOG.warn(name + " failed; retrying", e);
         } else {
           LOG.trace(name + " failed again", e);

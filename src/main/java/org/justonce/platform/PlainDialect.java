@@ -18,7 +18,7 @@ abstract class PlainDialect extends SqlDialect {
   private static final int MAX_PURGE_BATCH = 500;
 
   /** The locking clause of the query that selects the rows to purge. */
-  String choosingForPurge() {
+  String purgeLockClause() {
     return " FOR UPDATE SKIP LOCKED";
   }
 
@@ -60,7 +60,7 @@ abstract class PlainDialect extends SqlDialect {
                 rule.table(),
                 expiredCondition,
                 from == null ? "" : " AND " + rule.due() + " >= ?",
-                firstRows(rows) + choosingForPurge());
+                firstRows(rows) + purgeLockClause());
     String delete =
         "DELETE FROM %s WHERE %s = ? AND %s"
             .formatted(rule.table(), String.join(" = ? AND ", rule.key()), expiredCondition);

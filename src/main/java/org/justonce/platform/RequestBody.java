@@ -39,14 +39,14 @@ public class RequestBody {
    * The request, such that an operation still finds its body and form in it after {@link #read}.
    */
   public static HttpServletRequest keptIn(HttpServletRequest request) {
-    return RequestState.of(request).form == null || ReadRequest.isMultipart(request)
-        ? new ReadRequest(request)
+    return RequestState.of(request).form == null || RereadableRequest.isMultipart(request)
+        ? new RereadableRequest(request)
         : request;
   }
 
   /** Lets such a request have the parts of a multipart body, too. */
   public static void parseWith(Providers providers, HttpServletRequest request) {
-    ReadRequest kept = RequestState.of(request).read;
+    RereadableRequest kept = RequestState.of(request).rereadable;
     if (kept != null) {
       kept.parseWith(providers);
     }

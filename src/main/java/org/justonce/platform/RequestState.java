@@ -27,11 +27,11 @@ final class RequestState {
   byte[] body;
 
   FormRequest form;
-  ReadRequest read;
+  RereadableRequest rereadable;
   LockedRows lockedRows;
 
   /** The commits of the operation, once the request has reached it. */
-  CommitWatch.Watched operation;
+  CommitWatch.WatchedOperation operation;
 
   EffectCheck.OnFailure onFailure;
 

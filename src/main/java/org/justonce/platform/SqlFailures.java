@@ -50,7 +50,7 @@ final class SqlFailures {
    *
    * @param series the reasons so far; initially empty, and only this method adds to it
    */
-  static boolean isNews(Throwable thrown, Set<String> series) {
+  static boolean recordIfNew(Throwable thrown, Set<String> series) {
     boolean first = series.add("");
     return hasState(
             thrown,

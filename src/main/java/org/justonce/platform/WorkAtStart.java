@@ -54,7 +54,7 @@ public class WorkAtStart {
       if (!isOutage(e) || System.nanoTime() >= deadline) {
         throw e;
       }
-      if (SqlFailures.isNews(e, failures)) {
+      if (SqlFailures.recordIfNew(e, failures)) {
         LOG.warn(name + " failed; retrying. Cause: " + innermostCause(e));
       }
       pause();

@@ -10,8 +10,8 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.util.Locale;
-import org.justonce.application.http.FileAnswer;
-import org.justonce.application.http.FirstLanguage;
+import org.justonce.application.http.FileResponse;
+import org.justonce.application.http.PreferredLanguage;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.Roles;
@@ -31,9 +31,9 @@ public class ExportResource {
       @QueryParam("format") String format, @HeaderParam("Accept-Language") String acceptLanguage)
       throws IOException {
     TableFormat tableFormat = parseFormat(format);
-    Locale language = FirstLanguage.of(acceptLanguage);
+    Locale language = PreferredLanguage.of(acceptLanguage);
     java.nio.file.Path file = export.write(tableFormat, language);
-    return FileAnswer.of(file, tableFormat.mediaType(), tableFormat.fileName("products"));
+    return FileResponse.of(file, tableFormat.mediaType(), tableFormat.fileName("products"));
   }
 
   private static TableFormat parseFormat(String format) {

@@ -32,7 +32,7 @@ public class ProductImports {
   public ProductImport begin(ProductFile file, boolean dryRun, String actor) {
     ProductImport productImport = store.begin(actor, dryRun);
     if (!dryRun) {
-      audit.note(AuditAction.PRODUCTS_IMPORTED, productImport.id(), null);
+      audit.record(AuditAction.PRODUCTS_IMPORTED, productImport.id(), null);
     }
     fileReceived.fire(new ReceivedFile(productImport.id(), file));
     return productImport;
@@ -66,7 +66,7 @@ public class ProductImports {
       throw new ProblemException(
           ImportProblem.IMPORT_NOT_PREVIEWED, "The import is " + productImport.state() + ".");
     }
-    audit.note(AuditAction.PRODUCTS_IMPORTED, id, null);
+    audit.record(AuditAction.PRODUCTS_IMPORTED, id, null);
     return productImport;
   }
 }

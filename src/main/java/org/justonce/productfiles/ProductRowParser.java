@@ -119,7 +119,7 @@ final class ProductRowParser {
     boolean isMinor = row.has(ProductColumns.PRICE_MINOR);
     priceTitle.check(price, currency, isMinor);
     long amountMinor = isMinor ? numbers.quantity(price) : numbers.minorUnits(price, currency);
-    if (amountMinor > PutProduct.MAX_PRICE
+    if (amountMinor > PutProduct.MAX_PRICE_MINOR
         && (existing == null || existing.priceMinor() != amountMinor)) {
       throw price.problem(Code.TOO_LARGE, "No price can be so large.");
     }

@@ -65,7 +65,7 @@ final class RowStager implements RowConsumer {
 
   void flush() {
     Map<String, Product> existing =
-        products.named(rows.stream().map(ProductRowParser::rawSku).toList());
+        products.findBySkus(rows.stream().map(ProductRowParser::rawSku).toList());
     List<String> countedSkus =
         rows.stream()
             .filter(row -> !ProductRowParser.stockCell(row).isEmpty())
@@ -73,7 +73,7 @@ final class RowStager implements RowConsumer {
             .filter(existing::containsKey)
             .toList();
     Map<String, StockLevel> levels = products.levels(countedSkus);
-    if (products.named(countedSkus).values().stream()
+    if (products.findBySkus(countedSkus).values().stream()
         .anyMatch(current -> current.counted() != existing.get(current.sku()).counted())) {
       // Another stock count was applied between the two reads, so read again.
       flush();

@@ -20,15 +20,15 @@ public sealed interface Callback {
    * @param event the body in the generic protocol, the same for each delivery; it may be malformed
    * @param isText false when the body was not UTF-8, so that characters were lost
    */
-  record Genuine(String id, String event, boolean isText) implements Callback {
+  record Verified(String id, String event, boolean isText) implements Callback {
 
     /** Wraps the result of a lookup as an event. Equal results get the same id. */
-    public static Genuine found(String text) {
-      return new Genuine("lookup:" + Sha256.hex(text), text, true);
+    public static Verified ofLookup(String text) {
+      return new Verified("lookup:" + Sha256.hex(text), text, true);
     }
 
     /** Builds the event that reports a hold as cancelled or expired. */
-    public static Genuine ended(AuthorizationRequest hold, boolean isCancelled) {
+    public static Verified ofEndedHold(AuthorizationRequest hold, boolean isCancelled) {
       JsonObjectBuilder data =
           JSON.createObjectBuilder()
               .add("orderId", hold.orderId())
@@ -36,7 +36,7 @@ public sealed interface Callback {
               .add("amountMinor", hold.hold().money().amountMinor())
               .add("currency", hold.currency())
               .add("reason", isCancelled ? "cancelled" : "expired");
-      return found(
+      return ofLookup(
           JSON.createObjectBuilder()
               .add("type", PaymentEventReader.AUTHORIZATION_ENDED)
               .add("data", data)
@@ -44,12 +44,12 @@ public sealed interface Callback {
               .toString());
     }
 
-    public Delivery from(String provider) {
+    public Delivery toDelivery(String provider) {
       return new Delivery("webhook:" + provider, id, event);
     }
 
-    public static Genuine of(String id, byte[] event) {
-      return new Genuine(id, new String(event, StandardCharsets.UTF_8), isUtf8(event));
+    public static Verified of(String id, byte[] event) {
+      return new Verified(id, new String(event, StandardCharsets.UTF_8), isUtf8(event));
     }
   }
 
@@ -63,12 +63,12 @@ public sealed interface Callback {
   }
 
   /** A verified event that is irrelevant here, or that only repeats another type of event. */
-  record NothingNew() implements Callback {}
+  record Ignored() implements Callback {}
 
   /**
    * A request that failed verification.
    *
    * @param reason null when the request is not recorded: it is unsigned, or its provider is unknown
    */
-  record Refused(ProviderEvents.Reason reason) implements Callback {}
+  record Rejected(ProviderEventStore.Reason reason) implements Callback {}
 }

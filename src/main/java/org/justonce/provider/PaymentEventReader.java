@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.TimeMember;
+import org.justonce.application.json.TimestampField;
 import org.justonce.messaging.UnusableMessageException;
 import org.justonce.order.value.AuthorizationFact;
 import org.justonce.order.value.PaymentFact;
@@ -149,13 +149,13 @@ public final class PaymentEventReader {
       JsonObject event, PaymentReversalFact.Change change) {
     JsonObject data = data(event);
     return new PaymentReversalFact.Details(
-        change.isOfDispute() ? time(event, "timestamp") : time(data, MADE_AT),
+        change.isDispute() ? time(event, "timestamp") : time(data, MADE_AT),
         time(data, "dueBy"),
         code(data.getString("reason", null)));
   }
 
   private static Instant time(JsonObject parent, String name) {
-    Instant time = TimeMember.optional(new RequestDocument(parent), name);
+    Instant time = TimestampField.optional(new RequestDocument(parent), name);
     return time == null || !StoredInstant.isStorable(time)
         ? null
         : time.truncatedTo(ChronoUnit.MICROS);

@@ -105,7 +105,7 @@ public final class PaymentProvider {
   }
 
   Optional<String> faultOfReference(String providerRef) {
-    return protocol.faultOfReference(providerRef);
+    return protocol.referenceError(providerRef);
   }
 
   /** The key of an attempt, which the provider is to know again. */
@@ -121,8 +121,8 @@ public final class PaymentProvider {
 
   /** Reads a webhook. */
   Callback read(Function<String, List<String>> headers, byte[] body) {
-    Callback read = protocol.read(name(), headers, body);
-    if (!(read instanceof Callback.Refused)) {
+    Callback read = protocol.readWebhook(name(), headers, body);
+    if (!(read instanceof Callback.Rejected)) {
       lastWebhook.set(StoredInstant.now());
     }
     return read;
@@ -154,7 +154,7 @@ public final class PaymentProvider {
   }
 
   /** As {@link ProviderAuthorizations#capture}, if it {@link #holds}. */
-  public ProviderOutcome<Optional<Callback.Genuine>> capture(AuthorizationRequest hold) {
+  public ProviderOutcome<Optional<Callback.Verified>> capture(AuthorizationRequest hold) {
     return logged(outcome(() -> protocol.authorizations(settings).orElseThrow().capture(hold)));
   }
 
@@ -180,7 +180,7 @@ public final class PaymentProvider {
     return lookUp("end payment pages", provider -> provider.cancel(paymentId));
   }
 
-  public ProviderOutcome<List<Callback.Genuine>> refunds(String providerRef) {
+  public ProviderOutcome<List<Callback.Verified>> refunds(String providerRef) {
     return lookUp(REFUNDS, provider -> provider.refunds(providerRef));
   }
 
@@ -208,22 +208,22 @@ public final class PaymentProvider {
         });
   }
 
-  private RefusedByProviderException deny(String right) {
+  private RejectedByProviderException deny(String right) {
     String fault = "The API key of payment provider " + name() + " may not " + right + ".";
     boolean isFirst = denied.isEmpty();
     if (denied.add(right) && isFirst) {
       LOG.warn(fault + " What its webhooks miss may stay unnoticed until the key gets this right.");
     }
-    return new RefusedByProviderException(DENIED, fault);
+    return new RejectedByProviderException(DENIED, fault);
   }
 
   private <T> ProviderOutcome<T> outcome(Call<T> call) {
     try {
       return new ProviderOutcome.Done<>(call.send());
-    } catch (RefusedByProviderException e) {
+    } catch (RejectedByProviderException e) {
       return new ProviderOutcome.NotDone<>(e.reason(), e.problem().detail());
     } catch (ProviderStatusException e) {
-      return new ProviderOutcome.Unknown<>(e.meaning(), "failed: " + e.getMessage());
+      return new ProviderOutcome.Unknown<>(e.outcomeCause(), "failed: " + e.getMessage());
     } catch (TimeoutException e) {
       return new ProviderOutcome.Unknown<>(
           Cause.TIMEOUT, "did not answer within " + settings.timeout());

@@ -66,7 +66,7 @@ public class PaymentProviders {
       }
     }
     Duration tolerance = Duration.parse(Setting.WEBHOOK_TOLERANCE.read(settings));
-    byType.forEach((type, own) -> protocols.get(type).begin(own, tolerance));
+    byType.forEach((type, own) -> protocols.get(type).configure(own, tolerance));
     byType.values().stream().flatMap(List::stream).forEach(this::add);
   }
 
@@ -88,7 +88,7 @@ public class PaymentProviders {
   public Callback callback(String provider, Function<String, List<String>> headers, byte[] body) {
     PaymentProvider known = providers.get(provider);
     return known == null
-        ? protocols.get(ProviderSettings.DEFAULT_TYPE).read(provider, headers, body)
+        ? protocols.get(ProviderSettings.DEFAULT_TYPE).readWebhook(provider, headers, body)
         : known.read(headers, body);
   }
 

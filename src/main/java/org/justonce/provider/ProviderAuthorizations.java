@@ -18,7 +18,7 @@ public interface ProviderAuthorizations {
    * @return the payment event, with the hold's {@code paymentId}; empty while the capture is
    *     pending
    */
-  Optional<Callback.Genuine> capture(AuthorizationRequest hold)
+  Optional<Callback.Verified> capture(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException;
 
   /** Releases the hold. Also returns normally if the hold was already released or captured. */

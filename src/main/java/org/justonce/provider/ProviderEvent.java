@@ -47,7 +47,7 @@ public class ProviderEvent {
   }
 
   /** The event with its body, which is null when the signature was invalid. */
-  public JsonObject withBody() {
+  public JsonObject jsonWithBody() {
     return builder().add("body", NullableText.of(body)).build();
   }
 

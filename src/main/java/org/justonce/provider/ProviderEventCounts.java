@@ -28,15 +28,15 @@ public class ProviderEventCounts {
           .withDescription("Events and callbacks of payment providers that an operator should see.")
           .build();
 
-  private static final Set<ProviderEvents.Reason> APPLIED_EVENT_REASONS =
-      Set.of(ProviderEvents.Reason.WEBHOOK_MISSED, ProviderEvents.Reason.REFUND_DOUBLED);
+  private static final Set<ProviderEventStore.Reason> APPLIED_EVENT_REASONS =
+      Set.of(ProviderEventStore.Reason.WEBHOOK_MISSED, ProviderEventStore.Reason.REFUND_DOUBLED);
 
   @Inject private Meters metrics;
 
   private final ConcurrentMap<String, Long> lastLoggedNanos = new ConcurrentHashMap<>();
 
   /** Counts an event; its type is null when it is not known. */
-  public void count(String provider, ProviderEvents.Reason reason, String type) {
+  public void count(String provider, ProviderEventStore.Reason reason, String type) {
     counter(provider, reason).accept(1);
     long now = System.nanoTime();
     Long last = lastLoggedNanos.get(provider + reason);
@@ -55,11 +55,11 @@ public class ProviderEventCounts {
   }
 
   /** Registers counters at 0, because an alert sees no increase in a series that begins at 1. */
-  public void begin(String provider) {
+  public void registerCounters(String provider) {
     APPLIED_EVENT_REASONS.forEach(reason -> counter(provider, reason).accept(0));
   }
 
-  private LongConsumer counter(String provider, ProviderEvents.Reason reason) {
+  private LongConsumer counter(String provider, ProviderEventStore.Reason reason) {
     return metrics.counter(EVENTS, new Tag("provider", provider), new Tag("reason", reason.code()));
   }
 }

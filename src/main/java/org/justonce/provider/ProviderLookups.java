@@ -24,11 +24,11 @@ public interface ProviderLookups {
   }
 
   /** The state of a payment page, and the event that reports this state if there is one. */
-  record Page(PageState state, Optional<Callback.Genuine> event) {
+  record Page(PageState state, Optional<Callback.Verified> event) {
     public static final Page OPEN = new Page(PageState.OPEN, Optional.empty());
     public static final Page PENDING = new Page(PageState.PROCESSING, Optional.empty());
 
-    public Page(PageState state, Callback.Genuine event) {
+    public Page(PageState state, Callback.Verified event) {
       this(state, Optional.of(event));
     }
   }
@@ -39,7 +39,7 @@ public interface ProviderLookups {
    * @param cursor where to continue after this batch is processed, up to 512 characters
    * @param hasMore whether another batch can be read immediately
    */
-  record Events(List<Callback.Genuine> events, String cursor, boolean hasMore) {}
+  record Events(List<Callback.Verified> events, String cursor, boolean hasMore) {}
 
   /** Looks up the payment that was opened under this id. */
   Page page(String orderId, String paymentId)
@@ -56,7 +56,7 @@ public interface ProviderLookups {
   boolean cancel(String paymentId) throws IOException, TimeoutException, InterruptedException;
 
   /** Returns an event with the current status of each refund of a payment. */
-  List<Callback.Genuine> refunds(String providerRef)
+  List<Callback.Verified> refunds(String providerRef)
       throws IOException, TimeoutException, InterruptedException;
 
   boolean listsEvents();

@@ -25,7 +25,7 @@ public sealed interface ProviderOutcome<T> {
   record Unknown<T>(Cause cause, String detail) implements ProviderOutcome<T> {
 
     /** The retryable problem for the API's caller: 502 or 504. */
-    public ProblemException thrown() {
+    public ProblemException toProblem() {
       return cause == Cause.TIMEOUT
           ? new ProblemException(
               ProviderProblem.TIMEOUT, "The payment provider did not answer in time.")
@@ -43,7 +43,7 @@ public sealed interface ProviderOutcome<T> {
     /** The provider will give this failure to each retry with the same key. */
     STORED_FAILURE,
     /** The failure, such as a 404, concerns one page or payment and not the whole provider. */
-    OF_ITEM,
+    ITEM_FAILURE,
     FAILURE
   }
 

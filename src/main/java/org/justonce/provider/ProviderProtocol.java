@@ -22,7 +22,7 @@ import org.justonce.order.value.RefundRequest;
  *
  * <ul>
  *   <li><b>done</b>: it returns;
- *   <li><b>not done</b>, now or later under this key: {@link RefusedByProviderException};
+ *   <li><b>not done</b>, now or later under this key: {@link RejectedByProviderException};
  *   <li><b>unknown</b>: any other exception; {@link ProviderStatusException} for an HTTP status.
  *       When in doubt, choose this one. The call is then repeated under the same key.
  * </ul>
@@ -41,7 +41,7 @@ public interface ProviderProtocol {
    * @param tolerance how old a webhook's signature may be
    * @throws IllegalArgumentException when a setting is wrong; the message names it, not its value
    */
-  void begin(Collection<ProviderSettings> providers, Duration tolerance);
+  void configure(Collection<ProviderSettings> providers, Duration tolerance);
 
   /** Whether this provider's settings suffice to open payments and make refunds. */
   boolean opensPayments(ProviderSettings provider);
@@ -72,7 +72,7 @@ public interface ProviderProtocol {
    * @param headers all values that the request has for a name
    * @throws org.justonce.platform.ProblemException 400 when a header cannot be used
    */
-  Callback read(String provider, Function<String, List<String>> headers, byte[] body);
+  Callback readWebhook(String provider, Function<String, List<String>> headers, byte[] body);
 
   /** The lookups that make up for lost webhooks; empty if the provider has none. */
   Optional<ProviderLookups> lookups(ProviderSettings provider);
@@ -97,7 +97,7 @@ public interface ProviderProtocol {
   }
 
   /** Validates a payment reference that an operator entered; returns the error, if any. */
-  default Optional<String> faultOfReference(String providerRef) {
+  default Optional<String> referenceError(String providerRef) {
     return Optional.empty();
   }
 }

@@ -25,12 +25,12 @@ public final class ProviderStatusException extends IOException {
     return status == 403;
   }
 
-  ProviderOutcome.Cause meaning() {
+  ProviderOutcome.Cause outcomeCause() {
     if (status == 429) {
       return ProviderOutcome.Cause.RATE_LIMITED;
     }
     if (status == 404) {
-      return ProviderOutcome.Cause.OF_ITEM;
+      return ProviderOutcome.Cause.ITEM_FAILURE;
     }
     return isStored ? ProviderOutcome.Cause.STORED_FAILURE : ProviderOutcome.Cause.FAILURE;
   }

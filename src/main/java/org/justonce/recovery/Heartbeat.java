@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record Heartbeat(long beat, Instant seenAt, Duration age, ServerIdentity server) {
   /** A failover or a restart takes less time. A longer gap may be due to a restore. */
-  static final Duration LONGEST_OUTAGE = Duration.ofMinutes(10);
+  static final Duration MAX_OUTAGE = Duration.ofMinutes(10);
 
   /**
    * Returns why commits may have been lost since this row was written; empty if none were.
@@ -22,7 +22,7 @@ record Heartbeat(long beat, Instant seenAt, Duration age, ServerIdentity server)
    * @param current the server's current identity
    * @param ownBeat the last beat that this node has committed; 0 if the node has just started
    */
-  Optional<Recovery.Cause> lossOn(ServerIdentity current, long ownBeat) {
+  Optional<Recovery.Cause> detectLoss(ServerIdentity current, long ownBeat) {
     boolean isCopy = server.copyId() != null && !server.copyId().equals(current.copyId());
     if (!isCopy
         && ownBeat <= beat
@@ -39,7 +39,7 @@ record Heartbeat(long beat, Instant seenAt, Duration age, ServerIdentity server)
    * @param ownBeatSurvived whether this node has run throughout, and its last beat is still stored
    */
   private boolean hasAllCommits(ServerIdentity current, boolean ownBeatSurvived) {
-    boolean isRecent = age.compareTo(LONGEST_OUTAGE) <= 0;
+    boolean isRecent = age.compareTo(MAX_OUTAGE) <= 0;
     if (current.timeline() == server.timeline()) {
       return ownBeatSurvived || isRecent || current.crashMark().equals(server.crashMark());
     }

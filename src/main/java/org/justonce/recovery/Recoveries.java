@@ -68,7 +68,7 @@ public class Recoveries {
    *
    * @return the epoch if no order is held
    */
-  public Instant holdOrdersUpTo() {
+  public Instant ordersHeldUpTo() {
     return new ListQuery("SELECT noticed_at FROM recovery")
         .and("checked_at IS NULL AND hold_until > CURRENT_TIMESTAMP")
         .orderBy("noticed_at DESC")

@@ -56,12 +56,12 @@ final class RecoveryDetector {
    * @param alwaysRenew whether to renew the heartbeat even if there was no recovery
    * @return the number of recoveries that no operator has checked
    */
-  int look(boolean alwaysRenew) throws SQLException {
+  int check(boolean alwaysRenew) throws SQLException {
     long lastOwnBeat = ownBeat.get();
     try (Connection connection = dataSource.getConnection()) {
       ServerIdentity now = ServerIdentity.of(connection);
       Heartbeat last = READ.on(connection).get(0);
-      Optional<Recovery.Cause> loss = last.lossOn(now, lastOwnBeat);
+      Optional<Recovery.Cause> loss = last.detectLoss(now, lastOwnBeat);
       if (loss.isPresent()) {
         record(connection, loss.get(), last);
         renew(connection, last, Math.max(last.beat(), lastOwnBeat) + BEAT_JUMP, now);

@@ -17,6 +17,6 @@ public class RecoveryReadiness implements HealthCheck {
   public HealthCheckResponse call() {
     HealthCheckResponseBuilder response = HealthCheckResponse.named("recovery").up();
     // Never report "degraded":false here: scripts take that to mean that the broker works.
-    return (watch.open() > 0 ? response.withData("degraded", true) : response).build();
+    return (watch.openCount() > 0 ? response.withData("degraded", true) : response).build();
   }
 }

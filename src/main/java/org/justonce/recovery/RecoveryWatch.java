@@ -29,7 +29,7 @@ public class RecoveryWatch {
   private Duration expiryHold;
 
   private RecoveryDetector detector;
-  private volatile int open;
+  private volatile int openCount;
 
   @PostConstruct
   void createDetector() {
@@ -40,7 +40,7 @@ public class RecoveryWatch {
     figures.show(
         "justonce_recoveries_open",
         "Restores and failovers that may have lost commits, and that no operator has checked.",
-        () -> open);
+        () -> openCount);
     jobs.every(INTERVAL, "Heartbeat in the database", () -> check(true));
   }
 
@@ -52,18 +52,18 @@ public class RecoveryWatch {
    *
    * @throws PersistenceException when the database fails
    */
-  public void lookNow() {
+  public void checkNow() {
     check(false);
   }
 
   /** The number of recoveries that await an operator, as of a few seconds ago. */
-  public int open() {
-    return open;
+  public int openCount() {
+    return openCount;
   }
 
   private void check(boolean renewHeartbeat) {
     try {
-      open = detector.look(renewHeartbeat);
+      openCount = detector.check(renewHeartbeat);
     } catch (SQLException e) {
       throw new PersistenceException("Cannot read or renew the heartbeat", e);
     }

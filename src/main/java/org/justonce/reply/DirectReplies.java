@@ -78,7 +78,7 @@ final class DirectReplies {
   private boolean send(List<OutgoingMessage> messages) {
     try {
       return TransactedSender.configured()
-              .sendWithin(ReplyRelay.LONGEST_SEND, timer, messages, Function.identity())
+              .sendWithin(ReplyRelay.SEND_TIMEOUT, timer, messages, Function.identity())
               .sent()
               .size()
           == messages.size();

@@ -86,7 +86,7 @@ class Replies {
 
   /** Schedules the stored reply to be sent again, to this address. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
-  void repeat(Delivery delivery, ReplyAddress to) {
+  void scheduleResend(Delivery delivery, ReplyAddress to) {
     database.execute(
         """
         UPDATE reply SET destination = ?, topic = ?, correlation_id = ?, correlation = ?,
@@ -185,7 +185,7 @@ class Replies {
 
   /** Ends the attempts to send the replies. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void end(Collection<Reply> replies) {
+  void stopSending(Collection<Reply> replies) {
     database.executeBatch(
         "UPDATE reply SET due_at = NULL WHERE id = ? AND asked = ?", keys(replies));
   }
@@ -201,7 +201,7 @@ class Replies {
 
   /** Records why the replies could not be sent. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void noteFailure(Collection<Reply> replies, String failure) {
+  void recordFailure(Collection<Reply> replies, String failure) {
     database.executeBatch(
         "UPDATE reply SET failure = ? WHERE id = ? AND asked = ?",
         keys(replies).stream().map(key -> new Object[] {failure, key[0], key[1]}).toList());
@@ -228,7 +228,7 @@ class Replies {
   private static List<Object[]> keys(Collection<Reply> replies) {
     return replies.stream()
         .sorted(Comparator.comparing(Reply::id))
-        .map(reply -> new Object[] {reply.id(), reply.asked()})
+        .map(reply -> new Object[] {reply.id(), reply.requestCount()})
         .toList();
   }
 }

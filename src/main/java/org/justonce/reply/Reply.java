@@ -81,7 +81,7 @@ public class Reply {
   }
 
   /** How often the reply was requested. Each repeated request sends it again. */
-  int asked() {
+  int requestCount() {
     return asked;
   }
 
@@ -99,7 +99,7 @@ public class Reply {
   }
 
   /** Whether the reply is still to be sent to a different requester, and has not failed. */
-  boolean isOwedToAnotherThan(ReplyAddress requester) {
+  boolean isPendingForOtherRequester(ReplyAddress requester) {
     return dueAt != null && !hasFailed() && !to().equals(requester);
   }
 

@@ -49,7 +49,7 @@ public class ReplyRelay {
   private static final Duration COUNT_INTERVAL = Duration.ofSeconds(10);
 
   /** How long a send waits for a full destination. */
-  static final Duration LONGEST_SEND = Duration.ofSeconds(5);
+  static final Duration SEND_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
   private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
@@ -68,7 +68,7 @@ public class ReplyRelay {
 
   private final WakeUp wakeUp = new WakeUp();
   private final BlockingQueue<ReplyAppended> localReplies = new LinkedBlockingQueue<>();
-  private final LeftToOthers skippedDestinations = new LeftToOthers();
+  private final SkippedDestinations skippedDestinations = new SkippedDestinations();
 
   void schedule(@Observes JobSchedule jobs) {
     jobs.every(INTERVAL, "Answers to messages", this::relay, wakeUp);
@@ -98,7 +98,8 @@ public class ReplyRelay {
     do {
       List<ReplyAppended> localBatch = new ArrayList<>();
       localReplies.drainTo(localBatch, BATCH_SIZE);
-      claimed = replies.claim(CLAIM_DURATION, BATCH_SIZE, skippedDestinations.now(), localBatch);
+      claimed =
+          replies.claim(CLAIM_DURATION, BATCH_SIZE, skippedDestinations.current(), localBatch);
       send(claimed);
     } while ((claimed.size() == BATCH_SIZE || !localReplies.isEmpty())
         && !Thread.currentThread().isInterrupted());
@@ -140,14 +141,14 @@ public class ReplyRelay {
             group.stream().map(Reply::to).toList(),
             () ->
                 TransactedSender.configured()
-                    .sendWithin(LONGEST_SEND, timer, parts, Part::message));
+                    .sendWithin(SEND_TIMEOUT, timer, parts, Part::message));
     int sent =
         result.sent().size() == parts.size()
             ? group.size()
             : group.indexOf(parts.get(result.sent().size()).reply());
-    replies.end(group.subList(0, sent));
+    replies.stopSending(group.subList(0, sent));
     // A send that timed out may mean a full destination rather than a broker failure.
-    if (result.failure().isPresent() && System.nanoTime() - startNanos < LONGEST_SEND.toNanos()) {
+    if (result.failure().isPresent() && System.nanoTime() - startNanos < SEND_TIMEOUT.toNanos()) {
       throw result.failure().get();
     }
     if (sent < group.size()) {
@@ -165,7 +166,7 @@ public class ReplyRelay {
   private void requireBroker() {
     Optional<RuntimeException> failure =
         TransactedSender.configured()
-            .sendWithin(LONGEST_SEND, timer, List.of(), Part::message)
+            .sendWithin(SEND_TIMEOUT, timer, List.of(), Part::message)
             .failure();
     if (failure.isPresent()) {
       throw failure.get();
@@ -182,14 +183,14 @@ public class ReplyRelay {
       LOG.warn(
           "Cannot send the reply to %s to %s; retrying: %s"
               .formatted(newFailures.get(0).subject(), destination, failure));
-      replies.noteFailure(newFailures, failure);
+      replies.recordFailure(newFailures, failure);
     }
     List<Reply> expiredReplies =
         group.stream()
             .filter(
                 reply -> mayGiveUp && reply.hasFailed() && reply.age().compareTo(giveUpAfter) >= 0)
             .toList();
-    replies.end(expiredReplies);
+    replies.stopSending(expiredReplies);
     expiredReplies.forEach(
         reply ->
             LOG.warn(

@@ -88,7 +88,7 @@ public class ReplyingInbox {
       String consumer,
       Message message,
       Function<RequestDocument, C> parser,
-      Function<C, Answer> effect) {
+      Function<C, CommandResult> effect) {
     // A message without a usable id or body is rejected by a reply, or else becomes a dead letter.
     if (IdempotentReceiver.faultOf(message)
         .filter(fault -> sendRejection(message, Problem.of(CommonProblem.MALFORMED_REQUEST, fault)))
@@ -172,8 +172,8 @@ public class ReplyingInbox {
   }
 
   private Optional<Reply> repeat(Delivery delivery, Optional<Reply> stored, ReplyAddress to) {
-    replies.repeat(delivery, to);
-    return stored.filter(reply -> reply.isOwedToAnotherThan(to));
+    replies.scheduleResend(delivery, to);
+    return stored.filter(reply -> reply.isPendingForOtherRequester(to));
   }
 
   /** Returns the problem to reply with; empty if a redelivery may succeed. */
@@ -237,7 +237,7 @@ public class ReplyingInbox {
       Delivery delivery,
       Optional<ReplyAddress> sender,
       Function<RequestDocument, C> parser,
-      Function<C, Answer> effect) {
+      Function<C, CommandResult> effect) {
     C command;
     try {
       command = parser.apply(document(delivery.body()));
@@ -245,11 +245,11 @@ public class ReplyingInbox {
       storeRejection(delivery, sender, e.problem());
       return;
     }
-    Answer result = effect.apply(command);
-    if (result instanceof Answer.Done done) {
+    CommandResult result = effect.apply(command);
+    if (result instanceof CommandResult.Done done) {
       replies.add(delivery, sender, done.status(), done.body().toString());
     } else {
-      storeRejection(delivery, sender, ((Answer.Refused) result).problem());
+      storeRejection(delivery, sender, ((CommandResult.Rejected) result).problem());
     }
   }
 

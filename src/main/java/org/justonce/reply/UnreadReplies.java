@@ -145,7 +145,7 @@ class UnreadReplies {
       backoff = null;
       try {
         ConnectionFactory broker = InitialContext.doLookup(factory.orElseThrow());
-        SendLimit.run(ReplyRelay.LONGEST_SEND, timer, () -> offerLast(broker, nextBackoff));
+        SendLimit.run(ReplyRelay.SEND_TIMEOUT, timer, () -> offerLast(broker, nextBackoff));
       } catch (JMSSecurityException e) {
         deniedQueues.put(groupOf(queue), true);
         warn(

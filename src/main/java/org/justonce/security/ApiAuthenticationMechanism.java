@@ -62,7 +62,7 @@ public class ApiAuthenticationMechanism implements HttpAuthenticationMechanism {
       return admitToConsole(request, response, context);
     }
     return login
-        .admit(request, response)
+        .authenticate(request, response)
         .map(client -> login(client, context))
         .orElse(AuthenticationStatus.SEND_FAILURE);
   }

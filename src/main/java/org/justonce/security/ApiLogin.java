@@ -51,7 +51,8 @@ public class ApiLogin {
    *
    * @return the caller, or empty if an error response was written
    */
-  public Optional<ApiClient> admit(HttpServletRequest request, HttpServletResponse response) {
+  public Optional<ApiClient> authenticate(
+      HttpServletRequest request, HttpServletResponse response) {
     String token = bearerToken(Collections.list(request.getHeaders("Authorization")));
     if (token == null) {
       return reject(

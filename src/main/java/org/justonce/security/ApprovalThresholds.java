@@ -61,7 +61,7 @@ public class ApprovalThresholds {
     // The constructor has validated the settings.
   }
 
-  public boolean isOn() {
+  public boolean isEnabled() {
     return !thresholds.isEmpty() || hasDailyLimits();
   }
 
@@ -99,8 +99,8 @@ public class ApprovalThresholds {
   }
 
   /** Rejects operators with 403 on the shop's API, where they would bypass approvals. */
-  public void keepOperatorsOut() {
-    if (isOn() && CurrentCaller.get().isOperator()) {
+  public void rejectOperatorsIfEnabled() {
+    if (isEnabled() && CurrentCaller.get().isOperator()) {
       throw new ProblemException(
           CommonProblem.FORBIDDEN,
           "Approvals are switched on, so operators move money by the admin API.");

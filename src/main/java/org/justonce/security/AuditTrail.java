@@ -13,18 +13,18 @@ public interface AuditTrail {
    * @param reason the operator's reason, or null
    * @param hasChanged tests whether the work changed anything; if not, no entry is written
    */
-  <T> T noting(
+  <T> T runAndRecord(
       AuditAction action, String target, String reason, Supplier<T> work, Predicate<T> hasChanged);
 
   /** Records an action of the {@link CurrentCaller}. Transaction: required. */
-  void note(AuditAction action, String target, String reason);
+  void record(AuditAction action, String target, String reason);
 
   /**
    * Records a decision about money, whoever made it. Transaction: required.
    *
    * @param actor the person who decided; the {@link CurrentCaller} may be the approver instead
    */
-  void noteMoney(
+  void recordMoney(
       String actor, AuditAction action, String target, String reason, AuditedMoney money);
 
   /**
@@ -32,5 +32,5 @@ public interface AuditTrail {
    *
    * @param client null if the user is unknown
    */
-  void noteSession(AuditAction action, ApiClient client, String address, String reason);
+  void recordSession(AuditAction action, ApiClient client, String address, String reason);
 }

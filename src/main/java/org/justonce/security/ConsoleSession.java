@@ -46,7 +46,7 @@ public class ConsoleSession {
    * @throws RuntimeException when the store of the keys is down
    */
   public Optional<Refusal> login(HttpServletRequest request, String apiKey) {
-    if (!singleSignOn.takesKeys()) {
+    if (!singleSignOn.acceptsApiKeys()) {
       return Optional.of(Refusal.KEYS_ARE_OFF);
     }
     String keyHash = Sha256.hex(apiKey);
@@ -139,7 +139,7 @@ public class ConsoleSession {
   private void note(
       HttpServletRequest request, AuditAction action, ApiClient client, String reason) {
     try {
-      audit.noteSession(action, client, request.getRemoteAddr(), reason);
+      audit.recordSession(action, client, request.getRemoteAddr(), reason);
     } catch (RuntimeException e) {
       LOG.warn(
           "Not in the audit log: %s of %s from %s%s"

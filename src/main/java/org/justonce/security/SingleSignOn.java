@@ -61,7 +61,7 @@ public class SingleSignOn {
   }
 
   /** Whether users may log in to the console with an API key. */
-  public boolean takesKeys() {
+  public boolean acceptsApiKeys() {
     return acceptsApiKeys;
   }
 

@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 /**
  * A validation rule for the value of a setting.
  *
- * @param demand the words after "must be" in an error message, such as "true or false"
+ * @param requirement the words after "must be" in an error message, such as "true or false"
  * @param test accepts valid values; an exception from it also means that the value is invalid
  * @param isSecret whether error messages must hide the value
  */
-public record Rule(String demand, Predicate<String> test, boolean isSecret) {
+public record Rule(String requirement, Predicate<String> test, boolean isSecret) {
 
   private static final String HEADER = " *[!#$%&'*+.^_`|~0-9A-Za-z-]+ *";
   private static final String NETWORK =
@@ -84,23 +84,23 @@ public record Rule(String demand, Predicate<String> test, boolean isSecret) {
 
   Rule inWholeSeconds() {
     return new Rule(
-        demand + ", in whole seconds",
+        requirement + ", in whole seconds",
         test.and(text -> Duration.parse(text).toNanosPart() == 0),
         isSecret);
   }
 
   public Rule secret() {
-    return new Rule(demand, test, true);
+    return new Rule(requirement, test, true);
   }
 
   /** Returns an error message that names the setting; empty if the value is valid. */
-  public Optional<String> fault(String variable, String value) {
+  public Optional<String> validate(String variable, String value) {
     if (allows(value)) {
       return Optional.empty();
     }
     String actual =
         isSecret ? "has another form (" + value.length() + " characters)" : "is '" + value + "'";
-    return Optional.of(variable + " " + actual + ", but must be " + demand);
+    return Optional.of(variable + " " + actual + ", but must be " + requirement);
   }
 
   private boolean allows(String value) {

@@ -310,7 +310,7 @@ public enum Setting {
   public String read(Function<String, Optional<String>> values, String name) {
     String fullKey = key(name);
     Optional<String> configuredValue = values.apply(fullKey).map(String::strip);
-    Optional<String> error = configuredValue.flatMap(value -> rule.fault(fullKey, value));
+    Optional<String> error = configuredValue.flatMap(value -> rule.validate(fullKey, value));
     if (error.isPresent()) {
       throw new IllegalArgumentException(error.get());
     }

@@ -22,7 +22,7 @@ import org.justonce.platform.ProblemResponse;
 import org.justonce.platform.RequestContext;
 import org.justonce.security.ApiAuthenticationMechanism;
 import org.justonce.security.ApiLogin;
-import org.justonce.security.CallersRequest;
+import org.justonce.security.AuthenticatedRequest;
 import org.justonce.security.CurrentCaller;
 
 /**
@@ -68,7 +68,7 @@ public class EntryFilter extends HttpFilter {
       response.sendError(HttpServletResponse.SC_BAD_REQUEST);
       return;
     }
-    ErrorPage.notePathAccepted(request);
+    ErrorPage.markPathAccepted(request);
     CallContext context = RequestContext.of(request, response, keyHeader);
     boolean isApi = isBelow(path, "/api");
     Optional<HttpServletRequest> admitted =
@@ -106,7 +106,9 @@ public class EntryFilter extends HttpFilter {
         || (isBelow(path, "/api/v1/admin") && CurrentCaller.of(request).isPresent())) {
       return Optional.of(request);
     }
-    return login.admit(request, response).map(client -> new CallersRequest(request, client));
+    return login
+        .authenticate(request, response)
+        .map(client -> new AuthenticatedRequest(request, client));
   }
 
   /** False when the request has been rejected with 400. */
@@ -123,7 +125,8 @@ public class EntryFilter extends HttpFilter {
           Problem.of(
               CommonProblem.MALFORMED_REQUEST,
               "Content-Length must be there once, and be a plain number.");
-    } else if (isApi && !AcceptSyntax.hasWeights(String.join(",", values(request, "Accept")))) {
+    } else if (isApi
+        && !AcceptSyntax.hasValidWeights(String.join(",", values(request, "Accept")))) {
       problem =
           Problem.of(
               CommonProblem.INVALID_PARAMETER,

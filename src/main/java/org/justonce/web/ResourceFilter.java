@@ -134,7 +134,7 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   private boolean owns(TenantScope tenant, OfOwnTenant rows, String id) {
     unprotectedCalls.begin(request);
     try {
-      return ownership.has(tenant, rows.value(), id);
+      return ownership.owns(tenant, rows.value(), id);
     } finally {
       unprotectedCalls.end(request);
     }

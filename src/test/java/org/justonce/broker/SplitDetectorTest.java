@@ -153,7 +153,7 @@ class SplitDetectorTest {
     for (int i = 0; i < checks; i++) {
       for (SplitDetector node : nodes) {
         now = now.plusSeconds(2);
-        node.look();
+        node.check();
       }
     }
   }

@@ -83,7 +83,7 @@ class WatchedQueueIT {
       Interceptor dropReplies =
           (packet, connection) -> packet.getType() != call || calls.incrementAndGet() < 3;
       first.getRemotingService().addIncomingInterceptor(dropReplies);
-      BrokerQuestions queries = new BrokerQuestions(activate());
+      BrokerQueries queries = new BrokerQueries(activate());
       await("the third call").until(() -> calls.get() >= 3);
       first.stop();
       second.start();
@@ -112,8 +112,10 @@ class WatchedQueueIT {
       ConnectionFactory outbound = activate();
       await("the last endpoint").until(endpoints::hasQueuedThreads);
       first.stop();
-      ArtemisActivation activation = ArtemisActivation.behind(outbound).orElseThrow().get(0);
-      await("a failover").during(Duration.ofSeconds(1)).until(() -> activation.consumers() == 0);
+      ArtemisActivation activation = ArtemisActivation.allOf(outbound).orElseThrow().get(0);
+      await("a failover")
+          .during(Duration.ofSeconds(1))
+          .until(() -> activation.activeConsumers() == 0);
       endpoints.release(Short.MAX_VALUE);
       await("a start that waits for it")
           .until(
@@ -125,7 +127,7 @@ class WatchedQueueIT {
           .until(() -> second.locateQueue(QUEUE).getConsumerCount() == SESSIONS);
 
       List<String> orders = IntStream.range(0, 4 * SESSIONS).mapToObj(i -> "order " + i).toList();
-      assertConsumedAt(second, firstPort, new BrokerQuestions(outbound), orders);
+      assertConsumedAt(second, firstPort, new BrokerQueries(outbound), orders);
     } finally {
       endpoints.release(Short.MAX_VALUE);
       stop(first, second);
@@ -143,19 +145,19 @@ class WatchedQueueIT {
       first.start();
       ConnectionFactory outbound = activate();
       ConnectionFactory senders = start(sendersAdapter);
-      ArtemisPair pair = ArtemisPair.behind(outbound).orElseThrow();
+      ArtemisPair pair = ArtemisPair.of(outbound).orElseThrow();
       List<BrokerProbe> probes = pair.probes();
       ActiveBroker active = new ActiveBroker(pair.withAdapterOf(senders));
       assertThat(pair.withAdapterOf(outbound)).containsExactly(pair);
-      probes.forEach(active::look);
+      probes.forEach(active::check);
       await().until(() -> first.locateQueue(QUEUE).getConsumerCount() == SESSIONS);
       proxy.hold();
       second.start();
-      probes.forEach(active::look);
+      probes.forEach(active::check);
 
-      assertConsumedAt(second, secondPort, new BrokerQuestions(outbound), List.of("an order"));
+      assertConsumedAt(second, secondPort, new BrokerQueries(outbound), List.of("an order"));
       for (int connection = 0; connection < 4; connection++) {
-        assertThat(new BrokerQuestions(outbound).obstacle(QUEUE)).isEmpty();
+        assertThat(new BrokerQueries(outbound).accessError(QUEUE)).isEmpty();
       }
       proxy.release();
       for (int connection = 0; connection < 16; connection++) {
@@ -168,8 +170,8 @@ class WatchedQueueIT {
 
       active.release();
       probes.forEach(BrokerProbe::close);
-      assertThat(ArtemisPair.behind(outbound)).as("for the next deployment").isPresent();
-      assertThat(ArtemisPair.behind(senders)).isPresent();
+      assertThat(ArtemisPair.of(outbound)).as("for the next deployment").isPresent();
+      assertThat(ArtemisPair.of(senders)).isPresent();
     } finally {
       stop(first, second);
     }
@@ -192,7 +194,7 @@ class WatchedQueueIT {
           jms.rollback();
         }
         await().until(() -> broker.locateQueue(QUEUE).getScheduledCount() == 1);
-        BrokerQuestions queries = new BrokerQuestions(activate());
+        BrokerQueries queries = new BrokerQueries(activate());
         assertThat(faultAfter(queries, () -> {})).as("a redelivery delay").isNull();
 
         activity.during(
@@ -215,20 +217,20 @@ class WatchedQueueIT {
   }
 
   /** Checks a queue with open consumers twice, and returns the fault after the second check. */
-  private String faultAfter(BrokerQuestions broker, Runnable inBetween) {
+  private String faultAfter(BrokerQueries broker, Runnable inBetween) {
     AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
     QueueState open = new QueueState(new ConsumedQueue(QUEUE, QUEUE), SESSIONS, null, null);
     QueueProgress progress = new QueueProgress(open.queue(), activity, now::get);
-    progress.look(open, broker);
+    progress.check(open, broker);
     assertThat(progress.addTo(open).fault()).isNull();
     inBetween.run();
-    now.set(Instant.EPOCH.plus(QueueProgress.LONGEST_STANDSTILL));
-    progress.look(open, broker);
+    now.set(Instant.EPOCH.plus(QueueProgress.STALL_THRESHOLD));
+    progress.check(open, broker);
     return progress.addTo(open).fault();
   }
 
   private void assertConsumedAt(
-      ActiveMQServer second, int port, BrokerQuestions queries, List<String> messages) {
+      ActiveMQServer second, int port, BrokerQueries queries, List<String> messages) {
     try (var factory = new ActiveMQConnectionFactory("tcp://127.0.0.1:" + port);
         JMSContext jms = factory.createContext()) {
       messages.forEach(message -> jms.createProducer().send(jms.createQueue(QUEUE), message));
@@ -238,7 +240,7 @@ class WatchedQueueIT {
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(
             () -> {
-              watchedQueue.lookAtListener(queries);
+              watchedQueue.checkListener(queries);
               assertThat(watchedQueue.state().consumers()).isEqualTo(SESSIONS);
               assertThat(second.locateQueue(QUEUE).getConsumerCount()).isEqualTo(SESSIONS);
               assertThat(received).containsExactlyInAnyOrderElementsOf(messages);

@@ -16,13 +16,13 @@ class WatchedQueueTest {
   private Instant now = Instant.EPOCH;
   private final WatchedQueue queue =
       new WatchedQueue(new ConsumedQueue("orders", "orders"), () -> now);
-  private BrokerQuestions broker;
+  private BrokerQueries broker;
 
   @BeforeEach
   void makeTheAdapter() throws ResourceException {
     ActiveMQRAManagedConnectionFactory outbound = new ActiveMQRAManagedConnectionFactory();
     outbound.setResourceAdapter(new PairAdapter());
-    broker = new BrokerQuestions((ConnectionFactory) outbound.createConnectionFactory());
+    broker = new BrokerQueries((ConnectionFactory) outbound.createConnectionFactory());
   }
 
   @Test
@@ -42,7 +42,7 @@ class WatchedQueueTest {
 
   private void checkForSeconds(int seconds) throws ReflectiveOperationException {
     for (int second = 0; second < seconds; second++) {
-      queue.lookAtListener(broker);
+      queue.checkListener(broker);
       now = now.plusSeconds(1);
     }
   }

@@ -51,7 +51,7 @@ final class ClientFixture implements AutoCloseable {
   }
 
   List<String> keys() {
-    return server.seen().stream().map(ScriptedServer.Seen::key).toList();
+    return server.receivedRequests().stream().map(ScriptedServer.ReceivedRequest::key).toList();
   }
 
   @Override

@@ -3,10 +3,10 @@ package org.justonce.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.justonce.client.ScriptedServer.answer;
 import static org.justonce.client.ScriptedServer.created;
 import static org.justonce.client.ScriptedServer.hangUp;
 import static org.justonce.client.ScriptedServer.overloaded;
+import static org.justonce.client.ScriptedServer.respond;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -52,7 +52,7 @@ class JustonceClientTest {
             .header("X-Two", "b")
             .build();
     Outcome outcome = fixture.client().build().send(request);
-    assertThat(fixture.server.seen())
+    assertThat(fixture.server.receivedRequests())
         .hasSize(3)
         .allSatisfy(
             received -> {
@@ -71,7 +71,7 @@ class JustonceClientTest {
     HttpRequest request = fixture.post().POST(BodyPublishers.ofInputStream(() -> null)).build();
     assertThat(client.send(request).kind()).isEqualTo(Outcome.Kind.NOT_DONE);
     assertThat(client.send(request, "sent-before").kind()).isEqualTo(Outcome.Kind.UNKNOWN);
-    assertThat(fixture.server.seen()).isEmpty();
+    assertThat(fixture.server.receivedRequests()).isEmpty();
   }
 
   @Test
@@ -87,7 +87,7 @@ class JustonceClientTest {
   void theClientAsksForNoCompression() {
     fixture.server.play(created());
     fixture.client().build().send(fixture.post().header("accept-encoding", "gzip").build());
-    assertThat(fixture.server.seen().get(0).headers().get("Accept-Encoding")).isNull();
+    assertThat(fixture.server.receivedRequests().get(0).headers().get("Accept-Encoding")).isNull();
   }
 
   @Test
@@ -96,7 +96,7 @@ class JustonceClientTest {
     JustonceClient client = fixture.client().keyHeader("X-Request-ID").build();
     String generatedKey = client.send(fixture.post().build()).key().orElseThrow();
     client.send(fixture.post().header("X-Request-ID", "mine").build());
-    assertThat(fixture.server.seen())
+    assertThat(fixture.server.receivedRequests())
         .extracting(received -> received.headers().getFirst("X-Request-ID"))
         .containsExactly(generatedKey, generatedKey, "mine");
     assertThat(fixture.keys()).containsOnlyNulls();
@@ -112,8 +112,8 @@ class JustonceClientTest {
           boolean losesResponse = Integer.parseInt(request.body()) % 2 == 0;
           (first
                   ? (losesResponse ? hangUp() : overloaded())
-                  : answer(403, "text/plain", request.key()))
-              .answer(request, exchange);
+                  : respond(403, "text/plain", request.key()))
+              .respond(request, exchange);
         });
     CyclicBarrier allInBackoff = new CyclicBarrier(callers);
     JustonceClient client =
@@ -162,7 +162,7 @@ class JustonceClientTest {
         .isThrownBy(() -> client.send(requestWithKey.build(), "two"));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> client.send(requestWithKey.header("Idempotency-Key", "two").build()));
-    assertThat(fixture.server.seen()).isEmpty();
+    assertThat(fixture.server.receivedRequests()).isEmpty();
     fixture.server.play(created());
     assertThat(client.send(request, "k".repeat(255)).kind()).isEqualTo(Outcome.Kind.DONE);
   }

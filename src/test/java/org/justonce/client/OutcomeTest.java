@@ -5,13 +5,13 @@ import static org.justonce.client.Outcome.Kind.DONE;
 import static org.justonce.client.Outcome.Kind.NOT_DONE;
 import static org.justonce.client.Outcome.Kind.REFUSED;
 import static org.justonce.client.Outcome.Kind.UNKNOWN;
-import static org.justonce.client.ScriptedServer.answer;
 import static org.justonce.client.ScriptedServer.created;
-import static org.justonce.client.ScriptedServer.halfAnAnswer;
 import static org.justonce.client.ScriptedServer.hangUp;
 import static org.justonce.client.ScriptedServer.overloaded;
 import static org.justonce.client.ScriptedServer.page;
+import static org.justonce.client.ScriptedServer.partialResponse;
 import static org.justonce.client.ScriptedServer.problem;
+import static org.justonce.client.ScriptedServer.respond;
 
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
@@ -33,7 +33,7 @@ class OutcomeTest {
       Map.ofEntries(
           Map.entry("created", created()),
           Map.entry("lost", hangUp()),
-          Map.entry("torn", halfAnAnswer(hangUp())),
+          Map.entry("torn", partialResponse(hangUp())),
           Map.entry("overloaded", overloaded()),
           Map.entry("busy", problem(503, "busy", true, "reuse")),
           Map.entry("switched-off", problem(503, "idempotency-unavailable", true, "reuse")),
@@ -55,8 +55,8 @@ class OutcomeTest {
           Map.entry("service-timeout", problem(504, "service-timeout", true, "reuse")),
           Map.entry("unreachable", problem(502, "service-unreachable", true, "reuse")),
           Map.entry("unchecked", problem(502, "login-check-failed", true, "reuse")),
-          Map.entry("service-422", answer(422, "application/json", "{}")),
-          Map.entry("replayed-422", answer(422, "application/json", "{}").replayed()),
+          Map.entry("service-422", respond(422, "application/json", "{}")),
+          Map.entry("replayed-422", respond(422, "application/json", "{}").replayed()),
           Map.entry("replayed-303", page(303).replayed()),
           Map.entry("replayed-404", page(404).replayed()),
           Map.entry("replayed-later", problem(409, "try-later", true, "reuse").replayed()),
@@ -70,7 +70,7 @@ class OutcomeTest {
           Map.entry("page-413", page(413)),
           Map.entry("page-429", page(429)),
           Map.entry("page-502", page(502)),
-          Map.entry("cut-problem", answer(503, "application/problem+json", "{\"code\":\"busy\"")));
+          Map.entry("cut-problem", respond(503, "application/problem+json", "{\"code\":\"busy\"")));
 
   @AutoClose private final ClientFixture fixture = new ClientFixture();
 

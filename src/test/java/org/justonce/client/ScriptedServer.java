@@ -22,7 +22,7 @@ import java.util.concurrent.Executors;
 public final class ScriptedServer implements AutoCloseable {
 
   /** A request as it arrived. */
-  public record Seen(String method, URI uri, Headers headers, String body) {
+  public record ReceivedRequest(String method, URI uri, Headers headers, String body) {
     public String key() {
       return headers.getFirst("Idempotency-Key");
     }
@@ -30,12 +30,13 @@ public final class ScriptedServer implements AutoCloseable {
 
   /** What to do with one request. */
   public interface Step {
-    void answer(Seen request, HttpExchange exchange) throws IOException, InterruptedException;
+    void respond(ReceivedRequest request, HttpExchange exchange)
+        throws IOException, InterruptedException;
 
     default Step with(String header, String value) {
       return (request, exchange) -> {
         exchange.getResponseHeaders().set(header, value);
-        answer(request, exchange);
+        respond(request, exchange);
       };
     }
 
@@ -45,7 +46,7 @@ public final class ScriptedServer implements AutoCloseable {
   }
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final List<Seen> seen = new ArrayList<>();
+  private final List<ReceivedRequest> receivedRequests = new ArrayList<>();
   private final HttpServer server;
   private List<Step> steps;
 
@@ -70,11 +71,11 @@ public final class ScriptedServer implements AutoCloseable {
   /** Forgets the received requests, and starts a new script. */
   public synchronized void play(Step... script) {
     steps = List.of(script);
-    seen.clear();
+    receivedRequests.clear();
   }
 
-  public synchronized List<Seen> seen() {
-    return List.copyOf(seen);
+  public synchronized List<ReceivedRequest> receivedRequests() {
+    return List.copyOf(receivedRequests);
   }
 
   public URI uri() {
@@ -83,21 +84,21 @@ public final class ScriptedServer implements AutoCloseable {
 
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
-      Seen request =
-          new Seen(
+      ReceivedRequest request =
+          new ReceivedRequest(
               exchange.getRequestMethod(),
               exchange.getRequestURI(),
               exchange.getRequestHeaders(),
               new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-      stepFor(request).answer(request, exchange);
+      stepFor(request).respond(request, exchange);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private synchronized Step stepFor(Seen request) {
-    seen.add(request);
-    return steps.get(Math.min(seen.size(), steps.size()) - 1);
+  private synchronized Step stepFor(ReceivedRequest request) {
+    receivedRequests.add(request);
+    return steps.get(Math.min(receivedRequests.size(), steps.size()) - 1);
   }
 
   @Override
@@ -106,7 +107,7 @@ public final class ScriptedServer implements AutoCloseable {
     threads.shutdownNow();
   }
 
-  public static Step answer(int status, String type, String body) {
+  public static Step respond(int status, String type, String body) {
     return (request, exchange) -> {
       byte[] bytes = body.getBytes(UTF_8);
       exchange.getResponseHeaders().set("Content-Type", type);
@@ -116,11 +117,11 @@ public final class ScriptedServer implements AutoCloseable {
   }
 
   public static Step created() {
-    return answer(201, "application/json", "{\"id\":\"o-1\"}");
+    return respond(201, "application/json", "{\"id\":\"o-1\"}");
   }
 
   public static Step problem(int status, String code, boolean retryable, String keyAction) {
-    return answer(
+    return respond(
         status,
         "application/problem+json",
         "{\"code\":\"%s\",\"retryable\":%b,\"keyAction\":\"%s\"}"
@@ -133,7 +134,7 @@ public final class ScriptedServer implements AutoCloseable {
 
   /** A proxy's error page. */
   public static Step page(int status) {
-    return answer(status, "text/html", "<html><h1>Sorry</h1></html>");
+    return respond(status, "text/html", "<html><h1>Sorry</h1></html>");
   }
 
   /** Closes the connection without a response. */
@@ -147,12 +148,12 @@ public final class ScriptedServer implements AutoCloseable {
   }
 
   /** Sends the headers and a part of the body, then goes on with the other step. */
-  public static Step halfAnAnswer(Step then) {
+  public static Step partialResponse(Step then) {
     return (request, exchange) -> {
       exchange.sendResponseHeaders(201, 100);
       exchange.getResponseBody().write('{');
       exchange.getResponseBody().flush();
-      then.answer(request, exchange);
+      then.respond(request, exchange);
     };
   }
 }

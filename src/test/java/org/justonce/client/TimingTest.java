@@ -7,9 +7,9 @@ import static org.justonce.client.Outcome.Kind.DONE;
 import static org.justonce.client.Outcome.Kind.NOT_DONE;
 import static org.justonce.client.Outcome.Kind.UNKNOWN;
 import static org.justonce.client.ScriptedServer.created;
-import static org.justonce.client.ScriptedServer.halfAnAnswer;
 import static org.justonce.client.ScriptedServer.hangUp;
 import static org.justonce.client.ScriptedServer.overloaded;
+import static org.justonce.client.ScriptedServer.partialResponse;
 import static org.justonce.client.ScriptedServer.silence;
 
 import java.net.InetAddress;
@@ -124,7 +124,7 @@ class TimingTest {
   @ParameterizedTest
   @ValueSource(strings = {"try", "request", "deadline"})
   void eachTimeoutEndsABodyThatStalls(String limit) {
-    fixture.server.play(halfAnAnswer(silence()));
+    fixture.server.play(partialResponse(silence()));
     JustonceClient.Builder client =
         fixture.client().deadline(NEVER).tryTimeout(NEVER).backoff(NEVER, NEVER);
     HttpRequest.Builder request = fixture.post();
@@ -176,7 +176,7 @@ class TimingTest {
         fixture.send(
             (request, exchange) -> {
               caller.interrupt();
-              silence().answer(request, exchange);
+              silence().respond(request, exchange);
             });
     assertThat(Thread.interrupted()).isTrue();
     assertThat(outcome.kind()).isEqualTo(UNKNOWN);

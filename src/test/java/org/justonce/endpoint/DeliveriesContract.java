@@ -154,7 +154,7 @@ abstract class DeliveriesContract extends ResendsContract {
     assertThat(webhook.endpoint().state()).isEqualTo(Endpoint.State.GONE);
     webhook.publish("b", 1);
     assertThat(webhook.claim()).isEmpty();
-    assertThat(webhook.change(EndpointChange.switching(true)).offSince()).isNull();
+    assertThat(webhook.change(EndpointChange.enabledOnly(true)).offSince()).isNull();
     assertThat(bodies(webhook.claim())).containsExactly("a1", "b1");
   }
 
@@ -202,7 +202,7 @@ abstract class DeliveriesContract extends ResendsContract {
     webhook.runUpkeep();
     webhook.publish("c", 1);
     assertThat(webhook.endpoint().oldestWaitingSince()).isNull();
-    webhook.change(EndpointChange.switching(true));
+    webhook.change(EndpointChange.enabledOnly(true));
     webhook.publish("d", 1);
     assertThat(bodies(webhook.claim())).containsExactly("d1");
   }
@@ -277,7 +277,7 @@ abstract class DeliveriesContract extends ResendsContract {
     assertThat(webhook.change(new EndpointChange(null, null, null, headers)).json().toString())
         .contains("Authorization")
         .doesNotContain("hidden");
-    webhook.change(EndpointChange.switching(true));
+    webhook.change(EndpointChange.enabledOnly(true));
     webhook.publish("a", 1);
 
     assertThat(webhook.claim().get(0).headers()).isEqualTo(headers);

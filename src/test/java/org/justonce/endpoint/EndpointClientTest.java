@@ -100,11 +100,11 @@ class EndpointClientTest {
   @ParameterizedTest
   @ValueSource(ints = {301, 302, 307, 308, 401, 429, 503})
   void theClientNeitherFollowsRedirectsNorRetries(int status) {
-    receiver.behave(
+    receiver.setResponder(
         (request, exchange) -> {
           exchange.getResponseHeaders().add("Location", receiver.url() + "/elsewhere");
           exchange.getResponseHeaders().add("Retry-After", "1");
-          Receiver.answering(status, "no\0t").answer(request, exchange);
+          Receiver.responding(status, "no\0t").respond(request, exchange);
         });
     Attempt attempt = send(LONG_TIMEOUT);
     assertThat(attempt.status()).isEqualTo(status);
@@ -117,7 +117,7 @@ class EndpointClientTest {
   @Test
   void onlyTheFirstKilobyteOfAnEndlessResponseIsRead() {
     CountDownLatch disconnected = new CountDownLatch(1);
-    receiver.behave(
+    receiver.setResponder(
         (request, exchange) -> {
           exchange.sendResponseHeaders(200, 0);
           try {
@@ -136,7 +136,7 @@ class EndpointClientTest {
 
   @Test
   void aTimeoutAndARefusedConnectionAreDescribed() {
-    receiver.behave(Receiver.silent());
+    receiver.setResponder(Receiver.silent());
     Attempt silence = send(Duration.ofMillis(300));
     assertThat(silence.status()).isNull();
     assertThat(silence.answer()).isEqualTo("No answer within 300 ms.");
@@ -152,7 +152,7 @@ class EndpointClientTest {
             LockSupport.park();
           }
         });
-    receiver.behave(Receiver.silent());
+    receiver.setResponder(Receiver.silent());
     assertThat(send(Duration.ofMillis(300)).answer()).isEqualTo("No answer within 300 ms.");
   }
 

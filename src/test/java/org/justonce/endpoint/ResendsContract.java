@@ -201,7 +201,7 @@ abstract class ResendsContract {
     EventChoice span = new EventChoice(null, start, null);
     IntStream.range(0, Resends.MAX_RUNNING).forEach(i -> requestResend(span));
     assertThatThrownBy(() -> requestResend(span)).hasMessage("endpoint-limit");
-    webhook.change(EndpointChange.switching(false));
+    webhook.change(EndpointChange.enabledOnly(false));
     assertThatThrownBy(() -> requestResend(span)).hasMessage("endpoint-off");
   }
 }

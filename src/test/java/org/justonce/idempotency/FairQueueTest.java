@@ -22,7 +22,7 @@ class FairQueueTest {
   private static final int PERMITS = 18;
   private static final int QUEUE_CAPACITY = 40;
 
-  private final FairQueue.Lane lane = new FairQueue(QUEUE_CAPACITY).lane(PERMITS);
+  private final FairQueue.Lane lane = new FairQueue(QUEUE_CAPACITY).addLane(PERMITS);
   private final Deque<Permit> running = new ArrayDeque<>();
   private final List<Permit> waiting = new ArrayList<>();
 
@@ -34,7 +34,7 @@ class FairQueueTest {
   }
 
   private void endOldest() {
-    running.remove().giveBack();
+    running.remove().release();
     startGrantedRequests();
   }
 

@@ -52,7 +52,7 @@ class PermitsTest {
     List<Permit> all = Stream.generate(() -> take("a")).limit(4).flatMap(Optional::stream).toList();
 
     assertThat(all).hasSize(3);
-    all.get(0).giveBack();
+    all.get(0).release();
     assertThat(take("a")).isPresent();
   }
 
@@ -63,7 +63,7 @@ class PermitsTest {
 
     assertThat(permits.take(LEASED, "a", Set.of())).isEmpty();
     assertThat(take("a")).isPresent();
-    leased.giveBack();
+    leased.release();
     assertThat(take("a")).isEmpty();
     assertThat(permits.take(LEASED, "a", Set.of())).isPresent();
   }
@@ -76,8 +76,8 @@ class PermitsTest {
     Future<Optional<Permit>> second = waiter("a");
 
     assertThat(take("a")).isEmpty();
-    running.giveBack();
-    first.get().orElseThrow().giveBack();
+    running.release();
+    first.get().orElseThrow().release();
     assertThat(second.get()).isPresent();
   }
 
@@ -92,7 +92,7 @@ class PermitsTest {
     Future<Optional<Permit>> quiet = waiter("quiet");
 
     assertThat(newest.get()).isEmpty();
-    running.giveBack();
+    running.release();
     assertThat(quiet.get()).isPresent();
     assertThat(oldest).isNotDone();
   }
@@ -108,7 +108,7 @@ class PermitsTest {
     Future<Optional<Permit>> next = waiter("a", "tea");
 
     assertThat(third.get()).isEmpty();
-    cold.giveBack();
+    cold.release();
     assertThat(next.get()).isPresent();
   }
 
@@ -123,7 +123,7 @@ class PermitsTest {
     IntStream.range(0, 100).forEach(i -> take("a"));
 
     assertThat(Stream.of("a", "b").filter(permits::isFlooding)).containsExactly("a");
-    running.giveBack();
+    running.release();
     assertThat(permits.isFlooding("a")).isFalse();
   }
 
@@ -147,7 +147,7 @@ class PermitsTest {
     Future<Optional<Permit>> newest = waiter(() -> permits.takeUnprotected("a"));
 
     Future<Optional<Permit>> order = waiter("a");
-    running.giveBack();
+    running.release();
 
     assertThat(newest.get()).isEmpty();
     assertThat(order.get()).isPresent();
@@ -186,7 +186,7 @@ class PermitsTest {
                             .ifPresent(
                                 permit -> {
                                   LockSupport.parkNanos(1);
-                                  permit.giveBack();
+                                  permit.release();
                                 }));
             return true;
           });

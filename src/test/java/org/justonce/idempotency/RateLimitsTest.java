@@ -14,7 +14,7 @@ class RateLimitsTest {
     int admitted = 0;
     for (int i = 0; i < 100; i++) {
       try {
-        limits.require(tenant, Duration.ofMillis(atMillis).toNanos());
+        limits.acquire(tenant, Duration.ofMillis(atMillis).toNanos());
         admitted++;
       } catch (ProblemException e) {
         assertThat(e.problem().status()).isEqualTo(429);

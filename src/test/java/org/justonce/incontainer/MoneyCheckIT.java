@@ -83,12 +83,12 @@ class MoneyCheckIT {
 
   @Test
   void doesNotDeadlockWithAnUnreadablePaymentOfAnOrder() throws Exception {
-    assertNoDeadlockAfter(() -> orders.keepUnreadable("bank", orderId, byWebhook()));
+    assertNoDeadlockAfter(() -> orders.recordUnreadable("bank", orderId, byWebhook()));
   }
 
   @Test
   void doesNotDeadlockWithAnUnreadablePaymentWithoutAnOrder() throws Exception {
-    assertNoDeadlockAfter(() -> orders.keepUnreadable("bank", null, byWebhook()));
+    assertNoDeadlockAfter(() -> orders.recordUnreadable("bank", null, byWebhook()));
   }
 
   @Test
@@ -101,13 +101,13 @@ class MoneyCheckIT {
   void doesNotDeadlockWithARefundWithoutAnOrder() throws Exception {
     PaymentReversalFact refund =
         new PaymentReversalFact(PaymentReversalFact.Change.REFUNDED, payment(null), sku, null);
-    assertNoDeadlockAfter(() -> reversals.take(refund, byWebhook()));
+    assertNoDeadlockAfter(() -> reversals.record(refund, byWebhook()));
   }
 
   @Test
   void doesNotDeadlockWithTheDismissalOfAPaymentWithoutAnOrder() throws Exception {
     String provider = orderId.replace("-", "");
-    orders.keepUnreadable(provider, null, byWebhook());
+    orders.recordUnreadable(provider, null, byWebhook());
     String paymentId = bench.id("payment", "provider", provider);
     assertNoDeadlockAfter(() -> resolutions.dismiss(paymentId, new Decision("ops", "no money")));
   }

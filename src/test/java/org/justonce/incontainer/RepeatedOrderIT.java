@@ -94,7 +94,7 @@ class RepeatedOrderIT {
     PlaceResult repeat =
         repeatDuringTwoCalls(
             () -> orders.markPaid(TenantScope.of(TENANT), payment, Arrival.byApi()),
-            () -> refunds.ask(TenantScope.of(TENANT), orderId, oneUnit, Arrival.byApi()));
+            () -> refunds.request(TenantScope.of(TENANT), orderId, oneUnit, Arrival.byApi()));
 
     assertThat(repeat).isInstanceOf(PlaceResult.PlacedBefore.class);
     assertThat(bench.available(sku)).isEqualTo(9);

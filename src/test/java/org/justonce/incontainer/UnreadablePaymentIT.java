@@ -55,7 +55,7 @@ class UnreadablePaymentIT {
   void keepAnUnreadableEvent() throws Exception {
     crowd = new Crowd();
     orderId = place();
-    orders.keepUnreadable(
+    orders.recordUnreadable(
         provider, orderId, new Arrival(Door.CALLBACK, "m-" + provider, "{\"data\":{}}"));
     paymentId = bench.id("payment", "provider", provider);
   }

@@ -33,7 +33,7 @@ import org.justonce.spreadsheet.TableWriter;
 class BusinessDaysTest {
   @AfterEach
   void resetZone() {
-    BusinessTime.use("UTC");
+    BusinessTime.setZone("UTC");
   }
 
   /** Inserts one payment in each hour, from the hour before the day to the hour after it. */
@@ -46,7 +46,7 @@ class BusinessDaysTest {
   void eachPaymentCountsOnOneDay(
       String zone, LocalDate day, Instant start, long hours, String offset, TestDatabase database)
       throws IOException {
-    BusinessTime.use(zone);
+    BusinessTime.setZone(zone);
     database.run(
         entities -> {
           Database sql = new Database(entities);
@@ -70,7 +70,7 @@ class BusinessDaysTest {
 
     ByteArrayOutputStream export = new ByteArrayOutputStream();
     try (TableWriter csv = TableWriter.csv(export, Locale.ROOT)) {
-      csv.write(List.of(BusinessTime.cell(start)));
+      csv.write(List.of(BusinessTime.toExportValue(start)));
     }
     assertThat(export.toString(UTF_8)).contains(day + "T00:00:00" + offset);
     assertThat(Times.exactly(start)).startsWith(day + " 00:00:00 ");

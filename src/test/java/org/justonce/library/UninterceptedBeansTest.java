@@ -38,7 +38,7 @@ class UninterceptedBeansTest {
   @Stateless
   static class LookedUpBean {
     boolean isDetectedBy(UninterceptedBeans beans) {
-      return beans.isInsideNonCdiBean();
+      return beans.reportIfInsideNonCdiBean();
     }
   }
 
@@ -46,13 +46,13 @@ class UninterceptedBeansTest {
   static class BeanProxy extends LookedUpBean {
     @Override
     boolean isDetectedBy(UninterceptedBeans beans) {
-      return beans.isInsideNonCdiBean();
+      return beans.reportIfInsideNonCdiBean();
     }
   }
 
   @Test
   void aBeanThatWasLookedUpIsFoundWhileItRuns() {
-    assertThat(beans.isInsideNonCdiBean()).isFalse();
+    assertThat(beans.reportIfInsideNonCdiBean()).isFalse();
     assertThat(new LookedUpBean().isDetectedBy(beans)).isTrue();
 
     beans.recordSessionBean(LookedUpBean.class, true);

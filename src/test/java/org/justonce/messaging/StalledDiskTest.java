@@ -93,7 +93,7 @@ class StalledDiskTest {
     broker.subscribe("type = 'order.paid'");
     broker.stallJournal();
 
-    assertThatThrownBy(() -> sender(broker.shortTimeoutFactory(), true).ask(TOPIC.name(), true))
+    assertThatThrownBy(() -> sender(broker.shortTimeoutFactory(), true).probe(TOPIC.name(), true))
         .isInstanceOf(JMSRuntimeException.class);
   }
 

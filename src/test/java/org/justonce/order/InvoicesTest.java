@@ -79,14 +79,14 @@ class InvoicesTest {
     shop.orders.markPaid(
         TenantScope.ALL, new PaymentFact("bank", id, order, 30_900, "EUR"), Arrival.byApi());
     RefundResult refund =
-        shop.refunds.ask(
+        shop.refunds.request(
             TenantScope.of(TENANT),
             order,
             new AskRefund(
                 5200, null, id, List.of(new PlaceOrder.Line(tea, 1), new PlaceOrder.Line(id, 1))),
             Arrival.byApi());
 
-    assertThat(refund).isInstanceOf(RefundResult.Asked.class);
+    assertThat(refund).isInstanceOf(RefundResult.Accepted.class);
     assertThat(shop.events(order)).containsExactly("order.placed", "order.paid");
     assertThat(shop.order(order).getValue("/lines/0")).hasToString(CONSULTING.replace('\'', '"'));
     assertThat(shop.order(order).getValue("/lines/2/sku")).isEqualTo(Json.createValue(id));

@@ -252,7 +252,7 @@ class MoneyByDayTest {
     reversal(FRIDAY, "REFUND", "FAILED", "tx-1", 100);
     insert(
         "UPDATE payment SET resolved_by = %s WHERE id = %s",
-        PaymentReversalLedger.BY_PROVIDER + provider, payment);
+        PaymentReversalStore.BY_PROVIDER + provider, payment);
     assertThat(list()).containsExactly("2026-03-06", "2026-03-02 arrived 100 returned 100");
   }
 

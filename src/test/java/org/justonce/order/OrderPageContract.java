@@ -169,8 +169,7 @@ abstract class OrderPageContract {
     String reference = "ref-" + tenant;
     database.run(
         em -> {
-          PaymentLedger ledger =
-              new PaymentLedger(em, new ProviderTenants(name -> Optional.empty()));
+          PaymentStore ledger = new PaymentStore(em, new ProviderTenants(name -> Optional.empty()));
           ledger.recordApplied(fact("one", reference, all.get(0)), Door.API, START);
           Arrival arrival = new Arrival(Door.QUEUE, "m-1", "{}");
           ledger.recordUnapplied(

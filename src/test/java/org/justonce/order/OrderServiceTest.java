@@ -218,7 +218,7 @@ class OrderServiceTest {
         .isInstanceOf(ResolutionResult.Refused.class);
     assertThat(shop.strings("SELECT status FROM payment WHERE id = ?", kept))
         .containsExactly("UNAPPLIED");
-    shop.orders.keepUnreadable("of-globex", order, new Arrival(Door.CALLBACK, "other", "{}"));
+    shop.orders.recordUnreadable("of-globex", order, new Arrival(Door.CALLBACK, "other", "{}"));
     assertThat(shop.strings("SELECT id FROM payment WHERE claimed_order_id = ?", order))
         .as("what the order's tenant can see and refund")
         .isEmpty();

@@ -237,7 +237,7 @@ class PersonalDataTest {
   @Test
   void theEventOfAnUnreadablePaymentStaysUntilThePaymentIsResolved() {
     String order = place("email");
-    shop.orders.keepUnreadable(
+    shop.orders.recordUnreadable(
         "bank", order, new Arrival(Door.CALLBACK, order, event("\"sum\":\"1,00\"")));
 
     shop.erasure.erase(order);

@@ -23,8 +23,8 @@ public class RefundKillPoints extends RefundOutcomeService {
   @Inject
   RefundKillPoints(
       OrderStore orders,
-      PaymentLedger payments,
-      PaymentReversalLedger reversalStore,
+      PaymentStore payments,
+      PaymentReversalStore reversalStore,
       PaymentReversalService reversals,
       RefundStore refunds,
       Refundables refundables,
@@ -42,9 +42,10 @@ public class RefundKillPoints extends RefundOutcomeService {
 
   @Override
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void take(RefundRequest request, String reference, RefundStatus status, String failure) {
+  public void recordResponse(
+      RefundRequest request, String reference, RefundStatus status, String failure) {
     KillPoint.REFUND_MADE.pass();
-    super.take(request, reference, status, failure);
+    super.recordResponse(request, reference, status, failure);
     KillPoint.REFUND_RECORDING.pass();
   }
 }

@@ -58,7 +58,7 @@ class RefundServiceTest {
   }
 
   private RefundResult request(long amountMinor, String reference, PlaceOrder.Line... returned) {
-    return shop.refunds.ask(
+    return shop.refunds.request(
         TenantScope.of(TENANT),
         order,
         new AskRefund(amountMinor, null, reference, List.of(returned)),
@@ -66,8 +66,8 @@ class RefundServiceTest {
   }
 
   private RefundRequest pendingRefund(long amountMinor) {
-    Refund refund = ((RefundResult.Asked) request(amountMinor, null)).parts().get(0);
-    return shop.answers.pending(refund.id()).orElseThrow();
+    Refund refund = ((RefundResult.Accepted) request(amountMinor, null)).parts().get(0);
+    return shop.refundOutcomes.pending(refund.id()).orElseThrow();
   }
 
   private static String outcome(RefundResult result) {
@@ -80,7 +80,7 @@ class RefundServiceTest {
     PaymentReversalFact fact =
         new PaymentReversalFact(change, payment(amountMinor), reference + order, null);
     return shop.transactions.commit(
-        () -> shop.moneyBack.take(fact, new Arrival(Door.CALLBACK, "delivery", null)));
+        () -> shop.reversals.record(fact, new Arrival(Door.CALLBACK, "delivery", null)));
   }
 
   private JsonObject stored(RefundRequest refund) {
@@ -95,16 +95,16 @@ class RefundServiceTest {
   void concurrentRefundsTakeNoMoreThanWasPaid() {
     try (Rivals callers = new Rivals()) {
       assertThat(callers.race(8, () -> outcome(request(40, null))))
-          .containsOnly("Asked", "refund-too-high")
-          .filteredOn("Asked"::equals)
+          .containsOnly("Accepted", "refund-too-high")
+          .filteredOn("Accepted"::equals)
           .hasSize(5);
     }
   }
 
   @Test
   void aReferenceIdentifiesARefund() {
-    assertThat(outcome(request(30, "R-1"))).isEqualTo("Asked");
-    assertThat(outcome(request(30, "R-1"))).isEqualTo("DoneBefore");
+    assertThat(outcome(request(30, "R-1"))).isEqualTo("Accepted");
+    assertThat(outcome(request(30, "R-1"))).isEqualTo("Repeated");
     assertThat(outcome(request(31, "R-1"))).isEqualTo("refund-reference-used");
     assertThat(shop.refunds.ofOrder(TenantScope.of(TENANT), order).orElseThrow()).hasSize(1);
   }
@@ -122,7 +122,9 @@ class RefundServiceTest {
   @Test
   void onlyAPaidOrderOfTheCallerIsRefunded() {
     AskRefund command = new AskRefund(1, null, null, List.of());
-    assertThat(outcome(shop.refunds.ask(TenantScope.of("globex"), order, command, Arrival.byApi())))
+    assertThat(
+            outcome(
+                shop.refunds.request(TenantScope.of("globex"), order, command, Arrival.byApi())))
         .isEqualTo("order-not-found");
 
     order = shop.place(sku, 1, false);
@@ -136,7 +138,7 @@ class RefundServiceTest {
     if (isWebhookFirst) {
       report(Change.REFUNDED, "re", 30);
     }
-    shop.answers.take(refund, "re" + order, RefundStatus.DONE, null);
+    shop.refundOutcomes.recordResponse(refund, "re" + order, RefundStatus.DONE, null);
     report(Change.REFUNDED, "re", 30);
 
     assertThat(stored(refund).getString("status")).isEqualTo("DONE");
@@ -192,38 +194,38 @@ class RefundServiceTest {
             new PaymentFact("demo", other, order, 30, "EUR"),
             "re" + order,
             refund.id());
-    shop.transactions.commit(() -> shop.moneyBack.take(fact, Arrival.byNobody()));
+    shop.transactions.commit(() -> shop.reversals.record(fact, Arrival.byNobody()));
     assertThat(stored(refund).getString("status")).isEqualTo("PENDING");
   }
 
   @Test
   void aRejectedRefundFreesItsAmount() {
     RefundRequest refund = pendingRefund(200);
-    shop.answers.refuse(refund, "http-422");
+    shop.refundOutcomes.recordRejection(refund, "http-422");
 
     assertThat(stored(refund).getString("failure")).isEqualTo("http-422");
     assertThat(shop.events(order)).endsWith("order.refund-failed");
-    assertThat(outcome(request(200, null))).isEqualTo("Asked");
+    assertThat(outcome(request(200, null))).isEqualTo("Accepted");
   }
 
   @ParameterizedTest
   @CsvSource({"REFUNDED, DONE, 30", "REFUND_FAILED, FAILED, 0"})
   void aPendingRefundEndsByAWebhookWithItsAmount(Change change, String status, int refundedMinor) {
     RefundRequest refund = pendingRefund(30);
-    shop.answers.take(refund, "re" + order, RefundStatus.PENDING, null);
+    shop.refundOutcomes.recordResponse(refund, "re" + order, RefundStatus.PENDING, null);
 
     assertThat(report(change, "re", 20)).isEqualTo(PaymentReversalResult.OTHER_AMOUNT);
     assertThat(outcome(request(171, null))).isEqualTo("refund-too-high");
-    assertThat(report(change, "re", 30)).isEqualTo(PaymentReversalResult.TAKEN);
+    assertThat(report(change, "re", 30)).isEqualTo(PaymentReversalResult.RECORDED);
     assertThat(stored(refund).getString("status")).isEqualTo(status);
     assertThat(refunded()).isEqualTo(refundedMinor);
   }
 
   @Test
   void aRefundThatGetsTheProvidersIdOfAnotherWaitsForAnOperator() {
-    shop.answers.take(pendingRefund(30), "re" + order, RefundStatus.DONE, null);
+    shop.refundOutcomes.recordResponse(pendingRefund(30), "re" + order, RefundStatus.DONE, null);
     RefundRequest second = pendingRefund(30);
-    shop.answers.take(second, "re" + order, RefundStatus.DONE, null);
+    shop.refundOutcomes.recordResponse(second, "re" + order, RefundStatus.DONE, null);
 
     assertThat(stored(second).getBoolean("needsOperator")).isTrue();
     assertThat(refunded()).isEqualTo(30);
@@ -232,14 +234,15 @@ class RefundServiceTest {
   @Test
   void anOperatorDecidesOnceAndNotWhileTheRefundIsBeingSent() {
     RefundRequest refund = pendingRefund(30);
-    assertThat(outcome(shop.answers.decide(refund.id(), true, null, DECISION)))
+    assertThat(outcome(shop.refundOutcomes.decide(refund.id(), true, null, DECISION)))
         .isEqualTo("refund-state-conflict");
-    shop.answers.leaveToOperator(refund.id());
+    shop.refundOutcomes.leaveToOperator(refund.id());
 
-    assertThat(outcome(shop.answers.decide(refund.id(), true, null, DECISION))).isEqualTo("Asked");
-    assertThat(outcome(shop.answers.decide(refund.id(), true, null, DECISION)))
-        .isEqualTo("DoneBefore");
-    assertThat(outcome(shop.answers.decide(refund.id(), false, null, DECISION)))
+    assertThat(outcome(shop.refundOutcomes.decide(refund.id(), true, null, DECISION)))
+        .isEqualTo("Accepted");
+    assertThat(outcome(shop.refundOutcomes.decide(refund.id(), true, null, DECISION)))
+        .isEqualTo("Repeated");
+    assertThat(outcome(shop.refundOutcomes.decide(refund.id(), false, null, DECISION)))
         .isEqualTo("refund-state-conflict");
     report(Change.REFUNDED, "re", 30);
     assertThat(refunded()).isEqualTo(30);
@@ -254,7 +257,7 @@ class RefundServiceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"DISPUTE_WON, Asked", "DISPUTE_LOST, refund-too-high"})
+  @CsvSource({"DISPUTE_WON, Accepted", "DISPUTE_LOST, refund-too-high"})
   void disputedMoneyIsRefundedOnlyAfterTheDisputeIsWon(Change verdict, String outcome) {
     report(Change.DISPUTED, "dp", 200);
     assertThat(outcome(request(1, null))).isEqualTo("refund-too-high");
@@ -287,8 +290,8 @@ class RefundServiceTest {
     sellForGiftCardAndCard();
 
     assertThat(outcome(request(201, "R-1"))).isEqualTo("refund-too-high");
-    assertThat(outcome(request(180, "R-1", new PlaceOrder.Line(sku, 1)))).isEqualTo("Asked");
-    assertThat(outcome(request(180, "R-1", new PlaceOrder.Line(sku, 1)))).isEqualTo("DoneBefore");
+    assertThat(outcome(request(180, "R-1", new PlaceOrder.Line(sku, 1)))).isEqualTo("Accepted");
+    assertThat(outcome(request(180, "R-1", new PlaceOrder.Line(sku, 1)))).isEqualTo("Repeated");
     assertThat(parts()).containsExactlyInAnyOrder("gift 50", "demo 130");
     assertThat(shop.available(sku)).isEqualTo(7);
   }
@@ -300,7 +303,7 @@ class RefundServiceTest {
     BiFunction<Integer, String, String> refund =
         (amount, payment) ->
             outcome(
-                shop.refunds.ask(
+                shop.refunds.request(
                     TenantScope.of(TENANT),
                     order,
                     new AskRefund(amount, null, null, List.of(), payment, null),
@@ -308,7 +311,7 @@ class RefundServiceTest {
 
     assertThat(refund.apply(151, card)).isEqualTo("refund-too-high");
     assertThat(refund.apply(30, order)).isEqualTo("payment-not-found");
-    assertThat(refund.apply(30, card)).isEqualTo("Asked");
+    assertThat(refund.apply(30, card)).isEqualTo("Accepted");
     assertThat(parts()).containsExactly("demo 30");
   }
 
@@ -316,16 +319,16 @@ class RefundServiceTest {
   void goodsReturnedAfterAFullRefundAreRestockedWithoutAProviderCall() {
     report(Change.REFUNDED, "re", 200);
     Refund returned =
-        ((RefundResult.Asked) request(0, null, new PlaceOrder.Line(sku, 2))).parts().get(0);
+        ((RefundResult.Accepted) request(0, null, new PlaceOrder.Line(sku, 2))).parts().get(0);
 
     assertThat(shop.available(sku)).isEqualTo(10);
-    assertThat(returned.isPending() || returned.isToBeTried()).isFalse();
+    assertThat(returned.isPending() || returned.isToBeSent()).isFalse();
   }
 
   @Test
   void eventsNameTheirRefundAndAPaidOrderSaysWhatIsRefundedAlready() {
     RefundRequest refund = pendingRefund(30);
-    shop.answers.take(refund, "re" + order, RefundStatus.DONE, null);
+    shop.refundOutcomes.recordResponse(refund, "re" + order, RefundStatus.DONE, null);
     assertThat(payload("order.refunded"))
         .contains("\"amountMinor\":30", "\"refundId\":\"" + refund.id());
 
@@ -338,7 +341,7 @@ class RefundServiceTest {
   private PaymentReversalResult report(Change change, PaymentFact money) {
     return shop.transactions.commit(
         () ->
-            shop.moneyBack.take(
+            shop.reversals.record(
                 new PaymentReversalFact(change, money, order, null), Arrival.byNobody()));
   }
 
@@ -347,12 +350,12 @@ class RefundServiceTest {
     "DISPUTED, 10, EUR, refund-too-high",
     "DISPUTED, 900, EUR, refund-too-high",
     "DISPUTE_LOST, 10, USD, refund-too-high",
-    "INQUIRY, 200, EUR, Asked"
+    "INQUIRY, 200, EUR, Accepted"
   })
   void aDisputeOfAnyAmountOrCurrencyIsNotedAndHoldsRefundsButAnInquiryDoesNot(
       Change change, long amountMinor, String currency, String outcome) {
     assertThat(report(change, new PaymentFact("demo", "pay-" + order, null, amountMinor, currency)))
-        .isEqualTo(PaymentReversalResult.TAKEN);
+        .isEqualTo(PaymentReversalResult.RECORDED);
 
     assertThat(shop.strings("SELECT type FROM order_note WHERE order_id = ?", order))
         .containsExactly(change.code());

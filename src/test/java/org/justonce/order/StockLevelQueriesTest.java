@@ -77,7 +77,7 @@ class StockLevelQueriesTest {
   }
 
   private void storeOpeningStock(String product, long units) {
-    database.run(em -> new StockLevelQueries(em).open(product, units));
+    database.run(em -> new StockLevelQueries(em).storeOpeningStock(product, units));
   }
 
   @Test

@@ -43,19 +43,19 @@ public final class TestedOrders {
   public final MetadataErasure erasure;
   public final PaymentQueries paymentQueries;
   public final RefundService refunds;
-  public final RefundOutcomeService answers;
+  public final RefundOutcomeService refundOutcomes;
   public final UnappliedPayments unapplied;
   public final PaymentResolutionService resolutions;
-  public final PaymentReversalService moneyBack;
+  public final PaymentReversalService reversals;
 
   public final PaymentSplitService splits;
   public final CaptureService captures;
   public final AuthorizationService authorizations;
   public final DeadlineService deadlines;
-  private final TestDatabase rows;
+  private final TestDatabase testDatabase;
 
   public TestedOrders(TestDatabase rows) {
-    this.rows = rows;
+    this.testDatabase = rows;
     transactions = new Transactions(rows);
     EntityManager entities = transactions.entityManager;
     Database database = transactions.database;
@@ -74,18 +74,18 @@ public final class TestedOrders {
     ProviderTenants accounts =
         new ProviderTenants(
             name -> Optional.of("globex").filter(any -> name.endsWith("of-globex.tenants")));
-    PaymentLedger payments = new PaymentLedger(entities, accounts);
+    PaymentStore payments = new PaymentStore(entities, accounts);
     OrderHistory history = new OrderHistory(entities);
-    PaymentReversalLedger ledger =
-        new PaymentReversalLedger(
+    PaymentReversalStore ledger =
+        new PaymentReversalStore(
             entities, payments, store, history, Transactions.unobserved(), database);
     Reservations reserved = new Reservations(stock.inventory(), store, database);
     RefundStore refundStore =
         transactions.managed(RefundStore.class, new RefundStore(entities, database));
     Refundables refundables = new Refundables(payments, ledger, refundStore);
     AuthorizationStore holdStore = new AuthorizationStore(entities, database);
-    AuthorizationLedger holds =
-        new AuthorizationLedger(holdStore, store, payments, history, Transactions.unobserved());
+    AuthorizationLifecycle holds =
+        new AuthorizationLifecycle(holdStore, store, payments, history, Transactions.unobserved());
     OrderSettlement settlement =
         new OrderSettlement(store, payments, ledger, history, holds, accounts);
     paymentQueries =
@@ -151,15 +151,15 @@ public final class TestedOrders {
                 history,
                 database,
                 accounts));
-    moneyBack =
+    reversals =
         transactions.managed(
             PaymentReversalService.class,
             new PaymentReversalService(store, payments, ledger, refundStore, history, database));
-    answers =
+    refundOutcomes =
         transactions.managed(
             RefundOutcomeService.class,
             new RefundOutcomeService(
-                store, payments, ledger, moneyBack, refundStore, refundables, history, database));
+                store, payments, ledger, reversals, refundStore, refundables, history, database));
     erasure = transactions.managed(MetadataErasure.class, new MetadataErasure(store, database));
     splits =
         transactions.managed(
@@ -177,13 +177,15 @@ public final class TestedOrders {
         transactions.managed(
             DeadlineService.class,
             new DeadlineService(store, placement, payments, history, database));
-    stakes = new Stakes(store, payments, refundables, refunds, answers, splits, reserved, database);
+    stakes =
+        new Stakes(
+            store, payments, refundables, refunds, refundOutcomes, splits, reserved, database);
   }
 
   /** Creates a product that costs 100 minor units of EUR, and returns its SKU. */
   public String product(int available) {
     String sku = UUID.randomUUID().toString();
-    rows.run(entities -> entities.persist(new Product(sku, "EUR", 100, available)));
+    testDatabase.run(entities -> entities.persist(new Product(sku, "EUR", 100, available)));
     return sku;
   }
 
@@ -221,7 +223,7 @@ public final class TestedOrders {
   }
 
   public long available(String sku) {
-    return rows.number("SELECT available FROM product WHERE sku = '" + sku + "'");
+    return testDatabase.number("SELECT available FROM product WHERE sku = '" + sku + "'");
   }
 
   /** The types of an order's events, in their sequence. */

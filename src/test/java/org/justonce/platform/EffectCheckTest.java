@@ -60,7 +60,7 @@ class EffectCheckTest {
 
   private void workIn(String other, int outcome) {
     transaction = other;
-    commits.called();
+    commits.recordCall();
     synchronizations.forEach(listener -> listener.afterCompletion(outcome));
     synchronizations.clear();
     transaction = OUTER;
@@ -123,7 +123,7 @@ class EffectCheckTest {
 
   @Test
   void theOperationsOwnTransactionIsNoSeparateCommit() {
-    CommitWatch.Watched operation = commits.begin();
+    CommitWatch.WatchedOperation operation = commits.begin();
     workIn(OUTER, Status.STATUS_COMMITTED);
     assertThat(operation.hasCommitted()).isFalse();
   }
@@ -132,20 +132,20 @@ class EffectCheckTest {
   void onlyAConnectionLostDuringCommitLeavesTheOutcomeUnknown() {
     Throwable lost = new HeuristicMixedException("commit failed");
     lost.initCause(new SQLException("the connection is gone", "08006"));
-    assertThat(EffectCheck.wasLostDuringCommit(new TransactionalException("failed", lost)))
+    assertThat(EffectCheck.isCommitOutcomeUnknown(new TransactionalException("failed", lost)))
         .isTrue();
-    assertThat(EffectCheck.wasLostDuringCommit(lost.getCause())).isFalse();
-    assertThat(EffectCheck.wasLostDuringCommit(new RollbackException("timed out"))).isFalse();
+    assertThat(EffectCheck.isCommitOutcomeUnknown(lost.getCause())).isFalse();
+    assertThat(EffectCheck.isCommitOutcomeUnknown(new RollbackException("timed out"))).isFalse();
   }
 
   @Test
   void unknownCommitOutcomesOfPayaraAndWildFlyAreRecognised() {
-    assertThat(EffectCheck.wasLostDuringCommit(new SystemException())).isTrue();
+    assertThat(EffectCheck.isCommitOutcomeUnknown(new SystemException())).isTrue();
 
     RollbackException failed = new RollbackException();
     failed.addSuppressed(new Exception(new SQLException("refused", "23505")));
-    assertThat(EffectCheck.wasLostDuringCommit(failed)).isFalse();
+    assertThat(EffectCheck.isCommitOutcomeUnknown(failed)).isFalse();
     failed.addSuppressed(new Exception(new SQLException("gone", "08006")));
-    assertThat(EffectCheck.wasLostDuringCommit(failed)).isTrue();
+    assertThat(EffectCheck.isCommitOutcomeUnknown(failed)).isTrue();
   }
 }

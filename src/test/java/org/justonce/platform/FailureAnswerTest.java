@@ -13,9 +13,9 @@ class FailureAnswerTest {
 
   @Test
   void aRollbackWithoutAFailedStatementIsATimeout() {
-    assertThat(FailureAnswer.wasEndedByTheContainer(ROLLED_BACK)).isTrue();
+    assertThat(FailureAnswer.isTransactionTimeout(ROLLED_BACK)).isTrue();
     assertThat(
-            FailureAnswer.wasEndedByTheContainer(
+            FailureAnswer.isTransactionTimeout(
                 new TransactionalException("commit failed", ROLLED_BACK)))
         .isTrue();
   }
@@ -24,7 +24,7 @@ class FailureAnswerTest {
   void aFailedStatementOrABugIsNoTimeout() {
     Throwable rejection = new RollbackException("commit failed");
     rejection.initCause(new SQLException("a constraint", "23514"));
-    assertThat(FailureAnswer.wasEndedByTheContainer(rejection)).isFalse();
-    assertThat(FailureAnswer.wasEndedByTheContainer(new IllegalStateException("a bug"))).isFalse();
+    assertThat(FailureAnswer.isTransactionTimeout(rejection)).isFalse();
+    assertThat(FailureAnswer.isTransactionTimeout(new IllegalStateException("a bug"))).isFalse();
   }
 }

@@ -22,7 +22,7 @@ class RequestHeadersFuzz {
     if (HostSyntax.isOneHost(List.of(header), "HTTP/1.1")) {
       assertThat(pathAt(header.strip())).isEqualTo(PATH);
     }
-    if (AcceptSyntax.hasWeights(header)) {
+    if (AcceptSyntax.hasValidWeights(header)) {
       for (String range : header.split(",")) {
         lookAtWeights(range.split(";"));
       }

@@ -98,7 +98,7 @@ public abstract class ProviderProtocolContract {
             NAME,
             name -> Optional.ofNullable(settings.get(name.substring(name.lastIndexOf('.') + 1))),
             Set.of(protocol.type()));
-    protocol.begin(List.of(parsedSettings), Duration.ofMinutes(5));
+    protocol.configure(List.of(parsedSettings), Duration.ofMinutes(5));
     provider = new PaymentProvider(parsedSettings, protocol);
   }
 
@@ -166,12 +166,14 @@ public abstract class ProviderProtocolContract {
     SignedWebhook signed = sign(event, Instant.now());
 
     assertThat(read(new SignedWebhook(Map.of(), event.toString())))
-        .isEqualTo(new Callback.Refused(null));
+        .isEqualTo(new Callback.Rejected(null));
     assertThat(read(new SignedWebhook(signed.headers(), signed.body().replace(amount, "9900"))))
-        .isEqualTo(new Callback.Refused(ProviderEvents.Reason.WRONG_SIGNATURE));
+        .isEqualTo(new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
     assertThat(read(sign(event, Instant.now().minusSeconds(600))))
         .isEqualTo(
-            signsTime() ? new Callback.Refused(ProviderEvents.Reason.WRONG_TIME) : read(signed));
+            signsTime()
+                ? new Callback.Rejected(ProviderEventStore.Reason.WRONG_TIME)
+                : read(signed));
   }
 
   @Test
@@ -218,7 +220,7 @@ public abstract class ProviderProtocolContract {
         .contains(PaymentReversalFact.Change.REFUNDED)
         .doesNotContain(PaymentReversalFact.Change.REFUND_FAILED);
     if (provider.canBeAsked()) {
-      List<Callback.Genuine> listed = done(provider.refunds(paymentRef));
+      List<Callback.Verified> listed = done(provider.refunds(paymentRef));
       assertThat(listed).hasSize(1);
       reported.add(event(listed.get(0)));
     }
@@ -239,7 +241,7 @@ public abstract class ProviderProtocolContract {
         .isNotEqualTo(done(provider.refund(refund("r-2", paymentRef))).id());
     List<String> ids = new ArrayList<>();
     for (JsonObject event : takeEvents()) {
-      if (read(sign(event, Instant.now())) instanceof Callback.Genuine genuine) {
+      if (read(sign(event, Instant.now())) instanceof Callback.Verified genuine) {
         ids.add(genuine.id());
       }
     }
@@ -276,7 +278,7 @@ public abstract class ProviderProtocolContract {
   private List<PaymentEvent> deliverAll() throws GeneralSecurityException {
     List<PaymentEvent> events = new ArrayList<>();
     for (JsonObject event : takeEvents()) {
-      if (read(sign(event, Instant.now())) instanceof Callback.Genuine genuine) {
+      if (read(sign(event, Instant.now())) instanceof Callback.Verified genuine) {
         events.add(event(genuine));
       }
     }
@@ -289,7 +291,7 @@ public abstract class ProviderProtocolContract {
         webhook.body().getBytes(StandardCharsets.UTF_8));
   }
 
-  private static PaymentEvent event(Callback.Genuine genuine) {
+  private static PaymentEvent event(Callback.Verified genuine) {
     return PaymentEventReader.ofCallback(NAME, genuine.event());
   }
 

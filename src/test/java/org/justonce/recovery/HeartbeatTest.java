@@ -47,7 +47,7 @@ class HeartbeatTest {
             row.getBoolean(6) ? "second" : "first",
             false,
             row.getBoolean(7));
-    assertThat(last.lossOn(now, row.getLong(3)).map(Recovery.Cause::name).orElse(null))
+    assertThat(last.detectLoss(now, row.getLong(3)).map(Recovery.Cause::name).orElse(null))
         .isEqualTo(row.getString(8));
   }
 }

@@ -39,9 +39,9 @@ abstract class RecoveryContract {
   }
 
   private Recovery simulateRestore() throws SQLException {
-    node().look(true);
+    node().check(true);
     database.execute("UPDATE heartbeat SET copy_id = 'restored'");
-    assertThat(node().look(false)).isOne();
+    assertThat(node().check(false)).isOne();
     return recoveries.list().get(0);
   }
 
@@ -63,14 +63,14 @@ abstract class RecoveryContract {
   }
 
   private List<String> toExpire() {
-    return shop.queries.overdue(null, 100).stream().map(Overdue::orderId).toList();
+    return shop.queries.pastExpiry(null, 100).stream().map(Overdue::orderId).toList();
   }
 
   @Test
   void nodesThatRenewTheHeartbeatInTurnDetectNoRecovery() throws Exception {
     RecoveryDetector first = node();
     for (RecoveryDetector node : List.of(first, node(), first, node(), first)) {
-      assertThat(node.look(true)).isZero();
+      assertThat(node.check(true)).isZero();
     }
     assertThat(database.number("SELECT beat FROM heartbeat")).isEqualTo(5);
   }
@@ -79,21 +79,21 @@ abstract class RecoveryContract {
   void lostBeatsAreOneRecoveryHoweverManyNodesMissThem() throws Exception {
     List<RecoveryDetector> nodes = List.of(node(), node());
     for (int i = 0; i < 6; i++) {
-      nodes.get(i % 2).look(true);
+      nodes.get(i % 2).check(true);
     }
     database.execute("UPDATE heartbeat SET beat = 1, seen_at = '2020-01-01 00:00:00'");
     for (int i = 0; i < 4; i++) {
-      assertThat(nodes.get(i % 2).look(true)).isOne();
+      assertThat(nodes.get(i % 2).check(true)).isOne();
     }
     assertThat(recoveries.list().get(0).completeUntil()).isEqualTo("2020-01-01T00:00:00Z");
   }
 
   @Test
   void nodesThatStartTogetherOnACopyRecordItOnce() throws Exception {
-    node().look(true);
+    node().check(true);
     database.execute("UPDATE heartbeat SET copy_id = 'restored'");
     try (Rivals nodes = new Rivals()) {
-      assertThat(nodes.race(6, () -> node().look(true))).containsOnly(1);
+      assertThat(nodes.race(6, () -> node().check(true))).containsOnly(1);
     }
   }
 
@@ -107,7 +107,7 @@ abstract class RecoveryContract {
     assertThat(shop.transactions.commit(() -> recoveries.markChecked(id, "ben"))).isFalse();
     assertThat(recoveries.find(id).orElseThrow().checkedBy()).isEqualTo("anna");
     assertThat(toExpire()).contains(before);
-    assertThat(node().look(true)).isZero();
+    assertThat(node().check(true)).isZero();
   }
 
   @Test
@@ -117,7 +117,7 @@ abstract class RecoveryContract {
     assertThat(Duration.between(recovery.noticedAt(), recovery.holdUntil())).isEqualTo(HOLD);
     database.execute("UPDATE recovery SET hold_until = '2020-01-01 00:00:00'");
     assertThat(toExpire()).contains(before);
-    assertThat(node().look(true)).isOne();
+    assertThat(node().check(true)).isOne();
   }
 
   @Test

@@ -12,20 +12,20 @@ import org.justonce.platform.OnPostgres;
 class RecoveryPostgresTest extends RecoveryContract {
   @Test
   void tablesThatAreCreatedAnewAsFromADumpAreARestore() throws Exception {
-    node().look(true);
+    node().check(true);
     database.execute(
         """
         CREATE TABLE dumped AS TABLE heartbeat;
         DROP TABLE heartbeat;
         ALTER TABLE dumped RENAME TO heartbeat""");
-    assertThat(node().look(true)).isOne();
+    assertThat(node().check(true)).isOne();
   }
 
   @Test
   void aServerThatHidesItsLogStillShowsARestoreFromADump() throws Exception {
     database.execute("ALTER FUNCTION pg_current_wal_lsn RENAME TO hidden");
     try {
-      assertThat(node().look(true)).isZero();
+      assertThat(node().check(true)).isZero();
       assertThat(database.number("SELECT timeline FROM heartbeat")).isZero();
       tablesThatAreCreatedAnewAsFromADumpAreARestore();
     } finally {

@@ -80,7 +80,7 @@ class RepliesTest {
   void aReplyIsReservedForTheReceivingNodeUnlessThatNodeSkipsItsDestination() {
     add(Optional.of(PARTNER), "{}");
     assertThat(isReservedForReceivingNode()).isTrue();
-    replies.end(claim());
+    replies.stopSending(claim());
     repeat(PARTNER);
     assertThat(isReservedForReceivingNode()).isTrue();
 
@@ -153,10 +153,10 @@ class RepliesTest {
   void aReplyIsOwedToItsFirstRequesterUntilItIsSent() {
     ReplyAddress other = new ReplyAddress("answers.partner", false, Correlation.by("P-2"));
     add(Optional.of(PARTNER), "{}");
-    assertThat(stored().isOwedToAnotherThan(PARTNER)).isFalse();
-    assertThat(stored().isOwedToAnotherThan(other)).isTrue();
-    replies.end(claim());
-    assertThat(stored().isOwedToAnotherThan(other)).isFalse();
+    assertThat(stored().isPendingForOtherRequester(PARTNER)).isFalse();
+    assertThat(stored().isPendingForOtherRequester(other)).isTrue();
+    replies.stopSending(claim());
+    assertThat(stored().isPendingForOtherRequester(other)).isFalse();
   }
 
   private Reply stored() {
@@ -166,7 +166,7 @@ class RepliesTest {
   private void repeat(ReplyAddress to) {
     transactions.commit(
         () -> {
-          replies.repeat(delivery, to);
+          replies.scheduleResend(delivery, to);
           return null;
         });
   }

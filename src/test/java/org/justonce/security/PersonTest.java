@@ -54,7 +54,7 @@ class PersonTest {
             null,
             null,
             null)
-        .isOwnTo(caller);
+        .mayBeRequestedBy(caller);
   }
 
   @Test

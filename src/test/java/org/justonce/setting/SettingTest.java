@@ -103,7 +103,7 @@ class SettingTest {
   }
 
   private static String limits(Rule rule) {
-    return rule.demand()
+    return rule.requirement()
         .replaceFirst("^(a text|a whole number( from|,) |an ISO 8601 duration (from|of) )", "")
         .replace(" to " + Long.MAX_VALUE, " or more");
   }

@@ -42,7 +42,11 @@ final class Calls {
                       ? Fault.FAILED_BEFORE
                       : randomFault(movesMoney(call));
                 }));
-    world.shop.generic.values().forEach(account -> account.rejected.addAll(List.of(202, 300)));
+    world
+        .shop
+        .generic
+        .values()
+        .forEach(account -> account.rejectedAmounts.addAll(List.of(202, 300)));
     world.shop.watch(this::check);
   }
 

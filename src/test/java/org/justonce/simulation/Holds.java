@@ -138,7 +138,7 @@ final class Holds {
                     .filter(
                         page ->
                             provider.getKey().equals("dead")
-                                || provider.getValue().odd.containsKey(page))
+                                || provider.getValue().lookupOverrides.containsKey(page))
                     .map(provider.getValue()::orderOf))
         .toList();
   }

@@ -83,7 +83,7 @@ final class Operators {
   }
 
   private static List<Refund> refundsOf(Optional<RefundResult> result) {
-    return result.orElse(null) instanceof RefundResult.Asked asked ? asked.parts() : List.of();
+    return result.orElse(null) instanceof RefundResult.Accepted asked ? asked.parts() : List.of();
   }
 
   private void recordRefunds(ApiClient operator, List<Refund> refunds) {
@@ -299,7 +299,7 @@ final class Operators {
         .ifPresent(
             order -> {
               world.log("an operator asks the provider about " + order);
-              world.shop.operator.askAbout(order);
+              world.shop.operator.reconcileOrder(order);
             });
   }
 }

@@ -51,12 +51,12 @@ final class Outsiders {
       account.reportUnreadably(order.get());
       return;
     }
-    GenericAccount.Paid transfer =
-        new GenericAccount.Paid(
+    GenericAccount.Payment transfer =
+        new GenericAccount.Payment(
             world
                 .any(account.payments)
                 .filter(earlier -> world.oneIn(3))
-                .map(GenericAccount.Paid::ref)
+                .map(GenericAccount.Payment::ref)
                 .orElse("transfer-" + world.ledgers.payments().size()),
             order.get(),
             world.oneOf(List.of(400, 700, 900, TestedShop.TOTAL, 2000)));

@@ -86,7 +86,7 @@ final class Shoppers {
       world.log("the shop opens " + link);
       if (link.provider().equals("odd") && world.oneIn(2)) {
         world.log("  its lookups fail for good");
-        world.shop.generic.get("odd").odd.put(link.page(), world.oneOf(BROKEN_LOOKUPS));
+        world.shop.generic.get("odd").lookupOverrides.put(link.page(), world.oneOf(BROKEN_LOOKUPS));
       }
     }
     if (!world.oneIn(4)) {
@@ -110,7 +110,7 @@ final class Shoppers {
               + (account == null ? world.shop.stripe.pay(link.page()) : account.pay(link.page())));
     } else if (account != null) {
       String ref = account.pay(link.page(), world.oneIn(2));
-      if (link.provider().equals("odd") && !account.odd.containsKey(link.page())) {
+      if (link.provider().equals("odd") && !account.lookupOverrides.containsKey(link.page())) {
         paymentListener.accept(link, ref);
       }
     } else if (world.oneIn(5)) {

@@ -57,7 +57,7 @@ class BacklogSpeed {
     System.out.printf("in all: %s%n", overallPeak);
     shop.require(clients.orders(), clients.keys());
     shop.awaitEvents();
-    subscriber.require(clients.orders());
+    subscriber.verifyEventCount(clients.orders());
     System.out.printf(Locale.ROOT, "%,d events arrived, each once%n", subscriber.events());
   }
 

@@ -43,7 +43,7 @@ class BrokersSpeed {
       subjects.put(PLAIN, () -> plain.measure(Kind.UNKEYED));
       subjects.put(STAND_ALONE, () -> standAlone.measure(Kind.FIRST));
       Rounds results = Rounds.of(settings.rounds(), subjects);
-      List.of(embedded, plain, standAlone).forEach(Subject::check);
+      List.of(embedded, plain, standAlone).forEach(Subject::verifyStoredOrders);
 
       System.out.printf(
           "%n%s%n== With either broker: %d clients ==%n%s%n%s",

@@ -57,7 +57,7 @@ class BuildsSpeed {
             Kind.REPLAY,
             Kind.READ,
             Kind.PAID);
-        builds.forEach(Subject::check);
+        builds.forEach(Subject::verifyStoredOrders);
         builds.forEach(build -> build.measure(Kind.BASKET));
         compare("database on loopback", builds, Kind.BASKET);
         builds.forEach(Subject::warmUpPayments);
@@ -65,9 +65,9 @@ class BuildsSpeed {
             "payment results by JMS",
             settings.rounds(),
             "now",
-            builds.get(0)::takePayments,
+            builds.get(0)::measurePayments,
             "before",
-            builds.get(1)::takePayments);
+            builds.get(1)::measurePayments);
         for (Site site : sites) {
           System.out.println(
               Files.readAllLines(Path.of("/proc/" + site.server().pid() + "/status")).stream()

@@ -40,8 +40,8 @@ class EndpointsSpeed {
         Receiver healthy = new Receiver();
         Receiver silent = new Receiver();
         Receiver broken = new Receiver()) {
-      silent.behave(Receiver.silent());
-      broken.behave(Receiver.answering(500, "broken"));
+      silent.setResponder(Receiver.silent());
+      broken.setResponder(Receiver.responding(500, "broken"));
       Site site =
           laboratory.start(
               laboratory.createDatabase("endpoints"),

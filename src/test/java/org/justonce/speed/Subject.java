@@ -26,12 +26,12 @@ final class Subject {
   }
 
   void warmUpPayments() {
-    ServerJvm.untilCompiled(site.server(), () -> takePayments().requests());
+    ServerJvm.untilCompiled(site.server(), () -> measurePayments().requests());
   }
 
   Slice measure(Kind kind) {
     Duration serverCpuBefore = ServerJvm.busy(site.server());
-    DatabaseWork databaseCpuBefore = DatabaseWork.of(site.rows());
+    DatabaseCpuTime databaseCpuBefore = DatabaseCpuTime.of(site.rows());
     long startNs = System.nanoTime();
     Slice slice = clients.send(Slice.Limit.of(settings.slice()), kind);
     shop.awaitEvents();
@@ -39,10 +39,10 @@ final class Subject {
         Duration.ofNanos(System.nanoTime() - startNs),
         slice.latenciesNs(),
         ServerJvm.busy(site.server()).minus(serverCpuBefore),
-        DatabaseWork.of(site.rows()).since(databaseCpuBefore));
+        DatabaseCpuTime.of(site.rows()).since(databaseCpuBefore));
   }
 
-  Slice takePayments() {
+  Slice measurePayments() {
     Duration serverCpuBefore = ServerJvm.busy(site.server());
     Slice slice = payments.consume("paid-", settings.messages());
     shop.awaitEvents();
@@ -59,7 +59,7 @@ final class Subject {
         Duration.ZERO);
   }
 
-  void check() {
+  void verifyStoredOrders() {
     shop.require(clients.orders(), clients.keys());
   }
 }

@@ -57,7 +57,7 @@ final class Subscriber implements AutoCloseable {
   }
 
   /** Waits for all events in the broker, and checks their count and that none came twice. */
-  void require(long expected) {
+  void verifyEventCount(long expected) {
     try (JMSContext sender = jms.createContext(JMSContext.AUTO_ACKNOWLEDGE)) {
       sender.createProducer().setProperty("id", END_MARKER).send(sender.createTopic(TOPIC), "");
     }

@@ -60,13 +60,13 @@ class YardstickSpeed {
                           settings));
       before.ifPresent(earlier -> addEarlier(subjects, earlier, product));
       Rounds results = Rounds.of(settings.rounds(), subjects);
-      plain.check();
-      product.check();
+      plain.verifyStoredOrders();
+      product.verifyStoredOrders();
       System.out.printf(
           "%n== Beside a plain application: %d clients ==%n%s%n%s",
           settings.clients(), results.table(), ratios(results));
       if (before.isPresent()) {
-        before.get().check();
+        before.get().verifyStoredOrders();
         List.of(KEYED_ORDER, READ, REPLAY)
             .forEach(name -> System.out.print(results.throughput(name, name + BEFORE).line()));
         System.out.print(results.throughput(PAYMENT, PAYMENT + BEFORE).atLeast(1.30));
@@ -89,8 +89,8 @@ class YardstickSpeed {
     subjects.put(REPLAY + BEFORE, () -> earlier.measure(Kind.REPLAY));
     subjects.put(READ + BEFORE, () -> earlier.measure(Kind.READ));
     subjects.put(KEYED_ORDER + BEFORE, () -> earlier.measure(Kind.FIRST));
-    subjects.put(PAYMENT + BEFORE, earlier::takePayments);
-    subjects.put(PAYMENT, product::takePayments);
+    subjects.put(PAYMENT + BEFORE, earlier::measurePayments);
+    subjects.put(PAYMENT, product::measurePayments);
   }
 
   private static String ratios(Rounds results) {

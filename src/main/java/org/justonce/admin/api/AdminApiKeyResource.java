@@ -27,8 +27,8 @@ import org.justonce.admin.CreateApiKey;
 import org.justonce.admin.RotateApiKey;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.ShownOnce;
@@ -79,7 +79,7 @@ public class AdminApiKeyResource {
             cursor == null ? null : cursor.createdAt(),
             cursor == null ? null : cursor.id(),
             size + 1);
-    return ListAnswer.of(
+    return PageResponse.of(
         uri,
         found,
         size,

@@ -20,11 +20,11 @@ import org.justonce.admin.approval.ApprovalProblem;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.Approvals;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListParameters;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.idempotency.Idempotent;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.platform.Problem;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
@@ -34,7 +34,7 @@ import org.justonce.security.Roles;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 @RolesAllowed(Roles.OPS)
-@OfOwnTenant(Owned.APPROVAL)
+@OfOwnTenant(TenantTable.APPROVAL)
 public class AdminApprovalResource {
   @Inject private ApprovalStore store;
   @Inject private Approvals approvals;
@@ -54,7 +54,7 @@ public class AdminApprovalResource {
       @QueryParam("after") String after) {
     ListParameters<Approval.Status> page =
         ListParameters.read(Approval.Status.class, status, limit, after);
-    return ListAnswer.of(
+    return PageResponse.of(
         uri,
         store.page(
             CurrentCaller.scope(),

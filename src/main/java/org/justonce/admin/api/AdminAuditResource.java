@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.AuditEntry;
 import org.justonce.admin.AuditLog;
-import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.PageLimit;
@@ -43,6 +43,6 @@ public class AdminAuditResource {
     String cursor =
         QueryParameter.cursor(after, text -> Optional.of(text).filter(Identifiers::isWellFormed));
     List<AuditEntry> found = log.page(ofTarget, cursor, size + 1);
-    return ListAnswer.of(uri, found, size, AuditEntry::json, AuditEntry::id);
+    return PageResponse.of(uri, found, size, AuditEntry::json, AuditEntry::id);
   }
 }

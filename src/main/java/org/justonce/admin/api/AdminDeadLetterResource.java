@@ -20,7 +20,7 @@ import java.util.List;
 import org.justonce.admin.AuditedRedrives;
 import org.justonce.admin.ConsumedQueues;
 import org.justonce.admin.Reason;
-import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.messaging.ConsumedQueue;
@@ -70,7 +70,7 @@ public class AdminDeadLetterResource {
             QueryParameter.text("messageId", messageId),
             QueryParameter.cursor(after, DeadLetterId::decode),
             size + 1);
-    return ListAnswer.of(
+    return PageResponse.of(
         uri, found, size, DeadLetterView::json, last -> last.message().id().encode());
   }
 

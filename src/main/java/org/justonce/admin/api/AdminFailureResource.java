@@ -15,7 +15,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import org.justonce.application.json.NullableText;
-import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.messaging.FailedMessage;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.security.Roles;
@@ -43,7 +43,7 @@ public class AdminFailureResource {
     MessageSearch search =
         new MessageSearch("failed", consumer, messageId, failedAfter, failedBefore, limit, after);
     MessageSearch.Page page = search.read();
-    return ListAnswer.of(
+    return PageResponse.of(
         uri,
         messages.failed(page.filter(), page.after(), page.limit() + 1),
         page.limit(),

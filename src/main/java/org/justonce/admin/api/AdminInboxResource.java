@@ -14,7 +14,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.TakenMessage;
 import org.justonce.security.Roles;
@@ -43,7 +43,7 @@ public class AdminInboxResource {
         new MessageSearch(
             "received", consumer, messageId, receivedAfter, receivedBefore, limit, after);
     MessageSearch.Page page = search.read();
-    return ListAnswer.of(
+    return PageResponse.of(
         uri,
         messages.taken(page.filter(), page.after(), page.limit() + 1),
         page.limit(),

@@ -23,10 +23,10 @@ import java.util.List;
 import org.justonce.admin.MoneyFiles;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
-import org.justonce.application.http.FileAnswer;
-import org.justonce.application.http.FirstLanguage;
-import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.http.FileResponse;
+import org.justonce.application.http.PreferredLanguage;
 import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyCheck;
@@ -88,8 +88,8 @@ public class AdminMoneyResource {
       @HeaderParam("Accept-Language") String languages)
       throws IOException {
     MoneyDays days = MoneyDays.read(from, to, scope(tenant));
-    return FileAnswer.of(
-        files.ofDays(days, TableFormat.CSV, FirstLanguage.of(languages)),
+    return FileResponse.of(
+        files.exportDailyTotals(days, TableFormat.CSV, PreferredLanguage.of(languages)),
         TableFormat.CSV.mediaType(),
         TableFormat.CSV.fileName(MoneyFiles.nameOf(days)));
   }
@@ -130,7 +130,7 @@ public class AdminMoneyResource {
       @QueryParam("after") String after) {
     LocalDate date = QueryParameter.day("day", day);
     int size = PageLimit.read(limit);
-    return ListAnswer.of(
+    return PageResponse.of(
         uri,
         money.ofDay(
             scope(tenant),
@@ -157,15 +157,15 @@ public class AdminMoneyResource {
       @HeaderParam("Accept-Language") String languages)
       throws IOException {
     LocalDate date = QueryParameter.day("day", day);
-    return FileAnswer.of(
-        files.ofMovements(
-            new MoneyFiles.Movements(
+    return FileResponse.of(
+        files.exportMovements(
+            new MoneyFiles.MovementSelection(
                 new MoneyDays(date, date, scope(tenant)),
                 QueryParameter.text("provider", provider),
                 QueryParameter.text("currency", currency),
                 false),
             TableFormat.CSV,
-            FirstLanguage.of(languages)),
+            PreferredLanguage.of(languages)),
         TableFormat.CSV.mediaType(),
         TableFormat.CSV.fileName(MoneyFiles.nameOf(date)));
   }

@@ -20,7 +20,7 @@ import org.justonce.idempotency.Idempotent;
 import org.justonce.order.RefundService;
 import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.RefundResource;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.RefundView;
 import org.justonce.platform.KeyHeader;
@@ -32,7 +32,7 @@ import org.justonce.security.Roles;
 @RequestScoped
 @OfOrder
 @RolesAllowed(Roles.OPS)
-@OfOwnTenant(Owned.CUSTOMER_ORDER)
+@OfOwnTenant(TenantTable.CUSTOMER_ORDER)
 public class AdminOrderRefundResource {
 
   @Inject private DualControl money;

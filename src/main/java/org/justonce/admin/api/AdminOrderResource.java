@@ -27,7 +27,7 @@ import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.Guarded;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.MetadataErasure;
@@ -38,7 +38,7 @@ import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.PaidAnswer;
 import org.justonce.order.api.PaymentDoor;
 import org.justonce.order.api.Refusals;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.CapturePayment;
@@ -58,7 +58,7 @@ import org.justonce.security.Roles;
 @RequestScoped
 @OfOrder
 @RolesAllowed(Roles.OPS)
-@OfOwnTenant(Owned.CUSTOMER_ORDER)
+@OfOwnTenant(TenantTable.CUSTOMER_ORDER)
 public class AdminOrderResource {
 
   @Inject private MetadataErasure erasure;
@@ -76,7 +76,7 @@ public class AdminOrderResource {
   public Response list(@BeanParam OrderSearch search) {
     OrderSearch.Page page = search.read(CurrentCaller::tenantFilter);
     List<OrderView> found = orders.list(page.filter(), page.after(), page.limit() + 1);
-    return ListAnswer.of(
+    return PageResponse.of(
         uri, found, page.limit(), AdminOrderResource::withTenant, last -> last.cursor().encode());
   }
 
@@ -99,7 +99,7 @@ public class AdminOrderResource {
       @PathParam("id") String id,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
-    return HistoryPage.read(limit, after).answer(orders, TenantScope.ALL, id, uri);
+    return HistoryPage.read(limit, after).toResponse(orders, TenantScope.ALL, id, uri);
   }
 
   /** Responds 200 with the order's payment attempts at providers, oldest first. Errors: 404. */
@@ -136,7 +136,7 @@ public class AdminOrderResource {
       return Refusals.orderNotFound(id);
     }
     boolean isEnded =
-        audit.noting(
+        audit.runAndRecord(
             AuditAction.PAYMENT_ATTEMPT_ENDED,
             order.get().id(),
             command.reason(),
@@ -203,7 +203,7 @@ public class AdminOrderResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response erase(@PathParam("id") String id, RequestDocument body) {
-    audit.noting(
+    audit.runAndRecord(
         AuditAction.METADATA_ERASED,
         Identifiers.inSmallLetters(id),
         Reason.read(body).reason(),

@@ -23,7 +23,7 @@ import org.justonce.admin.AuditedOutbox;
 import org.justonce.admin.Reason;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.messaging.EventParking.Parking;
 import org.justonce.messaging.EventParking.Retry;
@@ -53,7 +53,7 @@ public class AdminOutboxResource {
     OutboxSearch.Page page = search.read();
     List<StoredEvent> found =
         events.listByTime(page.filter(), page.order(), page.after(), page.limit() + 1);
-    return ListAnswer.of(uri, found, page.limit(), OutboxEventView::json, StoredEvent::id);
+    return PageResponse.of(uri, found, page.limit(), OutboxEventView::json, StoredEvent::id);
   }
 
   /** 200 with the event, and the size and hash of its body; 404. */

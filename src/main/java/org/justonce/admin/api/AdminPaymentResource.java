@@ -22,15 +22,15 @@ import org.justonce.admin.Reason;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListParameters;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
 import org.justonce.order.ResolutionResult;
 import org.justonce.order.api.RefundResource;
 import org.justonce.order.api.Refusals;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.query.PaymentList;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.Decision;
@@ -44,7 +44,7 @@ import org.justonce.security.Roles;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 @RolesAllowed(Roles.OPS)
-@OfOwnTenant(Owned.PAYMENT)
+@OfOwnTenant(TenantTable.PAYMENT)
 public class AdminPaymentResource {
 
   @Inject private PaymentQueries payments;
@@ -66,7 +66,7 @@ public class AdminPaymentResource {
     List<PaymentView> found =
         paymentList.oldestFirst(
             CurrentCaller.scope(), page.status(), page.after(), page.limit() + 1);
-    return ListAnswer.of(
+    return PageResponse.of(
         uri, found, page.limit(), PaymentView::json, last -> last.cursor().encode());
   }
 

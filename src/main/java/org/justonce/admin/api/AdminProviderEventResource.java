@@ -12,13 +12,13 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListCursor;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.platform.PageLimit;
 import org.justonce.platform.Problem;
 import org.justonce.provider.ProviderEvent;
-import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderEventStore;
 import org.justonce.provider.inbound.WebhookProblem;
 import org.justonce.security.Roles;
 
@@ -29,7 +29,7 @@ import org.justonce.security.Roles;
 @RolesAllowed(Roles.OPS)
 public class AdminProviderEventResource {
 
-  @Inject private ProviderEvents events;
+  @Inject private ProviderEventStore events;
 
   @Context private UriInfo uri;
 
@@ -40,7 +40,7 @@ public class AdminProviderEventResource {
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     int size = PageLimit.read(limit);
-    return ListAnswer.of(
+    return PageResponse.of(
         uri,
         events.list(
             QueryParameter.text("provider", provider),
@@ -58,7 +58,7 @@ public class AdminProviderEventResource {
   public Response read(@PathParam("id") String id) {
     return events
         .find(id)
-        .map(found -> Response.ok(found.withBody()).build())
+        .map(found -> Response.ok(found.jsonWithBody()).build())
         .orElseGet(
             () ->
                 Problem.of(

@@ -23,7 +23,7 @@ import org.justonce.admin.AuditedRecords;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ReleaseRecord;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.idempotency.IdempotencyRecords;
 import org.justonce.idempotency.IdempotencyRecords.Expiry;
 import org.justonce.idempotency.IdempotencyRecords.Release;
@@ -53,7 +53,7 @@ public class AdminRecordResource {
   public Response list(@BeanParam RecordSearch search) {
     RecordSearch.Page page = search.read(scopes);
     List<StoredRecord> found = records.list(page.filter(), page.after(), page.limit() + 1);
-    return ListAnswer.of(
+    return PageResponse.of(
         uri, found, page.limit(), RecordView::json, last -> last.cursor().encode());
   }
 

@@ -18,13 +18,13 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListParameters;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.RefundService;
 import org.justonce.order.api.RefundResource;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.RefundView;
@@ -36,7 +36,7 @@ import org.justonce.security.Roles;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 @RolesAllowed(Roles.OPS)
-@OfOwnTenant(Owned.REFUND)
+@OfOwnTenant(TenantTable.REFUND)
 public class AdminRefundResource {
 
   @Inject private RefundService refunds;
@@ -60,7 +60,7 @@ public class AdminRefundResource {
             page.status(),
             TimeSlice.oldestFirst(page.after()),
             page.limit() + 1);
-    return ListAnswer.of(
+    return PageResponse.of(
         uri, found, page.limit(), RefundView::forOperators, last -> last.cursor().encode());
   }
 

@@ -13,8 +13,8 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.justonce.admin.AskResend;
 import org.justonce.admin.AuditedEndpoints;
+import org.justonce.admin.ResendEvents;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.endpoint.EndpointLists;
 import org.justonce.endpoint.PageQuery;
@@ -45,7 +45,7 @@ public class AdminResendResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response resend(RequestDocument body) {
     return Response.accepted(
-            changes.resend(AskResend.read(body), request.getUserPrincipal().getName()).json())
+            changes.resend(ResendEvents.read(body), request.getUserPrincipal().getName()).json())
         .build();
   }
 }

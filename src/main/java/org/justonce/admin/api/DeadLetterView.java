@@ -4,7 +4,7 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
-import org.justonce.admin.NamedOrder;
+import org.justonce.admin.EventOrderId;
 import org.justonce.application.json.NullableText;
 import org.justonce.messaging.DeadLetter;
 
@@ -23,7 +23,7 @@ final class DeadLetterView {
         .add("sentAt", message.sentAt().toString())
         .add("expiredAt", NullableText.of(message.expiredAt()))
         .add("failure", letter.failure().map(DeadLetterView::json).orElse(JsonValue.NULL))
-        .add("orderId", NullableText.of(NamedOrder.in(message.text())))
+        .add("orderId", NullableText.of(EventOrderId.extract(message.text())))
         .add("type", NullableText.of(message.type()))
         .add("correlationId", NullableText.of(message.correlationId()))
         .add("priority", message.priority())

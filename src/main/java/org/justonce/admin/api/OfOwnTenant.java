@@ -5,7 +5,7 @@ import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 
 /**
  * Declares which kind of row the {@code id} path parameter of a resource refers to, so that {@code
@@ -15,5 +15,5 @@ import org.justonce.order.ownership.Owned;
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 public @interface OfOwnTenant {
-  Owned value();
+  TenantTable value();
 }

@@ -38,7 +38,7 @@ public record Approval(
   public record Stake(String orderId, String tenant, long amountMinor, String currency) {}
 
   /** Whether the caller could be the person who made the request. */
-  public boolean isOwnTo(ApiClient caller) {
+  public boolean mayBeRequestedBy(ApiClient caller) {
     return caller.isBootstrap()
         || caller.isSamePersonAs(requester)
         || caller.name().equalsIgnoreCase(requestedBy);
@@ -48,7 +48,7 @@ public record Approval(
   boolean isRepeatedBy(MoneyRequest other, ApiClient caller) {
     return request.kind() == other.kind()
         && request.details().toString().equals(other.details().toString())
-        && (other.isNamed()
+        && (other.hasIdentifier()
             || (request.reason().equals(other.reason()) && caller.isSamePersonAs(requester)));
   }
 

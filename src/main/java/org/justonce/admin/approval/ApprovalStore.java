@@ -1,6 +1,5 @@
 package org.justonce.admin.approval;
 
-
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -86,7 +85,7 @@ public class ApprovalStore {
                     .get(0));
   }
 
-  Approval end(String id, Approval.Status status, ApiClient operator, String note) {
+  Approval recordDecision(String id, Approval.Status status, ApiClient operator, String note) {
     database.execute(
         "UPDATE approval SET status = ?, decided_by = ?, decided_at = ?, note = ? WHERE id = ?",
         status.name(),

@@ -39,7 +39,7 @@ public class Approvals {
   public Approval approve(String id) {
     ApiClient caller = CurrentCaller.get();
     Approval approval = lock(id);
-    if (approval.isOwnTo(caller)) {
+    if (approval.mayBeRequestedBy(caller)) {
       throw new ProblemException(
           ApprovalProblem.SECOND_PERSON_REQUIRED,
           caller.isBootstrap()
@@ -50,7 +50,7 @@ public class Approvals {
       return approval;
     }
     Optional<String> failure = gate.grant(approval, actions.actionOf(approval));
-    return store.end(
+    return store.recordDecision(
         id,
         failure.isEmpty() ? Approval.Status.APPROVED : Approval.Status.FAILED,
         caller,
@@ -65,7 +65,7 @@ public class Approvals {
   public Approval reject(String id, String reason) {
     ApiClient caller = CurrentCaller.get();
     Approval approval = lock(id);
-    if (!caller.isAtLeast(Roles.FINANCE) && !approval.isOwnTo(caller)) {
+    if (!caller.isAtLeast(Roles.FINANCE) && !approval.mayBeRequestedBy(caller)) {
       throw new ProblemException(
           CommonProblem.FORBIDDEN, "You can only withdraw your own requests.");
     }
@@ -73,7 +73,7 @@ public class Approvals {
       return approval;
     }
     gate.reject(approval, reason);
-    return store.end(id, Approval.Status.REJECTED, caller, reason);
+    return store.recordDecision(id, Approval.Status.REJECTED, caller, reason);
   }
 
   private Approval lock(String id) {

@@ -17,7 +17,7 @@ import org.justonce.order.RefundService;
 import org.justonce.order.ResolutionResult;
 import org.justonce.order.Stakes;
 import org.justonce.order.UnappliedPayments;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.CapturePayment;
@@ -66,18 +66,20 @@ public class DualControl {
   /**
    * The limits that a form shows before it is submitted, in minor units.
    *
-   * @param mostMinor the refundable amount of a paid order, or the amount due of an unpaid order
-   * @param aloneMinor the largest amount that needs no approval
+   * @param maxMinor the refundable amount of a paid order, or the amount due of an unpaid order
+   * @param allowanceMinor the largest amount that needs no approval
    */
-  public record Preview(long mostMinor, long aloneMinor) {}
+  public record Preview(long maxMinor, long allowanceMinor) {}
 
   /** Returns the current operator's limits for an order. Transaction: required; takes no lock. */
   @Transactional
   public Optional<Preview> preview(String orderId) {
-    return stakes.preview(orderId).map(stake -> new Preview(stake.minor(), gate.allowance(stake)));
+    return stakes
+        .preview(orderId)
+        .map(stake -> new Preview(stake.atRiskMinor(), gate.allowance(stake)));
   }
 
-  /** Guards {@link RefundService#ask} for an order of any tenant. Transaction: required. */
+  /** Guards {@link RefundService#request} for an order of any tenant. Transaction: required. */
   public Guarded<RefundResult> refund(String orderId, AskRefund command) {
     return refund(orderId, command, false);
   }
@@ -111,7 +113,7 @@ public class DualControl {
   @Transactional
   public Guarded<ResolutionResult> resolve(String paymentId, ResolvePayment command) {
     for (String order : command.orderIds()) {
-      if (!ownership.has(CurrentCaller.scope(), Owned.CUSTOMER_ORDER, order)) {
+      if (!ownership.owns(CurrentCaller.scope(), TenantTable.CUSTOMER_ORDER, order)) {
         return Guarded.done(new ResolutionResult.Refused(Refusal.orderNotFound(order)));
       }
     }
@@ -138,8 +140,8 @@ public class DualControl {
           MoneyActions.conflict(
               "The provider is still working on this refund. Cancel it there, or wait."));
     }
-    String providerRefundRef = succeeded ? refundRef : actions.nameAtProvider(refundId);
-    return gate.submit(actions.ending(refundId, succeeded, providerRefundRef, decision));
+    String providerRefundRef = succeeded ? refundRef : actions.providerRefundRef(refundId);
+    return gate.submit(actions.endingRefund(refundId, succeeded, providerRefundRef, decision));
   }
 
   /** Guards {@link OrderService#cancel} for an order of any tenant. Transaction: required. */

@@ -85,8 +85,9 @@ class MoneyActions {
       case CANCEL_ORDER -> cancelling(subject, decision);
       case CAPTURE ->
           capturing(subject, CapturePayment.read(new RequestDocument(request.details())), decision);
-      case MARK_REFUND_DONE -> ending(subject, true, request.input().refundRef(), decision);
-      case MARK_REFUND_FAILED -> ending(subject, false, request.input().refundRef(), decision);
+      case MARK_REFUND_DONE -> endingRefund(subject, true, request.input().refundRef(), decision);
+      case MARK_REFUND_FAILED ->
+          endingRefund(subject, false, request.input().refundRef(), decision);
     };
   }
 
@@ -96,7 +97,7 @@ class MoneyActions {
         MoneyRequest.of(orderId, command),
         operator,
         () -> stakes.ofRefund(orderId, command, operator),
-        () -> refunds.ask(TenantScope.ALL, orderId, command, arrival));
+        () -> refunds.request(TenantScope.ALL, orderId, command, arrival));
   }
 
   MoneyAction<PaymentResult> paying(MarkOrderPaid command) {
@@ -158,19 +159,19 @@ class MoneyActions {
    *
    * @param refundRef the provider's id of the refund at the time of the request; may be null
    */
-  MoneyAction<RefundResult> ending(
+  MoneyAction<RefundResult> endingRefund(
       String refundId, boolean succeeded, String refundRef, Decision decision) {
     return new MoneyAction<>(
-        MoneyRequest.ofEnding(refundId, succeeded, refundRef, decision),
+        MoneyRequest.ofRefundOutcome(refundId, succeeded, refundRef, decision),
         decision.operator(),
         () -> stakes.ofEndingRefund(refundId),
         () ->
-            succeeded || Objects.equals(refundRef, nameAtProvider(refundId))
+            succeeded || Objects.equals(refundRef, providerRefundRef(refundId))
                 ? refundOutcomes.decide(refundId, succeeded, refundRef, decision)
                 : conflict("The provider has reported this refund meanwhile."));
   }
 
-  String nameAtProvider(String refundId) {
+  String providerRefundRef(String refundId) {
     return refunds.find(refundId).map(refund -> refund.view().refundRef()).orElse(null);
   }
 

@@ -29,7 +29,7 @@ import org.justonce.security.CurrentCaller;
 class MoneyGate {
 
   private ApprovalThresholds thresholds;
-  private ApprovalExposure dailyTotals;
+  private DailyLimitStore dailyTotals;
   private ApprovalStore approvals;
   private AuditLog audit;
 
@@ -39,7 +39,7 @@ class MoneyGate {
   @Inject
   MoneyGate(
       ApprovalThresholds thresholds,
-      ApprovalExposure dailyTotals,
+      DailyLimitStore dailyTotals,
       ApprovalStore approvals,
       AuditLog audit) {
     this.thresholds = thresholds;
@@ -61,7 +61,7 @@ class MoneyGate {
       return Guarded.waitingFor(
           approvals.waitingFor(action.request().subject()).stream()
               .filter(earlier -> earlier.isRepeatedBy(action.request(), caller))
-              .filter(earlier -> earlier.stake().amountMinor() >= stake.get().minor())
+              .filter(earlier -> earlier.stake().amountMinor() >= stake.get().atRiskMinor())
               .findFirst()
               .orElseGet(() -> requestApproval(action.request(), stake.get(), caller)));
     }
@@ -75,9 +75,9 @@ class MoneyGate {
   /** An unreadable amount counts as above every threshold. */
   private boolean needsSecondPerson(ApiClient caller, Stake stake) {
     if (!stake.isKnown()) {
-      return thresholds.isOn();
+      return thresholds.isEnabled();
     }
-    long minor = stake.minor();
+    long minor = stake.atRiskMinor();
     return minor > 0
         && (thresholds.isExceeded(minor, stake.earlierMinor(), stake.currency())
             || (thresholds.hasDailyLimits()
@@ -101,7 +101,8 @@ class MoneyGate {
     Approval added =
         approvals.add(
             request,
-            new Approval.Stake(stake.orderId(), stake.tenant(), stake.minor(), stake.currency()),
+            new Approval.Stake(
+                stake.orderId(), stake.tenant(), stake.atRiskMinor(), stake.currency()),
             caller);
     auditApproval(added, AuditAction.APPROVAL_REQUESTED, request.reason(), Outcome.WAITING);
     return added;
@@ -115,7 +116,7 @@ class MoneyGate {
   Optional<String> grant(Approval approval, MoneyAction<?> action) {
     Optional<Stake> stake = action.stake().get();
     Optional<String> failure =
-        stake.filter(now -> now.minor() > approval.stake().amountMinor()).isPresent()
+        stake.filter(now -> now.atRiskMinor() > approval.stake().amountMinor()).isPresent()
             ? Optional.of("More money is at stake than when it was requested.")
             : failureOf(execute(action, stake));
     auditApproval(
@@ -139,9 +140,9 @@ class MoneyGate {
       MoneyRequest request = action.request();
       Stake moved =
           stake.orElseThrow(() -> new IllegalStateException(request.kind() + " has no stake"));
-      audit.noteMoney(
+      audit.recordMoney(
           action.operator(),
-          request.kind().audited(),
+          request.kind().auditAction(),
           request.subject(),
           request.reason(),
           money(moved.orderId(), moved.amountMinor(), moved.currency(), request.outcome()));
@@ -152,7 +153,7 @@ class MoneyGate {
   private void auditApproval(
       Approval approval, AuditAction action, String reason, Outcome outcome) {
     Approval.Stake stake = approval.stake();
-    audit.noteMoney(
+    audit.recordMoney(
         CurrentCaller.get().name(),
         action,
         approval.id(),
@@ -169,7 +170,7 @@ class MoneyGate {
   /** An unknown result type counts as a change. */
   private static boolean hasChanged(Object result) {
     return failureOf(result).isEmpty()
-        && !(result instanceof RefundResult.DoneBefore)
+        && !(result instanceof RefundResult.Repeated)
         && !(result instanceof PaymentResult.AlreadyPaid)
         && !(result instanceof ChangeResult.Changed changed && changed.isRepeat())
         && !(result instanceof ResolutionResult.Resolved resolved && resolved.alreadyResolved());

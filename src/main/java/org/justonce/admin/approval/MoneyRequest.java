@@ -48,19 +48,19 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
     CANCEL_ORDER(AuditAction.ORDER_CANCELLED),
     CAPTURE(AuditAction.PAYMENT_CAPTURED);
 
-    private final AuditAction audited;
+    private final AuditAction auditAction;
 
     Kind(AuditAction audited) {
-      this.audited = audited;
+      this.auditAction = audited;
     }
 
-    AuditAction audited() {
-      return audited;
+    AuditAction auditAction() {
+      return auditAction;
     }
 
     /** Whether the command marks a refund as done or failed, so that its subject is a refund id. */
     public boolean endsRefund() {
-      return audited == AuditAction.REFUND_RESOLVED;
+      return auditAction == AuditAction.REFUND_RESOLVED;
     }
   }
 
@@ -137,7 +137,7 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
         command.decision().note());
   }
 
-  static MoneyRequest ofEnding(
+  static MoneyRequest ofRefundOutcome(
       String refundId, boolean succeeded, String refundRef, Decision decision) {
     return new MoneyRequest(
         succeeded ? Kind.MARK_REFUND_DONE : Kind.MARK_REFUND_FAILED,
@@ -187,7 +187,7 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
   }
 
   /** Whether a reference, key or id distinguishes this command from another of the same amount. */
-  boolean isNamed() {
+  boolean hasIdentifier() {
     return kind != Kind.REFUND || !details.isNull("reference") || !details.isNull(KEY);
   }
 

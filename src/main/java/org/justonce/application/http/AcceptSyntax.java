@@ -20,7 +20,7 @@ public final class AcceptSyntax {
   private AcceptSyntax() {}
 
   /** Whether every weight in the header is well-formed; true if there is none. */
-  public static boolean hasWeights(String accept) {
+  public static boolean hasValidWeights(String accept) {
     return WEIGHT
         .matcher(accept)
         .results()

@@ -37,7 +37,7 @@ public class ErrorPage extends HttpServlet {
   @Inject private transient KeyHeader keyHeader;
 
   /** Records that the path is valid, so that a later failure is not reported as a bad path. */
-  public static void notePathAccepted(HttpServletRequest request) {
+  public static void markPathAccepted(HttpServletRequest request) {
     request.setAttribute(PATH_ACCEPTED, true);
   }
 

@@ -17,7 +17,7 @@ public final class Nfc {
    * The NFC and NFD forms of the text, for searching columns in which earlier releases stored
    * strings without normalizing them.
    */
-  public static List<String> stored(String text) {
+  public static List<String> storedForms(String text) {
     String composed = Normalizer.normalize(text, Normalizer.Form.NFC);
     String decomposed = Normalizer.normalize(text, Normalizer.Form.NFD);
     return composed.equals(decomposed) ? List.of(composed) : List.of(composed, decomposed);

@@ -36,17 +36,18 @@ public final class RequestDocument {
   private final JsonObject json;
   private final String path;
   private final int[] position;
-  private final MemberErrors errors;
+  private final FieldErrorCollector errors;
   private final Set<String> known = new HashSet<>();
   private final Set<String> wrong = new HashSet<>();
   private final Map<String, RequestDocument> parts = new LinkedHashMap<>();
 
   /** A document that notes its errors for itself. */
   public RequestDocument(JsonObject json) {
-    this(json, "", new int[0], new MemberErrors());
+    this(json, "", new int[0], new FieldErrorCollector());
   }
 
-  private RequestDocument(JsonObject json, String path, int[] position, MemberErrors errors) {
+  private RequestDocument(
+      JsonObject json, String path, int[] position, FieldErrorCollector errors) {
     this.json = json;
     this.path = path;
     this.position = position;
@@ -231,7 +232,7 @@ public final class RequestDocument {
   private RequestDocument unread(String name) {
     RequestDocument part =
         new RequestDocument(
-            JsonValue.EMPTY_JSON_OBJECT, path + name + ".", position, new MemberErrors());
+            JsonValue.EMPTY_JSON_OBJECT, path + name + ".", position, new FieldErrorCollector());
     parts.put(name, part);
     return part;
   }

@@ -6,8 +6,8 @@ import jakarta.inject.Named;
 import java.util.List;
 import java.util.Objects;
 import org.justonce.admin.ClosedMessages;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.PageParameters;
 
 /** The console page of a message that an operator has discarded or acknowledged. */
 @Named("closedMessage")
@@ -21,8 +21,9 @@ public class ClosedMessagePage {
   /** Loads the entries for the message in the {@code id} parameter. */
   public void load() {
     items =
-        ConsolePage.orTell(
-            () -> closedMessages.named(Objects.toString(Asked.text("id"), "")), List.of());
+        ConsolePage.searchOrShowError(
+            () -> closedMessages.findByMessageId(Objects.toString(PageParameters.text("id"), "")),
+            List.of());
   }
 
   public List<ClosedMessages.Closed> getItems() {

@@ -38,10 +38,11 @@ public class DeadLetterActions extends ReasonForm {
                   .map(id -> changes.redrive(queue, id, getReason(), ConsolePage.operator()))
                   .orElse(Redrive.UNKNOWN);
           switch (outcome) {
-            case REDRIVEN -> ConsolePage.done("The message was sent again.");
+            case REDRIVEN -> ConsolePage.showSuccess("The message was sent again.");
             case NOT_DEAD ->
-                ConsolePage.done("The message is no longer a dead letter. Nothing was sent.");
-            case UNKNOWN -> ConsolePage.refused("This dead letter does not exist.");
+                ConsolePage.showSuccess(
+                    "The message is no longer a dead letter. Nothing was sent.");
+            case UNKNOWN -> ConsolePage.showError("This dead letter does not exist.");
             default -> throw new IllegalStateException(outcome.name());
           }
         });
@@ -51,7 +52,7 @@ public class DeadLetterActions extends ReasonForm {
   public String discard() {
     return runOnQueue(
         queue ->
-            ConsolePage.done(
+            ConsolePage.showSuccess(
                 displayedId()
                         .map(id -> changes.discard(queue, id, getReason(), ConsolePage.operator()))
                         .orElse(false)
@@ -81,8 +82,11 @@ public class DeadLetterActions extends ReasonForm {
   private String applyToSelection(
       String resultLabel, BiPredicate<ConsumedQueue, DeadLetterId> action) {
     List<DeadLetterId> selection =
-        ConsolePage.chosen().stream().map(DeadLetterId::decode).flatMap(Optional::stream).toList();
-    if (!ConsolePage.isSomeChosen(selection)) {
+        ConsolePage.selectedRows().stream()
+            .map(DeadLetterId::decode)
+            .flatMap(Optional::stream)
+            .toList();
+    if (!ConsolePage.validateSelection(selection)) {
       return null;
     }
     return runOnQueue(
@@ -92,9 +96,9 @@ public class DeadLetterActions extends ReasonForm {
             for (DeadLetterId id : selection) {
               done += action.test(queue, id) ? 1 : 0;
             }
-            ConsolePage.doneWith(resultLabel, done, selection.size());
+            ConsolePage.showBulkResult(resultLabel, done, selection.size());
           } catch (ProblemException e) {
-            ConsolePage.refused(
+            ConsolePage.showError(
                 "%s: %d of %d. %s"
                     .formatted(resultLabel, done, selection.size(), e.problem().detail()));
           }
@@ -107,7 +111,7 @@ public class DeadLetterActions extends ReasonForm {
         queue -> {
           Redrive.OfMany done =
               changes.redriveAll(queue, BATCH_SIZE, getReason(), ConsolePage.operator());
-          ConsolePage.done(
+          ConsolePage.showSuccess(
               "Messages sent again: %d.%s"
                   .formatted(done.redriven(), done.more() ? " More are left." : ""));
         });
@@ -115,16 +119,16 @@ public class DeadLetterActions extends ReasonForm {
 
   /** Runs the action and redirects to the queue's list. On an error, shows the form again. */
   private String runOnQueue(Consumer<ConsumedQueue> action) {
-    if (!ConsolePage.isReason(getReason())) {
+    if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
     try {
       ConsumedQueue queue = ConsumedQueues.named(page.getQueue());
       action.accept(queue);
       figures.count();
-      return ConsolePage.leadTo(Address.of("dead-letters", "queue", queue.queue()));
+      return ConsolePage.redirectTo(Address.of("dead-letters", "queue", queue.queue()));
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e.problem().detail());
+      ConsolePage.showErrorHere(e.problem().detail());
       return null;
     }
   }

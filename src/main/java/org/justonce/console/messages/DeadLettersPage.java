@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.justonce.admin.ClosedMessages;
 import org.justonce.admin.ConsumedQueues;
-import org.justonce.admin.NamedOrder;
+import org.justonce.admin.EventOrderId;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.Address;
@@ -31,7 +31,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
   private static final int MAX_COUNTED = 99;
 
   /** Limits a search by order, which has to read each dead letter from the broker. */
-  public static final int MOST_SEARCHED = 1000;
+  public static final int MAX_SEARCHED = 1000;
 
   @Inject private OrderNames names;
   @Inject private DeadLetters letters;
@@ -47,7 +47,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
 
   public void load() {
     String orderId =
-        ConsolePage.orTell(
+        ConsolePage.searchOrShowError(
             () -> names.idOf(QueryParameter.text("order", order), TenantScope.ALL), null);
     if (orderId != null) {
       showOnOnePage(findByOrder(orderId));
@@ -66,17 +66,17 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
   /** Scans the start of the queue for dead letters that refer to the order. */
   private List<DeadLetter> findByOrder(String orderId) {
     List<DeadLetter> first =
-        ConsolePage.orTell(
+        ConsolePage.searchOrShowError(
             () ->
                 letters.list(
                     ConsumedQueues.named(queue),
                     QueryParameter.text("messageId", messageId),
                     null,
-                    MOST_SEARCHED + 1),
+                    MAX_SEARCHED + 1),
             List.of());
-    searchedAll = first.size() <= MOST_SEARCHED;
+    searchedAll = first.size() <= MAX_SEARCHED;
     return first.stream()
-        .limit(MOST_SEARCHED)
+        .limit(MAX_SEARCHED)
         .filter(candidate -> Identifiers.inSmallLetters(orderId).equals(orderOf(candidate)))
         .toList();
   }
@@ -93,7 +93,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
   /** Loads the dead letter for the detail page. */
   public void loadOne() {
     letter =
-        ConsolePage.orTell(
+        ConsolePage.searchOrShowError(
             () ->
                 id == null
                     ? null
@@ -110,7 +110,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
 
   /** Returns the order id in the dead letter's body, or null. */
   public String orderOf(DeadLetter deadLetter) {
-    return NamedOrder.in(deadLetter.message().text()).orElse(null);
+    return EventOrderId.extract(deadLetter.message().text()).orElse(null);
   }
 
   /** Returns the reason for the last failure, even if an operator has acknowledged the failure. */
@@ -120,7 +120,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
         .map(DeadLetter.Failure::reason)
         .or(
             () ->
-                closedMessages.named(deadLetter.message().id().name()).stream()
+                closedMessages.findByMessageId(deadLetter.message().id().name()).stream()
                     .map(ClosedMessages.Closed::failure)
                     .filter(Objects::nonNull)
                     .findFirst())
@@ -166,7 +166,8 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
 
   public List<Choice> getQueues() {
     if (queues == null) {
-      ConsumedQueue selectedQueue = ConsolePage.orTell(() -> ConsumedQueues.named(queue), null);
+      ConsumedQueue selectedQueue =
+          ConsolePage.searchOrShowError(() -> ConsumedQueues.named(queue), null);
       boolean brokerResponds = true;
       queues = new ArrayList<>();
       for (ConsumedQueue candidate : ConsumedQueues.all()) {

@@ -43,7 +43,7 @@ public class EndpointPage extends PagedList<Delivery> {
   public void load() {
     endpoint = queries.find(id).orElse(null);
     if (endpoint != null) {
-      waitingCount = queries.waiting(endpoint, MAX_COUNTED);
+      waitingCount = queries.countWaiting(endpoint, MAX_COUNTED);
       lastAttempt = queries.attempts(endpoint, null, null, 1);
       loadPage(
           limit ->
@@ -102,20 +102,20 @@ public class EndpointPage extends PagedList<Delivery> {
 
   /** Enables or disables the endpoint. Enabling also ends any backoff. */
   public String switchTo(boolean enabled) {
-    if (!ConsolePage.isReason(reason)) {
+    if (!ConsolePage.validateReason(reason)) {
       return null;
     }
     try {
       changes.setEnabled(id, enabled, reason, ConsolePage.operator());
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, Map.of());
+      ConsolePage.showErrorHere(e, Map.of());
       return null;
     }
-    ConsolePage.done(
+    ConsolePage.showSuccess(
         enabled
             ? "The endpoint is enabled. Waiting events are sent now."
             : "The endpoint is disabled.");
-    return ConsolePage.leadTo("endpoint.xhtml?id=" + endpoint.id());
+    return ConsolePage.redirectTo("endpoint.xhtml?id=" + endpoint.id());
   }
 
   public String getId() {

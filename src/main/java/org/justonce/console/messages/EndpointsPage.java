@@ -4,7 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import org.justonce.application.TenantScope;
-import org.justonce.console.page.Asked;
+import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointQueries;
@@ -20,9 +20,9 @@ public class EndpointsPage extends PagedList<Endpoint> {
     loadPage(
         limit ->
             queries.endpoints(
-                TenantScope.ofFilter(Asked.text("tenant")),
-                Boolean.parseBoolean(Asked.text("troubled")),
-                Asked.text("after"),
+                TenantScope.ofFilter(PageParameters.text("tenant")),
+                Boolean.parseBoolean(PageParameters.text("troubled")),
+                PageParameters.text("after"),
                 limit),
         Endpoint::id);
   }

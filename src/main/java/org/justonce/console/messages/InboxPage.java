@@ -6,9 +6,9 @@ import jakarta.inject.Named;
 import java.util.List;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.paging.QueryParameter;
-import org.justonce.application.paging.Span;
-import org.justonce.console.page.Asked;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.console.page.ListPage;
+import org.justonce.console.page.PageParameters;
 import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
@@ -27,11 +27,14 @@ public class InboxPage extends ListPage<TakenMessage> {
         filter("received"), QueryParameter.cursor(after, MessageCursor::decode), limit);
   }
 
-  /** Builds a filter from the URL parameters. For the prefix, see {@link Asked#span}. */
+  /** Builds a filter from the URL parameters. For the prefix, see {@link PageParameters#span}. */
   static MessageFilter filter(String timePrefix) {
-    Span span = Asked.span(timePrefix);
+    TimeRange span = PageParameters.span(timePrefix);
     return new MessageFilter(
-        Asked.text("consumer"), Asked.text("messageId"), span.after(), span.before());
+        PageParameters.text("consumer"),
+        PageParameters.text("messageId"),
+        span.after(),
+        span.before());
   }
 
   @Override
@@ -42,7 +45,7 @@ public class InboxPage extends ListPage<TakenMessage> {
   @Override
   protected List<FileColumn<TakenMessage>> columns() {
     return List.of(
-        new FileColumn<>(BusinessTime.titled("Received"), TakenMessage::receivedAt),
+        new FileColumn<>(BusinessTime.withZoneName("Received"), TakenMessage::receivedAt),
         new FileColumn<>("Consumer", TakenMessage::consumer),
         new FileColumn<>("Message", TakenMessage::messageId),
         new FileColumn<>("SHA-256 of the body", TakenMessage::bodyHash));

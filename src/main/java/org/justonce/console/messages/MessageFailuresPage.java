@@ -40,7 +40,7 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
   @Override
   protected List<FileColumn<FailedMessage>> columns() {
     return List.of(
-        new FileColumn<>(BusinessTime.titled("Failed"), FailedMessage::failedAt),
+        new FileColumn<>(BusinessTime.withZoneName("Failed"), FailedMessage::failedAt),
         new FileColumn<>("Consumer", FailedMessage::consumer),
         new FileColumn<>("Message", FailedMessage::messageId),
         new FileColumn<>("Deliveries", FailedMessage::deliveryCount),
@@ -63,8 +63,11 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
   /** Removes the selected failures from the list. */
   public String acknowledge() {
     List<MessageCursor> selection =
-        ConsolePage.chosen().stream().map(MessageCursor::decode).flatMap(Optional::stream).toList();
-    if (!ConsolePage.isSomeChosen(selection) || !ConsolePage.isReason(reason)) {
+        ConsolePage.selectedRows().stream()
+            .map(MessageCursor::decode)
+            .flatMap(Optional::stream)
+            .toList();
+    if (!ConsolePage.validateSelection(selection) || !ConsolePage.validateReason(reason)) {
       return null;
     }
     int acknowledgedCount = 0;
@@ -72,8 +75,8 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
       acknowledgedCount +=
           closedMessages.acknowledge(failure, reason, ConsolePage.operator()) ? 1 : 0;
     }
-    ConsolePage.doneWith("Failures acknowledged", acknowledgedCount, selection.size());
-    return ConsolePage.leadTo(new Address().afterCursor(null));
+    ConsolePage.showBulkResult("Failures acknowledged", acknowledgedCount, selection.size());
+    return ConsolePage.redirectTo(new Address().afterCursor(null));
   }
 
   public String getReason() {

@@ -63,7 +63,7 @@ public class OutboxEventPage {
 
   /** Lets the next look of a relay find the event. */
   public String retry() {
-    if (!ConsolePage.isReason(reason, MAX_REASON)) {
+    if (!ConsolePage.validateReason(reason, MAX_REASON)) {
       return null;
     }
     Retry.Outcome outcome =
@@ -72,13 +72,15 @@ public class OutboxEventPage {
             .map(Retry::outcome)
             .orElse(Retry.Outcome.UNKNOWN);
     switch (outcome) {
-      case RETRIED -> ConsolePage.done("The event will be sent as soon as possible.");
+      case RETRIED -> ConsolePage.showSuccess("The event will be sent as soon as possible.");
       case BEHIND_PARKED ->
-          ConsolePage.done("An earlier event of this order is parked. Retry that one first.");
+          ConsolePage.showSuccess(
+              "An earlier event of this order is parked. Retry that one first.");
       case BEING_SENT -> {
         return stay("The events of this order are being sent right now. Nothing was changed.");
       }
-      case ALREADY_SENT -> ConsolePage.done("The event was already sent. Nothing was changed.");
+      case ALREADY_SENT ->
+          ConsolePage.showSuccess("The event was already sent. Nothing was changed.");
       case UNKNOWN -> {
         return stay("This event no longer exists.");
       }
@@ -89,7 +91,7 @@ public class OutboxEventPage {
 
   /** Keeps the event back, and what comes after it in its stream. */
   public String park() {
-    if (!ConsolePage.isReason(reason, MAX_REASON)) {
+    if (!ConsolePage.validateReason(reason, MAX_REASON)) {
       return null;
     }
     Parking outcome =
@@ -98,10 +100,11 @@ public class OutboxEventPage {
             .orElse(Parking.UNKNOWN);
     switch (outcome) {
       case PARKED ->
-          ConsolePage.done(
+          ConsolePage.showSuccess(
               "The event is parked. It and the later events of this order are not sent until you"
                   + " retry it.");
-      case ALREADY_PARKED -> ConsolePage.done("The event was already parked. Nothing was changed.");
+      case ALREADY_PARKED ->
+          ConsolePage.showSuccess("The event was already parked. Nothing was changed.");
       case CLAIMED -> {
         return stay(
             "The events of this order are being sent right now. Nothing was changed. Try again"
@@ -120,7 +123,7 @@ public class OutboxEventPage {
 
   /** With what was typed in, and the event as it is now. */
   private String stay(String refusal) {
-    ConsolePage.refusedHere(refusal);
+    ConsolePage.showErrorHere(refusal);
     load();
     return null;
   }

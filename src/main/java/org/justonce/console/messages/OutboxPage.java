@@ -10,10 +10,10 @@ import java.util.function.Function;
 import org.justonce.admin.api.OutboxSearch;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.OrderNames;
+import org.justonce.console.page.PageParameters;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
 
@@ -28,12 +28,12 @@ public class OutboxPage extends ListPage<StoredEvent> {
   @Override
   protected List<StoredEvent> read(String after, int limit) {
     String sortOrder =
-        Objects.requireNonNullElse(Asked.text("sort"), OutboxEvents.Order.NEWEST.name());
+        Objects.requireNonNullElse(PageParameters.text("sort"), OutboxEvents.Order.NEWEST.name());
     OutboxSearch.Page page =
         new OutboxSearch(
-                Asked.text("state"),
-                names.idOf(Asked.text("stream"), TenantScope.ALL),
-                Asked.text("type"),
+                PageParameters.text("state"),
+                names.idOf(PageParameters.text("stream"), TenantScope.ALL),
+                PageParameters.text("type"),
                 sortOrder,
                 after,
                 PAGE_SIZE)
@@ -54,13 +54,13 @@ public class OutboxPage extends ListPage<StoredEvent> {
   @Override
   protected List<FileColumn<StoredEvent>> columns() {
     return List.of(
-        new FileColumn<>(BusinessTime.titled("Created"), StoredEvent::createdAt),
+        new FileColumn<>(BusinessTime.withZoneName("Created"), StoredEvent::createdAt),
         new FileColumn<>("Event", StoredEvent::id),
         new FileColumn<>("Order", StoredEvent::stream),
         new FileColumn<>("Sequence", StoredEvent::sequence),
         new FileColumn<>("Type", StoredEvent::type),
         new FileColumn<>("State", row -> new Labels().of(row.state())),
-        new FileColumn<>(BusinessTime.titled("Sent"), StoredEvent::sentAt));
+        new FileColumn<>(BusinessTime.withZoneName("Sent"), StoredEvent::sentAt));
   }
 
   public StoredEvent.State[] getStates() {

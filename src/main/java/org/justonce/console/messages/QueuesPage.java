@@ -43,7 +43,7 @@ public class QueuesPage {
 
   private static Concern unreadable(ConsumedQueue queue, List<String> ids) {
     return new Concern(
-        Concern.some(ids.size(), "unreadable dead letter") + " of " + queue.consumer(),
+        Concern.countWithNoun(ids.size(), "unreadable dead letter") + " of " + queue.consumer(),
         ids.size(),
         null,
         "The broker cannot convert messageID %s in %s, as with an AMQP map within a map. Read and delete it at the broker, and ask its sender for JSON text."
@@ -126,7 +126,7 @@ public class QueuesPage {
     if (!waiting.isEmpty()) {
       found.add(
           new Concern(
-              "Replies wait for " + Concern.some(waiting.size(), "destination"),
+              "Replies wait for " + Concern.countWithNoun(waiting.size(), "destination"),
               waiting.size(),
               waiting.get(0).since(),
               "Create the reply queue, or make room in it. The requests themselves were processed.",

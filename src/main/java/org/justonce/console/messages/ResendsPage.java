@@ -6,13 +6,13 @@ import jakarta.inject.Named;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Map;
-import org.justonce.admin.AskResend;
 import org.justonce.admin.AuditedEndpoints;
+import org.justonce.admin.ResendEvents;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormDeeds;
-import org.justonce.console.page.FormMembers;
+import org.justonce.console.page.FormFields;
 import org.justonce.console.page.PagedList;
 import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointQueries;
@@ -63,27 +63,27 @@ public class ResendsPage extends PagedList<Resend> {
   /** Starts the resend once, however often the form is submitted. */
   public String send() {
     try {
-      FormMembers fields =
-          new FormMembers()
+      FormFields fields =
+          new FormFields()
               .with("endpointId", endpointId)
               .with("topic", isToTopic())
               .with("eventId", eventId)
               .with("from", inUtc(from))
               .with("to", inUtc(to))
               .with("reason", reason);
-      AskResend command = fields.read(AskResend::read);
+      ResendEvents command = fields.read(ResendEvents::read);
       if (submissions
           .once(form, () -> changes.resend(command, ConsolePage.operator()).id())
           .isEmpty()) {
-        ConsolePage.refusedHere("This page has expired. Nothing was sent. Open the page again.");
+        ConsolePage.showErrorHere("This page has expired. Nothing was sent. Open the page again.");
         return null;
       }
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, LABELS);
+      ConsolePage.showErrorHere(e, LABELS);
       return null;
     }
-    ConsolePage.done("The resend has started. The list below shows its progress.");
-    return ConsolePage.leadTo(
+    ConsolePage.showSuccess("The resend has started. The list below shows its progress.");
+    return ConsolePage.redirectTo(
         isToTopic() ? "resends.xhtml" : "resends.xhtml?endpoint=" + endpoint.id());
   }
 

@@ -40,10 +40,10 @@ public class ApprovalPage extends ReasonForm {
   private OrderView order;
 
   /** Redirects to the approval request that a form's command has created. */
-  static String leadTo(Approval approval) {
+  static String redirectTo(Approval approval) {
     ConsolePage.warn(
         "Approval requested: this amount needs a second person. No money has moved yet.");
-    return ConsolePage.leadTo(Address.of("approval", "id", approval.id()));
+    return ConsolePage.redirectTo(Address.of("approval", "id", approval.id()));
   }
 
   @PostConstruct
@@ -72,7 +72,7 @@ public class ApprovalPage extends ReasonForm {
   }
 
   public boolean isOwn() {
-    return found != null && found.isOwnTo(CurrentCaller.get());
+    return found != null && found.mayBeRequestedBy(CurrentCaller.get());
   }
 
   /** Returns other waiting requests for the same order or, without an order, the same subject. */
@@ -119,7 +119,7 @@ public class ApprovalPage extends ReasonForm {
   }
 
   public String reject() {
-    return ConsolePage.isReason(getReason())
+    return ConsolePage.validateReason(getReason())
         ? decide(
             () -> approvals.reject(id, getReason()),
             Approval.Status.REJECTED,
@@ -131,13 +131,13 @@ public class ApprovalPage extends ReasonForm {
       Supplier<Approval> decision, Approval.Status expectedStatus, String successMessage) {
     try {
       if (decision.get().status() == expectedStatus) {
-        ConsolePage.done(successMessage);
+        ConsolePage.showSuccess(successMessage);
       } else {
-        ConsolePage.refused("That is no longer possible. See how the request has ended.");
+        ConsolePage.showError("That is no longer possible. See how the request has ended.");
       }
-      return ConsolePage.leadTo(Address.of("approval", "id", id));
+      return ConsolePage.redirectTo(Address.of("approval", "id", id));
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, Map.of());
+      ConsolePage.showErrorHere(e, Map.of());
       return null;
     }
   }

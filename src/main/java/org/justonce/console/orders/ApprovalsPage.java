@@ -10,9 +10,9 @@ import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Amounts;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
+import org.justonce.console.page.PageParameters;
 import org.justonce.security.ApprovalThresholds;
 
 /** The console's list of approval requests. */
@@ -24,11 +24,11 @@ public class ApprovalsPage extends ListPage<Approval> {
 
   @Override
   protected List<Approval> read(String after, int limit) {
-    Approval.Status status = Asked.status(Approval.Status.WAITING);
+    Approval.Status status = PageParameters.status(Approval.Status.WAITING);
     return store.page(
-        Asked.tenant(),
+        PageParameters.tenant(),
         status,
-        Asked.slice("requested", status != Approval.Status.WAITING, after),
+        PageParameters.slice("requested", status != Approval.Status.WAITING, after),
         limit);
   }
 
@@ -45,7 +45,7 @@ public class ApprovalsPage extends ListPage<Approval> {
   @Override
   protected List<FileColumn<Approval>> columns() {
     return List.of(
-        new FileColumn<>(BusinessTime.titled("Requested"), Approval::requestedAt),
+        new FileColumn<>(BusinessTime.withZoneName("Requested"), Approval::requestedAt),
         new FileColumn<>("Request", row -> new Labels().of(row.request().kind())),
         new FileColumn<>("Order", row -> row.stake().orderId()),
         new FileColumn<>("Currency", row -> row.stake().currency()),
@@ -58,12 +58,12 @@ public class ApprovalsPage extends ListPage<Approval> {
   }
 
   public List<String> getStatuses() {
-    return Asked.statuses(Approval.Status.values());
+    return PageParameters.statuses(Approval.Status.values());
   }
 
   /** Returns the warning for a confirmation dialog that cannot tell whether approval is needed. */
   public String getConsequence() {
-    return thresholds.isOn()
+    return thresholds.isEnabled()
         ? "Above the approval limit, this only requests a second person's approval. Otherwise it cannot be undone."
         : "This cannot be undone.";
   }

@@ -14,10 +14,10 @@ import org.justonce.platform.StoredText;
 public class Candidates {
 
   /** The number of suggestions for which the payment page has buttons. */
-  static final int MOST = 5;
+  static final int MAX_CANDIDATES = 5;
 
   /** The maximum number of orders to read for one order reference. */
-  static final int MOST_NAMED = 1000;
+  static final int MAX_MATCHES = 1000;
 
   @Inject private OrderList orders;
 
@@ -44,14 +44,14 @@ public class Candidates {
     return Stream.of(
             findByIdOrReference(proposedOrderId),
             matches,
-            orders.waitingFor(amount, currency, MOST))
+            orders.withAmountDue(amount, currency, MAX_CANDIDATES))
         .flatMap(List::stream)
         .distinct()
         .filter(
             order ->
                 order.status() == OrderStatus.INVENTORY_RESERVED
                     && order.currency().equals(currency))
-        .limit(MOST)
+        .limit(MAX_CANDIDATES)
         .map(order -> candidate(order, matches.contains(order), amount))
         .toList();
   }
@@ -60,7 +60,7 @@ public class Candidates {
     List<OrderList.Row> matches =
         text == null || !StoredText.FORM.matcher(text).matches()
             ? List.of()
-            : orders.named(text, MOST_NAMED);
+            : orders.findByIdOrReference(text, MAX_MATCHES);
     return isOfOneTenant(matches) ? matches : List.of();
   }
 
@@ -72,6 +72,6 @@ public class Candidates {
   private static Candidate candidate(OrderList.Row order, boolean isNamed, long amount) {
     long due = order.amountMinor() - order.paidMinor();
     return new Candidate(
-        order, isNamed, due, order.takesParts() && amount < due ? 0 : amount - due);
+        order, isNamed, due, order.partialPayments() && amount < due ? 0 : amount - due);
   }
 }

@@ -10,9 +10,9 @@ import org.justonce.application.BusinessTime;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
 import org.justonce.console.page.Amounts;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
+import org.justonce.console.page.PageParameters;
 import org.justonce.inquiry.DisputeList;
 
 /** The console's list of disputes: oldest first for open disputes, otherwise newest first. */
@@ -24,10 +24,13 @@ public class DisputesPage extends ListPage<DisputeList.Row> {
 
   @Override
   protected List<DisputeList.Row> read(String after, int limit) {
-    DisputeList.State state = Asked.status(DisputeList.State.OPEN);
+    DisputeList.State state = PageParameters.status(DisputeList.State.OPEN);
     Sort sort = state == DisputeList.State.OPEN ? Sort.OLDEST : Sort.NEWEST;
     return disputes.page(
-        Asked.tenant(), state, Asked.span("opened"), new Paging(sort, after, limit));
+        PageParameters.tenant(),
+        state,
+        PageParameters.span("opened"),
+        new Paging(sort, after, limit));
   }
 
   @Override
@@ -43,18 +46,18 @@ public class DisputesPage extends ListPage<DisputeList.Row> {
   @Override
   protected List<FileColumn<DisputeList.Row>> columns() {
     return List.of(
-        new FileColumn<>(BusinessTime.titled("Opened"), DisputeList.Row::at),
+        new FileColumn<>(BusinessTime.withZoneName("Opened"), DisputeList.Row::at),
         new FileColumn<>("Provider", DisputeList.Row::provider),
         new FileColumn<>("Dispute", DisputeList.Row::disputeRef),
         new FileColumn<>("Order", DisputeList.Row::order),
         new FileColumn<>("Currency", DisputeList.Row::currency),
         new FileColumn<>("Amount", row -> Amounts.decimal(row.amountMinor(), row.currency())),
-        new FileColumn<>(BusinessTime.titled("Evidence due"), DisputeList.Row::dueBy),
+        new FileColumn<>(BusinessTime.withZoneName("Evidence due"), DisputeList.Row::dueBy),
         new FileColumn<>("Reason", DisputeList.Row::reason),
         new FileColumn<>("Status", row -> new Labels().of(row.state())));
   }
 
   public List<String> getStatuses() {
-    return Asked.statuses(DisputeList.State.values());
+    return PageParameters.statuses(DisputeList.State.values());
   }
 }

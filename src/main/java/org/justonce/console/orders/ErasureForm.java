@@ -20,22 +20,22 @@ public class ErasureForm {
   @Inject private AuditTrail audit;
 
   public String erase() {
-    if (order.getOrder() == null || !ConsolePage.isReason(order.getReason())) {
+    if (order.getOrder() == null || !ConsolePage.validateReason(order.getReason())) {
       return null;
     }
     String id = order.getOrder().id();
-    audit.noting(
+    audit.runAndRecord(
         AuditAction.METADATA_ERASED,
         id,
         order.getReason(),
         () -> erasure.erase(id),
         orderExists -> orderExists);
-    ConsolePage.done("The personal data is erased.");
+    ConsolePage.showSuccess("The personal data is erased.");
     if (order.getPayments().stream()
         .anyMatch(one -> one.providerRef() == null && one.status() == Payment.Status.UNAPPLIED)) {
       ConsolePage.warn(
           "The event of an unreadable payment is kept as evidence. Resolve that payment, then erase again.");
     }
-    return ConsolePage.leadTo(Address.of("order", "id", id));
+    return ConsolePage.redirectTo(Address.of("order", "id", id));
   }
 }

@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.admin.ConsumedQueues;
-import org.justonce.admin.NamedOrder;
+import org.justonce.admin.EventOrderId;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.Span;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.console.messages.DeadLettersPage;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.Amounts;
@@ -77,7 +77,7 @@ public class MissingMoney {
                         .formatted(
                             payment.amountMinor() == null
                                 ? "A payment"
-                                : Amounts.written(payment.amountMinor(), payment.currency()),
+                                : Amounts.format(payment.amountMinor(), payment.currency()),
                             unappliedReason(payment)),
                     "Open the payment",
                     Address.of("payment", "id", payment.id())));
@@ -93,10 +93,10 @@ public class MissingMoney {
           ? "another amount was due then"
           : "it is %s %s than is due"
               .formatted(
-                  Amounts.written(Math.abs(excessMinor), order.currencyOfOrder()),
+                  Amounts.format(Math.abs(excessMinor), order.currencyOfOrder()),
                   excessMinor > 0 ? "more" : "less");
     }
-    return Timeline.why(reason);
+    return Timeline.describeReason(reason);
   }
 
   /** Finds unapplied payments that contain the order's reference instead of its id. */
@@ -112,7 +112,7 @@ public class MissingMoney {
             null,
             reference,
             null,
-            new Span(placedAt(), null),
+            new TimeRange(placedAt(), null),
             false);
     return payments.page(filter, new Paging(Sort.NEWEST, null, MAX_CLUES_PER_KIND)).stream()
         .filter(payment -> reference.equals(payment.order()))
@@ -120,7 +120,7 @@ public class MissingMoney {
             payment ->
                 paymentClue(
                     "%s arrived with this order's reference instead of its id, and is unapplied."
-                        .formatted(Amounts.written(payment.amountMinor(), payment.currency())),
+                        .formatted(Amounts.format(payment.amountMinor(), payment.currency())),
                     payment));
   }
 
@@ -142,10 +142,11 @@ public class MissingMoney {
     }
     try {
       return letters
-          .list(ConsumedQueues.named(null), null, null, DeadLettersPage.MOST_SEARCHED)
+          .list(ConsumedQueues.named(null), null, null, DeadLettersPage.MAX_SEARCHED)
           .stream()
           .filter(
-              letter -> NamedOrder.in(letter.message().text()).equals(Optional.of(order.getId())))
+              letter ->
+                  EventOrderId.extract(letter.message().text()).equals(Optional.of(order.getId())))
           .limit(MAX_CLUES_PER_KIND)
           .map(
               letter ->
@@ -172,7 +173,8 @@ public class MissingMoney {
   private Stream<Clue> paymentsOfSameAmount() {
     long due = order.getOrder().dueMinor();
     return payments
-        .unapplied(due, order.currencyOfOrder(), new Span(placedAt(), null), MAX_CLUES_PER_KIND)
+        .unapplied(
+            due, order.currencyOfOrder(), new TimeRange(placedAt(), null), MAX_CLUES_PER_KIND)
         .stream()
         .filter(payment -> !order.getId().equals(payment.order()))
         .filter(payment -> !Objects.equals(payment.order(), order.getOrder().reference()))
@@ -181,14 +183,14 @@ public class MissingMoney {
                 paymentClue(
                     "%s, which is what is due, arrived with the reference %s and is unapplied. It names the unknown order “%s”."
                         .formatted(
-                            Amounts.written(due, payment.currency()),
+                            Amounts.format(due, payment.currency()),
                             payment.storedRef(),
                             payment.order()),
                     payment));
   }
 
   private Stream<Clue> rejectedWebhooks() {
-    return backlogs.refusedCallbacks(placedAt()).count() > 0
+    return backlogs.rejectedWebhooks(placedAt()).count() > 0
         ? Stream.of(
             new Clue(
                 "Since it was placed, inbound webhooks were rejected for their signature. Its payment may be among them.",

@@ -11,8 +11,8 @@ import org.justonce.admin.MoneyFiles;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.QueryParameter;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyDays;
@@ -32,23 +32,23 @@ public class MoneyDayPage extends PagedList<MoneyMovement> {
     loadPage(
         limit ->
             money.ofDay(
-                Asked.tenant(),
+                PageParameters.tenant(),
                 day(),
-                Asked.text("provider"),
-                Asked.text("currency"),
-                QueryParameter.cursor(Asked.text("after"), ListCursor::decode),
+                PageParameters.text("provider"),
+                PageParameters.text("currency"),
+                QueryParameter.cursor(PageParameters.text("after"), ListCursor::decode),
                 limit),
         last -> last.cursor().encode());
-    Optional<TableFormat> format = Asked.format();
-    if (format.isPresent() && !ConsolePage.isSearchRefused()) {
+    Optional<TableFormat> format = PageParameters.format();
+    if (format.isPresent() && !ConsolePage.isSearchRejected()) {
       LocalDate day = day();
-      ConsolePage.sendOrTell(
+      ConsolePage.trySend(
           () ->
-              files.ofMovements(
-                  new MoneyFiles.Movements(
-                      new MoneyDays(day, day, Asked.tenant()),
-                      Asked.text("provider"),
-                      Asked.text("currency"),
+              files.exportMovements(
+                  new MoneyFiles.MovementSelection(
+                      new MoneyDays(day, day, PageParameters.tenant()),
+                      PageParameters.text("provider"),
+                      PageParameters.text("currency"),
                       true),
                   format.get(),
                   ConsolePage.language()),
@@ -58,6 +58,6 @@ public class MoneyDayPage extends PagedList<MoneyMovement> {
   }
 
   private static LocalDate day() {
-    return Objects.requireNonNullElseGet(Asked.day("day"), BusinessTime::today);
+    return Objects.requireNonNullElseGet(PageParameters.day("day"), BusinessTime::today);
   }
 }

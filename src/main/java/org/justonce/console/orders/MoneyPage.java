@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Optional;
 import org.justonce.admin.MoneyFiles;
 import org.justonce.console.page.Address;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.PageParameters;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyCheck;
 import org.justonce.order.report.MoneyDays;
@@ -36,12 +36,17 @@ public class MoneyPage {
   /** Loads the daily totals, or sends totals or movements as a file if the URL asks for one. */
   public void load() throws IOException {
     days =
-        ConsolePage.orTell(
-            () -> MoneyDays.read(Asked.text("from"), Asked.text("to"), Asked.tenant()), null);
+        ConsolePage.searchOrShowError(
+            () ->
+                MoneyDays.read(
+                    PageParameters.text("from"),
+                    PageParameters.text("to"),
+                    PageParameters.tenant()),
+            null);
     if (days == null) {
       return;
     }
-    Optional<TableFormat> format = Asked.format();
+    Optional<TableFormat> format = PageParameters.format();
     if (format.isPresent() && sendFile(format.get())) {
       return;
     }
@@ -54,14 +59,14 @@ public class MoneyPage {
   private boolean sendFile(TableFormat format) throws IOException {
     Locale language = ConsolePage.language();
     return isFlagSet("movements")
-        ? ConsolePage.sendOrTell(
+        ? ConsolePage.trySend(
             () ->
-                files.ofMovements(
-                    new MoneyFiles.Movements(days, null, null, true), format, language),
+                files.exportMovements(
+                    new MoneyFiles.MovementSelection(days, null, null, true), format, language),
             format,
             MoneyFiles.nameOf(days) + "-movements")
-        : ConsolePage.sendOrTell(
-            () -> files.ofDays(days, format, language), format, MoneyFiles.nameOf(days));
+        : ConsolePage.trySend(
+            () -> files.exportDailyTotals(days, format, language), format, MoneyFiles.nameOf(days));
   }
 
   private static boolean isFlagSet(String name) {

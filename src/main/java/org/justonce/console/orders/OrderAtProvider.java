@@ -69,13 +69,13 @@ public class OrderAtProvider {
     if (order.getOrder() == null) {
       return null;
     }
-    audit.note(AuditAction.PROVIDER_ASKED, id(), null);
-    Set<String> faults = inquiries.askAbout(id());
-    faults.forEach(ConsolePage::refused);
+    audit.record(AuditAction.PROVIDER_ASKED, id(), null);
+    Set<String> faults = inquiries.reconcileOrder(id());
+    faults.forEach(ConsolePage::showError);
     if (faults.isEmpty()) {
-      ConsolePage.done("The order is up to date with the provider.");
+      ConsolePage.showSuccess("The order is up to date with the provider.");
     }
-    return ConsolePage.leadTo(Address.of("order", "id", id()));
+    return ConsolePage.redirectTo(Address.of("order", "id", id()));
   }
 
   private String id() {

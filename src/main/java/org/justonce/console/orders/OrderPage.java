@@ -14,7 +14,7 @@ import org.justonce.admin.approval.Guarded;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
-import org.justonce.console.page.FormMembers;
+import org.justonce.console.page.FormFields;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.order.HistoryView;
 import org.justonce.order.OrderView;
@@ -67,11 +67,11 @@ public class OrderPage extends ReasonForm {
     if (found.isPresent()) {
       if (!ConsolePage.isPostback()) {
         currency = currencyOfOrder();
-        amount = Amounts.writtenNumber(getOrder().dueMinor(), currency);
+        amount = Amounts.formatNumber(getOrder().dueMinor(), currency);
       }
       payments = paymentQueries.ofOrder(id, LIMIT + 1);
       history =
-          ConsolePage.orTell(
+          ConsolePage.searchOrShowError(
               () ->
                   orders
                       .history(
@@ -93,9 +93,9 @@ public class OrderPage extends ReasonForm {
   /** Returns the largest amount that needs no approval, or null if there is no limit. */
   public String getAllowance() {
     return preview()
-        .map(DualControl.Preview::aloneMinor)
+        .map(DualControl.Preview::allowanceMinor)
         .filter(minor -> minor < Long.MAX_VALUE)
-        .map(minor -> Amounts.writtenNumber(minor, currencyOfOrder()))
+        .map(minor -> Amounts.formatNumber(minor, currencyOfOrder()))
         .orElse(null);
   }
 
@@ -174,31 +174,31 @@ public class OrderPage extends ReasonForm {
           formFields().read(document -> MarkOrderPaid.read(document, id, ConsolePage.operator()));
       Guarded<PaymentResult> guarded = money.markPaid(command, requestsApproval());
       if (guarded.waiting().isPresent()) {
-        return ApprovalPage.leadTo(guarded.waiting().get());
+        return ApprovalPage.redirectTo(guarded.waiting().get());
       }
       PaymentResult result = guarded.result().orElseThrow();
       if (result instanceof PaymentResult.Refused refused) {
-        ConsolePage.refusedHere(
+        ConsolePage.showErrorHere(
             "%s. %s"
                 .formatted(
                     refused.refusal().problem().description().title(),
-                    ConsolePage.words(refused.refusal())));
+                    ConsolePage.rejectionMessage(refused.refusal())));
         load();
         return null;
       }
-      ConsolePage.done(
+      ConsolePage.showSuccess(
           result instanceof PaymentResult.Applied applied
-              ? paid(applied.order().orElseThrow())
+              ? paymentMessage(applied.order().orElseThrow())
               : "This payment had already paid the order. Nothing was changed.");
       return "/admin/order.xhtml?faces-redirect=true&id=" + id;
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, LABELS);
+      ConsolePage.showErrorHere(e, LABELS);
       return null;
     }
   }
 
   /** Returns the success message for a recorded payment. */
-  static String paid(OrderView order) {
+  static String paymentMessage(OrderView order) {
     return paid(order.dueMinor(), order.currency());
   }
 
@@ -206,11 +206,11 @@ public class OrderPage extends ReasonForm {
     return dueMinor == 0
         ? "The order is paid."
         : "Partial payment recorded. %s is still due."
-            .formatted(Amounts.written(dueMinor, currency));
+            .formatted(Amounts.format(dueMinor, currency));
   }
 
-  private FormMembers formFields() {
-    return new FormMembers()
+  private FormFields formFields() {
+    return new FormFields()
         .with("provider", provider)
         .with("providerRef", providerRef)
         .withAmount("amountMinor", amount, currency)

@@ -45,7 +45,7 @@ public class OrderSummary {
     }
     if (productsBySku == null) {
       Stream<String> skus = page.getOrder().lines().stream().map(OrderView.Line::sku);
-      productsBySku = products.named(skus.filter(Objects::nonNull).toList());
+      productsBySku = products.findBySkus(skus.filter(Objects::nonNull).toList());
     }
     return Optional.ofNullable(productsBySku.get(line.sku())).map(Product::name).orElse(line.sku());
   }
@@ -63,26 +63,26 @@ public class OrderSummary {
     for (Adjustment adjustment : order.adjustments()) {
       long amount = adjustment.amountMinor();
       subtotal -= amount;
-      sums.add(new Sum(adjustment.label(), Amounts.written(amount, currency), false));
+      sums.add(new Sum(adjustment.label(), Amounts.format(amount, currency), false));
     }
     if (!sums.isEmpty()) {
-      sums.add(0, new Sum("Subtotal", Amounts.written(subtotal, currency), false));
+      sums.add(0, new Sum("Subtotal", Amounts.format(subtotal, currency), false));
     }
     long paid = order.paidMinor();
     long refunded = order.refundedMinor();
     long disputed = order.disputedMinor();
-    sums.add(new Sum("Total", Amounts.written(order.totalMinor(), currency), true));
-    sums.add(new Sum("Paid", Amounts.written(paid, currency), false));
+    sums.add(new Sum("Total", Amounts.format(order.totalMinor(), currency), true));
+    sums.add(new Sum("Paid", Amounts.format(paid, currency), false));
     if (refunded > 0) {
-      sums.add(new Sum("Refunded", Amounts.written(-refunded, currency), false));
+      sums.add(new Sum("Refunded", Amounts.format(-refunded, currency), false));
     }
     if (disputed > 0) {
-      sums.add(new Sum("Disputed", Amounts.written(-disputed, currency), false));
+      sums.add(new Sum("Disputed", Amounts.format(-disputed, currency), false));
     }
     sums.add(
         refunded + disputed > 0
-            ? new Sum("Net", Amounts.written(paid - refunded - disputed, currency), true)
-            : new Sum("Due", Amounts.written(order.dueMinor(), currency), true));
+            ? new Sum("Net", Amounts.format(paid - refunded - disputed, currency), true)
+            : new Sum("Due", Amounts.format(order.dueMinor(), currency), true));
     return sums;
   }
 

@@ -11,7 +11,7 @@ import org.justonce.admin.approval.Guarded;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
-import org.justonce.console.page.FormMembers;
+import org.justonce.console.page.FormFields;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.authorization.AuthorizationView;
 import org.justonce.order.value.AuthorizationStatus;
@@ -79,14 +79,14 @@ public class OrderTerms {
   /** Captures the amount that was typed in. */
   public String capture() {
     if (amount == null || amount.isBlank()) {
-      ConsolePage.refusedHere("Enter the amount to capture. Nothing was changed.");
+      ConsolePage.showErrorHere("Enter the amount to capture. Nothing was changed.");
       return null;
     }
     return decide(
         (id, decision) ->
             money.capture(
                 id,
-                new FormMembers()
+                new FormFields()
                     .withAmount("amountMinor", amount, order.currencyOfOrder())
                     .read(CapturePayment::read),
                 decision),
@@ -102,26 +102,29 @@ public class OrderTerms {
       BiFunction<String, Decision, Guarded<ChangeResult>> command,
       String successMessage,
       String repeatMessage) {
-    if (order.getOrder() == null || !ConsolePage.isReason(order.getReason())) {
+    if (order.getOrder() == null || !ConsolePage.validateReason(order.getReason())) {
       return null;
     }
     try {
       return command
           .apply(order.getOrder().id(), new Decision(ConsolePage.operator(), order.getReason()))
-          .map(result -> showResult(result, successMessage, repeatMessage), ApprovalPage::leadTo);
+          .map(
+              result -> showResult(result, successMessage, repeatMessage),
+              ApprovalPage::redirectTo);
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, Map.of("amountMinor", "Amount"));
+      ConsolePage.showErrorHere(e, Map.of("amountMinor", "Amount"));
       return null;
     }
   }
 
   private String showResult(ChangeResult result, String successMessage, String repeatMessage) {
     if (result instanceof ChangeResult.Changed changed) {
-      ConsolePage.done(
+      ConsolePage.showSuccess(
           changed.isRepeat() ? repeatMessage + " Nothing was changed." : successMessage);
-      return ConsolePage.leadTo(Address.of("order", "id", changed.order().id()));
+      return ConsolePage.redirectTo(Address.of("order", "id", changed.order().id()));
     }
-    ConsolePage.refusedHere(ConsolePage.words(((ChangeResult.Refused) result).refusal()));
+    ConsolePage.showErrorHere(
+        ConsolePage.rejectionMessage(((ChangeResult.Refused) result).refusal()));
     return null;
   }
 
@@ -129,7 +132,7 @@ public class OrderTerms {
   public String getAmount() {
     return address.isSent("capture") || getAuthorization() == null
         ? amount
-        : Amounts.writtenNumber(getAuthorization().amountMinor(), order.currencyOfOrder());
+        : Amounts.formatNumber(getAuthorization().amountMinor(), order.currencyOfOrder());
   }
 
   public void setAmount(String amount) {

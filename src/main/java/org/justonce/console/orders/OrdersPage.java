@@ -8,11 +8,11 @@ import java.util.List;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.Span;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.console.page.Amounts;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
+import org.justonce.console.page.PageParameters;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.search.MetadataIndex;
 
@@ -26,49 +26,50 @@ public class OrdersPage extends ListPage<OrderList.Row> {
 
   @Override
   protected List<OrderList.Row> read(String after, int limit) {
-    String id = Asked.text("id");
+    String id = PageParameters.text("id");
     if (id != null) {
-      return after == null ? orders.named(id, PAGE_SIZE) : List.of();
+      return after == null ? orders.findByIdOrReference(id, PAGE_SIZE) : List.of();
     }
-    if (Asked.text("overdrawn") != null) {
-      return orders.overdrawn(Asked.page(after, limit));
+    if (PageParameters.text("overdrawn") != null) {
+      return orders.overdrawn(PageParameters.page(after, limit));
     }
-    OrderList.State status = Asked.name("status", OrderList.State.class);
-    String metadata = Asked.text("metadata");
-    String reference = Asked.text("reference");
-    String providerRef = Asked.text("providerRef");
-    BigDecimal total = Asked.amount("total");
+    OrderList.State status = PageParameters.enumValue("status", OrderList.State.class);
+    String metadata = PageParameters.text("metadata");
+    String reference = PageParameters.text("reference");
+    String providerRef = PageParameters.text("providerRef");
+    BigDecimal total = PageParameters.amount("total");
     boolean isSelectiveFilter =
         reference != null
             || providerRef != null
             || metadata != null
             || (status != null && status.isUnpaid());
     boolean filtersByTotalAndRareStatus = total != null && status != null && status.isRare();
-    Span span =
-        Asked.span(
+    TimeRange span =
+        PageParameters.span(
             "created",
-            !isSelectiveFilter && (filtersByTotalAndRareStatus || !Asked.sort().isByTime()));
+            !isSelectiveFilter
+                && (filtersByTotalAndRareStatus || !PageParameters.sort().isByTime()));
     return orders.page(
         new OrderList.Filter(
-            TenantScope.ofFilter(Asked.text("tenant")),
+            TenantScope.ofFilter(PageParameters.text("tenant")),
             status,
             reference,
             providerRef,
             total,
             metadata,
             span),
-        Asked.page(after, limit));
+        PageParameters.page(after, limit));
   }
 
   @Override
   protected String cursor(OrderList.Row row) {
-    return Asked.sort().cursor(row);
+    return PageParameters.sort().cursor(row);
   }
 
   @Override
   protected List<FileColumn<OrderList.Row>> columns() {
     return List.of(
-        new FileColumn<>(BusinessTime.titled("Created"), OrderList.Row::at),
+        new FileColumn<>(BusinessTime.withZoneName("Created"), OrderList.Row::at),
         new FileColumn<>("Order", OrderList.Row::id),
         new FileColumn<>("Reference", OrderList.Row::reference),
         new FileColumn<>("Tenant", OrderList.Row::tenant),

@@ -99,7 +99,7 @@ public class PaymentAttemptsPart extends ReasonForm {
   }
 
   private static String reasonSuffix(HistoryView entry) {
-    return entry.reason() != null ? " (" + Timeline.why(entry.reason()) + ")" : "";
+    return entry.reason() != null ? " (" + Timeline.describeReason(entry.reason()) + ")" : "";
   }
 
   static Attempt attempt(PaymentAttemptView view, List<PaymentView> payments) {
@@ -129,14 +129,14 @@ public class PaymentAttemptsPart extends ReasonForm {
     Matcher chosen = ATTEMPT_NAME.matcher(String.valueOf(getChosen()));
     Optional<String> error =
         chosen.matches()
-            ? ConsolePage.wrongReason(getReason())
+            ? ConsolePage.reasonError(getReason())
             : Optional.of("Choose an attempt. Nothing was changed.");
     if (error.isPresent()) {
-      ConsolePage.refusedHere(error.get());
+      ConsolePage.showErrorHere(error.get());
       return null;
     }
     boolean isEnded =
-        audit.noting(
+        audit.runAndRecord(
             AuditAction.PAYMENT_ATTEMPT_ENDED,
             order.getId(),
             getReason(),
@@ -147,7 +147,7 @@ public class PaymentAttemptsPart extends ReasonForm {
                     Integer.parseInt(chosen.group(2)),
                     Arrival.byOperator(new Decision(ConsolePage.operator(), getReason()))),
             ended -> ended);
-    ConsolePage.done(
+    ConsolePage.showSuccess(
         isEnded
             ? "The attempt is closed. The next payment request opens a new payment."
             : "This attempt was already closed. Nothing was changed.");

@@ -27,7 +27,7 @@ import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
-import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderEventStore;
 
 /** The console page of a payment, with the forms that resolve an unapplied payment. */
 @Named("payment")
@@ -55,7 +55,7 @@ public class PaymentPage extends ReasonForm {
   public void load() {
     payment = Optional.ofNullable(id).flatMap(payments::find).orElse(null);
     if (isUnapplied() && isReadable() && !isOfOtherApplication()) {
-      missingMinor = payments.missingMinor(id);
+      missingMinor = payments.reversedMinor(id);
       candidates = search.of(payment, ConsolePage.request().getParameter("for"));
     }
   }
@@ -69,18 +69,18 @@ public class PaymentPage extends ReasonForm {
   public String getFault() {
     return Optional.ofNullable(payment)
         .map(PaymentView::rawEvent)
-        .flatMap(body -> ProviderEvents.faultOf(payment.provider(), body))
+        .flatMap(body -> ProviderEventStore.parseErrorOf(payment.provider(), body))
         .orElse(null);
   }
 
   /** Returns the reason why the payment was not applied on arrival, or a dash. */
   public String getUnappliedReason() {
-    return payment.reason() == null ? "–" : Timeline.why(payment.reason());
+    return payment.reason() == null ? "–" : Timeline.describeReason(payment.reason());
   }
 
   /** Returns the refunded or disputed part of the payment, or null if it is zero. */
   public String getMissing() {
-    return missingMinor == 0 ? null : Amounts.written(missingMinor, payment.currency());
+    return missingMinor == 0 ? null : Amounts.format(missingMinor, payment.currency());
   }
 
   /** Describes who resolved the payment, how, when and why; a dash if nobody has. */
@@ -146,7 +146,7 @@ public class PaymentPage extends ReasonForm {
       return "";
     }
     long difference = candidate.differenceMinor();
-    String amount = Amounts.written(Math.abs(difference), candidate.order().currency());
+    String amount = Amounts.format(Math.abs(difference), candidate.order().currency());
     return (difference == 0
             ? ""
             : "The order counts as paid with %s %s than is due. "
@@ -170,7 +170,7 @@ public class PaymentPage extends ReasonForm {
                 .orElse("")
             : "";
     if (!discrepancy.isEmpty() && !discrepancy.equals(shownDiscrepancy)) {
-      return stay(
+      return showError(
           "The order or the payment has changed meanwhile. Look again. Nothing was changed.");
     }
     return applyTo(order, !discrepancy.isEmpty());
@@ -183,11 +183,11 @@ public class PaymentPage extends ReasonForm {
 
   private String applyTo(String order, boolean isDifferenceAccepted) {
     if (order == null || !StoredText.FORM.matcher(order).matches()) {
-      return stay("Enter the order that this payment should pay. Nothing was changed.");
+      return showError("Enter the order that this payment should pay. Nothing was changed.");
     }
-    List<OrderList.Row> matches = orderList.named(order, Candidates.MOST_NAMED);
+    List<OrderList.Row> matches = orderList.findByIdOrReference(order, Candidates.MAX_MATCHES);
     if (!Candidates.isOfOneTenant(matches)) {
-      return stay(
+      return showError(
           "Orders of several tenants have this reference. Enter the order's id. Nothing was changed.");
     }
     // Among orders with the same reference, only the newest can still be awaiting payment.
@@ -213,47 +213,47 @@ public class PaymentPage extends ReasonForm {
       String toOrder,
       boolean isDifferenceAccepted,
       List<PaymentShare> shares) {
-    Optional<String> error = ConsolePage.wrongReason(getReason());
+    Optional<String> error = ConsolePage.reasonError(getReason());
     if (error.isPresent()) {
-      return stay(error.get());
+      return showError(error.get());
     }
     Decision decision = new Decision(ConsolePage.operator(), getReason());
     try {
       return money
           .resolve(
               id, new ResolvePayment(action, toOrder, null, isDifferenceAccepted, shares, decision))
-          .map(result -> showResult(result, toOrder), ApprovalPage::leadTo);
+          .map(result -> showResult(result, toOrder), ApprovalPage::redirectTo);
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, Map.of());
+      ConsolePage.showErrorHere(e, Map.of());
       return null;
     }
   }
 
   private String showResult(ResolutionResult result, String toOrder) {
     if (result instanceof ResolutionResult.Refused rejection) {
-      return stay(ConsolePage.words(rejection.refusal()));
+      return showError(ConsolePage.rejectionMessage(rejection.refusal()));
     }
     if (!(result instanceof ResolutionResult.Resolved resolved)) {
-      return stay(
+      return showError(
           "This payment's data cannot be read. Find out its reference, amount and currency, then apply it with the admin API.");
     }
-    ConsolePage.done(
+    ConsolePage.showSuccess(
         resolved.alreadyResolved()
             ? "The payment was already resolved this way. Nothing was changed."
             : "The payment is resolved." + effectOn(toOrder));
-    return ConsolePage.leadTo(Address.of("payment", "id", id));
+    return ConsolePage.redirectTo(Address.of("payment", "id", id));
   }
 
   private String effectOn(String order) {
     return Optional.ofNullable(order)
         .flatMap(one -> orders.find(TenantScope.ALL, one))
-        .map(one -> " " + OrderPage.paid(one))
+        .map(one -> " " + OrderPage.paymentMessage(one))
         .orElse("");
   }
 
   /** Shows an error and reloads the payment, keeping the form's input. */
-  String stay(String message) {
-    ConsolePage.refusedHere(message);
+  String showError(String message) {
+    ConsolePage.showErrorHere(message);
     load();
     return null;
   }

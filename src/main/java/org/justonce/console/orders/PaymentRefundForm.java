@@ -30,29 +30,29 @@ public class PaymentRefundForm {
 
   /** Requests the refund once, however often the form is submitted. */
   public String send() {
-    if (!ConsolePage.isReason(payment.getReason())) {
+    if (!ConsolePage.validateReason(payment.getReason())) {
       return null;
     }
     try {
       return money
           .refundUnapplied(
               payment.getId(), new Decision(ConsolePage.operator(), payment.getReason()))
-          .map(this::showResult, ApprovalPage::leadTo);
+          .map(this::showResult, ApprovalPage::redirectTo);
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, Map.of());
+      ConsolePage.showErrorHere(e, Map.of());
       return null;
     }
   }
 
   private String showResult(RefundResult result) {
     if (result instanceof RefundResult.Refused rejected) {
-      ConsolePage.refusedHere(ConsolePage.words(rejected.refusal()));
+      ConsolePage.showErrorHere(ConsolePage.rejectionMessage(rejected.refusal()));
       return null;
     }
-    ConsolePage.done(
-        result instanceof RefundResult.Asked
+    ConsolePage.showSuccess(
+        result instanceof RefundResult.Accepted
             ? "Refund requested. Follow it under Refunds."
             : "This refund was already requested. Nothing was changed.");
-    return ConsolePage.leadTo(Address.of("payment", "id", payment.getId()));
+    return ConsolePage.redirectTo(Address.of("payment", "id", payment.getId()));
   }
 }

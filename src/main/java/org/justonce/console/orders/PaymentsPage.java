@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.justonce.application.BusinessTime;
-import org.justonce.application.paging.Span;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.console.page.Amounts;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
+import org.justonce.console.page.PageParameters;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
 import org.justonce.order.query.PaymentList;
@@ -32,12 +32,12 @@ public class PaymentsPage extends ListPage<PaymentView> {
 
   @Override
   protected List<PaymentView> read(String after, int limit) {
-    Payment.Status status = Asked.name("status", Payment.Status.class);
-    String provider = Asked.text("provider");
-    String providerRef = Asked.text("providerRef");
-    String order = Asked.text("order");
-    BigDecimal amount = Asked.amount("amount");
-    boolean isOtherApplication = Asked.name("owner", Owner.class) != null;
+    Payment.Status status = PageParameters.enumValue("status", Payment.Status.class);
+    String provider = PageParameters.text("provider");
+    String providerRef = PageParameters.text("providerRef");
+    String order = PageParameters.text("order");
+    BigDecimal amount = PageParameters.amount("amount");
+    boolean isOtherApplication = PageParameters.enumValue("owner", Owner.class) != null;
     boolean isSelectiveFilter =
         providerRef != null
             || order != null
@@ -46,18 +46,22 @@ public class PaymentsPage extends ListPage<PaymentView> {
         !CurrentCaller.scope().isAll()
             && (status == Payment.Status.REFUNDED || status == Payment.Status.DISMISSED);
     boolean hasIndex =
-        provider == null && amount == null && !isOtherApplication && Asked.sort().isByTime();
-    Span span =
-        Asked.span("received", !isSelectiveFilter && (!hasIndex || listsResolvedOfOneTenant));
+        provider == null
+            && amount == null
+            && !isOtherApplication
+            && PageParameters.sort().isByTime();
+    TimeRange span =
+        PageParameters.span(
+            "received", !isSelectiveFilter && (!hasIndex || listsResolvedOfOneTenant));
     return payments.page(
         new PaymentList.Filter(
             status, provider, providerRef, order, amount, span, isOtherApplication),
-        Asked.page(after, limit));
+        PageParameters.page(after, limit));
   }
 
   @Override
   protected String cursor(PaymentView row) {
-    return Asked.sort().cursor(row);
+    return PageParameters.sort().cursor(row);
   }
 
   @Override
@@ -68,7 +72,7 @@ public class PaymentsPage extends ListPage<PaymentView> {
   @Override
   protected List<FileColumn<PaymentView>> columns() {
     return List.of(
-        new FileColumn<>(BusinessTime.titled("Received"), PaymentView::at),
+        new FileColumn<>(BusinessTime.withZoneName("Received"), PaymentView::at),
         new FileColumn<>("Payment", PaymentView::id),
         new FileColumn<>("Provider", PaymentView::provider),
         new FileColumn<>("Reference", PaymentView::storedRef),

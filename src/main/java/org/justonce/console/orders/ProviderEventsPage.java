@@ -5,13 +5,13 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.Map;
 import java.util.Optional;
-import org.justonce.admin.NamedOrder;
+import org.justonce.admin.EventOrderId;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.QueryParameter;
-import org.justonce.console.page.Asked;
+import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
 import org.justonce.provider.ProviderEvent;
-import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderEventStore;
 
 /** The console's list and detail pages of provider webhooks that were ignored or rejected. */
 @Named("providerEvents")
@@ -46,7 +46,7 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
           "It was signed too long ago, or the clocks differ. Check the clock of the server, then"
               + " have the provider send it again.");
 
-  @Inject private ProviderEvents events;
+  @Inject private ProviderEventStore events;
 
   private String id;
   private Optional<ProviderEvent> event = Optional.empty();
@@ -55,9 +55,9 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
     loadPage(
         limit ->
             events.list(
-                Asked.text("provider"),
-                Asked.name("reason", ProviderEvents.Reason.class),
-                QueryParameter.cursor(Asked.text("after"), ListCursor::decode),
+                PageParameters.text("provider"),
+                PageParameters.enumValue("reason", ProviderEventStore.Reason.class),
+                QueryParameter.cursor(PageParameters.text("after"), ListCursor::decode),
                 limit),
         last -> last.cursor().encode());
   }
@@ -74,7 +74,7 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
 
   /** Returns the order id in the event's body, or null. */
   public String getOrderId() {
-    return NamedOrder.in(getEvent().body()).orElse(null);
+    return EventOrderId.extract(getEvent().body()).orElse(null);
   }
 
   public String advice(ProviderEvent of) {
@@ -89,15 +89,15 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
     this.id = id;
   }
 
-  public ProviderEvents.Reason[] getReasons() {
-    return ProviderEvents.Reason.values();
+  public ProviderEventStore.Reason[] getReasons() {
+    return ProviderEventStore.Reason.values();
   }
 
   /** Describes the unreadable field of the event's body, or returns null. */
   public String getFault() {
     return event
         .map(ProviderEvent::body)
-        .flatMap(body -> ProviderEvents.faultOf(getEvent().provider(), body))
+        .flatMap(body -> ProviderEventStore.parseErrorOf(getEvent().provider(), body))
         .orElse(null);
   }
 }

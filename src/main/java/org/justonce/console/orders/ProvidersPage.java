@@ -5,19 +5,19 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.time.Instant;
 import java.util.List;
-import org.justonce.admin.NamedOrder;
+import org.justonce.admin.EventOrderId;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderAccount;
-import org.justonce.provider.ProviderAccounts;
+import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderEvent;
-import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderEventStore;
 import org.justonce.provider.reconcile.OperatorInquiries;
 import org.justonce.provider.reconcile.WorkItem;
-import org.justonce.provider.reconcile.WorkItems;
+import org.justonce.provider.reconcile.WorkItemStore;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 
@@ -31,15 +31,15 @@ public class ProvidersPage {
 
   @Inject private AuditTrail audit;
   @Inject private PaymentProviders providers;
-  @Inject private ProviderAccounts accounts;
-  @Inject private ProviderEvents events;
+  @Inject private ProviderAccountStore accounts;
+  @Inject private ProviderEventStore events;
   @Inject private OperatorInquiries inquiries;
-  @Inject private WorkItems work;
+  @Inject private WorkItemStore work;
 
   private List<Row> items;
 
   /** A configured provider. */
-  public record Row(PaymentProvider provider, ProviderAccount account, WorkItems.Backlog work) {
+  public record Row(PaymentProvider provider, ProviderAccount account, WorkItemStore.Backlog work) {
 
     /** Returns when the oldest waiting work item became due, or null if none is waiting. */
     public Instant waitingSince() {
@@ -91,7 +91,7 @@ public class ProvidersPage {
         ? List.of()
         : events.list(
             getSelected().provider().name(),
-            ProviderEvents.Reason.WEBHOOK_MISSED,
+            ProviderEventStore.Reason.WEBHOOK_MISSED,
             null,
             MAX_MISSED);
   }
@@ -105,7 +105,7 @@ public class ProvidersPage {
 
   /** Returns the order id in the event's body, or null. */
   public String orderOf(ProviderEvent event) {
-    return NamedOrder.in(event.body()).orElse(null);
+    return EventOrderId.extract(event.body()).orElse(null);
   }
 
   public String checkNow() {
@@ -113,9 +113,10 @@ public class ProvidersPage {
       return null;
     }
     String name = getSelected().provider().name();
-    audit.note(AuditAction.PROVIDER_CHECKED, name, null);
+    audit.record(AuditAction.PROVIDER_CHECKED, name, null);
     inquiries.checkNow(name);
-    ConsolePage.done("The provider will be asked within seconds. Reload this page for the result.");
-    return ConsolePage.leadTo(Address.of("provider", "id", name));
+    ConsolePage.showSuccess(
+        "The provider will be asked within seconds. Reload this page for the result.");
+    return ConsolePage.redirectTo(Address.of("provider", "id", name));
   }
 }

@@ -13,9 +13,9 @@ import org.justonce.admin.approval.Guarded;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Address;
 import org.justonce.console.page.Amounts;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.ConsolePage;
-import org.justonce.console.page.FormMembers;
+import org.justonce.console.page.FormFields;
+import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.order.OrderView;
 import org.justonce.order.Refund;
@@ -59,24 +59,24 @@ public class RefundForm extends ReasonForm {
 
   /** Returns the refundable amount in minor units, or null until the order is loaded. */
   public Long getLeftMinor() {
-    return order.preview().map(DualControl.Preview::mostMinor).orElse(null);
+    return order.preview().map(DualControl.Preview::maxMinor).orElse(null);
   }
 
   /** Returns the refundable amount, formatted for an input field. */
   public String getLeft() {
-    return Amounts.writtenNumber(getLeftMinor(), order.currencyOfOrder());
+    return Amounts.formatNumber(getLeftMinor(), order.currencyOfOrder());
   }
 
   /** Requests the refund entered in the form. */
   public String ask(String orderId) {
     if (order.getOrder() == null) {
-      ConsolePage.refusedHere("This order does not exist. Nothing was changed.");
+      ConsolePage.showErrorHere("This order does not exist. Nothing was changed.");
       return null;
     }
     List<String> returnedSkus = returnedSkus();
     try {
       AskRefund command =
-          new FormMembers()
+          new FormFields()
               .withAmount("amountMinor", amount, order.currencyOfOrder())
               .with("reason", getReason())
               .with("paymentId", getPayment())
@@ -84,28 +84,28 @@ public class RefundForm extends ReasonForm {
               .withObjects("returnLines", returnedSkus.stream().map(this::returnLine).toList())
               .read(AskRefund::read);
       if (command.reason() == null) {
-        ConsolePage.refusedHere("Give a reason. Nothing was changed.");
+        ConsolePage.showErrorHere("Give a reason. Nothing was changed.");
         return null;
       }
       Guarded<RefundResult> guarded = money.refund(orderId, command, OrderPage.requestsApproval());
       if (guarded.waiting().isPresent()) {
-        return ApprovalPage.leadTo(guarded.waiting().get());
+        return ApprovalPage.redirectTo(guarded.waiting().get());
       }
       RefundResult result = guarded.result().orElseThrow();
       if (result instanceof RefundResult.Refused rejection) {
-        ConsolePage.refusedHere(ConsolePage.words(rejection.refusal()));
+        ConsolePage.showErrorHere(ConsolePage.rejectionMessage(rejection.refusal()));
         return null;
       }
-      ConsolePage.done(
-          result instanceof RefundResult.Asked
+      ConsolePage.showSuccess(
+          result instanceof RefundResult.Accepted
               ? command.amountMinor() == 0
                   ? "The items are back in stock."
                   : "Refund of %s requested."
-                      .formatted(Amounts.written(command.amountMinor(), order.currencyOfOrder()))
+                      .formatted(Amounts.format(command.amountMinor(), order.currencyOfOrder()))
               : "This refund was already requested. Nothing was changed.");
       return "/admin/order.xhtml?faces-redirect=true&id=" + orderId;
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, labels(returnedSkus));
+      ConsolePage.showErrorHere(e, labels(returnedSkus));
       return null;
     }
   }
@@ -125,7 +125,7 @@ public class RefundForm extends ReasonForm {
 
   /** Returns the id of the payment selected for the refund, or null for any payment. */
   public String getPayment() {
-    return Asked.text("ofPayment");
+    return PageParameters.text("ofPayment");
   }
 
   /** Returns the quantity entered as returned for a SKU, or null before the form is submitted. */
@@ -142,8 +142,8 @@ public class RefundForm extends ReasonForm {
         .toList();
   }
 
-  private FormMembers returnLine(String sku) {
-    return new FormMembers().with("sku", sku).withNumber("quantity", returnedOf(sku).strip());
+  private FormFields returnLine(String sku) {
+    return new FormFields().with("sku", sku).withNumber("quantity", returnedOf(sku).strip());
   }
 
   /** Returns the submitted amount or, by default, the full refundable amount. */

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Amounts;
-import org.justonce.console.page.Asked;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
+import org.justonce.console.page.PageParameters;
 import org.justonce.order.RefundService;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.RefundView;
@@ -24,11 +24,11 @@ public class RefundListPage extends ListPage<RefundView> {
 
   @Override
   protected List<RefundView> read(String after, int limit) {
-    RefundStatus status = Asked.name("status", RefundStatus.class);
+    RefundStatus status = PageParameters.enumValue("status", RefundStatus.class);
     return refunds.list(
-        Asked.tenant(),
+        PageParameters.tenant(),
         status,
-        Asked.slice("requested", status != RefundStatus.PENDING, after),
+        PageParameters.slice("requested", status != RefundStatus.PENDING, after),
         limit);
   }
 
@@ -45,7 +45,7 @@ public class RefundListPage extends ListPage<RefundView> {
   @Override
   protected List<FileColumn<RefundView>> columns() {
     return List.of(
-        new FileColumn<>(BusinessTime.titled("Requested"), RefundView::askedAt),
+        new FileColumn<>(BusinessTime.withZoneName("Requested"), RefundView::askedAt),
         new FileColumn<>("Refund", RefundView::id),
         new FileColumn<>("Order", RefundView::orderId),
         new FileColumn<>("Provider", RefundView::provider),

@@ -48,7 +48,7 @@ public class SplitForm {
   /** Splits the payment into one share for each row that is filled in. */
   public String send() {
     if (!payment.isReadable()) {
-      return payment.stay("This payment's data cannot be read. Nothing was changed.");
+      return payment.showError("This payment's data cannot be read. Nothing was changed.");
     }
     String currency = payment.getFound().currency();
     Map<String, PaymentShare> shares = new LinkedHashMap<>();
@@ -60,10 +60,10 @@ public class SplitForm {
       }
       List<OrderList.Row> matches =
           StoredText.FORM.matcher(order).matches()
-              ? orders.named(order, Candidates.MOST_NAMED)
+              ? orders.findByIdOrReference(order, Candidates.MAX_MATCHES)
               : List.of();
       Optional<BigInteger> minor =
-          Amounts.minor(amount, currency)
+          Amounts.parseMinor(amount, currency)
               .filter(number -> number.signum() > 0 && number.bitLength() < Long.SIZE);
       String error =
           matches.isEmpty()
@@ -76,7 +76,7 @@ public class SplitForm {
                           ? "Enter an amount such as " + new Amounts().example(currency) + "."
                           : null;
       if (error != null) {
-        return payment.stay("Order %d: %s Nothing was changed.".formatted(row, error));
+        return payment.showError("Order %d: %s Nothing was changed.".formatted(row, error));
       }
       String id = matches.get(0).id();
       shares.put(
@@ -85,7 +85,7 @@ public class SplitForm {
               id, minor.get().longValueExact(), !typed("shareAccepted", row).isEmpty()));
     }
     return shares.isEmpty()
-        ? payment.stay("Enter at least one order and its amount. Nothing was changed.")
+        ? payment.showError("Enter at least one order and its amount. Nothing was changed.")
         : payment.resolve(ResolutionAction.SPLIT, null, false, List.copyOf(shares.values()));
   }
 }

@@ -69,13 +69,13 @@ public final class Timeline {
   static Entry entry(HistoryView view) {
     String type = view.type();
     String amount =
-        view.amountMinor() != null ? Amounts.written(view.amountMinor(), view.currency()) : null;
+        view.amountMinor() != null ? Amounts.format(view.amountMinor(), view.currency()) : null;
     AttemptOutcome outcome = view.outcome();
     String duplicateReason = outcome == null ? null : DUPLICATE_REASONS.get(outcome);
     Door channel = view.door();
     String details =
         Stream.of(
-                view.reason() != null ? why(view.reason()) : duplicateReason,
+                view.reason() != null ? describeReason(view.reason()) : duplicateReason,
                 duplicateReason == null ? null : amount,
                 channel == null || channel == Door.OPERATOR
                     ? null
@@ -135,7 +135,7 @@ public final class Timeline {
         "%s · %s · requested by %s · decided by %s"
             .formatted(
                 new Labels().of(approval.request().kind()),
-                Amounts.written(approval.stake().amountMinor(), approval.stake().currency()),
+                Amounts.format(approval.stake().amountMinor(), approval.stake().currency()),
                 approval.requestedBy(),
                 approval.decidedBy()),
         null,
@@ -155,7 +155,7 @@ public final class Timeline {
   }
 
   /** Turns a reason code, such as that of an unapplied payment, into part of a sentence. */
-  static String why(String reason) {
+  static String describeReason(String reason) {
     return switch (reason) {
       case "order-not-found" -> "it names an unknown order";
       case "order-state-conflict" -> "the order was already paid, cancelled or expired";

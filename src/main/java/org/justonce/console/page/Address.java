@@ -105,7 +105,7 @@ public class Address {
 
   /** Whether the list row with this name was selected in the submitted form. */
   public boolean isChosen(String name) {
-    return ConsolePage.chosen().contains(name);
+    return ConsolePage.selectedRows().contains(name);
   }
 
   private static Stream<String> parametersExceptTime() {

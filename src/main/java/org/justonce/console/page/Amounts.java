@@ -35,10 +35,10 @@ public class Amounts {
    * @param minor an integer of any type, in minor units
    */
   public String text(Object minor, String currency) {
-    return written(minor, currency);
+    return format(minor, currency);
   }
 
-  public static String written(Object minor, String currency) {
+  public static String format(Object minor, String currency) {
     BigDecimal amount = decimal(minor, currency);
     if (amount == null) {
       return NONE;
@@ -64,7 +64,7 @@ public class Amounts {
         : new BigDecimal(new BigInteger(minor.toString()), digits(currency));
   }
 
-  public static String writtenNumber(Object minor, String currency) {
+  public static String formatNumber(Object minor, String currency) {
     BigDecimal amount = decimal(minor, currency);
     return amount == null ? NONE : amount.toPlainString();
   }
@@ -74,7 +74,7 @@ public class Amounts {
    *
    * @param currency an unknown currency code allows three decimals
    */
-  public static Optional<BigInteger> minor(String input, String currency) {
+  public static Optional<BigInteger> parseMinor(String input, String currency) {
     int digits = findCurrency(currency).map(Amounts::digits).orElse(3);
     Matcher amount = INPUT_FORMAT.matcher(input.strip());
     if (!amount.matches() || (amount.group(2) != null && amount.group(2).length() > digits)) {
@@ -96,7 +96,7 @@ public class Amounts {
   }
 
   /** Returns the error message for an invalid amount. */
-  static String rule(String currency) {
+  static String invalidAmountMessage(String currency) {
     return "must be an amount such as " + exampleOf(currency);
   }
 
@@ -111,12 +111,12 @@ public class Amounts {
             amount ->
                 Matcher.quoteReplacement(
                     findCurrency(amount.group(2)).isPresent()
-                        ? written(amount.group(1), amount.group(2))
+                        ? format(amount.group(1), amount.group(2))
                         : amount.group()));
   }
 
   /** Formats every integer in a message as an amount in minor units of the currency. */
-  static String inWords(String detail, String currency) {
+  static String formatIntegers(String detail, String currency) {
     return findCurrency(currency)
         .map(
             one ->
@@ -125,7 +125,7 @@ public class Amounts {
                     .replaceAll(
                         number ->
                             Matcher.quoteReplacement(
-                                written(number.group(), one.getCurrencyCode()))))
+                                format(number.group(), one.getCurrencyCode()))))
         .orElse(detail);
   }
 

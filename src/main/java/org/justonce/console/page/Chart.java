@@ -90,7 +90,7 @@ public record Chart(
     return new Chart(
         title,
         figures,
-        BusinessTime.titled("Hour"),
+        BusinessTime.withZoneName("Hour"),
         IntStream.range(0, HOURS).mapToObj(Chart::hour).toList(),
         days);
   }

@@ -21,7 +21,7 @@ public record Concern(
   }
 
   /** Formats a count with its noun, for example "2 dead letters". */
-  public static String some(long count, String noun) {
+  public static String countWithNoun(long count, String noun) {
     return String.format(Locale.ENGLISH, "%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
 }

@@ -49,7 +49,7 @@ public final class ConsolePage {
     faces.addMessage(null, new FacesMessage(severity, text, null));
   }
 
-  public static void done(String text) {
+  public static void showSuccess(String text) {
     addFlashMessage(FacesMessage.SEVERITY_INFO, text);
   }
 
@@ -57,12 +57,12 @@ public final class ConsolePage {
     addFlashMessage(FacesMessage.SEVERITY_WARN, text);
   }
 
-  public static void refused(String text) {
+  public static void showError(String text) {
     addFlashMessage(FacesMessage.SEVERITY_ERROR, text);
   }
 
   /** Shows an error on the current page only. It does not survive a redirect. */
-  public static void refusedHere(String text) {
+  public static void showErrorHere(String text) {
     FacesContext.getCurrentInstance()
         .addMessage(null, new FacesMessage(FacesMessage.SEVERITY_ERROR, text, null));
   }
@@ -72,12 +72,12 @@ public final class ConsolePage {
    *
    * @param labels maps the command's field names to the form's labels
    */
-  public static void refusedHere(ProblemException invalid, Map<String, String> labels) {
+  public static void showErrorHere(ProblemException invalid, Map<String, String> labels) {
     String fieldErrors =
         invalid.problem().errors().stream()
             .map(error -> label(error.field(), labels) + " " + error.detail())
             .collect(Collectors.joining("; "));
-    refusedHere(
+    showErrorHere(
         "%s Nothing was changed."
             .formatted(
                 fieldErrors.isEmpty()
@@ -87,11 +87,12 @@ public final class ConsolePage {
 
   /** A field without a label gets one derived from the last segment of its path. */
   private static String label(String field, Map<String, String> labels) {
-    return labels.getOrDefault(field, SearchWords.label(field.replaceAll(".*\\.|\\[.*", "")));
+    return labels.getOrDefault(
+        field, SearchErrorMessages.label(field.replaceAll(".*\\.|\\[.*", "")));
   }
 
   /** Formats a rejection for operators, with readable amounts and statuses. */
-  public static String words(Refusal rejection) {
+  public static String rejectionMessage(Refusal rejection) {
     String detail =
         STATE
             .matcher(new Amounts().formatted(rejection.detail()))
@@ -109,7 +110,7 @@ public final class ConsolePage {
    *
    * @return always null, for an action method to return as its outcome
    */
-  public static String leadTo(String address) {
+  public static String redirectTo(String address) {
     FacesContext faces = FacesContext.getCurrentInstance();
     faces.getExternalContext().getFlash().setRedirect(true);
     try {
@@ -152,28 +153,28 @@ public final class ConsolePage {
   }
 
   /** Sends a file like {@link #send}. With too many rows, shows an error and returns false. */
-  public static boolean sendOrTell(FileSource file, TableFormat format, String name)
+  public static boolean trySend(FileSource file, TableFormat format, String name)
       throws IOException {
     try {
       send(file.write(), format, name);
       return true;
     } catch (TooManyRowsException e) {
-      refusedHere(e.getMessage() + " Choose fewer days, or save it as CSV.");
+      showErrorHere(e.getMessage() + " Choose fewer days, or save it as CSV.");
       return false;
     }
   }
 
   /** Returns true if any row is selected, and shows an error otherwise. */
-  public static boolean isSomeChosen(List<?> chosen) {
+  public static boolean validateSelection(List<?> chosen) {
     if (chosen.isEmpty()) {
-      refusedHere("Select at least one message. Nothing was changed.");
+      showErrorHere("Select at least one message. Nothing was changed.");
     }
     return !chosen.isEmpty();
   }
 
   /** Reports for how many of the selected rows a bulk action succeeded. */
-  public static void doneWith(String resultLabel, int done, int chosen) {
-    done(
+  public static void showBulkResult(String resultLabel, int done, int chosen) {
+    showSuccess(
         "%s: %d.%s"
             .formatted(
                 resultLabel,
@@ -183,13 +184,13 @@ public final class ConsolePage {
                     : " Already gone, or in use by somebody else: %d.".formatted(chosen - done)));
   }
 
-  /** Whether {@link #orTell} has reported an error during this request. */
-  public static boolean isSearchRefused() {
+  /** Whether {@link #searchOrShowError} has reported an error during this request. */
+  public static boolean isSearchRejected() {
     return request().getAttribute("refusedSearch") != null;
   }
 
   /** Returns the names of the rows selected in the submitted form. */
-  public static List<String> chosen() {
+  public static List<String> selectedRows() {
     String[] chosen = request().getParameterValues("ticked");
     return chosen == null ? List.of() : List.of(chosen);
   }
@@ -200,22 +201,22 @@ public final class ConsolePage {
   }
 
   /** Returns true if the operator's reason is valid, and shows an error otherwise. */
-  public static boolean isReason(String reason) {
-    return isReason(reason, MAX_REASON_LENGTH);
+  public static boolean validateReason(String reason) {
+    return validateReason(reason, MAX_REASON_LENGTH);
   }
 
-  public static boolean isReason(String reason, int maxLength) {
-    Optional<String> error = wrongReason(reason, maxLength);
-    error.ifPresent(ConsolePage::refusedHere);
+  public static boolean validateReason(String reason, int maxLength) {
+    Optional<String> error = reasonError(reason, maxLength);
+    error.ifPresent(ConsolePage::showErrorHere);
     return error.isEmpty();
   }
 
   /** Returns the error message for an invalid reason, or empty for a valid one. */
-  public static Optional<String> wrongReason(String reason) {
-    return wrongReason(reason, MAX_REASON_LENGTH);
+  public static Optional<String> reasonError(String reason) {
+    return reasonError(reason, MAX_REASON_LENGTH);
   }
 
-  private static Optional<String> wrongReason(String reason, int maxLength) {
+  private static Optional<String> reasonError(String reason, int maxLength) {
     if (reason == null || reason.isBlank()) {
       return Optional.of("Give a reason. Nothing was changed.");
     }
@@ -230,12 +231,12 @@ public final class ConsolePage {
    * Runs a search. If the search is rejected, shows the error, returns the fallback, and sets the
    * request attribute {@code refusedSearch}, which hides the page's "nothing found" text.
    */
-  public static <T> T orTell(Supplier<T> search, T fallback) {
+  public static <T> T searchOrShowError(Supplier<T> search, T fallback) {
     try {
       return search.get();
     } catch (ProblemException e) {
       request().setAttribute("refusedSearch", true);
-      refusedHere(SearchWords.of(e.problem().detail()));
+      showErrorHere(SearchErrorMessages.of(e.problem().detail()));
       return fallback;
     }
   }

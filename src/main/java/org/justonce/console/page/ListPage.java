@@ -51,11 +51,11 @@ public abstract class ListPage<T> extends PagedList<T> {
 
   /** Loads a page of the list, or sends the whole list as a file if the URL asks for one. */
   public void load() throws IOException {
-    loadPage(limit -> read(Asked.text("after"), limit), this::cursor);
-    Optional<TableFormat> format = Asked.format();
-    if (format.isPresent() && !ConsolePage.isSearchRefused()) {
+    loadPage(limit -> read(PageParameters.text("after"), limit), this::cursor);
+    Optional<TableFormat> format = PageParameters.format();
+    if (format.isPresent() && !ConsolePage.isSearchRejected()) {
       String name = new Address().getPage().replace(".xhtml", "");
-      ConsolePage.sendOrTell(
+      ConsolePage.trySend(
           () -> format.get().write(name, ConsolePage.language(), this::writeTo),
           format.get(),
           name + "-" + BusinessTime.today());
@@ -69,7 +69,9 @@ public abstract class ListPage<T> extends PagedList<T> {
       List<FileColumn<T>> columns = columnsFor(rows);
       for (T row : rows) {
         table.write(
-            columns.stream().map(column -> BusinessTime.cell(column.cell().apply(row))).toList());
+            columns.stream()
+                .map(column -> BusinessTime.toExportValue(column.cell().apply(row)))
+                .toList());
       }
       rows = read(cursor(rows.get(rows.size() - 1)), EXPORT_BATCH_SIZE);
     }

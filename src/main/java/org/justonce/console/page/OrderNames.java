@@ -63,11 +63,12 @@ public class OrderNames {
     List<OrderList.Row> matches =
         text == null
             ? List.of()
-            : orders.named(text, MAX_MATCHES).stream()
+            : orders.findByIdOrReference(text, MAX_MATCHES).stream()
                 .filter(order -> tenants.includes(order.tenant()))
                 .toList();
     if (matches.stream().map(OrderList.Row::tenant).distinct().count() > 1) {
-      throw Asked.invalid("Orders of several tenants have this reference. Enter the order's id.");
+      throw PageParameters.invalid(
+          "Orders of several tenants have this reference. Enter the order's id.");
     }
     return matches.isEmpty() ? text : matches.get(0).id();
   }

@@ -24,7 +24,7 @@ public abstract class PagedList<T> {
    * @param cursor returns the cursor that continues the list after a row
    */
   protected void loadPage(IntFunction<List<T>> query, Function<T, String> cursor) {
-    List<T> rows = ConsolePage.orTell(() -> query.apply(PAGE_SIZE + 1), List.of());
+    List<T> rows = ConsolePage.searchOrShowError(() -> query.apply(PAGE_SIZE + 1), List.of());
     boolean hasMore = rows.size() > PAGE_SIZE;
     items = hasMore ? rows.subList(0, PAGE_SIZE) : rows;
     next = hasMore ? cursor.apply(rows.get(PAGE_SIZE - 1)) : null;

@@ -55,9 +55,9 @@ public class ImportForm implements Serializable {
         copy(in, copy);
       }
       importId = imports.begin(new ProductFile(copy, options), true, ConsolePage.operator()).id();
-      return ConsolePage.leadTo(ProductImportPage.PLACE + importId);
+      return ConsolePage.redirectTo(ProductImportPage.URL_PREFIX + importId);
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e.problem().detail());
+      ConsolePage.showErrorHere(e.problem().detail());
       return null;
     }
   }

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.justonce.catalogue.ProductView;
 import org.justonce.catalogue.PutProduct;
 import org.justonce.console.page.Amounts;
-import org.justonce.console.page.FormMembers;
+import org.justonce.console.page.FormFields;
 import org.justonce.platform.ProblemException;
 
 /** The input fields for creating or editing a product, except its SKU. */
@@ -24,7 +24,7 @@ public final class ProductForm {
     name = product.name();
     currency = product.currency();
     untracked = !product.trackStock();
-    price = Amounts.writtenNumber(product.priceMinor(), currency);
+    price = Amounts.formatNumber(product.priceMinor(), currency);
   }
 
   /**
@@ -33,7 +33,7 @@ public final class ProductForm {
    * @throws ProblemException 422 {@code validation-failed}
    */
   PutProduct command(String sku) {
-    return new FormMembers()
+    return new FormFields()
         .with("name", name)
         .with("currency", currency)
         .with("trackStock", !untracked)

@@ -27,7 +27,7 @@ import org.justonce.productfiles.ProductImports;
 @RequestScoped
 public class ProductImportPage {
 
-  static final String PLACE = "product-import.xhtml?id=";
+  static final String URL_PREFIX = "product-import.xhtml?id=";
 
   private static final String REFRESH_SECONDS = "2";
 
@@ -99,7 +99,7 @@ public class ProductImportPage {
   /** Uploads the file and redirects to the preview of its changes. */
   public String send() throws IOException {
     if (file == null || file.getSize() == 0) {
-      ConsolePage.refusedHere("Choose a file that is not empty.");
+      ConsolePage.showErrorHere("Choose a file that is not empty.");
       return null;
     }
     return form.send(file);
@@ -153,9 +153,9 @@ public class ProductImportPage {
     try {
       imports.confirm(id);
     } catch (ProblemException e) {
-      ConsolePage.refused(e.problem().detail());
+      ConsolePage.showError(e.problem().detail());
     }
-    return ConsolePage.leadTo(PLACE + id);
+    return ConsolePage.redirectTo(URL_PREFIX + id);
   }
 
   /** Returns a sentence that describes the import's progress or result. */
@@ -212,8 +212,8 @@ public class ProductImportPage {
     String before = difference.from();
     String after = difference.to();
     if (difference.field().equals("priceMinor")) {
-      before = before.isEmpty() ? "" : Amounts.writtenNumber(before, currency);
-      after = Amounts.written(after, currency);
+      before = before.isEmpty() ? "" : Amounts.formatNumber(before, currency);
+      after = Amounts.format(after, currency);
     }
     return "%s %s%s"
         .formatted(

@@ -17,7 +17,7 @@ import org.justonce.catalogue.ProductResult;
 import org.justonce.catalogue.ProductView;
 import org.justonce.catalogue.StockMovement;
 import org.justonce.console.page.ConsolePage;
-import org.justonce.console.page.FormMembers;
+import org.justonce.console.page.FormFields;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.order.RefundService;
 import org.justonce.platform.Problem;
@@ -44,7 +44,7 @@ public class ProductPage extends ReasonForm {
   private String reference;
 
   /** Returns the relative URL of a product's page. */
-  static String place(String sku) {
+  static String urlOf(String sku) {
     return "product.xhtml?sku=" + URLEncoder.encode(sku, StandardCharsets.UTF_8);
   }
 
@@ -62,7 +62,7 @@ public class ProductPage extends ReasonForm {
 
   /** Returns the forms' target URL, which keeps the SKU when a submission is rejected. */
   public String getAddress() {
-    return place(sku);
+    return urlOf(sku);
   }
 
   /** Returns the product, or null if it does not exist. */
@@ -96,7 +96,7 @@ public class ProductPage extends ReasonForm {
     try {
       return showResult(catalogue.put(form.command(sku)), "The product is saved, and on sale.");
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, ProductForm.LABELS);
+      ConsolePage.showErrorHere(e, ProductForm.LABELS);
       return null;
     }
   }
@@ -108,11 +108,11 @@ public class ProductPage extends ReasonForm {
   }
 
   private String showResult(ProductResult result, String successMessage) {
-    if (result instanceof ProductResult.Refused rejection) {
+    if (result instanceof ProductResult.Rejected rejection) {
       return showError(rejection.problem());
     }
-    ConsolePage.done(successMessage);
-    return ConsolePage.leadTo(place(sku));
+    ConsolePage.showSuccess(successMessage);
+    return ConsolePage.redirectTo(urlOf(sku));
   }
 
   /** Records a stock movement, which adds or removes units. */
@@ -121,30 +121,30 @@ public class ProductPage extends ReasonForm {
       MoveStock command =
           MoveStock.read(
               sku,
-              new FormMembers()
+              new FormFields()
                   .withNumber("quantity", quantity)
                   .with("reference", reference)
                   .with("reason", getReason())
                   .document());
       MovementResult result = catalogue.move(command, ConsolePage.operator());
-      if (result instanceof MovementResult.Refused rejection) {
+      if (result instanceof MovementResult.Rejected rejection) {
         fillEditForm();
         return showError(rejection.problem());
       }
-      ConsolePage.done(
-          result instanceof MovementResult.MovedBefore
+      ConsolePage.showSuccess(
+          result instanceof MovementResult.AlreadyMoved
               ? "This movement was already recorded. Nothing was changed."
               : "The stock is changed.");
-      return ConsolePage.leadTo(place(sku));
+      return ConsolePage.redirectTo(urlOf(sku));
     } catch (ProblemException e) {
       fillEditForm();
-      ConsolePage.refusedHere(e, MOVEMENT_LABELS);
+      ConsolePage.showErrorHere(e, MOVEMENT_LABELS);
       return null;
     }
   }
 
   private static String showError(Problem problem) {
-    ConsolePage.refusedHere(
+    ConsolePage.showErrorHere(
         "%s. %s Nothing was changed."
             .formatted(problem.type().description().title(), problem.detail()));
     return null;

@@ -48,14 +48,14 @@ public class ProductsPage extends PagedList<ProductView> {
   public String create() {
     try {
       PutProduct command = form.command(sku);
-      if (!catalogue.make(command)) {
-        ConsolePage.refusedHere("A product with this SKU already exists. Nothing was changed.");
+      if (!catalogue.createIfAbsent(command)) {
+        ConsolePage.showErrorHere("A product with this SKU already exists. Nothing was changed.");
         return null;
       }
-      ConsolePage.done("The product is created. Now add stock: it has none yet.");
-      return ConsolePage.leadTo(ProductPage.place(sku));
+      ConsolePage.showSuccess("The product is created. Now add stock: it has none yet.");
+      return ConsolePage.redirectTo(ProductPage.urlOf(sku));
     } catch (ProblemException e) {
-      ConsolePage.refusedHere(e, ProductForm.LABELS);
+      ConsolePage.showErrorHere(e, ProductForm.LABELS);
       return null;
     }
   }

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.OrderView;
 import org.justonce.platform.Problem;
-import org.justonce.reply.Answer;
+import org.justonce.reply.CommandResult;
 
 /** Maps the result of a cancellation, capture or extension to an HTTP response or JMS reply. */
 public final class Changes {
@@ -29,10 +29,10 @@ public final class Changes {
   }
 
   /** Builds the JMS reply, with the same status and body as the HTTP response. */
-  static Answer toReply(ChangeResult result, Response.Status success) {
+  static CommandResult toReply(ChangeResult result, Response.Status success) {
     return result instanceof ChangeResult.Changed changed
-        ? new Answer.Done(status(changed, success).getStatusCode(), changed.order().json())
-        : new Answer.Refused(problem(result));
+        ? new CommandResult.Done(status(changed, success).getStatusCode(), changed.order().json())
+        : new CommandResult.Rejected(problem(result));
   }
 
   private static Response.Status status(ChangeResult.Changed changed, Response.Status success) {

@@ -4,7 +4,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
-import org.justonce.application.paging.ListAnswer;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.application.paging.TextCursor;
 import org.justonce.order.HistoryView;
@@ -42,10 +42,11 @@ public record HistoryPage(int limit, String after) {
   }
 
   /** Returns 200 with the items and a Link to any next page, or 404 {@code order-not-found}. */
-  public Response answer(OrderQueries queries, TenantScope tenant, String orderId, UriInfo uri) {
+  public Response toResponse(
+      OrderQueries queries, TenantScope tenant, String orderId, UriInfo uri) {
     return queries
         .history(tenant, orderId, after, limit + 1)
-        .map(views -> ListAnswer.of(uri, views, limit, HistoryView::json, HistoryPage::cursor))
+        .map(views -> PageResponse.of(uri, views, limit, HistoryView::json, HistoryPage::cursor))
         .orElseGet(() -> Refusals.orderNotFound(orderId));
   }
 

@@ -38,6 +38,6 @@ public class HistoryResource {
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     HistoryPage page = HistoryPage.read(limit, after);
-    return page.answer(queries, TenantScope.of(CallerTenant.require(request)), orderId, uri);
+    return page.toResponse(queries, TenantScope.of(CallerTenant.require(request)), orderId, uri);
   }
 }

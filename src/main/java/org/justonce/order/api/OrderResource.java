@@ -23,8 +23,8 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.json.RequestDocumentReader;
-import org.justonce.application.paging.ListAnswer;
 import org.justonce.application.paging.ListParameters;
+import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.order.CaptureService;
@@ -131,7 +131,8 @@ public class OrderResource {
                 Boolean.TRUE.equals(QueryParameter.truth("overdue", overdue))),
             page.after(),
             page.limit() + 1);
-    return ListAnswer.of(uri, found, page.limit(), OrderView::json, last -> last.cursor().encode());
+    return PageResponse.of(
+        uri, found, page.limit(), OrderView::json, last -> last.cursor().encode());
   }
 
   /** The path omits host and scheme, which the caller controls and a replay must not repeat. */
@@ -147,8 +148,8 @@ public class OrderResource {
     RequestDocument emptyBody = RequestDocumentReader.optional(body);
     emptyBody.refuseUnknownMembers();
     emptyBody.throwIfInvalid();
-    if (thresholds.isOn() && queries.isBilledLater(id)) {
-      thresholds.keepOperatorsOut();
+    if (thresholds.isEnabled() && queries.isBilledLater(id)) {
+      thresholds.rejectOperatorsIfEnabled();
     }
     return Changes.toResponse(
         orders.cancel(tenant(), id, Arrival.byApi()), Response.Status.OK, OrderView::json);
@@ -163,7 +164,7 @@ public class OrderResource {
     TenantScope tenant = tenant();
     ExtendOrder command = ExtendOrder.read(RequestDocumentReader.required(body));
     // An earlier expiry would cancel the order without an approval.
-    thresholds.keepOperatorsOut();
+    thresholds.rejectOperatorsIfEnabled();
     return Changes.toResponse(
         deadlines.extend(tenant, id, command, Arrival.byApi()),
         Response.Status.OK,
@@ -178,7 +179,7 @@ public class OrderResource {
   public Response capture(@PathParam("id") String id, byte[] body) {
     TenantScope tenant = tenant();
     CapturePayment command = CapturePayment.read(RequestDocumentReader.optional(body));
-    thresholds.keepOperatorsOut();
+    thresholds.rejectOperatorsIfEnabled();
     return Changes.toResponse(
         captures.capture(tenant, id, command, Arrival.byApi()),
         Response.Status.ACCEPTED,

@@ -27,7 +27,7 @@ import org.justonce.platform.CommonProblem;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
-import org.justonce.reply.Answer;
+import org.justonce.reply.CommandResult;
 import org.justonce.reply.ReplyingInbox;
 import org.justonce.security.ApiKeyService;
 import org.justonce.security.SingleSignOn;
@@ -85,7 +85,7 @@ public class OrdersListener implements MessageListener {
     }
   }
 
-  private Answer execute(OrderMessage message) {
+  private CommandResult execute(OrderMessage message) {
     TenantScope tenant = TenantScope.of(message.tenant());
     Arrival arrival = new Arrival(Door.QUEUE, null, null);
     if (message instanceof OrderMessage.Capture request) {
@@ -104,25 +104,25 @@ public class OrdersListener implements MessageListener {
     return place((OrderMessage.Place) message);
   }
 
-  private Answer place(OrderMessage.Place order) {
+  private CommandResult place(OrderMessage.Place order) {
     if (!singleSignOn.tenants().contains(order.tenant())
         && keys.list(null, TenantScope.of(order.tenant()), null, null, 1).isEmpty()) {
-      return new Answer.Refused(
+      return new CommandResult.Rejected(
           Problem.validation(
               List.of(new FieldError("tenant", "unknown-tenant", "is no tenant with an API key"))));
     }
     PlaceResult result = orders.place(order.tenant(), order.command());
     if (result instanceof PlaceResult.Placed placed) {
-      return new Answer.Done(CREATED, placed.order().json());
+      return new CommandResult.Done(CREATED, placed.order().json());
     }
     if (result instanceof PlaceResult.PlacedBefore placed) {
-      return new Answer.Done(OK, placed.order().json());
+      return new CommandResult.Done(OK, placed.order().json());
     }
     if (result instanceof PlaceResult.Invalid invalid) {
-      return new Answer.Refused(Problem.validation(invalid.errors()));
+      return new CommandResult.Rejected(Problem.validation(invalid.errors()));
     }
     Refusal refusal = ((PlaceResult.Refused) result).refusal();
-    return new Answer.Refused(Problem.of(refusal.problem(), refusal.detail()));
+    return new CommandResult.Rejected(Problem.of(refusal.problem(), refusal.detail()));
   }
 
   /** The same listener as a CDI bean, through which the queue is monitored, or polled. */

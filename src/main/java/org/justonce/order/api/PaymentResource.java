@@ -51,9 +51,9 @@ public class PaymentResource {
     PaymentFact fact = PaymentFact.read(body, orderId);
     body.refuseUnknownMembers();
     body.throwIfInvalid();
-    thresholds.keepOperatorsOut();
+    thresholds.rejectOperatorsIfEnabled();
     return PaidAnswer.of(
-        audit.noting(
+        audit.runAndRecord(
             AuditAction.ORDER_MARKED_PAID,
             fact.orderId(),
             null,

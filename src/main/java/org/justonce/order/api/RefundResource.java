@@ -65,13 +65,14 @@ public class RefundResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response create(@PathParam("id") String orderId, RequestDocument body) {
     String tenant = CallerTenant.require(request);
-    thresholds.keepOperatorsOut();
+    thresholds.rejectOperatorsIfEnabled();
     AskRefund command = AskRefund.read(body).withKey(keys.fields(request));
-    RefundResult result = refunds.ask(TenantScope.of(tenant), orderId, command, Arrival.byApi());
-    if (result instanceof RefundResult.Asked accepted) {
+    RefundResult result =
+        refunds.request(TenantScope.of(tenant), orderId, command, Arrival.byApi());
+    if (result instanceof RefundResult.Accepted accepted) {
       String order = Identifiers.inSmallLetters(orderId);
       String currency = accepted.parts().get(0).view().currency();
-      audit.noteMoney(
+      audit.recordMoney(
           CurrentCaller.get().name(),
           AuditAction.ORDER_REFUNDED,
           order,
@@ -89,10 +90,10 @@ public class RefundResource {
    */
   public static Response toResponse(
       RefundResult result, Response.Status success, Function<RefundView, JsonObject> json) {
-    if (result instanceof RefundResult.Asked accepted) {
+    if (result instanceof RefundResult.Accepted accepted) {
       return Response.status(success).entity(combinedJson(accepted.parts(), json)).build();
     }
-    if (result instanceof RefundResult.DoneBefore known) {
+    if (result instanceof RefundResult.Repeated known) {
       return Response.ok(combinedJson(known.parts(), json)).build();
     }
     return Refusals.toResponse(((RefundResult.Refused) result).refusal());

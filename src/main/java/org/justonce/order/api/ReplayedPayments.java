@@ -32,7 +32,7 @@ public class ReplayedPayments {
     String orderId = context.getUriInfo().getPathParameters().getFirst("id");
     try {
       boolean byOperator = channel == Door.OPERATOR;
-      orders.noteReplay(
+      orders.recordReplay(
           byOperator ? TenantScope.ALL : TenantScope.of(CallerTenant.require(request)),
           orderId,
           fact(context, orderId),

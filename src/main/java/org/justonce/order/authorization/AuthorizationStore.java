@@ -21,7 +21,7 @@ import org.justonce.platform.StoredInstant;
 public class AuthorizationStore {
 
   /** The maximum time between a capture and the release of the uncaptured amount. */
-  public static final Duration AT_ONCE = Duration.ofSeconds(30);
+  public static final Duration RELEASE_WINDOW = Duration.ofSeconds(30);
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -72,7 +72,7 @@ public class AuthorizationStore {
    * returns whether it is that release. Before API version 2025-03-31, Stripe reports releases as
    * refunds.
    */
-  public boolean isRelease(PaymentAuthorization hold, PaymentReversalFact refund) {
+  public boolean tryMatchRelease(PaymentAuthorization hold, PaymentReversalFact refund) {
     matchRelease(
         hold, refund.reference(), refund.payment().amountMinor(), refund.details().occurredAt());
     return refund.reference().equals(hold.releaseRef());
@@ -84,13 +84,13 @@ public class AuthorizationStore {
     boolean isUncapturedAmount = hold.releaseRef() == null && amountMinor == hold.releasedMinor();
     if (isUncapturedAmount
         && (amountMinor > hold.money().amountMinor() - amountMinor
-            || Duration.between(madeAt, hold.endedAt()).abs().compareTo(AT_ONCE) <= 0)) {
-      hold.isReleasedAs(reference);
+            || Duration.between(madeAt, hold.endedAt()).abs().compareTo(RELEASE_WINDOW) <= 0)) {
+      hold.setReleaseRef(reference);
     }
   }
 
   /** Deletes a release that was stored as a refund because it arrived before the hold's end. */
-  public void forgetRelease(PaymentAuthorization hold) {
+  public void deleteReleaseRefund(PaymentAuthorization hold) {
     PaymentFact money = hold.money();
     String early =
         """

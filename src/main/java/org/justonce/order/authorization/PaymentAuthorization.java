@@ -31,7 +31,7 @@ public class PaymentAuthorization {
   public static final String EXPIRED = "expired";
 
   /** The release reason when the order already has another hold. */
-  public static final String SECOND = "second-authorization";
+  public static final String SECOND_AUTHORIZATION = "second-authorization";
 
   /** No provider is known to hold money for longer. */
   private static final Duration MAX_HOLD_TIME = Duration.ofDays(31);
@@ -113,13 +113,13 @@ public class PaymentAuthorization {
   }
 
   /** Copies the page id and the capture deadline from a later report, if it has them. */
-  public void learn(AuthorizationFact fact) {
+  public void updateFrom(AuthorizationFact fact) {
     pageId = pageId == null ? fact.pageId() : pageId;
     captureBefore = fact.captureBefore() == null ? captureBefore : fact.captureBefore();
   }
 
   /** Marks the hold as its order's current one, about which events are published. */
-  public void announce() {
+  public void markAnnounced() {
     announced = 1;
     begin(AuthorizationStatus.HELD, null, null);
   }
@@ -156,22 +156,22 @@ public class PaymentAuthorization {
     sentAt = null;
   }
 
-  public void noteSending(Instant now) {
+  public void markSent(Instant now) {
     sentAt = sentAt == null ? now : sentAt;
   }
 
   /** Schedules the next lookup for this time, or for the hold's lapse if that is earlier. */
-  public void checkAt(Instant time) {
+  public void scheduleLookup(Instant time) {
     dueAt = is(AuthorizationStatus.HELD) && lapsesAt().isBefore(time) ? lapsesAt() : time;
   }
 
   /** Sets the capture's reference, which may differ from the hold's, and its time or null. */
-  public void isPaidAs(String reference, Instant capturedAt) {
+  public void setCaptureDetails(String reference, Instant capturedAt) {
     paymentRef = reference;
     endedAt = capturedAt;
   }
 
-  public void captured(long minor, Instant now) {
+  public void markCaptured(long minor, Instant now) {
     captureMinor = minor;
     end(AuthorizationStatus.CAPTURED, null, Objects.requireNonNullElse(endedAt, now));
   }
@@ -199,7 +199,7 @@ public class PaymentAuthorization {
   }
 
   /** Whether the payment has the reference of this hold or of its capture. */
-  public boolean isOf(PaymentFact money) {
+  public boolean matches(PaymentFact money) {
     return provider.equals(money.provider())
         && (providerRef.equals(money.providerRef()) || paymentRef.equals(money.providerRef()));
   }
@@ -222,11 +222,13 @@ public class PaymentAuthorization {
 
   /** Whether the hold waits to be released only because its order had another hold. */
   public boolean isSpare() {
-    return SECOND.equals(reason) && is(AuthorizationStatus.RELEASING) && sentAt == null;
+    return SECOND_AUTHORIZATION.equals(reason)
+        && is(AuthorizationStatus.RELEASING)
+        && sentAt == null;
   }
 
   /** Whether the status and idempotency key are the same as in this snapshot. */
-  public boolean isAsIn(AuthorizationRequest request) {
+  public boolean isUnchangedSince(AuthorizationRequest request) {
     return is(request.status()) && keyNumber == request.keyNumber();
   }
 
@@ -257,7 +259,7 @@ public class PaymentAuthorization {
     return releaseRef;
   }
 
-  void isReleasedAs(String reference) {
+  void setReleaseRef(String reference) {
     releaseRef = reference;
   }
 

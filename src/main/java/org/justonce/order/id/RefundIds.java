@@ -41,7 +41,8 @@ public final class RefundIds {
    */
   public static String of(Refundable payment, List<String> usedIds, List<ReportedRefund> reported) {
     return unused(
-        derived(payment.provider(), payment.providerRef(), String.valueOf(payment.leftMinor())),
+        derived(
+            payment.provider(), payment.providerRef(), String.valueOf(payment.refundableMinor())),
         Stream.concat(
                 usedIds.stream(),
                 reported.stream()

@@ -57,7 +57,7 @@ public class MetadataIndexing {
         }
         last = batch.last();
       } while (last != null);
-      backfill.noteComplete(key, cutoff);
+      backfill.markComplete(key, cutoff);
     }
     hasRun = true;
   }

@@ -45,7 +45,7 @@ public class OrderExpiry {
   private Duration interval;
 
   void schedule(@Observes JobSchedule jobs) {
-    every(jobs, "Expiry of unpaid orders", queries::overdue, orders::expire);
+    every(jobs, "Expiry of unpaid orders", queries::pastExpiry, orders::expire);
     every(jobs, "Notices of overdue invoices", queries::pastDue, deadlines::announceOverdue);
   }
 
@@ -68,7 +68,7 @@ public class OrderExpiry {
     List<Overdue> batch = look.look(() -> find.apply(null, BATCH)).orElse(List.of());
     if (!batch.isEmpty()) {
       // Check for a database recovery first, which may have lost the payments of these orders.
-      recoveries.lookNow();
+      recoveries.checkNow();
       batch = find.apply(null, BATCH);
     }
     while (!batch.isEmpty()) {

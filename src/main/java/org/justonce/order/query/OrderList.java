@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Selection;
 import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.Span;
+import org.justonce.application.paging.SortedQuery;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.order.Order;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.OrderFilter;
@@ -112,7 +112,7 @@ public class OrderList {
       long paidMinor,
       long refundedMinor,
       long disputedMinor,
-      boolean takesParts,
+      boolean partialPayments,
       List<String> marks)
       implements Sort.Row {}
 
@@ -130,7 +130,7 @@ public class OrderList {
       String providerRef,
       BigDecimal total,
       String metadata,
-      Span span) {}
+      TimeRange span) {}
 
   /**
    * Returns a page of the matching orders. Transaction: required.
@@ -159,7 +159,7 @@ public class OrderList {
 
   /** A tenant's newest orders with this value under one searchable key. Transaction: required. */
   public List<Row> withMetadata(String tenant, String key, String value, int limit) {
-    Selection orders = callersOrders().and("tenant = ?", tenant);
+    SortedQuery orders = callersOrders().and("tenant = ?", tenant);
     new MetadataIndex(key).narrow(orders.query(), value);
     return orders.read(database, new Paging(Sort.NEWEST, null, limit), OrderList::row);
   }
@@ -206,7 +206,7 @@ public class OrderList {
             parameters.providerRef(),
             null,
             null,
-            new Span(parameters.createdAfter(), parameters.createdBefore()));
+            new TimeRange(parameters.createdAfter(), parameters.createdBefore()));
     List<Object> ids =
         narrow(select("SELECT id, created_at FROM customer_order"), filter, database)
             .query()
@@ -231,15 +231,15 @@ public class OrderList {
         .toList();
   }
 
-  private Selection matching(Filter filter) {
-    Selection orders = narrow(callersOrders(), filter, database);
+  private SortedQuery matching(Filter filter) {
+    SortedQuery orders = narrow(callersOrders(), filter, database);
     if (filter.metadata() != null) {
       index.narrow(orders.query(), filter.metadata());
     }
     return orders;
   }
 
-  private static Selection narrow(Selection orders, Filter filter, Database database) {
+  private static SortedQuery narrow(SortedQuery orders, Filter filter, Database database) {
     return orders
         .and("tenant = ?", filter.tenant().only())
         .and(filter.state() == null ? null : filter.state().condition(database))
@@ -253,7 +253,7 @@ public class OrderList {
   }
 
   /** Returns the newest unpaid orders with exactly this amount due. Transaction: required. */
-  public List<Row> waitingFor(long amountMinor, String currency, int limit) {
+  public List<Row> withAmountDue(long amountMinor, String currency, int limit) {
     return callersOrders()
         .and("status = ?", OrderStatus.INVENTORY_RESERVED)
         .and("currency = ?", currency)
@@ -276,14 +276,14 @@ public class OrderList {
   }
 
   /** Finds orders by id or, failing that, by the shop's reference. Transaction: required. */
-  public List<Row> named(String text, int limit) {
+  public List<Row> findByIdOrReference(String text, int limit) {
     Paging page = new Paging(Sort.NEWEST, null, limit);
     List<Row> byId =
         callersOrders()
             .and("id = ?", Identifiers.inSmallLetters(text))
             .read(database, page, OrderList::row);
     return byId.isEmpty()
-        ? page(new Filter(TenantScope.ALL, null, text, null, null, null, Span.ALWAYS), page)
+        ? page(new Filter(TenantScope.ALL, null, text, null, null, null, TimeRange.ALWAYS), page)
         : byId;
   }
 
@@ -298,13 +298,13 @@ public class OrderList {
         .formatted(database.nowPlus(Duration.ofDays(1)), database.nowPlus(Duration.ofDays(-6)));
   }
 
-  private static Selection callersOrders() {
+  private static SortedQuery callersOrders() {
     return select(SELECT).and("tenant = ?", CurrentCaller.scope().only());
   }
 
   /** The "+ 0" keeps a sort by amount off the index of totals, which spans all time. */
-  private static Selection select(String sql) {
-    return new Selection(sql, "created_at", "total_minor + 0");
+  private static SortedQuery select(String sql) {
+    return new SortedQuery(sql, "created_at", "total_minor + 0");
   }
 
   static Row row(ResultSet row) throws SQLException {

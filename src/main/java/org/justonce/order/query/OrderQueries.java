@@ -19,7 +19,7 @@ import org.justonce.order.OrderNote;
 import org.justonce.order.OrderStore;
 import org.justonce.order.OrderView;
 import org.justonce.order.Payment;
-import org.justonce.order.PaymentLedger;
+import org.justonce.order.PaymentStore;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.Overdue;
@@ -43,14 +43,14 @@ public class OrderQueries {
   private EntityManager entityManager;
 
   @Inject private OrderStore orders;
-  @Inject private PaymentLedger payments;
+  @Inject private PaymentStore payments;
   @Inject private Database database;
 
   /** For the container. */
   public OrderQueries() {}
 
   public OrderQueries(
-      EntityManager entityManager, OrderStore orders, PaymentLedger payments, Database database) {
+      EntityManager entityManager, OrderStore orders, PaymentStore payments, Database database) {
     this.entityManager = entityManager;
     this.orders = orders;
     this.payments = payments;
@@ -114,7 +114,7 @@ public class OrderQueries {
    * Returns unpaid orders that are past their expiry by the database's clock, earliest expiry
    * first. Omits orders whose payment may have been lost in a database recovery.
    */
-  public List<Overdue> overdue(Overdue after, int limit) {
+  public List<Overdue> pastExpiry(Overdue after, int limit) {
     ListQuery expiring =
         pastDeadline("o.deadlines.expiresAt", after)
             .and("o.status = ?", OrderStatus.INVENTORY_RESERVED)
@@ -133,7 +133,7 @@ public class OrderQueries {
     return new ListQuery(
             "SELECT NEW org.justonce.order.value.Overdue(o.id, " + deadlineField + ") FROM Order o")
         .and(deadlineField + " <= CURRENT_TIMESTAMP")
-        .and("o.createdAt > ?", new Recoveries(database).holdOrdersUpTo())
+        .and("o.createdAt > ?", new Recoveries(database).ordersHeldUpTo())
         .orderBy(deadlineField, "o.id")
         .after(after, last -> List.of(last.since(), last.orderId()));
   }

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
-import org.justonce.application.paging.Selection;
+import org.justonce.application.paging.SortedQuery;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 
@@ -25,10 +25,10 @@ record OrderTotals(Database database) {
   /** Returns the ranges for an amount in major units, such as 12.90, in any currency. */
   List<Range> ranges(BigDecimal total, TenantScope tenants) {
     List<Range> ranges = new ArrayList<>();
-    Selection.currenciesByDecimals()
+    SortedQuery.currenciesByDecimals()
         .forEach(
             (decimals, codes) ->
-                Selection.minorUnits(total, decimals)
+                SortedQuery.minorUnits(total, decimals)
                     .ifPresent(
                         minor ->
                             distinct("currency", minor, null)

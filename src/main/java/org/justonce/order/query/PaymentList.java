@@ -10,13 +10,13 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.Paging;
-import org.justonce.application.paging.Selection;
 import org.justonce.application.paging.Sort;
-import org.justonce.application.paging.Span;
+import org.justonce.application.paging.SortedQuery;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
@@ -55,7 +55,7 @@ public class PaymentList {
       String providerRef,
       String order,
       BigDecimal amount,
-      Span span,
+      TimeRange span,
       boolean otherApplications) {}
 
   /**
@@ -90,7 +90,7 @@ public class PaymentList {
   }
 
   /** Returns the newest payments of this amount for an unknown order. Transaction: required. */
-  public List<PaymentView> unapplied(long amountMinor, String currency, Span span, int limit) {
+  public List<PaymentView> unapplied(long amountMinor, String currency, TimeRange span, int limit) {
     return readVisible(
         new Paging(Sort.NEWEST, null, limit),
         () ->
@@ -113,7 +113,7 @@ public class PaymentList {
   public List<PaymentView> oldestFirst(
       TenantScope tenant, Payment.Status status, ListCursor after, int limit) {
     database.limitStatements();
-    return Owned.PAYMENT.page(
+    return TenantTable.PAYMENT.page(
         database,
         tenant,
         ownership ->
@@ -126,13 +126,13 @@ public class PaymentList {
         limit);
   }
 
-  private static Selection all() {
-    return new Selection(PaymentView.SELECT, "recorded_at", "COALESCE(amount_minor, -1)");
+  private static SortedQuery all() {
+    return new SortedQuery(PaymentView.SELECT, "recorded_at", "COALESCE(amount_minor, -1)");
   }
 
-  private List<PaymentView> readVisible(Paging page, Supplier<Selection> query) {
+  private List<PaymentView> readVisible(Paging page, Supplier<SortedQuery> query) {
     TenantScope tenant = CurrentCaller.scope();
-    return Owned.PAYMENT.page(
+    return TenantTable.PAYMENT.page(
         database,
         tenant,
         ownership ->

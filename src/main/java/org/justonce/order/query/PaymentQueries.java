@@ -5,8 +5,8 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.order.Payment;
-import org.justonce.order.PaymentLedger;
-import org.justonce.order.PaymentReversalLedger;
+import org.justonce.order.PaymentReversalStore;
+import org.justonce.order.PaymentStore;
 import org.justonce.order.PaymentView;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -15,16 +15,15 @@ import org.justonce.platform.Identifiers;
 @Stateless
 public class PaymentQueries {
 
-  private PaymentLedger payments;
-  private PaymentReversalLedger reversals;
+  private PaymentStore payments;
+  private PaymentReversalStore reversals;
   private Database database;
 
   /** For the container. */
   public PaymentQueries() {}
 
   @Inject
-  public PaymentQueries(
-      PaymentLedger payments, PaymentReversalLedger reversals, Database database) {
+  public PaymentQueries(PaymentStore payments, PaymentReversalStore reversals, Database database) {
 
     this.payments = payments;
     this.reversals = reversals;
@@ -32,9 +31,13 @@ public class PaymentQueries {
   }
 
   /** Returns the refunded or disputed amount of a payment; 0 if it is unknown or unreadable. */
-  public long missingMinor(String paymentId) {
+  public long reversedMinor(String paymentId) {
     database.connect();
-    return payments.find(paymentId).filter(Payment::isReadable).map(reversals::missing).orElse(0L);
+    return payments
+        .find(paymentId)
+        .filter(Payment::isReadable)
+        .map(reversals::reversedMinor)
+        .orElse(0L);
   }
 
   /** Returns the payment together with the provider's raw event. */

@@ -48,7 +48,7 @@ public class OrderReferenceStore {
    *
    * @param newest the result of {@link #newest}
    */
-  public boolean give(
+  public boolean tryAssign(
       String tenant, String reference, Optional<OrderReference> newest, String orderId) {
     return database.insertIfAbsent(
         "INSERT INTO order_reference (tenant, reference, attempt, order_id) VALUES (?, ?, ?, ?)",

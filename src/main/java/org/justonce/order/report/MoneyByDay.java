@@ -1,6 +1,6 @@
 package org.justonce.order.report;
 
-import static org.justonce.application.BusinessTime.start;
+import static org.justonce.application.BusinessTime.startOfDay;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -100,8 +100,8 @@ public class MoneyByDay {
         query(
             SUMS.formatted(Movements.BETWEEN, Movements.ofTenant(tenant))
                 + database.withoutWaiting(),
-            start(day),
-            start(day.plusDays(1)),
+            startOfDay(day),
+            startOfDay(day.plusDays(1)),
             tenant);
     for (Object[] row : rows(query)) {
       String provider = (String) row[0];
@@ -134,7 +134,7 @@ public class MoneyByDay {
       ListCursor after,
       int limit) {
     database.limitStatements();
-    Instant start = start(day);
+    Instant start = startOfDay(day);
     boolean isFirst = after == null || after.createdAt().isBefore(start);
     String sql =
         MOVEMENTS_PAGE.formatted(
@@ -147,7 +147,7 @@ public class MoneyByDay {
         query(
                 sql + database.withoutWaiting(),
                 isFirst ? start : after.createdAt(),
-                start(day.plusDays(1)),
+                startOfDay(day.plusDays(1)),
                 tenant)
             .setParameter(3, isFirst ? "" : after.id());
     if (provider != null) {
@@ -178,7 +178,7 @@ public class MoneyByDay {
    * checked on exactly one day. On Derby, changes to money and products wait for the check.
    */
   public List<MoneyCheck> check(LocalDate day) {
-    return check(start(day), start(day.plusDays(1)));
+    return check(startOfDay(day), startOfDay(day.plusDays(1)));
   }
 
   /** As {@link #check(LocalDate)}, for all days at once. It reads all payments and orders. */

@@ -2,8 +2,8 @@ package org.justonce.order.report;
 
 import org.justonce.application.TenantScope;
 import org.justonce.order.Payment;
-import org.justonce.order.PaymentReversalLedger;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.PaymentReversalStore;
+import org.justonce.order.ownership.TenantTable;
 
 /**
  * SQL for the payments, refunds and disputes in the daily report. A payment is "rebooked" when it
@@ -67,9 +67,9 @@ public final class Movements {
       WHERE t.amount_minor > t.told)
       m (id, moved_at, state, provider, provider_ref, back_ref, order_id, amount_minor, currency)"""
           .formatted(
-              PaymentReversalLedger.BY_PROVIDER,
+              PaymentReversalStore.BY_PROVIDER,
               "NOT " + ofOtherApplication("p"),
-              isOurs("b"),
+              excludeOtherApplications("b"),
               IS_ORDINARY,
               IS_REBOOKED);
 
@@ -95,7 +95,10 @@ public final class Movements {
       FROM customer_order o JOIN money_back b ON b.order_id = o.id WHERE %1$s AND %4$s)
       m (state, amount_minor, currency)"""
           .formatted(
-              "o.created_at >= ?1 AND o.created_at < ?2", IS_ORDINARY, IS_REBOOKED, isOurs("b"));
+              "o.created_at >= ?1 AND o.created_at < ?2",
+              IS_ORDINARY,
+              IS_REBOOKED,
+              excludeOtherApplications("b"));
 
   private Movements() {}
 
@@ -105,13 +108,13 @@ public final class Movements {
   }
 
   /** Returns SQL that excludes the refunds and disputes of other applications' payments. */
-  public static String isOurs(String table) {
+  public static String excludeOtherApplications(String table) {
     return "NOT EXISTS (SELECT 1 FROM payment x WHERE x.provider = %1$s.provider AND x.provider_ref = %1$s.provider_ref AND %2$s)"
         .formatted(table, ofOtherApplication("x"));
   }
 
   /** Returns SQL that restricts the movements to the tenant ?6; empty for all tenants. */
   static String ofTenant(TenantScope tenant) {
-    return tenant.isAll() ? "" : " AND " + Owned.tenantOfMovement("m") + " = ?6";
+    return tenant.isAll() ? "" : " AND " + TenantTable.tenantOfMovement("m") + " = ?6";
   }
 }

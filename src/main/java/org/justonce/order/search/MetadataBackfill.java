@@ -1,6 +1,5 @@
 package org.justonce.order.search;
 
-
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -54,7 +53,7 @@ public class MetadataBackfill {
   }
 
   /** Notes that all orders up to this time are indexed by the key. */
-  public void noteComplete(String key, Instant until) {
+  public void markComplete(String key, Instant until) {
     Timestamp time = Timestamp.from(until);
     String update =
         "UPDATE indexed_metadata_key SET complete_until = ? WHERE metadata_key = ? AND complete_until < ?";

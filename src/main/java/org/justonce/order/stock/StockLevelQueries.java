@@ -153,7 +153,7 @@ public class StockLevelQueries implements StockLevels {
     jobs.every(
         Duration.ofSeconds(10),
         "Counting of products",
-        () -> levels.uncounted().forEach(levels::open));
+        () -> levels.uncounted().forEach(levels::storeOpeningStock));
   }
 
   /**
@@ -183,7 +183,7 @@ public class StockLevelQueries implements StockLevels {
    * @param units the result of {@link #uncounted}
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void open(String sku, long units) {
+  public void storeOpeningStock(String sku, long units) {
     if (database.hasSnapshots() || recountMatches(sku, units)) {
       database.execute(
           "UPDATE product SET opening = ? WHERE sku = ? AND opening IS NULL", units, sku);

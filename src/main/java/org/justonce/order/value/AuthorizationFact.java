@@ -10,7 +10,7 @@ import java.time.Instant;
  */
 public record AuthorizationFact(PaymentFact money, String pageId, Instant captureBefore) {
 
-  public AuthorizationFact on(String page) {
+  public AuthorizationFact withPageId(String page) {
     return new AuthorizationFact(money, page, captureBefore);
   }
 }

@@ -71,7 +71,7 @@ public class Deadlines {
   }
 
   /** Sets the dates that are not null, and returns whether either one changed. */
-  public boolean move(Instant newDueAt, Instant newExpiresAt) {
+  public boolean reschedule(Instant newDueAt, Instant newExpiresAt) {
     boolean movesDue = newDueAt != null && !newDueAt.equals(dueAt);
     boolean movesExpiry = newExpiresAt != null && !newExpiresAt.equals(expiresAt);
     if (movesDue) {
@@ -98,7 +98,7 @@ public class Deadlines {
   }
 
   /** Postpones the expiry, once per {@link ProviderWait}; returns whether this call did so. */
-  public boolean holdForProvider(Instant now, Instant latest) {
+  public boolean tryPostponeExpiry(Instant now, Instant latest) {
     if (providerWait == null || heldUntil != null) {
       return false;
     }
@@ -107,7 +107,7 @@ public class Deadlines {
   }
 
   /** Suspends or resumes the order's expiry. */
-  public void suspend(boolean suspends) {
+  public void setExpirySuspended(boolean suspends) {
     if (suspends != isSuspended()) {
       heldUntil = suspends ? NEVER : null;
     }

@@ -2,7 +2,7 @@ package org.justonce.order.value;
 
 import java.time.Instant;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.TimeMember;
+import org.justonce.application.json.TimestampField;
 
 /** The command to move the dates of an unpaid order. Null leaves a date as it is. */
 public record ExtendOrder(Instant dueAt, Instant expiresAt) {
@@ -15,7 +15,8 @@ public record ExtendOrder(Instant dueAt, Instant expiresAt) {
   public static ExtendOrder read(RequestDocument document) {
     ExtendOrder command =
         new ExtendOrder(
-            TimeMember.optional(document, "dueAt"), TimeMember.optional(document, "expiresAt"));
+            TimestampField.optional(document, "dueAt"),
+            TimestampField.optional(document, "expiresAt"));
     if (document.isAbsent("dueAt") && document.isAbsent("expiresAt")) {
       document.note("expiresAt", "required", "is required, unless dueAt is given");
     }

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.application.json.TimeMember;
+import org.justonce.application.json.TimestampField;
 import org.justonce.platform.StoredText;
 
 /**
@@ -47,10 +47,10 @@ public record OrderDetails(
             Nfc.of(document.optionalText("reference")),
             Metadata.read(document),
             adjustments(document),
-            TimeMember.optional(document, "expiresAt"),
+            TimestampField.optional(document, "expiresAt"),
             document.optionalTruth("partialPayments"),
-            TimeMember.optional(document, "dueAt"),
-            isManual(document));
+            TimestampField.optional(document, "dueAt"),
+            readManualCapture(document));
     if (details.manualCapture() && details.partialPayments()) {
       document.note("capture", "form", "must not be manual with partialPayments");
     }
@@ -68,7 +68,7 @@ public record OrderDetails(
     return List.copyOf(adjustments);
   }
 
-  private static boolean isManual(RequestDocument document) {
+  private static boolean readManualCapture(RequestDocument document) {
     String capture = document.optionalText("capture");
     if (capture != null && !List.of("automatic", "manual").contains(capture)) {
       document.note("capture", "form", "must be automatic or manual");

@@ -98,7 +98,7 @@ public record PaymentReversalFact(
       return state != null;
     }
 
-    public boolean isOfDispute() {
+    public boolean isDispute() {
       return kind == Kind.DISPUTE;
     }
 
@@ -151,7 +151,7 @@ public record PaymentReversalFact(
   }
 
   /** Returns a copy that refers to the payment with this provider and reference. */
-  public PaymentReversalFact at(String provider, String providerRef) {
+  public PaymentReversalFact withPayment(String provider, String providerRef) {
     return new PaymentReversalFact(
         change,
         new PaymentFact(
@@ -177,7 +177,7 @@ public record PaymentReversalFact(
             .add("provider", payment.provider())
             .add("providerRef", payment.providerRef())
             .add("reason", NullableText.of(details.reason()));
-    return change.isOfDispute()
+    return change.isDispute()
         ? json.add("disputeRef", reference)
         : json.add("refundRef", NullableText.of(reference))
             .add("refundId", NullableText.of(refundId));

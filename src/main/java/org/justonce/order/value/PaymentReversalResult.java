@@ -3,7 +3,7 @@ package org.justonce.order.value;
 /** The result of applying a provider's report of a refund or dispute. */
 public enum PaymentReversalResult {
   /** The report was recorded, now or earlier. */
-  TAKEN,
+  RECORDED,
   /**
    * The order or payment is unknown, or the currency differs. If the payment arrives later, the
    * reversal counts from then on.

@@ -26,13 +26,13 @@ public record PaymentShare(
     boolean acceptDifference) {
 
   /** The maximum number of shares in one split. */
-  public static final int MOST = 100;
+  public static final int MAX_SHARES = 100;
 
   /** Reads the field {@code shares}, and adds any errors to the document. */
   public static List<PaymentShare> readAll(RequestDocument document) {
-    List<RequestDocument> items = document.objects("shares", MOST);
-    if (document.errors().isEmpty() && (items.isEmpty() || items.size() > MOST)) {
-      document.note("shares", "size", "must have 1 to " + MOST + " items");
+    List<RequestDocument> items = document.objects("shares", MAX_SHARES);
+    if (document.errors().isEmpty() && (items.isEmpty() || items.size() > MAX_SHARES)) {
+      document.note("shares", "size", "must have 1 to " + MAX_SHARES + " items");
     }
     Set<String> orders = new HashSet<>();
     List<PaymentShare> shares = new ArrayList<>();

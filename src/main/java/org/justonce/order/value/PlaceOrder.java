@@ -38,7 +38,7 @@ public record PlaceOrder(
       @Size(min = 1, max = MAX_SKU_LENGTH) @StoredText String sku,
       @Min(1) @Max(MAX_QUANTITY) int quantity,
       @Size(min = 1, max = 255) @StoredText String name,
-      @Min(0) @Max(PutProduct.MAX_PRICE) Long unitPriceMinor) {
+      @Min(0) @Max(PutProduct.MAX_PRICE_MINOR) Long unitPriceMinor) {
 
     /** A line for a catalogue product. */
     public Line(String sku, int quantity) {

@@ -47,7 +47,7 @@ public class ProviderTenants {
   }
 
   /** The one tenant that the provider serves, if it serves no other. */
-  public Optional<String> sole(String provider) {
+  public Optional<String> soleTenant(String provider) {
     return byProvider.get(provider).filter(tenants -> tenants.size() == 1).map(one -> one.get(0));
   }
 }

@@ -9,10 +9,11 @@ import java.util.stream.Stream;
  * The part of a refund request that is taken from one payment.
  *
  * @param id the id of this part's refund
- * @param made the refund that the provider made with this id before the database was restored
+ * @param existingRefund the refund that the provider made with this id before the database was
+ *     restored
  */
 public record RefundPart(
-    String id, Refundable payment, long amountMinor, Optional<ReportedRefund> made) {
+    String id, Refundable payment, long amountMinor, Optional<ReportedRefund> existingRefund) {
 
   /**
    * Splits an amount over payments. It prefers a payment with exactly this refundable amount, then
@@ -20,11 +21,11 @@ public record RefundPart(
    *
    * @return the shares; they add up to less than the amount if there is not enough
    */
-  public static List<Refundable> shares(long amountMinor, List<Refundable> payments) {
+  public static List<Refundable> allocate(long amountMinor, List<Refundable> payments) {
     List<Refundable> sources =
         Stream.concat(
-                payments.stream().filter(one -> one.leftMinor() == amountMinor),
-                payments.stream().filter(one -> one.leftMinor() > amountMinor))
+                payments.stream().filter(one -> one.refundableMinor() == amountMinor),
+                payments.stream().filter(one -> one.refundableMinor() > amountMinor))
             .findFirst()
             .map(List::of)
             .orElse(payments);
@@ -32,9 +33,9 @@ public record RefundPart(
     long unallocatedMinor = amountMinor;
     for (Refundable source : sources) {
       Refundable share = source.limitedTo(unallocatedMinor);
-      if (share.leftMinor() > 0) {
+      if (share.refundableMinor() > 0) {
         shares.add(share);
-        unallocatedMinor -= share.leftMinor();
+        unallocatedMinor -= share.refundableMinor();
       }
     }
     return shares;

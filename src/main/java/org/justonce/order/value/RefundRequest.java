@@ -12,8 +12,8 @@ import org.justonce.platform.StoredInstant;
  * @param amountMinor in minor units of the currency
  * @param reason free text; null for none
  * @param keyNumber above 0 when an earlier release sent the refund under several keys
- * @param askedAt when the refund was requested here
- * @param firstTriedAt when the refund was first sent; null until then
+ * @param requestedAt when the refund was requested here
+ * @param firstSentAt when the refund was first sent; null until then
  * @param isToBeSent false once the provider has the refund, or an operator must decide
  * @param refundRef the provider's id of the refund; null until it is known
  */
@@ -26,8 +26,8 @@ public record RefundRequest(
     String currency,
     String reason,
     int keyNumber,
-    Instant askedAt,
-    Instant firstTriedAt,
+    Instant requestedAt,
+    Instant firstSentAt,
     boolean isToBeSent,
     String refundRef) {
 
@@ -36,8 +36,8 @@ public record RefundRequest(
    * lost an attempt, so this is the request time unless the provider's list lacks the refund.
    */
   public Instant keyUsedSince(boolean isKnownToBeUnlisted) {
-    Instant first = firstTriedAt == null ? StoredInstant.now() : firstTriedAt;
-    return isKnownToBeUnlisted || first.isBefore(askedAt) ? first : askedAt;
+    Instant first = firstSentAt == null ? StoredInstant.now() : firstSentAt;
+    return isKnownToBeUnlisted || first.isBefore(requestedAt) ? first : requestedAt;
   }
 
   /** Whether the provider's report is about this refund. */

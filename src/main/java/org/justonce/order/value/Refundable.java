@@ -5,14 +5,15 @@ package org.justonce.order.value;
  *
  * @param paymentId our id of the payment
  * @param providerRef the provider's reference of the payment
- * @param leftMinor the amount not refunded, being refunded or disputed, in minor units
+ * @param refundableMinor the amount not refunded, being refunded or disputed, in minor units
  */
-public record Refundable(String paymentId, String provider, String providerRef, long leftMinor) {
+public record Refundable(
+    String paymentId, String provider, String providerRef, long refundableMinor) {
 
   /** The placeholder for a return of goods without a refund of money. */
   public static final Refundable NOTHING = new Refundable("", "none", "none", 0);
 
   public Refundable limitedTo(long minor) {
-    return new Refundable(paymentId, provider, providerRef, Math.min(minor, leftMinor));
+    return new Refundable(paymentId, provider, providerRef, Math.min(minor, refundableMinor));
   }
 }

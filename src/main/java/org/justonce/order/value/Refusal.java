@@ -10,7 +10,7 @@ public record Refusal(ProblemType problem, String detail) {
   }
 
   /** Rejects applying a payment of which {@code reversedMinor} is refunded or disputed. */
-  public static Refusal moneyIsGone(long amountMinor, String currency, long reversedMinor) {
+  public static Refusal paymentReversed(long amountMinor, String currency, long reversedMinor) {
     return new Refusal(
         OrderProblem.PAYMENT_STATE_CONFLICT,
         "Of the payment's %d %s, %d %s were refunded or are disputed, in minor units. Accept the difference to apply it anyway."

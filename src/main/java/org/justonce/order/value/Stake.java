@@ -5,7 +5,7 @@ package org.justonce.order.value;
  *
  * @param orderId null when the decision concerns no order, or several
  * @param amountMinor the amount that the decision moves
- * @param minor the amount that nobody but the operator vouches for
+ * @param atRiskMinor the amount that nobody but the operator vouches for
  * @param earlierMinor the sum of operators' earlier decisions in the same direction (in or out) for
  *     this order, or for this payment if it names no order
  * @param currency {@link #UNKNOWN} when the payment's amount is unreadable
@@ -14,7 +14,7 @@ public record Stake(
     String orderId,
     String tenant,
     long amountMinor,
-    long minor,
+    long atRiskMinor,
     long earlierMinor,
     String currency) {
 

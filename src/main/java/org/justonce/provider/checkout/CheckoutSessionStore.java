@@ -28,7 +28,7 @@ import org.justonce.provider.ProviderPayment;
 @ApplicationScoped
 public class CheckoutSessionStore {
 
-  public static final Duration LONGEST = Duration.ofDays(90);
+  public static final Duration MAX_WATCH_TIME = Duration.ofDays(90);
 
   /** An SQL condition: order {@code o} would no longer accept the payment of attempt {@code a}. */
   public static final String UNWANTED =
@@ -94,7 +94,7 @@ public class CheckoutSessionStore {
 
   /** Records a page's state, after its event was processed. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void checked(Page page, ProviderLookups.PageState state) {
+  public void recordState(Page page, ProviderLookups.PageState state) {
     lock(page.orderId(), page.provider(), page.paymentId())
         .ifPresent(
             attempt -> {
@@ -110,7 +110,7 @@ public class CheckoutSessionStore {
 
   /** Stops polling a page, unless its payment is processing. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void giveUp(Page page) {
+  public void stopPolling(Page page) {
     lock(page.orderId(), page.provider(), page.paymentId())
         .ifPresent(attempt -> updateWatch(attempt, attempt.isProcessing()));
   }
@@ -124,7 +124,7 @@ public class CheckoutSessionStore {
    *     id, and so comes from one of the order's pages
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  public void notePaid(PaymentFact payment, Optional<String> pageId) {
+  public void recordPaid(PaymentFact payment, Optional<String> pageId) {
     String orderId = payment.orderId();
     List<PaymentAttempt> matches =
         store.attempts(orderId, payment.provider()).stream()
@@ -139,7 +139,7 @@ public class CheckoutSessionStore {
         && !matches.get(0).isEnded()
         && matches.get(0).asksFor(payment.amountMinor())) {
       store
-          .open(orderId, payment.provider())
+          .findOpen(orderId, payment.provider())
           .map(ProviderPayment::id)
           .filter(page -> pageId.orElse(page).equals(page))
           .ifPresent(
@@ -165,7 +165,7 @@ public class CheckoutSessionStore {
    * mandatory.
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  public void noteAuthorized(String orderId, String provider, String page) {
+  public void recordAuthorized(String orderId, String provider, String page) {
     Optional<PaymentAttempt> pageAttempt = lock(orderId, provider, page);
     pageAttempt
         .filter(attempt -> !attempt.isEnded())
@@ -175,7 +175,9 @@ public class CheckoutSessionStore {
 
   private void updateWatch(PaymentAttempt attempt, boolean isStillPayable) {
     Instant now = StoredInstant.now();
-    if (isStillPayable && attempt.isWatched() && attempt.begunAt().plus(LONGEST).isAfter(now)) {
+    if (isStillPayable
+        && attempt.isWatched()
+        && attempt.begunAt().plus(MAX_WATCH_TIME).isAfter(now)) {
       attempt.watch(now);
     } else {
       attempt.stopWatching();
@@ -191,7 +193,7 @@ public class CheckoutSessionStore {
    * @return false when no attempt has opened the payment
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  public boolean noteProcessing(PaymentEvent.Processing payment, Arrival arrival) {
+  public boolean recordProcessing(PaymentEvent.Processing payment, Arrival arrival) {
     Optional<PaymentAttempt> pageAttempt =
         lock(payment.orderId(), payment.provider(), payment.providerRef());
     pageAttempt
@@ -200,7 +202,7 @@ public class CheckoutSessionStore {
             attempt -> {
               attempt.watch(StoredInstant.now());
               attempt.beginProcessing();
-              orders.note(
+              orders.addNote(
                   payment.orderId(),
                   new MoneyNote(
                       "payment-processing",

@@ -1,6 +1,5 @@
 package org.justonce.provider.checkout;
 
-
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -19,7 +18,7 @@ import org.justonce.platform.StoredInstant;
 public class PaymentAttempt {
 
   /** The end reason of an attempt that the provider rejected, so that no payment was opened. */
-  static final String REFUSED = "payment-refused";
+  static final String REJECTED = "payment-refused";
 
   @Id
   @Column(name = "order_id")
@@ -113,16 +112,16 @@ public class PaymentAttempt {
   }
 
   /** Whether this is the provider's id of the attempt's payment. */
-  boolean isOf(String paymentId) {
+  boolean hasPaymentId(String paymentId) {
     return paymentId.equals(Nfc.of(providerPaymentId));
   }
 
   /** Whether the attempt ended while it was unknown if the provider had opened a payment. */
   boolean isUncertain() {
-    return isEnded() && providerPaymentId == null && !REFUSED.equals(endReason);
+    return isEnded() && providerPaymentId == null && !REJECTED.equals(endReason);
   }
 
-  void remember(String paymentId) {
+  void setProviderPaymentId(String paymentId) {
     providerPaymentId = paymentId;
   }
 
@@ -154,7 +153,7 @@ public class PaymentAttempt {
     return processing == 1;
   }
 
-  boolean hasEndedBy(String reason) {
+  boolean hasEndReason(String reason) {
     return reason.equals(endReason);
   }
 

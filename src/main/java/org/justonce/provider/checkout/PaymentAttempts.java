@@ -21,7 +21,7 @@ public class PaymentAttempts {
   public List<PaymentAttemptView> list(String orderId) {
     database.connect();
     List<PaymentAttempt> attempts = new ArrayList<>(store.attempts(orderId));
-    List<PaymentRequest> openRequests = store.open(orderId);
+    List<PaymentRequest> openRequests = store.findOpen(orderId);
     for (PaymentRequest request : openRequests) {
       List<PaymentAttempt> atProvider =
           attempts.stream().filter(each -> each.provider().equals(request.provider())).toList();

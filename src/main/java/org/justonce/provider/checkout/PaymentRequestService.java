@@ -7,10 +7,10 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.PaymentProvider;
-import org.justonce.provider.ProviderAccounts;
+import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderPayment;
-import org.justonce.provider.RefusedByProviderException;
+import org.justonce.provider.RejectedByProviderException;
 
 /** Opens payments at providers. */
 @ApplicationScoped
@@ -20,13 +20,13 @@ public class PaymentRequestService {
   private static final Duration STALE_AFTER = Duration.ofMinutes(1);
 
   private PaymentRequests requests;
-  private ProviderAccounts accounts;
+  private ProviderAccountStore accounts;
 
   /** For the container. */
   PaymentRequestService() {}
 
   @Inject
-  public PaymentRequestService(PaymentRequests requests, ProviderAccounts accounts) {
+  public PaymentRequestService(PaymentRequests requests, ProviderAccountStore accounts) {
     this.requests = requests;
     this.accounts = accounts;
   }
@@ -48,7 +48,7 @@ public class PaymentRequestService {
    */
   public PaymentRequestState open(
       String tenant, String orderId, PaymentProvider provider, RequestPayment command) {
-    PaymentRequestState state = requests.look(tenant, orderId, provider, command);
+    PaymentRequestState state = requests.findOrBeginAttempt(tenant, orderId, provider, command);
     if (!(state instanceof PaymentRequestState.ToOpen toOpen)) {
       return state;
     }
@@ -64,20 +64,20 @@ public class PaymentRequestService {
                 toOpen.due().expiresAt(),
                 accounts.of(provider.name()).installation()));
     if (outcome instanceof ProviderOutcome.NotDone<ProviderPayment> rejected) {
-      requests.endRefused(attempt, rejected.reason());
+      requests.endRejected(attempt, rejected.reason());
       if (isStale) {
         return open(tenant, orderId, provider, command);
       }
-      throw new RefusedByProviderException(rejected.reason(), rejected.detail());
+      throw new RejectedByProviderException(rejected.reason(), rejected.detail());
     }
     if (outcome instanceof ProviderOutcome.Unknown<ProviderPayment> unknown) {
       if (unknown.cause() == ProviderOutcome.Cause.STORED_FAILURE) {
         // This key will never yield a link, and nobody can pay on a page without its link.
-        requests.endSpent(attempt);
+        requests.endAfterStoredFailure(attempt);
       }
-      throw unknown.thrown();
+      throw unknown.toProblem();
     }
-    return requests.record(
+    return requests.recordOpened(
         tenant, orderId, attempt, outcome.done().orElseThrow(), provider.canBeAsked());
   }
 }

@@ -65,7 +65,7 @@ public class PaymentRequestStore {
   }
 
   /** The payments of an order that are open, at most one at each provider. */
-  List<PaymentRequest> open(String orderId) {
+  List<PaymentRequest> findOpen(String orderId) {
     return entityManager
         .createQuery(
             "SELECT r FROM PaymentRequest r WHERE r.orderId = :orderId ORDER BY r.openedAt",
@@ -74,15 +74,15 @@ public class PaymentRequestStore {
         .getResultList();
   }
 
-  Optional<ProviderPayment> open(String orderId, String provider) {
-    return open(orderId).stream()
+  Optional<ProviderPayment> findOpen(String orderId, String provider) {
+    return findOpen(orderId).stream()
         .filter(one -> one.provider().equals(provider))
         .findFirst()
         .map(PaymentRequest::payment);
   }
 
   /** Records a payment as open; false if the provider gave the same id to another order. */
-  boolean record(String orderId, String provider, ProviderPayment payment) {
+  boolean tryAddOpen(String orderId, String provider, ProviderPayment payment) {
     return database.insertIfAbsent(
         """
         INSERT INTO payment_request
@@ -104,9 +104,9 @@ public class PaymentRequestStore {
   /** The attempt that has opened this payment, ended or not. */
   Optional<PaymentAttempt> attemptOf(String orderId, String provider, String paymentId) {
     boolean isOpen =
-        open(orderId, provider).filter(open -> open.id().equals(paymentId)).isPresent();
+        findOpen(orderId, provider).filter(open -> open.id().equals(paymentId)).isPresent();
     return attempts(orderId, provider).stream()
-        .filter(one -> one.isEnded() ? one.isOf(paymentId) : isOpen)
+        .filter(one -> one.isEnded() ? one.hasPaymentId(paymentId) : isOpen)
         .findFirst();
   }
 

@@ -48,7 +48,7 @@ public class PaymentRequests {
    * @param command the options for a new attempt; an active attempt keeps its own
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  PaymentRequestState look(
+  PaymentRequestState findOrBeginAttempt(
       String tenant, String orderId, PaymentProvider provider, RequestPayment command) {
     DueResult found = orders.lockDue(TenantScope.of(tenant), orderId);
     if (!(found instanceof DueResult.Due due)) {
@@ -68,7 +68,7 @@ public class PaymentRequests {
     Attempts current = loadAttempts(orderId, provider.name());
     if (current.hasActive() && !current.attempt().asksFor(due.amountMinor())) {
       String reason = "amount-changed";
-      orders.note(orderId, current.note(provider.name(), reason));
+      orders.addNote(orderId, current.note(provider.name(), reason));
       store.end(current.attempt(), current.openId(), reason);
       current = loadAttempts(orderId, provider.name());
     }
@@ -104,7 +104,7 @@ public class PaymentRequests {
    *     the id to another order
    */
   @Transactional
-  PaymentRequestState record(
+  PaymentRequestState recordOpened(
       String tenant,
       String orderId,
       PaymentAttempt attempt,
@@ -130,7 +130,7 @@ public class PaymentRequests {
       store.end(current.attempt(), payment.id(), "same-payment");
       return new PaymentRequestState.Opened(payment);
     }
-    if (!store.record(orderId, attempt.provider(), payment)) {
+    if (!store.tryAddOpen(orderId, attempt.provider(), payment)) {
       throw new ProblemException(
           ProviderProblem.FAILED, "The provider returned a payment that belongs to another order.");
     }
@@ -167,8 +167,8 @@ public class PaymentRequests {
       pageAttempt.get().stopWatching();
       orders.awaitProvider(orderId, store.providerWait(orderId));
     }
-    if (pageAttempt.filter(one -> one.hasEndedBy(note.type())).isEmpty()
-        && !orders.note(orderId, note)) {
+    if (pageAttempt.filter(one -> one.hasEndReason(note.type())).isEmpty()
+        && !orders.addNote(orderId, note)) {
       return false;
     }
     Attempts current = loadAttempts(orderId, provider);
@@ -181,7 +181,7 @@ public class PaymentRequests {
     }
     Optional<PaymentAttempt> uncertain =
         current.all().stream().filter(PaymentAttempt::isUncertain).findFirst();
-    uncertain.ifPresent(attempt -> attempt.remember(paymentId));
+    uncertain.ifPresent(attempt -> attempt.setProviderPaymentId(paymentId));
     boolean isResponseLost = current.hasActive() && current.open() == null;
     if (isResponseLost) {
       // If an earlier attempt also lost its response, either one may have opened the payment.
@@ -196,8 +196,8 @@ public class PaymentRequests {
    * <p>Transaction: a new one, since the caller's is rolled back.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void endRefused(PaymentAttempt attempt, String reason) {
-    endUnopened(attempt, PaymentAttempt.REFUSED, reason);
+  void endRejected(PaymentAttempt attempt, String reason) {
+    endUnopened(attempt, PaymentAttempt.REJECTED, reason);
   }
 
   /**
@@ -207,7 +207,7 @@ public class PaymentRequests {
    * <p>Transaction: a new one, since the caller's is rolled back.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void endSpent(PaymentAttempt attempt) {
+  void endAfterStoredFailure(PaymentAttempt attempt) {
     endUnopened(attempt, ENDED, "provider-failed");
   }
 
@@ -215,7 +215,7 @@ public class PaymentRequests {
     orders.lockDue(TenantScope.ALL, attempt.orderId());
     Attempts current = loadAttempts(attempt.orderId(), attempt.provider());
     if (current.isActive(attempt.number()) && current.open() == null) {
-      orders.note(
+      orders.addNote(
           attempt.orderId(),
           new MoneyNote(type, attempt.provider(), null, reason, Arrival.byApi()));
       store.end(current.attempt(), null, type);
@@ -236,7 +236,7 @@ public class PaymentRequests {
     if (!current.isActive(number)) {
       return false;
     }
-    orders.note(orderId, new MoneyNote(ENDED, provider, current.openId(), null, arrival));
+    orders.addNote(orderId, new MoneyNote(ENDED, provider, current.openId(), null, arrival));
     store.end(current.attempt(), current.openId(), ENDED);
     return true;
   }
@@ -263,7 +263,7 @@ public class PaymentRequests {
     }
 
     boolean hasEnded(String paymentId) {
-      return all.stream().anyMatch(one -> one.isOf(paymentId));
+      return all.stream().anyMatch(one -> one.hasPaymentId(paymentId));
     }
 
     MoneyNote note(String provider, String reason) {
@@ -279,8 +279,8 @@ public class PaymentRequests {
     List<PaymentAttempt> all = store.attempts(orderId, provider);
     PaymentAttempt last = all.isEmpty() ? null : all.get(all.size() - 1);
     PaymentAttempt underWay = last == null || last.isEnded() ? null : last;
-    ProviderPayment open = store.open(orderId, provider).orElse(null);
-    if (open != null && all.stream().anyMatch(one -> one.isOf(open.id()))) {
+    ProviderPayment open = store.findOpen(orderId, provider).orElse(null);
+    if (open != null && all.stream().anyMatch(one -> one.hasPaymentId(open.id()))) {
       store.close(orderId, provider);
       return new Attempts(all, underWay, null);
     }

@@ -15,14 +15,14 @@ import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.ProviderSettings;
-import org.justonce.provider.RefusedByProviderException;
+import org.justonce.provider.RejectedByProviderException;
 
 /** Captures and releases authorization holds through the generic protocol. */
 record GenericAuthorizations(ProviderSettings provider, ProviderHttp http)
     implements ProviderAuthorizations {
 
   @Override
-  public Optional<Callback.Genuine> capture(AuthorizationRequest hold)
+  public Optional<Callback.Verified> capture(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException {
     JsonObject body =
         JSON.createObjectBuilder()
@@ -32,14 +32,14 @@ record GenericAuthorizations(ProviderSettings provider, ProviderHttp http)
     String path = "/payments/" + ProviderHttp.encoded(hold.paymentId()) + "/capture";
     RequestDocument response =
         ProviderPayment.document(
-            GenericProtocol.ask(
+            GenericProtocol.post(
                 http, provider, path, provider.keys().ofCapture(hold), body.toString()));
     return switch (GenericLookups.status(response)) {
       case "done" ->
-          Optional.of(GenericLookups.settled(hold.orderId(), hold.paymentId(), response));
+          Optional.of(GenericLookups.settledEvent(hold.orderId(), hold.paymentId(), response));
       case "pending" -> Optional.empty();
       case "failed" ->
-          throw new RefusedByProviderException(
+          throw new RejectedByProviderException(
               Objects.requireNonNullElse(
                   PaymentEventReader.code(response.optionalText("reason")), "failed"),
               "The capture has failed.");
@@ -51,7 +51,7 @@ record GenericAuthorizations(ProviderSettings provider, ProviderHttp http)
   public void release(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException {
     if (!new GenericLookups(provider, http).cancel(hold.paymentId())) {
-      throw new RefusedByProviderException(
+      throw new RejectedByProviderException(
           "unsupported", "The provider does not release the hold.");
     }
   }

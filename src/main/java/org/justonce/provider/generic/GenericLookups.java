@@ -66,7 +66,7 @@ final class GenericLookups implements ProviderLookups {
                   payment(orderId, paymentId, page)
                       .add("captureBefore", NullableText.of(page.optionalText("captureBefore"))),
                   page));
-      case "paid" -> new Page(PageState.PAID, settled(orderId, paymentId, page));
+      case "paid" -> new Page(PageState.PAID, settledEvent(orderId, paymentId, page));
       default ->
           throw new IOException(
               "status must be open, processing, authorized, paid, failed, expired or cancelled.");
@@ -78,7 +78,7 @@ final class GenericLookups implements ProviderLookups {
   }
 
   /** Builds the {@code payment.settled} event for the payment that a response reports. */
-  static Callback.Genuine settled(String orderId, String paymentId, RequestDocument response)
+  static Callback.Verified settledEvent(String orderId, String paymentId, RequestDocument response)
       throws IOException {
     return event("payment.settled", payment(orderId, paymentId, response), response);
   }
@@ -100,7 +100,8 @@ final class GenericLookups implements ProviderLookups {
       case AUTHORIZED, PAID -> page;
       case ENDED ->
           new Page(
-              PageState.ENDED, Callback.Genuine.ended(hold, status(response).equals("cancelled")));
+              PageState.ENDED,
+              Callback.Verified.ofEndedHold(hold, status(response).equals("cancelled")));
       case OPEN, PROCESSING -> Page.PENDING;
     };
   }
@@ -122,10 +123,10 @@ final class GenericLookups implements ProviderLookups {
   }
 
   @Override
-  public List<Callback.Genuine> refunds(String providerRef)
+  public List<Callback.Verified> refunds(String providerRef)
       throws IOException, TimeoutException, InterruptedException {
     RequestDocument list = ProviderPayment.document(send("GET", providerRef, "/refunds"));
-    List<Callback.Genuine> events = new ArrayList<>();
+    List<Callback.Verified> events = new ArrayList<>();
     for (RequestDocument item : list.objects("items", MAX_REFUNDS)) {
       ProviderRefund refund =
           new ProviderRefund(
@@ -161,10 +162,10 @@ final class GenericLookups implements ProviderLookups {
         .add("currency", NullableText.of(source.text("currency")));
   }
 
-  private static Callback.Genuine event(String type, JsonObjectBuilder data, RequestDocument source)
-      throws IOException {
+  private static Callback.Verified event(
+      String type, JsonObjectBuilder data, RequestDocument source) throws IOException {
     ProviderPayment.requireValid(source);
-    return Callback.Genuine.found(
+    return Callback.Verified.ofLookup(
         JSON.createObjectBuilder().add("type", type).add("data", data).build().toString());
   }
 

@@ -26,7 +26,7 @@ import org.justonce.platform.StoredInstant;
 import org.justonce.provider.Callback;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.ProviderAuthorizations;
-import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderEventStore;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderPayment;
@@ -34,7 +34,7 @@ import org.justonce.provider.ProviderProtocol;
 import org.justonce.provider.ProviderRefund;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderStatusException;
-import org.justonce.provider.RefusedByProviderException;
+import org.justonce.provider.RejectedByProviderException;
 
 /**
  * The adapter for the generic protocol, which providers implement directly or through a bridge:
@@ -66,7 +66,7 @@ public class GenericProtocol implements ProviderProtocol {
   }
 
   @Override
-  public void begin(Collection<ProviderSettings> providers, Duration tolerance) {
+  public void configure(Collection<ProviderSettings> providers, Duration tolerance) {
     Map<String, List<WebhookSecret>> secrets = new TreeMap<>();
     for (ProviderSettings provider : providers) {
       provider.requireUrlOrSecrets();
@@ -88,7 +88,7 @@ public class GenericProtocol implements ProviderProtocol {
   @Override
   public ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
       throws IOException, TimeoutException, InterruptedException {
-    return ProviderPayment.read(ask(http, provider, "/payments", request.key(), request.body()));
+    return ProviderPayment.read(post(http, provider, "/payments", request.key(), request.body()));
   }
 
   @Override
@@ -119,10 +119,10 @@ public class GenericProtocol implements ProviderProtocol {
       body.add("reason", refund.reason());
     }
     String key = provider.keys().ofRefund(refund.id());
-    return ProviderRefund.read(ask(http, provider, "/refunds", key, body.build().toString()));
+    return ProviderRefund.read(post(http, provider, "/refunds", key, body.build().toString()));
   }
 
-  static byte[] ask(
+  static byte[] post(
       ProviderHttp http, ProviderSettings provider, String path, String key, String body)
       throws IOException, TimeoutException, InterruptedException {
     OutboundRequest request =
@@ -151,8 +151,8 @@ public class GenericProtocol implements ProviderProtocol {
 
   private static byte[] successBody(OutboundResponse response) throws IOException {
     int status = response.statusCode();
-    if (RefusedByProviderException.isMeantBy(status)) {
-      throw new RefusedByProviderException(status);
+    if (RejectedByProviderException.isRejection(status)) {
+      throw new RejectedByProviderException(status);
     }
     if (!SUCCESS.contains(status)) {
       throw new ProviderStatusException(status, false);
@@ -161,20 +161,21 @@ public class GenericProtocol implements ProviderProtocol {
   }
 
   @Override
-  public Callback read(String provider, Function<String, List<String>> headers, byte[] body) {
+  public Callback readWebhook(
+      String provider, Function<String, List<String>> headers, byte[] body) {
     Optional<WebhookHeaders> signature = WebhookHeaders.read(headers);
     if (signature.isEmpty()) {
-      return new Callback.Refused(null);
+      return new Callback.Rejected(null);
     }
     if (verifier.isGenuine(provider, signature.get(), body)) {
-      return Callback.Genuine.of(signature.get().id(), body);
+      return Callback.Verified.of(signature.get().id(), body);
     }
     if (!verifier.knows(provider)) {
-      return new Callback.Refused(null);
+      return new Callback.Rejected(null);
     }
-    return new Callback.Refused(
+    return new Callback.Rejected(
         verifier.isSigned(provider, signature.get(), body)
-            ? ProviderEvents.Reason.WRONG_TIME
-            : ProviderEvents.Reason.WRONG_SIGNATURE);
+            ? ProviderEventStore.Reason.WRONG_TIME
+            : ProviderEventStore.Reason.WRONG_SIGNATURE);
   }
 }

@@ -38,11 +38,11 @@ public class AuthorizationEvents {
   /** Whether the order uses manual capture, and the provider supports captures from here. */
   private boolean isManagedHere(PaymentFact payment) {
     return providers.find(payment.provider()).filter(PaymentProvider::holds).isPresent()
-        && authorizations.takesHolds(payment);
+        && authorizations.acceptsHolds(payment);
   }
 
   /** Applies the event. Returns false, and changes nothing, if the hold is not managed here. */
-  boolean take(PaymentEvent.OfHold event, Arrival arrival) {
+  boolean tryApply(PaymentEvent.OfHold event, Arrival arrival) {
     if (!isManagedHere(event.fact().money())) {
       return false;
     }
@@ -61,9 +61,9 @@ public class AuthorizationEvents {
         pageIds.contains(payment.providerRef())
             ? payment.providerRef()
             : pageIds.size() == 1 ? pageIds.get(0) : null;
-    authorizations.take(fact, likelyPage, arrival);
+    authorizations.recordHold(fact, likelyPage, arrival);
     Optional.ofNullable(fact.pageId() == null ? likelyPage : fact.pageId())
-        .ifPresent(page -> pages.noteAuthorized(payment.orderId(), payment.provider(), page));
+        .ifPresent(page -> pages.recordAuthorized(payment.orderId(), payment.provider(), page));
   }
 
   /**
@@ -72,7 +72,7 @@ public class AuthorizationEvents {
    *
    * @param hasOurMark whether the payment is tagged with this installation's id
    */
-  void noteCapture(PaymentEvent event, String body, BooleanSupplier hasOurMark) {
+  void linkCapture(PaymentEvent event, String body, BooleanSupplier hasOurMark) {
     if (event instanceof PaymentEvent.Settled settled
         && (body.contains("paymentId") || body.contains(PaymentEventReader.MADE_AT))
         && isManagedHere(settled.fact())) {
@@ -82,14 +82,14 @@ public class AuthorizationEvents {
           page == null
               ? hasOurMark.getAsBoolean()
               : pages.idsOf(payment.orderId(), payment.provider()).contains(page);
-      authorizations.noteCapture(
+      authorizations.linkCapture(
           payment, page, PaymentEventReader.madeAt(body).orElse(null), isOwnPage);
     }
   }
 
   /** Matches a refund to the release of an uncaptured amount; false for a real refund. */
-  boolean isRelease(PaymentReversalFact refund) {
-    return authorizations.isRelease(refund);
+  boolean tryMatchRelease(PaymentReversalFact refund) {
+    return authorizations.tryMatchRelease(refund);
   }
 
   /** Whether the payment's reference belongs to a hold that is not known to have ended. */

@@ -22,7 +22,7 @@ record DeliveryOutcome(Kind kind, Optional<String> reason, String detail) {
     this(kind, reason, null);
   }
 
-  DeliveryOutcome because(String fault) {
+  DeliveryOutcome withDetail(String fault) {
     return new DeliveryOutcome(kind, reason, fault);
   }
 

@@ -22,7 +22,7 @@ import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
-import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderEventStore;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 import org.justonce.provider.checkout.PaymentRequests;
 
@@ -42,7 +42,7 @@ public class PaymentDeliveries {
   private PaymentReversalService reversals;
   private PaymentRequests requests;
   private AuthorizationEvents holds;
-  private ProviderEvents events;
+  private ProviderEventStore events;
 
   /** For the container. */
   PaymentDeliveries() {}
@@ -58,7 +58,7 @@ public class PaymentDeliveries {
       PaymentReversalService reversals,
       PaymentRequests requests,
       AuthorizationEvents holds,
-      ProviderEvents events) {
+      ProviderEventStore events) {
     this.holds = holds;
     this.inbox = inbox;
     this.orders = orders;
@@ -101,7 +101,7 @@ public class PaymentDeliveries {
    * @throws org.justonce.messaging.MessageIdReusedException when the id came with another body: 409
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public DeliveryOutcome receiveCallback(String provider, Delivery delivery) {
+  public DeliveryOutcome receiveWebhook(String provider, Delivery delivery) {
     Supplier<PaymentEvent> event = () -> PaymentEventReader.ofCallback(provider, delivery.body());
     return inbox
         .once(
@@ -123,11 +123,11 @@ public class PaymentDeliveries {
    * @param wasDue whether a webhook should have delivered the event by now
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void receiveFound(String provider, Callback.Genuine found, boolean wasDue) {
-    Delivery delivery = found.from(provider);
+  public void receiveLookup(String provider, Callback.Verified found, boolean wasDue) {
+    Delivery delivery = found.toDelivery(provider);
     PaymentEvent event = PaymentEventReader.ofCallback(provider, found.event());
-    holds.noteCapture(event, found.event(), () -> accounts.hasOurMark(provider, found.event()));
-    if (!events.isKnown(delivery) && !isRecorded(event)) {
+    holds.linkCapture(event, found.event(), () -> accounts.hasOurMark(provider, found.event()));
+    if (!events.isInInbox(delivery) && !isRecorded(event)) {
       inbox.once(
           delivery,
           () ->
@@ -153,7 +153,8 @@ public class PaymentDeliveries {
         .typeOfMoney()
         .filter(type -> wasMissed)
         .ifPresent(
-            type -> events.keep(provider, delivery, ProviderEvents.Reason.WEBHOOK_MISSED, type));
+            type ->
+                events.record(provider, delivery, ProviderEventStore.Reason.WEBHOOK_MISSED, type));
     return outcome;
   }
 
@@ -169,7 +170,7 @@ public class PaymentDeliveries {
       String provider, PaymentEvent event, Delivery delivery, Door channel) {
     Arrival arrival = arrival(delivery, channel);
     if (event instanceof PaymentEvent.Settled settled) {
-      holds.noteCapture(
+      holds.linkCapture(
           event, delivery.body(), () -> accounts.hasOurMark(provider, delivery.body()));
       return settle(settled.fact(), isOfOtherApplication(provider, delivery, channel), arrival);
     }
@@ -177,14 +178,14 @@ public class PaymentDeliveries {
       return applyHold(hold, delivery, arrival.withoutEvent());
     }
     if (event instanceof PaymentEvent.Incomplete incomplete) {
-      orders.keepUnreadable(incomplete.provider(), incomplete.claimedOrderId(), arrival);
-      return DeliveryOutcome.UNREADABLE_DATA.because(incomplete.reason());
+      orders.recordUnreadable(incomplete.provider(), incomplete.claimedOrderId(), arrival);
+      return DeliveryOutcome.UNREADABLE_DATA.withDetail(incomplete.reason());
     }
     if (event instanceof PaymentEvent.Ended ended) {
       return endAttempt(ended, delivery, arrival);
     }
     if (event instanceof PaymentEvent.Processing processing) {
-      return pages.noteProcessing(processing, arrival.withoutEvent())
+      return pages.recordProcessing(processing, arrival.withoutEvent())
           ? DeliveryOutcome.NOTED
           : recordUnknownPage(processing.provider(), "payment.processing", delivery, channel);
     }
@@ -192,18 +193,18 @@ public class PaymentDeliveries {
       return applyReversal(reversal.fact(), delivery, arrival.withoutEvent());
     }
     PaymentEvent.Unknown unknown = (PaymentEvent.Unknown) event;
-    events.keep(
+    events.record(
         provider,
         delivery,
         unknown.type().equals(PaymentEventReader.OF_OTHER_ACCOUNT)
-            ? ProviderEvents.Reason.OTHER_ACCOUNT
-            : ProviderEvents.Reason.UNKNOWN_TYPE,
+            ? ProviderEventStore.Reason.OTHER_ACCOUNT
+            : ProviderEventStore.Reason.UNKNOWN_TYPE,
         unknown.type());
-    return DeliveryOutcome.IGNORED.because(unknown.fault());
+    return DeliveryOutcome.IGNORED.withDetail(unknown.fault());
   }
 
   private DeliveryOutcome settle(PaymentFact fact, boolean lacksOurMark, Arrival arrival) {
-    if (lacksOurMark && unapplied.keepApart(fact, arrival)) {
+    if (lacksOurMark && unapplied.recordForOtherApplication(fact, arrival)) {
       return DeliveryOutcome.OTHER_APPLICATION;
     }
     PaymentResult result = orders.markPaid(TenantScope.ALL, fact, arrival);
@@ -215,7 +216,7 @@ public class PaymentDeliveries {
           .filter(PaymentProvider::canBeAsked)
           .ifPresent(
               provider ->
-                  pages.notePaid(
+                  pages.recordPaid(
                       fact,
                       provider.marksPayments()
                           ? Optional.empty()
@@ -230,7 +231,7 @@ public class PaymentDeliveries {
     PaymentFact money = event.fact().money();
     boolean isOurs =
         !isOfOtherApplication(money.provider(), delivery, arrival.door()) || holds.isLive(money);
-    return isOurs && holds.take(event, arrival)
+    return isOurs && holds.tryApply(event, arrival)
         ? DeliveryOutcome.NOTED
         : recordUnknownPage(money.provider(), event.type(), delivery, arrival.door());
   }
@@ -254,34 +255,34 @@ public class PaymentDeliveries {
     if (isOfOtherApplication(provider, delivery, channel)) {
       return DeliveryOutcome.NOTHING_NEW;
     }
-    events.keep(provider, delivery, ProviderEvents.Reason.UNKNOWN_SUBJECT, type);
+    events.record(provider, delivery, ProviderEventStore.Reason.UNKNOWN_SUBJECT, type);
     return DeliveryOutcome.IGNORED;
   }
 
   private DeliveryOutcome applyReversal(
       PaymentReversalFact fact, Delivery delivery, Arrival arrival) {
-    if (holds.isRelease(fact)) {
+    if (holds.tryMatchRelease(fact)) {
       return DeliveryOutcome.NOTHING_NEW;
     }
-    ProviderEvents.Reason anomaly =
-        switch (reversals.take(fact, arrival)) {
-          case TAKEN -> null;
-          case DOUBLED -> ProviderEvents.Reason.REFUND_DOUBLED;
+    ProviderEventStore.Reason anomaly =
+        switch (reversals.record(fact, arrival)) {
+          case RECORDED -> null;
+          case DOUBLED -> ProviderEventStore.Reason.REFUND_DOUBLED;
           // The release of a hold may be reported as a refund before the hold's end is reported.
           case UNKNOWN_SUBJECT ->
-              holds.isLive(fact.payment()) ? null : ProviderEvents.Reason.UNKNOWN_SUBJECT;
-          case OTHER_AMOUNT -> ProviderEvents.Reason.OTHER_AMOUNT;
+              holds.isLive(fact.payment()) ? null : ProviderEventStore.Reason.UNKNOWN_SUBJECT;
+          case OTHER_AMOUNT -> ProviderEventStore.Reason.OTHER_AMOUNT;
         };
     if (anomaly == null) {
       return DeliveryOutcome.NOTED;
     }
-    events.keep(fact.payment().provider(), delivery, anomaly, fact.change().type());
+    events.record(fact.payment().provider(), delivery, anomaly, fact.change().type());
     return DeliveryOutcome.IGNORED;
   }
 
   private DeliveryOutcome recordDuplicate(PaymentEvent event, Arrival arrival) {
     if (event instanceof PaymentEvent.Settled settled) {
-      orders.noteDuplicate(settled.fact(), arrival);
+      orders.recordDuplicate(settled.fact(), arrival);
     }
     return DeliveryOutcome.DUPLICATE;
   }

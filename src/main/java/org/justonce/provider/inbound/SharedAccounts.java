@@ -4,7 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.order.PaymentReversalLedger;
+import org.justonce.order.PaymentReversalStore;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Database;
@@ -12,7 +12,7 @@ import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
-import org.justonce.provider.ProviderAccounts;
+import org.justonce.provider.ProviderAccountStore;
 
 /**
  * Decides who owns an event when other applications, or several configured providers, share one
@@ -25,7 +25,7 @@ import org.justonce.provider.ProviderAccounts;
 public class SharedAccounts {
 
   private PaymentProviders providers;
-  private ProviderAccounts accounts;
+  private ProviderAccountStore accounts;
   private AuthorizationStore holds;
   private Database database;
 
@@ -35,7 +35,7 @@ public class SharedAccounts {
   @Inject
   public SharedAccounts(
       PaymentProviders providers,
-      ProviderAccounts accounts,
+      ProviderAccountStore accounts,
       AuthorizationStore holds,
       Database database) {
     this.holds = holds;
@@ -113,7 +113,8 @@ public class SharedAccounts {
             .orElse(fact.payment().provider());
     moveReversals(ref, owner, candidates);
     // The order's event id includes the provider, so name no order until the owner is certain.
-    return (bookedProvider(ref, candidates).isEmpty() ? fact.withoutOrder() : fact).at(owner, ref);
+    return (bookedProvider(ref, candidates).isEmpty() ? fact.withoutOrder() : fact)
+        .withPayment(owner, ref);
   }
 
   private List<String> markingProviders() {
@@ -152,7 +153,7 @@ public class SharedAccounts {
             AND NOT EXISTS (SELECT 1 FROM payment own WHERE own.provider = ? AND own.provider_ref = ?)
             AND NOT EXISTS (SELECT 1 FROM refund r WHERE r.provider = ? AND r.provider_ref = ?)"""
                 .formatted(database.now()),
-            PaymentReversalLedger.BY_PROVIDER + holder,
+            PaymentReversalStore.BY_PROVIDER + holder,
             "It is booked at " + provider + ", which shares the account.",
             holder,
             ref,

@@ -20,7 +20,7 @@ import org.justonce.provider.Callback;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
-import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderEventStore;
 import org.justonce.setting.Setting;
 
 /**
@@ -35,8 +35,8 @@ class WebhookService {
   @Inject private PaymentProviders providers;
   @Inject private PaymentDeliveries deliveries;
   @Inject private MessageFailures failures;
-  @Inject private ProviderEvents events;
-  @Inject private RefusedCallbacks refused;
+  @Inject private ProviderEventStore events;
+  @Inject private RejectedWebhooks refused;
 
   @Inject
   @Configured(Setting.WEBHOOK_MAX_CONCURRENT)
@@ -64,27 +64,27 @@ class WebhookService {
    */
   DeliveryOutcome receive(String provider, Function<String, List<String>> headers, byte[] body) {
     Callback read = providers.callback(provider, headers, body);
-    if (read instanceof Callback.NothingNew) {
+    if (read instanceof Callback.Ignored) {
       return DeliveryOutcome.NOTHING_NEW;
     }
-    if (!(read instanceof Callback.Genuine callback)) {
-      ProviderEvents.Reason reason = ((Callback.Refused) read).reason();
+    if (!(read instanceof Callback.Verified callback)) {
+      ProviderEventStore.Reason reason = ((Callback.Rejected) read).reason();
       if (reason != null) {
         refused.add(provider, reason);
       }
       throw WebhookProblem.notSigned();
     }
-    Delivery delivery = callback.from(provider);
+    Delivery delivery = callback.toDelivery(provider);
     CallContext.current().message(delivery.messageId());
     if (!callback.isText()) {
-      events.keepAnyway(provider, delivery, ProviderEvents.Reason.UNREADABLE);
+      events.recordInNewTransaction(provider, delivery, ProviderEventStore.Reason.UNREADABLE);
       throw new ProblemException(CommonProblem.MALFORMED_REQUEST, "The body is not UTF-8.");
     }
     acquire();
     try {
-      return deliveries.receiveCallback(provider, delivery);
+      return deliveries.receiveWebhook(provider, delivery);
     } catch (PaymentEventReader.Unreadable e) {
-      events.keepAnyway(provider, delivery, ProviderEvents.Reason.UNREADABLE);
+      events.recordInNewTransaction(provider, delivery, ProviderEventStore.Reason.UNREADABLE);
       throw new ProblemException(CommonProblem.MALFORMED_REQUEST, e.getMessage());
     } catch (MessageIdReusedException e) {
       if (providers.find(provider).filter(PaymentProvider::listsEvents).isPresent()) {

@@ -92,7 +92,7 @@ class AuthorizationSender {
         .flatMap(ProviderLookups.Page::event)
         .ifPresent(
             event ->
-                deliveries.receiveFound(
+                deliveries.receiveLookup(
                     provider.name(), event, hold.status() == AuthorizationStatus.HELD));
     return lookup;
   }
@@ -151,9 +151,9 @@ class AuthorizationSender {
     if (!isHeld && provider.mayHaveForgotten(hold.sentAt())) {
       return unknown("has not said whether it has captured, and may have forgotten the key");
     }
-    ProviderOutcome<Optional<Callback.Genuine>> response = provider.capture(hold);
-    if (response instanceof ProviderOutcome.Done<Optional<Callback.Genuine>> done) {
-      done.result().ifPresent(money -> deliveries.receiveFound(provider.name(), money, false));
+    ProviderOutcome<Optional<Callback.Verified>> response = provider.capture(hold);
+    if (response instanceof ProviderOutcome.Done<Optional<Callback.Verified>> done) {
+      done.result().ifPresent(money -> deliveries.receiveLookup(provider.name(), money, false));
       return checkAgain(hold, provider.pollInterval());
     }
     if (hasCause(Cause.RATE_LIMITED, response)) {
@@ -186,7 +186,7 @@ class AuthorizationSender {
     if (isReleased
         || (after.done().isEmpty()
             && hold.lapsesAt().plus(RELEASE_TIMEOUT).isBefore(StoredInstant.now()))) {
-      deliveries.receiveFound(provider.name(), Callback.Genuine.ended(hold, true), false);
+      deliveries.receiveLookup(provider.name(), Callback.Verified.ofEndedHold(hold, true), false);
     } else if (!hasState(PageState.PAID, after) && !hasState(PageState.ENDED, after)) {
       return response.done().isEmpty()
           ? response
@@ -196,6 +196,6 @@ class AuthorizationSender {
   }
 
   private static ProviderOutcome<?> unknown(String detail) {
-    return new ProviderOutcome.Unknown<>(Cause.OF_ITEM, detail);
+    return new ProviderOutcome.Unknown<>(Cause.ITEM_FAILURE, detail);
   }
 }

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.justonce.platform.Database;
 import org.justonce.provider.PaymentProvider;
-import org.justonce.provider.ProviderAccounts;
+import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 
 /**
- * Finds the work that is due at a provider, and stores it in {@link WorkItems}. The work is derived
- * from orders, payment pages, holds and refunds, so code that changes them need not schedule it.
+ * Finds the work that is due at a provider, and stores it in {@link WorkItemStore}. The work is
+ * derived from orders, payment pages, holds and refunds, so code that changes them need not
+ * schedule it.
  *
  * <p>Transaction: a new one.
  */
@@ -53,15 +54,15 @@ class DueWork {
           SELECT 1 FROM payment_attempt a WHERE a.provider = p.provider AND a.checked_at IS NOT NULL AND a.processing = 0)
         OR EXISTS (SELECT 1 FROM payment_authorization h WHERE h.due_at IS NOT NULL AND h.provider = p.provider))""";
 
-  private WorkItems items;
-  private ProviderAccounts accounts;
+  private WorkItemStore items;
+  private ProviderAccountStore accounts;
   private Database database;
 
   /** For the container. */
   DueWork() {}
 
   @Inject
-  DueWork(WorkItems items, ProviderAccounts accounts, Database database) {
+  DueWork(WorkItemStore items, ProviderAccountStore accounts, Database database) {
     this.items = items;
     this.accounts = accounts;
     this.database = database;
@@ -72,7 +73,7 @@ class DueWork {
    *
    * @param isUrgent whether an operator wants everything looked up now
    */
-  void find(PaymentProvider provider, boolean isUrgent) {
+  void enqueue(PaymentProvider provider, boolean isUrgent) {
     String name = provider.name();
     String due = "<= CURRENT_TIMESTAMP";
     if (!provider.canBeAsked()) {
@@ -101,7 +102,7 @@ class DueWork {
   }
 
   /** Stores the due refunds of all providers except the given ones in the manual lane. */
-  void findManual(List<String> providers) {
+  void enqueueManual(List<String> providers) {
     String placeholders = providers.stream().map(name -> ", ?").collect(Collectors.joining());
     items.add(MANUAL, REFUNDS_TO_SEND + "NOT IN (''" + placeholders + ")", providers.toArray());
   }

@@ -16,15 +16,15 @@ final class Lane {
   private static final Log LOG = Log.of(Lane.class);
 
   /** The maximum number of items that are processed concurrently. */
-  static final int WIDTH = 16;
+  static final int MAX_WORKERS = 16;
 
   /** The source and processor of a lane's work items. */
   interface Work {
 
     /** Stores the items that have become due, and returns the lane's backlog. */
-    WorkItems.Backlog findDue(String lane);
+    WorkItemStore.Backlog enqueueDue(String lane);
 
-    /** Claims the next due item; see {@link WorkItems#claim}. */
+    /** Claims the next due item; see {@link WorkItemStore#claim}. */
     Optional<WorkItem> claim(String lane, boolean mayRetry);
 
     /** Makes one attempt at the item, and releases its claim. */
@@ -34,8 +34,8 @@ final class Lane {
   private final String name;
   private final Work work;
   private final Executor threads;
-  private final Semaphore workers = new Semaphore(WIDTH);
-  private final Semaphore retries = new Semaphore(WIDTH / 2);
+  private final Semaphore workers = new Semaphore(MAX_WORKERS);
+  private final Semaphore retries = new Semaphore(MAX_WORKERS / 2);
 
   Lane(String name, Work work, Executor threads) {
     this.name = name;
@@ -44,9 +44,9 @@ final class Lane {
   }
 
   /** Starts workers for the due items, and does not wait for them. */
-  WorkItems.Backlog run() {
-    WorkItems.Backlog backlog = work.findDue(name);
-    for (long i = 0; i < Math.min(backlog.due(), WIDTH) && workers.tryAcquire(); i++) {
+  WorkItemStore.Backlog run() {
+    WorkItemStore.Backlog backlog = work.enqueueDue(name);
+    for (long i = 0; i < Math.min(backlog.due(), MAX_WORKERS) && workers.tryAcquire(); i++) {
       try {
         threads.execute(this::workWhileDue);
       } catch (RejectedExecutionException e) {

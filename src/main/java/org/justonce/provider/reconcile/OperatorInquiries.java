@@ -63,10 +63,11 @@ public class OperatorInquiries {
    *
    * @return an error message for each lookup that failed
    */
-  public Set<String> askAbout(String orderId) {
+  public Set<String> reconcileOrder(String orderId) {
     Set<String> errors = new TreeSet<>();
     for (CheckoutSessionStore.Page page : pages.ofOrder(orderId)) {
-      lookUp(page.provider(), provider -> checks.page(provider, page)).ifPresent(errors::add);
+      lookUp(page.provider(), provider -> checks.reconcilePage(provider, page))
+          .ifPresent(errors::add);
     }
     for (PaymentProvider one : providers.all()) {
       lookUp(one.name(), provider -> holds.lookUp(provider, orderId)).ifPresent(errors::add);
@@ -75,7 +76,9 @@ public class OperatorInquiries {
         payments.ofOrder(orderId, MAX_PAYMENTS).stream()
             .filter(one -> orderId.equals(one.orderId()))
             .toList()) {
-      lookUp(payment.provider(), provider -> checks.refunds(provider, payment.providerRef()))
+      lookUp(
+              payment.provider(),
+              provider -> checks.reconcileRefunds(provider, payment.providerRef()))
           .ifPresent(errors::add);
     }
     return errors;
@@ -91,7 +94,7 @@ public class OperatorInquiries {
 
   /** Schedules an immediate poll of a provider, and a retry of its failed work items. */
   public void checkNow(String provider) {
-    providers.find(provider).ifPresent(reconciliation::hurry);
+    providers.find(provider).ifPresent(reconciliation::scheduleNow);
   }
 
   /**
@@ -108,9 +111,9 @@ public class OperatorInquiries {
     Optional<ProviderOutcome<List<PaymentReversalFact>>> listed =
         providers
             .find(refund.provider())
-            .map(provider -> checks.refunds(provider, refund.providerRef()));
+            .map(provider -> checks.reconcileRefunds(provider, refund.providerRef()));
     if (listed.orElse(null) instanceof ProviderOutcome.Unknown<?> unknown) {
-      throw unknown.thrown();
+      throw unknown.toProblem();
     }
     return listed.flatMap(ProviderOutcome::done).orElse(List.of()).stream()
         .anyMatch(

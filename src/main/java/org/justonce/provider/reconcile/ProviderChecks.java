@@ -47,11 +47,11 @@ class ProviderChecks {
    *
    * @param isIsolatedFailure whether this lookup has been failing while the provider is healthy
    */
-  ProviderOutcome<?> pages(
+  ProviderOutcome<?> reconcilePages(
       PaymentProvider provider, String orderId, Duration failingFor, boolean isIsolatedFailure) {
     ProviderOutcome<?> result = ProviderOutcome.finished();
     for (CheckoutSessionStore.Page page : pages.watched(orderId, provider.name())) {
-      ProviderOutcome<?> outcome = page(provider, page);
+      ProviderOutcome<?> outcome = reconcilePage(provider, page);
       if (outcome.done().isPresent()) {
         continue;
       }
@@ -59,44 +59,44 @@ class ProviderChecks {
           outcome instanceof ProviderOutcome.NotDone<?> rejected
               && rejected.reason().equals(PaymentProvider.DENIED);
       Duration limit =
-          isIsolatedFailure && !isDenied ? MAX_FAILURE_TIME : CheckoutSessionStore.LONGEST;
+          isIsolatedFailure && !isDenied ? MAX_FAILURE_TIME : CheckoutSessionStore.MAX_WATCH_TIME;
       if (page.isWanted() || failingFor.compareTo(limit) < 0) {
         result = outcome;
       } else {
         LOG.warn(
             "Payment page " + page.paymentId() + " cannot be looked up, and is left to webhooks");
-        pages.giveUp(page);
+        pages.stopPolling(page);
       }
     }
     return result;
   }
 
   /** Looks up a page, and cancels it if it is open but its order no longer needs the payment. */
-  ProviderOutcome<?> page(PaymentProvider provider, CheckoutSessionStore.Page page) {
+  ProviderOutcome<?> reconcilePage(PaymentProvider provider, CheckoutSessionStore.Page page) {
     ProviderOutcome<ProviderLookups.Page> lookup = provider.page(page.orderId(), page.paymentId());
     if (!page.isWanted() && isOpen(lookup)) {
       ProviderOutcome<Boolean> cancelled = provider.cancel(page.paymentId());
       if (!cancelled.done().orElse(false)) {
-        cancelled.done().ifPresent(unsupported -> pages.giveUp(page));
+        cancelled.done().ifPresent(unsupported -> pages.stopPolling(page));
         return cancelled;
       }
       lookup = provider.page(page.orderId(), page.paymentId());
       if (isOpen(lookup)) {
         return new ProviderOutcome.Unknown<>(
-            ProviderOutcome.Cause.OF_ITEM, "has not ended a page that was cancelled");
+            ProviderOutcome.Cause.ITEM_FAILURE, "has not ended a page that was cancelled");
       }
     }
     if (lookup instanceof ProviderOutcome.Done<ProviderLookups.Page> done) {
       done.result()
           .event()
-          .ifPresent(event -> deliveries.receiveFound(provider.name(), event, true));
+          .ifPresent(event -> deliveries.receiveLookup(provider.name(), event, true));
       if (done.result().state() == PageState.AUTHORIZED
           && pages.watched(page.orderId(), page.provider()).stream()
               .anyMatch(one -> one.paymentId().equals(page.paymentId()))) {
         return new ProviderOutcome.Unknown<>(
-            ProviderOutcome.Cause.OF_ITEM, "holds money that is not to be captured from here");
+            ProviderOutcome.Cause.ITEM_FAILURE, "holds money that is not to be captured from here");
       }
-      pages.checked(page, done.result().state());
+      pages.recordState(page, done.result().state());
     }
     return lookup;
   }
@@ -106,18 +106,19 @@ class ProviderChecks {
   }
 
   /** Books all refunds that a payment has at its provider, and returns them. */
-  ProviderOutcome<List<PaymentReversalFact>> refunds(PaymentProvider provider, String providerRef) {
-    ProviderOutcome<List<Callback.Genuine>> listing = provider.refunds(providerRef);
+  ProviderOutcome<List<PaymentReversalFact>> reconcileRefunds(
+      PaymentProvider provider, String providerRef) {
+    ProviderOutcome<List<Callback.Verified>> listing = provider.refunds(providerRef);
     if (listing instanceof ProviderOutcome.NotDone<?> rejected) {
       return new ProviderOutcome.NotDone<>(rejected.reason(), rejected.detail());
     }
     if (listing instanceof ProviderOutcome.Unknown<?> unknown) {
       return new ProviderOutcome.Unknown<>(unknown.cause(), unknown.detail());
     }
-    List<Callback.Genuine> events = listing.done().orElseThrow();
+    List<Callback.Verified> events = listing.done().orElseThrow();
     List<PaymentReversalFact> refunds = new ArrayList<>();
-    for (Callback.Genuine event : events) {
-      deliveries.receiveFound(provider.name(), event, false);
+    for (Callback.Verified event : events) {
+      deliveries.receiveLookup(provider.name(), event, false);
       if (PaymentEventReader.ofCallback(provider.name(), event.event())
           instanceof PaymentEvent.GivenBack refund) {
         refunds.add(refund.fact());
@@ -126,6 +127,6 @@ class ProviderChecks {
     return refunds.size() == events.size()
         ? new ProviderOutcome.Done<>(refunds)
         : new ProviderOutcome.Unknown<>(
-            ProviderOutcome.Cause.OF_ITEM, "lists a refund that cannot be read");
+            ProviderOutcome.Cause.ITEM_FAILURE, "lists a refund that cannot be read");
   }
 }

@@ -9,7 +9,7 @@ import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
-import org.justonce.provider.ProviderAccounts;
+import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderOutcome.Cause;
@@ -29,9 +29,9 @@ class Reconciliation implements Lane.Work {
   private static final int MAX_EVENT_BATCHES = 10;
 
   private PaymentProviders providers;
-  private ProviderAccounts accounts;
+  private ProviderAccountStore accounts;
   private DueWork dueWork;
-  private WorkItems items;
+  private WorkItemStore items;
   private ProviderChecks checks;
   private PaymentDeliveries deliveries;
   private RefundSender refunds;
@@ -43,9 +43,9 @@ class Reconciliation implements Lane.Work {
   @Inject
   Reconciliation(
       PaymentProviders providers,
-      ProviderAccounts accounts,
+      ProviderAccountStore accounts,
       DueWork dueWork,
-      WorkItems items,
+      WorkItemStore items,
       ProviderChecks checks,
       PaymentDeliveries deliveries,
       RefundSender refunds,
@@ -61,13 +61,13 @@ class Reconciliation implements Lane.Work {
   }
 
   @Override
-  public WorkItems.Backlog findDue(String lane) {
+  public WorkItemStore.Backlog enqueueDue(String lane) {
     providers
         .find(lane)
         .ifPresentOrElse(
-            provider -> dueWork.find(provider, false),
+            provider -> dueWork.enqueue(provider, false),
             () ->
-                dueWork.findManual(
+                dueWork.enqueueManual(
                     providers.all().stream()
                         .filter(PaymentProvider::opensPayments)
                         .map(PaymentProvider::name)
@@ -76,10 +76,10 @@ class Reconciliation implements Lane.Work {
   }
 
   /** Makes the provider's poll, lookups and retries due immediately. */
-  void hurry(PaymentProvider provider) {
+  void scheduleNow(PaymentProvider provider) {
     accounts.pollNow(provider.name());
     items.retryNow(provider.name());
-    dueWork.find(provider, true);
+    dueWork.enqueue(provider, true);
   }
 
   @Override
@@ -102,7 +102,8 @@ class Reconciliation implements Lane.Work {
     } catch (RuntimeException e) {
       LOG.trace("An attempt has failed", e);
       outcome =
-          new ProviderOutcome.Unknown<>(Cause.OF_ITEM, "reported what could not be stored: " + e);
+          new ProviderOutcome.Unknown<>(
+              Cause.ITEM_FAILURE, "reported what could not be stored: " + e);
     }
     if (Thread.currentThread().isInterrupted()) {
       // The application is stopping. The item's claim will expire.
@@ -131,7 +132,7 @@ class Reconciliation implements Lane.Work {
     return switch (item.kind()) {
       case EVENTS -> poll(provider);
       case PAGE ->
-          checks.pages(
+          checks.reconcilePages(
               provider,
               item.subject(),
               item.failingFor(),
@@ -147,13 +148,13 @@ class Reconciliation implements Lane.Work {
     boolean showsHealth = provider.canBeAsked() && isPoll == provider.showsEvents();
     if (outcome instanceof ProviderOutcome.Unknown<?> unknown) {
       boolean isLimited = unknown.cause() == Cause.RATE_LIMITED;
-      if (isLimited || isPoll || (showsHealth && unknown.cause() != Cause.OF_ITEM)) {
-        accounts.noteFailure(provider.name(), unknown.detail(), isLimited);
+      if (isLimited || isPoll || (showsHealth && unknown.cause() != Cause.ITEM_FAILURE)) {
+        accounts.recordFailure(provider.name(), unknown.detail(), isLimited);
       }
     } else if (outcome.done().isPresent()
         && (showsHealth
             || ((isPoll || !provider.canBeAsked()) && !items.hasFailures(item.lane())))) {
-      accounts.noteWorking(provider.name());
+      accounts.clearFailure(provider.name());
     }
   }
 
@@ -165,9 +166,9 @@ class Reconciliation implements Lane.Work {
     for (int i = 0; i < MAX_EVENT_BATCHES && hasMore; i++) {
       ProviderOutcome<ProviderLookups.Events> batch = provider.events(cursor, until);
       if (batch instanceof ProviderOutcome.Done<ProviderLookups.Events> done) {
-        done.result().events().forEach(one -> deliveries.receiveFound(provider.name(), one, true));
+        done.result().events().forEach(one -> deliveries.receiveLookup(provider.name(), one, true));
         cursor = done.result().cursor();
-        accounts.advance(provider.name(), cursor);
+        accounts.advanceCursor(provider.name(), cursor);
         hasMore = done.result().hasMore();
       } else if (batch instanceof ProviderOutcome.NotDone<?> rejected) {
         if (provider.showsEvents()) {
@@ -181,7 +182,7 @@ class Reconciliation implements Lane.Work {
       }
     }
     if (!hasMore) {
-      accounts.polled(provider.name(), provider.pollInterval(), provider.denied());
+      accounts.recordPoll(provider.name(), provider.pollInterval(), provider.denied());
     }
     return ProviderOutcome.finished();
   }

@@ -23,7 +23,7 @@ import org.justonce.platform.Meters;
 import org.justonce.platform.WakeUp;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
-import org.justonce.provider.ProviderAccounts;
+import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderEventCounts;
 
 /**
@@ -39,7 +39,7 @@ public class ReconciliationWork {
 
   @EJB private PaymentProviders providers;
   @Inject private Reconciliation reconciliation;
-  @Inject private ProviderAccounts accounts;
+  @Inject private ProviderAccountStore accounts;
   @Inject private ProviderEventCounts counts;
   @Inject private Meters metrics;
 
@@ -52,7 +52,7 @@ public class ReconciliationWork {
     threads = Executors.newCachedThreadPool(jobs.threads());
     jobs.onStop(this::stop);
     List<PaymentProvider> all = providers.all();
-    all.forEach(provider -> counts.begin(provider.name()));
+    all.forEach(provider -> counts.registerCounters(provider.name()));
     all.forEach(provider -> scheduleLane(jobs, provider));
     Lane manual = lane(DueWork.MANUAL);
     jobs.every(INTERVAL, "Refunds for operators", manual::run, wakeUps.get(DueWork.MANUAL));
@@ -86,7 +86,7 @@ public class ReconciliationWork {
         INTERVAL,
         "Work at payment provider " + name,
         () -> {
-          WorkItems.Backlog backlog = lane.run();
+          WorkItemStore.Backlog backlog = lane.run();
           due.set(backlog.due());
           oldest.set(backlog.oldestWait().toSeconds());
           stuck.set(backlog.stuck());
@@ -125,6 +125,6 @@ public class ReconciliationWork {
   }
 
   private void recordLastWebhook(PaymentProvider provider) {
-    provider.takeLastWebhook().ifPresent(at -> accounts.noteWebhook(provider.name(), at));
+    provider.takeLastWebhook().ifPresent(at -> accounts.recordWebhook(provider.name(), at));
   }
 }

@@ -52,7 +52,7 @@ class RefundSender {
     }
     boolean couldListRefunds = provider.listsRefunds();
     ProviderOutcome<List<PaymentReversalFact>> listing =
-        checks.refunds(provider, refund.providerRef());
+        checks.reconcileRefunds(provider, refund.providerRef());
     if (couldListRefunds && !provider.listsRefunds()) {
       // Retry first: only a second 403 shows that the API key may not list refunds.
       return listing;
@@ -60,14 +60,14 @@ class RefundSender {
     if (refund.isToBeSent()) {
       return recordIfListed(refund, listing) ? listing : send(provider, refund, listing);
     }
-    listing.done().ifPresent(all -> refundOutcomes.noteChecked(refundId));
+    listing.done().ifPresent(all -> refundOutcomes.markChecked(refundId));
     return provider.canBeAsked() ? listing : ProviderOutcome.finished();
   }
 
   private ProviderOutcome<?> send(
       PaymentProvider provider, RefundRequest refund, ProviderOutcome<?> listing) {
     if (provider.mayHaveForgotten(refund.keyUsedSince(listing.done().isPresent()))
-        || refundOutcomes.mayRepeatALostOne(refund)) {
+        || refundOutcomes.mayDuplicateLostRefund(refund)) {
       return leaveToOperator(refund.id());
     }
     if (listing instanceof ProviderOutcome.Unknown) {
@@ -77,7 +77,7 @@ class RefundSender {
       // An older release sent this refund under other keys, so the current key prevents no
       // duplicate.
       return new ProviderOutcome.Unknown<>(
-          ProviderOutcome.Cause.OF_ITEM, "may still make it under an earlier key");
+          ProviderOutcome.Cause.ITEM_FAILURE, "may still make it under an earlier key");
     }
     if (!refundOutcomes.beginSending(refund.id())) {
       return ProviderOutcome.finished();
@@ -86,7 +86,9 @@ class RefundSender {
     outcome
         .done()
         .ifPresent(
-            result -> refundOutcomes.take(refund, result.id(), result.status(), result.failure()));
+            result ->
+                refundOutcomes.recordResponse(
+                    refund, result.id(), result.status(), result.failure()));
     return outcome instanceof ProviderOutcome.NotDone<?> rejected
         ? failUnlessMade(provider, refund, rejected.reason())
         : outcome;
@@ -96,12 +98,12 @@ class RefundSender {
   private ProviderOutcome<?> failUnlessMade(
       PaymentProvider provider, RefundRequest refund, String reason) {
     ProviderOutcome<List<PaymentReversalFact>> listing =
-        checks.refunds(provider, refund.providerRef());
+        checks.reconcileRefunds(provider, refund.providerRef());
     if (listing instanceof ProviderOutcome.Unknown) {
       return listing;
     }
     if (!recordIfListed(refund, listing)) {
-      refundOutcomes.refuse(refund, reason);
+      refundOutcomes.recordRejection(refund, reason);
     }
     return ProviderOutcome.finished();
   }
@@ -113,7 +115,7 @@ class RefundSender {
     match.ifPresent(
         result -> {
           if (result.payment().amountMinor() == refund.amountMinor()) {
-            refundOutcomes.take(
+            refundOutcomes.recordResponse(
                 refund,
                 result.reference(),
                 result.change().refundStatus(),

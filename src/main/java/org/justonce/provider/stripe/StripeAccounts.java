@@ -15,7 +15,7 @@ import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderSettings.OpenOn;
 import org.justonce.provider.ProviderStatusException;
-import org.justonce.provider.RefusedByProviderException;
+import org.justonce.provider.RejectedByProviderException;
 
 /**
  * Chooses the Stripe account of each call of one provider. With Stripe Connect there are two, the
@@ -110,8 +110,8 @@ final class StripeAccounts {
     try {
       new StripeReader(clients.get(OpenOn.PLATFORM)).get(path);
       return OpenOn.PLATFORM;
-    } catch (RefusedByProviderException e) {
-      if (!e.reason().equals(StripeHttp.MISSING)) {
+    } catch (RejectedByProviderException e) {
+      if (!e.reason().equals(StripeHttp.RESOURCE_MISSING)) {
         throw new IOException("The account of a payment could not be looked up.", e);
       }
     } catch (ProviderStatusException e) {

@@ -3,7 +3,7 @@ package org.justonce.provider.stripe;
 import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.Set;
-import org.justonce.provider.RefusedByProviderException;
+import org.justonce.provider.RejectedByProviderException;
 
 /**
  * Converts amounts to and from Stripe's units. Stripe counts most currencies in hundredths, also
@@ -25,14 +25,14 @@ final class StripeAmount {
   /**
    * Converts an amount in ISO 4217 minor units to Stripe's units.
    *
-   * @throws RefusedByProviderException when Stripe cannot represent the amount: a third decimal
+   * @throws RejectedByProviderException when Stripe cannot represent the amount: a third decimal
    *     place must be 0, and MGA has no decimal places
    */
   static long of(long amountMinor, String currency) {
     BigDecimal amount = BigDecimal.valueOf(amountMinor, isoDigits(currency));
     int digits = IN_THOUSANDTHS.contains(currency) ? 2 : stripeDigits(currency);
     if (amount.stripTrailingZeros().scale() > digits) {
-      throw new RefusedByProviderException(
+      throw new RejectedByProviderException(
           "amount-not-possible",
           "Stripe takes %s with at most %d decimal places, not %s."
               .formatted(currency, digits, amount.toPlainString()));

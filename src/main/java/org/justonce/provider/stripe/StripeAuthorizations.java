@@ -14,7 +14,7 @@ import org.justonce.platform.StrictJson;
 import org.justonce.provider.Callback;
 import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderSettings;
-import org.justonce.provider.RefusedByProviderException;
+import org.justonce.provider.RejectedByProviderException;
 
 /**
  * Captures and cancels payment intents.
@@ -28,7 +28,7 @@ record StripeAuthorizations(StripeClient client, ProviderSettings provider)
   private static final String UNEXPECTED_STATE = "payment_intent_unexpected_state";
 
   @Override
-  public Optional<Callback.Genuine> capture(AuthorizationRequest hold)
+  public Optional<Callback.Verified> capture(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException {
     PaymentIntentCaptureParams params =
         PaymentIntentCaptureParams.builder()
@@ -38,16 +38,16 @@ record StripeAuthorizations(StripeClient client, ProviderSettings provider)
         RequestOptions.builder().setIdempotencyKey(provider.keys().ofCapture(hold)).build();
     try {
       PaymentIntent response =
-          StripeHttp.answer(
+          StripeHttp.execute(
               () -> client.v1().paymentIntents().capture(hold.providerRef(), params, options));
       JsonObject intent = StrictJson.object(response.getLastResponse().body());
       return Optional.of(intent)
           .filter(one -> one.getString("status").equals("succeeded"))
           .map(
               one ->
-                  StripeEvent.found(
+                  StripeEvent.ofLookup(
                       StripeEvent.SUCCEEDED, one, Map.of("paymentId", hold.paymentId())));
-    } catch (RefusedByProviderException e) {
+    } catch (RejectedByProviderException e) {
       if (e.reason().equals(UNEXPECTED_STATE)) {
         throw new IOException("The payment intent cannot be captured in its status.", e);
       }
@@ -61,8 +61,8 @@ record StripeAuthorizations(StripeClient client, ProviderSettings provider)
   public void release(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException {
     try {
-      StripeHttp.answer(() -> client.v1().paymentIntents().cancel(hold.providerRef()));
-    } catch (RefusedByProviderException e) {
+      StripeHttp.execute(() -> client.v1().paymentIntents().cancel(hold.providerRef()));
+    } catch (RejectedByProviderException e) {
       if (!e.reason().equals(UNEXPECTED_STATE)) {
         throw e;
       }

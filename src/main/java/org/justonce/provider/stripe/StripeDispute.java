@@ -40,7 +40,7 @@ record StripeDispute(Change change, long amount) {
    * Milliseconds to add to an event's time, to order the events of one second. Otherwise the
    * withdrawal of a prevented dispute would count as older than its verdict, and be ignored.
    */
-  static int rank(JsonObject dispute) {
+  static int tieBreakMs(JsonObject dispute) {
     return dispute.getString("status", "").equals("prevented")
         ? balanceTransactions(dispute).size()
         : 0;

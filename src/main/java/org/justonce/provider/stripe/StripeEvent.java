@@ -2,7 +2,7 @@ package org.justonce.provider.stripe;
 
 import static org.justonce.platform.SharedJson.JSON;
 import static org.justonce.provider.stripe.StripeFields.hasLapsed;
-import static org.justonce.provider.stripe.StripeFields.isOfLapse;
+import static org.justonce.provider.stripe.StripeFields.isLapsedHold;
 import static org.justonce.provider.stripe.StripeFields.object;
 import static org.justonce.provider.stripe.StripeFields.text;
 import static org.justonce.provider.stripe.StripeFields.time;
@@ -44,7 +44,7 @@ final class StripeEvent {
   static final String FAILED = "checkout.session.async_payment_failed";
 
   /** The event types that reconciliation polls. Together they cover every relevant change. */
-  static final List<String> POLLED =
+  static final List<String> POLLED_TYPES =
       List.of(
           SUCCEEDED,
           CAPTURABLE,
@@ -93,7 +93,7 @@ final class StripeEvent {
     try {
       return read(StrictJson.object(text), provider);
     } catch (StrictJson.Malformed e) {
-      return new Callback.Genuine(Sha256.hex(text), text, true);
+      return new Callback.Verified(Sha256.hex(text), text, true);
     }
   }
 
@@ -101,7 +101,7 @@ final class StripeEvent {
   static Callback read(JsonObject event, ProviderSettings provider) {
     StripeEvent translator = new StripeEvent(event, Map.of());
     Callback translated = translator.translate();
-    return translated instanceof Callback.Genuine && !translator.belongsTo(provider)
+    return translated instanceof Callback.Verified && !translator.belongsTo(provider)
         ? translator.verified(
             JSON.createObjectBuilder()
                 .add("type", PaymentEventReader.OF_OTHER_ACCOUNT)
@@ -111,19 +111,20 @@ final class StripeEvent {
   }
 
   /** Translates an object from a lookup as if it had arrived in an event of this type. */
-  static Callback.Genuine found(String type, JsonObject subject) {
-    return found(type, subject, Map.of());
+  static Callback.Verified ofLookup(String type, JsonObject subject) {
+    return ofLookup(type, subject, Map.of());
   }
 
   /** Translates an object from a lookup, and adds fields to the event's data. */
-  static Callback.Genuine found(String type, JsonObject subject, Map<String, String> extraFields) {
+  static Callback.Verified ofLookup(
+      String type, JsonObject subject, Map<String, String> extraFields) {
     JsonObject event =
         JSON.createObjectBuilder()
             .add("type", type)
             .add("data", JSON.createObjectBuilder().add("object", subject))
             .build();
-    if (new StripeEvent(event, extraFields).translate() instanceof Callback.Genuine translated) {
-      return Callback.Genuine.found(translated.event());
+    if (new StripeEvent(event, extraFields).translate() instanceof Callback.Verified translated) {
+      return Callback.Verified.ofLookup(translated.event());
     }
     throw new IllegalArgumentException("It names no order.");
   }
@@ -144,7 +145,7 @@ final class StripeEvent {
       case CAPTURABLE ->
           "requires_capture".equals(text(subject, "status"))
               ? hold(PaymentEventReader.AUTHORIZED, "amount_capturable")
-              : new Callback.NothingNew();
+              : new Callback.Ignored();
       case CANCELED -> hold(PaymentEventReader.AUTHORIZATION_ENDED, "amount");
       case SUCCEEDED -> settled(text(subject, "id"), "amount_received");
       case COMPLETED, "checkout.session.async_payment_succeeded" -> completed();
@@ -152,21 +153,21 @@ final class StripeEvent {
       case EXPIRED -> sessionEvent("payment.expired");
       case FAILED -> sessionEvent("payment.failed");
       case "refund.created", "refund.updated", "refund.failed", "charge.refund.updated" ->
-          isOfLapse(subject) ? new Callback.NothingNew() : refund();
+          isLapsedHold(subject) ? new Callback.Ignored() : refund();
       case "charge.dispute.created",
           "charge.dispute.updated",
           "charge.dispute.funds_withdrawn",
           "charge.dispute.funds_reinstated",
           "charge.dispute.closed" ->
           dispute();
-      default -> REDUNDANT_TYPES.contains(type) ? new Callback.NothingNew() : unknown();
+      default -> REDUNDANT_TYPES.contains(type) ? new Callback.Ignored() : unknown();
     };
   }
 
   /** Ignores a hold's session, which looks like an unpaid debit; its intent has its own events. */
   private Callback completed() {
     if (orderId() == null || metadata(StripeSession.MANUAL) != null) {
-      return new Callback.NothingNew();
+      return new Callback.Ignored();
     }
     return "paid".equals(text(subject, "payment_status"))
         ? settled(paymentRef(), "amount_total")
@@ -185,7 +186,7 @@ final class StripeEvent {
 
   private Callback hold(String type, String amountName) {
     if (orderId() == null || !isManual()) {
-      return new Callback.NothingNew();
+      return new Callback.Ignored();
     }
     JsonObjectBuilder data = paymentData(text(subject, "id"), subject.get(amountName));
     return genericEvent(
@@ -199,7 +200,7 @@ final class StripeEvent {
   private Callback sessionEvent(String type) {
     JsonObjectBuilder data = JSON.createObjectBuilder();
     add(data, "providerRef", text(subject, "id"));
-    return orderId() == null ? new Callback.NothingNew() : genericEvent(type, data);
+    return orderId() == null ? new Callback.Ignored() : genericEvent(type, data);
   }
 
   private Callback refund() {
@@ -226,7 +227,7 @@ final class StripeEvent {
     add(data, "dueBy", time(object(subject, "evidence_details"), "due_by", 0));
     add(data, StripeProtocol.ORDER_ID, orderId());
     JsonObjectBuilder translation = JSON.createObjectBuilder().add("type", dispute.change().type());
-    add(translation, "timestamp", time(event, "created", StripeDispute.rank(subject)));
+    add(translation, "timestamp", time(event, "created", StripeDispute.tieBreakMs(subject)));
     return verified(translation.add("data", data).build());
   }
 
@@ -269,7 +270,7 @@ final class StripeEvent {
     String body = translation.toString();
     String id = text(event, "id");
     boolean hasId = id != null && !id.isEmpty() && id.length() <= Delivery.MAX_ID_LENGTH;
-    return new Callback.Genuine(hasId ? id : Sha256.hex(body), body, true);
+    return new Callback.Verified(hasId ? id : Sha256.hex(body), body, true);
   }
 
   private String orderId() {

@@ -37,7 +37,7 @@ final class StripeFields {
   }
 
   /** Whether a refund object only represents the release of an expired hold. */
-  static boolean isOfLapse(JsonObject refund) {
+  static boolean isLapsedHold(JsonObject refund) {
     return "expired_uncaptured_charge".equals(text(refund, "reason"));
   }
 }

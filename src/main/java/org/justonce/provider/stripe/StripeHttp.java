@@ -24,13 +24,13 @@ import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderSettings.OpenOn;
 import org.justonce.provider.ProviderStatusException;
-import org.justonce.provider.RefusedByProviderException;
+import org.justonce.provider.RejectedByProviderException;
 
 /** The HTTP client for Stripe's library, which sends through {@link ProviderHttp}. */
 final class StripeHttp extends HttpClient {
 
   /** The error code for an object that the account does not have. */
-  static final String MISSING = "resource_missing";
+  static final String RESOURCE_MISSING = "resource_missing";
 
   private static final int FORBIDDEN = 403;
   private static final int MAX_MESSAGE_LENGTH = 300;
@@ -99,7 +99,8 @@ final class StripeHttp extends HttpClient {
   }
 
   private static boolean isMissing(OutboundResponse response) {
-    return response.statusCode() / 100 == 4 && body(response).contains("\"" + MISSING + "\"");
+    return response.statusCode() / 100 == 4
+        && body(response).contains("\"" + RESOURCE_MISSING + "\"");
   }
 
   /** Replaces an error body that Stripe's library cannot parse, such as a proxy's error page. */
@@ -125,7 +126,7 @@ final class StripeHttp extends HttpClient {
   }
 
   /** Runs a call, and throws as {@link org.justonce.provider.ProviderProtocol} specifies. */
-  static <T> T answer(StripeCall<T> call)
+  static <T> T execute(StripeCall<T> call)
       throws IOException, TimeoutException, InterruptedException {
     try {
       return call.run();
@@ -150,8 +151,8 @@ final class StripeHttp extends HttpClient {
       return new ProviderStatusException(status, true);
     }
     // A wrong base URL also returns 404, but without this error code.
-    if (RefusedByProviderException.isMeantBy(status) || MISSING.equals(code)) {
-      throw new RefusedByProviderException(
+    if (RejectedByProviderException.isRejection(status) || RESOURCE_MISSING.equals(code)) {
+      throw new RejectedByProviderException(
           code == null ? "http-" + status : code, "Stripe refused: " + errorMessage(response));
     }
     return new ProviderStatusException(status, false);

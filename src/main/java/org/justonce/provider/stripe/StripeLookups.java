@@ -22,7 +22,7 @@ import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderLookups.PageState;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderStatusException;
-import org.justonce.provider.RefusedByProviderException;
+import org.justonce.provider.RejectedByProviderException;
 
 /**
  * Looks up payment pages, holds, refunds and events at Stripe.
@@ -54,7 +54,8 @@ final class StripeLookups implements ProviderLookups {
     JsonObject session = stripe.get(SESSIONS + ProviderHttp.encoded(paymentId));
     return switch (session.getString("status")) {
       case "open" -> Page.OPEN;
-      case "expired" -> new Page(PageState.ENDED, StripeEvent.found(StripeEvent.EXPIRED, session));
+      case "expired" ->
+          new Page(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
       case "complete" ->
           StripeFields.object(session, "metadata").containsKey(StripeSession.MANUAL)
               ? manualCapturePage(paymentId, session)
@@ -67,10 +68,10 @@ final class StripeLookups implements ProviderLookups {
       throws IOException, TimeoutException, InterruptedException {
     boolean isPaid = session.getString("payment_status").equals("paid");
     return !isPaid && hasFailed(session.getString("payment_intent"))
-        ? new Page(PageState.ENDED, StripeEvent.found(StripeEvent.FAILED, session))
+        ? new Page(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.FAILED, session))
         : new Page(
             isPaid ? PageState.PAID : PageState.PROCESSING,
-            StripeEvent.found(StripeEvent.COMPLETED, session));
+            StripeEvent.ofLookup(StripeEvent.COMPLETED, session));
   }
 
   /** Uses the payment intent, because the session does not show what was captured. */
@@ -80,10 +81,12 @@ final class StripeLookups implements ProviderLookups {
         stripe.get(INTENTS + ProviderHttp.encoded(session.getString("payment_intent")));
     return switch (intent.getString("status")) {
       case "requires_capture", "succeeded" -> heldOrPaidPage(intent, page, false);
-      case "canceled" -> new Page(PageState.ENDED, StripeEvent.found(StripeEvent.EXPIRED, session));
+      case "canceled" ->
+          new Page(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
       case "requires_payment_method" ->
-          new Page(PageState.ENDED, StripeEvent.found(StripeEvent.FAILED, session));
-      default -> new Page(PageState.PROCESSING, StripeEvent.found(StripeEvent.PROCESSING, session));
+          new Page(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.FAILED, session));
+      default ->
+          new Page(PageState.PROCESSING, StripeEvent.ofLookup(StripeEvent.PROCESSING, session));
     };
   }
 
@@ -95,7 +98,9 @@ final class StripeLookups implements ProviderLookups {
       case "requires_capture", "succeeded" ->
           heldOrPaidPage(intent, hold.paymentId(), hold.hold().captureBefore() == null);
       case "canceled" ->
-          new Page(PageState.ENDED, Callback.Genuine.ended(hold, !StripeFields.hasLapsed(intent)));
+          new Page(
+              PageState.ENDED,
+              Callback.Verified.ofEndedHold(hold, !StripeFields.hasLapsed(intent)));
       default -> Page.PENDING;
     };
   }
@@ -106,14 +111,14 @@ final class StripeLookups implements ProviderLookups {
     if (intent.getString("status").equals("succeeded")) {
       timeOfCapture(intent).ifPresent(time -> extraFields.put(PaymentEventReader.MADE_AT, time));
       return new Page(
-          PageState.PAID, StripeEvent.found(StripeEvent.SUCCEEDED, intent, extraFields));
+          PageState.PAID, StripeEvent.ofLookup(StripeEvent.SUCCEEDED, intent, extraFields));
     }
     if (needsDeadline) {
       ifPermitted(() -> captureDeadline(intent))
           .ifPresent(time -> extraFields.put("captureBefore", time));
     }
     return new Page(
-        PageState.AUTHORIZED, StripeEvent.found(StripeEvent.CAPTURABLE, intent, extraFields));
+        PageState.AUTHORIZED, StripeEvent.ofLookup(StripeEvent.CAPTURABLE, intent, extraFields));
   }
 
   /** Reads the capture deadline from the charge. Only card payments have one. */
@@ -149,8 +154,8 @@ final class StripeLookups implements ProviderLookups {
         "/v1/events?types%%5B%%5D=%s&created%%5Bgte%%5D=%d&created%%5Blte%%5D=%d"
             .formatted(
                 StripeEvent.SUCCEEDED,
-                refundedAt - AuthorizationStore.AT_ONCE.toSeconds(),
-                refundedAt + AuthorizationStore.AT_ONCE.toSeconds());
+                refundedAt - AuthorizationStore.RELEASE_WINDOW.toSeconds(),
+                refundedAt + AuthorizationStore.RELEASE_WINDOW.toSeconds());
     StripeReader owner =
         new StripeReader(accounts.of(INTENTS + ProviderHttp.encoded(intent.getString("id"))));
     JsonObject timeSource =
@@ -198,19 +203,19 @@ final class StripeLookups implements ProviderLookups {
   public boolean cancel(String paymentId)
       throws IOException, TimeoutException, InterruptedException {
     try {
-      StripeHttp.answer(() -> stripe.client().v1().checkout().sessions().expire(paymentId));
-    } catch (RefusedByProviderException e) {
+      StripeHttp.execute(() -> stripe.client().v1().checkout().sessions().expire(paymentId));
+    } catch (RejectedByProviderException e) {
       // The session is no longer open. The caller looks up its status.
     }
     return true;
   }
 
   @Override
-  public List<Callback.Genuine> refunds(String providerRef)
+  public List<Callback.Verified> refunds(String providerRef)
       throws IOException, TimeoutException, InterruptedException {
     return refundsOf(providerRef).stream()
-        .filter(refund -> !StripeFields.isOfLapse(refund))
-        .map(refund -> StripeEvent.found("refund.updated", refund))
+        .filter(refund -> !StripeFields.isLapsedHold(refund))
+        .map(refund -> StripeEvent.ofLookup("refund.updated", refund))
         .toList();
   }
 
@@ -235,7 +240,7 @@ final class StripeLookups implements ProviderLookups {
     long from = Long.parseLong(parts[0]);
     long to = parts.length > 1 ? Long.parseLong(parts[1]) : until.getEpochSecond();
     String types =
-        StripeEvent.POLLED.stream()
+        StripeEvent.POLLED_TYPES.stream()
             .map(type -> "&types%5B%5D=" + type)
             .collect(Collectors.joining());
     StripeReader reader = new StripeReader(accounts.ofNewPayments());
@@ -247,9 +252,9 @@ final class StripeLookups implements ProviderLookups {
                 + to
                 + types,
             parts.length > 1 ? parts[2] : "");
-    List<Callback.Genuine> events = new ArrayList<>();
+    List<Callback.Verified> events = new ArrayList<>();
     for (JsonObject item : StripeReader.items(page)) {
-      if (StripeEvent.read(item, provider) instanceof Callback.Genuine event) {
+      if (StripeEvent.read(item, provider) instanceof Callback.Verified event) {
         events.add(0, event);
       }
     }

@@ -27,9 +27,9 @@ import org.justonce.order.value.RefundStatus;
 import org.justonce.provider.Callback;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.PaymentEventReader;
-import org.justonce.provider.ProviderAccounts;
+import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderAuthorizations;
-import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderEventStore;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderPayment;
@@ -64,13 +64,13 @@ public class StripeProtocol implements ProviderProtocol {
   private long toleranceSeconds;
 
   private ProviderHttp http;
-  private ProviderAccounts accountStore;
+  private ProviderAccountStore accountStore;
 
   /** For the container. */
   StripeProtocol() {}
 
   @Inject
-  public StripeProtocol(ProviderHttp http, ProviderAccounts accountStore) {
+  public StripeProtocol(ProviderHttp http, ProviderAccountStore accountStore) {
     this.http = http;
     this.accountStore = accountStore;
   }
@@ -81,7 +81,7 @@ public class StripeProtocol implements ProviderProtocol {
   }
 
   @Override
-  public void begin(Collection<ProviderSettings> providers, Duration tolerance) {
+  public void configure(Collection<ProviderSettings> providers, Duration tolerance) {
     toleranceSeconds = tolerance.toSeconds();
     for (ProviderSettings provider : providers) {
       check(provider);
@@ -89,7 +89,8 @@ public class StripeProtocol implements ProviderProtocol {
       if (provider.apiKey().isPresent()) {
         clients.put(
             provider.name(),
-            new StripeAccounts(http, provider, () -> accountStore.lastOpened(provider.name())));
+            new StripeAccounts(
+                http, provider, () -> accountStore.lastOpenedPaymentId(provider.name())));
       }
     }
   }
@@ -139,7 +140,7 @@ public class StripeProtocol implements ProviderProtocol {
     RequestOptions options = RequestOptions.builder().setIdempotencyKey(request.key()).build();
     StripeClient client = clients.get(provider.name()).ofNewPayments();
     Session session =
-        StripeHttp.answer(() -> client.v1().checkout().sessions().create(params, options));
+        StripeHttp.execute(() -> client.v1().checkout().sessions().create(params, options));
     return ProviderPayment.read(session.getLastResponse().body().getBytes(StandardCharsets.UTF_8));
   }
 
@@ -167,7 +168,7 @@ public class StripeProtocol implements ProviderProtocol {
   }
 
   @Override
-  public Optional<String> faultOfReference(String providerRef) {
+  public Optional<String> referenceError(String providerRef) {
     return providerRef.startsWith("pi_")
         ? Optional.empty()
         : Optional.of(
@@ -189,7 +190,7 @@ public class StripeProtocol implements ProviderProtocol {
     String key = provider.keys().ofRefund(refund.id());
     RequestOptions options = RequestOptions.builder().setIdempotencyKey(key).build();
     Refund response =
-        StripeHttp.answer(() -> client.v1().refunds().create(params.build(), options));
+        StripeHttp.execute(() -> client.v1().refunds().create(params.build(), options));
     return new ProviderRefund(
         Objects.requireNonNull(response.getId(), "the refund has no id"),
         refundStatus(response.getStatus()),
@@ -206,18 +207,19 @@ public class StripeProtocol implements ProviderProtocol {
   }
 
   @Override
-  public Callback read(String provider, Function<String, List<String>> headers, byte[] body) {
+  public Callback readWebhook(
+      String provider, Function<String, List<String>> headers, byte[] body) {
     List<String> signature = headers.apply(SIGNATURE);
     if (signature.isEmpty()) {
-      return new Callback.Refused(null);
+      return new Callback.Rejected(null);
     }
     String event = new String(body, StandardCharsets.UTF_8);
     String signed = String.join(",", signature);
     if (!isSigned(provider, event, signed, 0)) {
-      return new Callback.Refused(ProviderEvents.Reason.WRONG_SIGNATURE);
+      return new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE);
     }
     if (!isSigned(provider, event, signed, toleranceSeconds)) {
-      return new Callback.Refused(ProviderEvents.Reason.WRONG_TIME);
+      return new Callback.Rejected(ProviderEventStore.Reason.WRONG_TIME);
     }
     return StripeEvent.read(event, settings.get(provider));
   }

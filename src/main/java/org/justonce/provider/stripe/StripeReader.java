@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeoutException;
 import org.justonce.platform.StrictJson;
 import org.justonce.provider.ProviderHttp;
-import org.justonce.provider.RefusedByProviderException;
+import org.justonce.provider.RejectedByProviderException;
 
 /** Reads Stripe's objects and paginated lists as raw JSON, the form that webhooks also have. */
 record StripeReader(StripeClient client) {
@@ -34,7 +34,7 @@ record StripeReader(StripeClient client) {
           query
               + "&limit=100"
               + (after.isEmpty() ? "" : "&starting_after=" + ProviderHttp.encoded(after)));
-    } catch (RefusedByProviderException e) {
+    } catch (RejectedByProviderException e) {
       if (!after.startsWith("evt_")) {
         throw e;
       }
@@ -55,7 +55,7 @@ record StripeReader(StripeClient client) {
   JsonObject get(String path) throws IOException, TimeoutException, InterruptedException {
     try {
       return StrictJson.object(
-          StripeHttp.answer(() -> client.rawRequest(RequestMethod.GET, path, "")).body());
+          StripeHttp.execute(() -> client.rawRequest(RequestMethod.GET, path, "")).body());
     } catch (StrictJson.Malformed e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -31,7 +31,7 @@ import org.justonce.order.PlaceResult;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.query.PaymentList;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.CapturePayment;
@@ -93,7 +93,7 @@ class InvoicePaymentsTest {
 
   /** Returns the id of the payment. */
   private String receivePayment(String order, long amount) {
-    String ref = bank.report(new GenericAccount.Paid(Identifiers.next(), order, amount));
+    String ref = bank.report(new GenericAccount.Payment(Identifiers.next(), order, amount));
     shop.deliverAll();
     return shop.books.strings("SELECT id FROM payment WHERE provider_ref = ?", ref).get(0);
   }
@@ -335,7 +335,7 @@ class InvoicePaymentsTest {
     assertThat(shop.refund(invoice, refundableMinor + 1, "R-1", null))
         .isInstanceOf(RefundResult.Refused.class);
     assertThat(shop.refund(invoice, refundableMinor, "R-2", null))
-        .isInstanceOf(RefundResult.Asked.class);
+        .isInstanceOf(RefundResult.Accepted.class);
     shop.pass(1, Duration.ofSeconds(5));
     assertThat(bank.refunds.values().stream().mapToLong(GenericAccount.Refund::amount).sum())
         .isEqualTo(amount);
@@ -361,7 +361,7 @@ class InvoicePaymentsTest {
         .hasSize(isVisible ? 1 : 0);
     assertThat(
             container.commit(
-                () -> new Ownership(container.database).has(scope, Owned.PAYMENT, payment)))
+                () -> new Ownership(container.database).owns(scope, TenantTable.PAYMENT, payment)))
         .isEqualTo(isVisible);
   }
 

@@ -73,7 +73,7 @@ class StakesTest {
 
   /** Returns the id of the payment. */
   private String receivePayment(String order, long amount) {
-    String ref = provider.report(new GenericAccount.Paid(Identifiers.next(), order, amount));
+    String ref = provider.report(new GenericAccount.Payment(Identifiers.next(), order, amount));
     shop.deliverAll();
     return shop.books.strings("SELECT id FROM payment WHERE provider_ref = ?", ref).get(0);
   }

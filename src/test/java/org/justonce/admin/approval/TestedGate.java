@@ -28,7 +28,7 @@ public record TestedGate(DualControl money, Approvals approvals, ApprovalStore s
             new MoneyGate(
                 new ApprovalThresholds(
                     Optional.ofNullable(threshold), Optional.ofNullable(dailyLimit)),
-                new ApprovalExposure(container.database),
+                new DailyLimitStore(container.database),
                 store,
                 TestedAudit.on(container)));
     MoneyActions actions =
@@ -37,7 +37,7 @@ public record TestedGate(DualControl money, Approvals approvals, ApprovalStore s
             shop.orders,
             shop.captures,
             shop.refunds,
-            shop.answers,
+            shop.refundOutcomes,
             shop.unapplied,
             shop.resolutions,
             shop.splits);

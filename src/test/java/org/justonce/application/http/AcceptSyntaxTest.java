@@ -18,7 +18,7 @@ class AcceptSyntaxTest {
         "q;x=1"
       })
   void aWeightIsFromZeroToOne(String accept) {
-    assertThat(AcceptSyntax.hasWeights(accept)).isTrue();
+    assertThat(AcceptSyntax.hasValidWeights(accept)).isTrue();
   }
 
   @ParameterizedTest
@@ -35,6 +35,6 @@ class AcceptSyntaxTest {
         "a/b;q=\"1\""
       })
   void whateverElseStandsWhereAWeightWouldIsRefused(String accept) {
-    assertThat(AcceptSyntax.hasWeights(accept)).isFalse();
+    assertThat(AcceptSyntax.hasValidWeights(accept)).isFalse();
   }
 }

@@ -15,11 +15,11 @@ class NfcTest {
   @ValueSource(strings = {COMPOSED, DECOMPOSED})
   void composedAndDecomposedStringsNormalizeAlike(String text) {
     assertThat(Nfc.of(text)).isEqualTo(COMPOSED);
-    assertThat(Nfc.stored(text)).containsExactly(COMPOSED, DECOMPOSED);
+    assertThat(Nfc.storedForms(text)).containsExactly(COMPOSED, DECOMPOSED);
   }
 
   @Test
   void anAsciiStringHasOneStoredForm() {
-    assertThat(Nfc.stored("tx-1")).containsExactly("tx-1");
+    assertThat(Nfc.storedForms("tx-1")).containsExactly("tx-1");
   }
 }

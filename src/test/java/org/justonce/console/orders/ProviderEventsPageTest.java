@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
-import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderEventStore;
 
 class ProviderEventsPageTest {
 
@@ -12,8 +12,8 @@ class ProviderEventsPageTest {
   void thereIsAnAdviceForEachReason() {
     assertThat(ProviderEventsPage.ADVICE.keySet())
         .containsExactlyInAnyOrderElementsOf(
-            Arrays.stream(ProviderEvents.Reason.values())
-                .map(ProviderEvents.Reason::code)
+            Arrays.stream(ProviderEventStore.Reason.values())
+                .map(ProviderEventStore.Reason::code)
                 .toList());
   }
 }

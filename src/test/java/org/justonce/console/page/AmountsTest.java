@@ -46,7 +46,7 @@ class AmountsTest {
     "1, KWD, 1000"
   })
   void anAmountIsTypedWithAPointOrAComma(String typed, String currency, BigInteger minor) {
-    assertThat(Amounts.minor(typed, currency)).contains(minor);
+    assertThat(Amounts.parseMinor(typed, currency)).contains(minor);
   }
 
   @ParameterizedTest
@@ -67,15 +67,15 @@ class AmountsTest {
     "'', EUR"
   })
   void malformedAmountsAreRejected(String typed, String currency) {
-    assertThat(Amounts.minor(typed, currency)).isEmpty();
+    assertThat(Amounts.parseMinor(typed, currency)).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({"EUR, 12.90", "JPY, 1290", "KWD, 12.900", "nonsense, 12.90"})
   void theExampleIsAnAmountInTheCurrency(String currency, String example) {
     assertThat(amounts.example(currency)).isEqualTo(example);
-    assertThat(Amounts.minor(example, currency)).isPresent();
-    assertThat(Amounts.rule(currency)).endsWith(" " + example);
+    assertThat(Amounts.parseMinor(example, currency)).isPresent();
+    assertThat(Amounts.invalidAmountMessage(currency)).endsWith(" " + example);
   }
 
   @Test
@@ -91,7 +91,7 @@ class AmountsTest {
                 .formatted(
                     "Requested by clerk-2. At most 100000 EUR in minor units can be refunded."))
         .isEqualTo("Requested by clerk-2. At most €1,000.00 can be refunded.");
-    assertThat(new Amounts().formatted(Refusal.moneyIsGone(500, "EUR", 30).detail()))
+    assertThat(new Amounts().formatted(Refusal.paymentReversed(500, "EUR", 30).detail()))
         .startsWith("Of the payment's €5.00, €0.30 were refunded or are disputed. ");
     assertThat(new Amounts().formatted("The returned units of '500 EUR' must be at most 1."))
         .isEqualTo("The returned units of '500 EUR' must be at most 1.");

@@ -13,7 +13,7 @@ class FormMembersTest {
   @Test
   void whatWasTypedInIsReadAsTheApiReadsIt() {
     RequestDocument document =
-        new FormMembers()
+        new FormFields()
             .with("name", "n")
             .withNumber("count", "1290")
             .withNumber("largest", "9223372036854775807")
@@ -30,7 +30,7 @@ class FormMembersTest {
   @Test
   void anEmptyFieldIsAbsentAndWhatIsNoNumberIsRefusedAsOne() {
     RequestDocument document =
-        new FormMembers()
+        new FormFields()
             .with("name", "")
             .with("other", (String) null)
             .withNumber("none", "")

@@ -108,7 +108,8 @@ final class CampaignClients implements AutoCloseable {
       for (CampaignNode node : nodes) {
         all.add(
             () -> {
-              new CampaignSender(http, nodes, books, new Random(seed)).ask(request, node);
+              new CampaignSender(http, nodes, books, new Random(seed))
+                  .sendUntilFinal(request, node);
               return null;
             });
       }
@@ -197,7 +198,7 @@ final class CampaignClients implements AutoCloseable {
       CampaignBooks.Request request =
           new CampaignBooks.Request(next("order"), Api.ORDERS, Api.orderBody(sku, quantity));
       Optional<CampaignBooks.Decided> decided =
-          random.nextBoolean() ? sender.askOrDrop(request) : Optional.of(ask(request));
+          random.nextBoolean() ? sender.sendOrDrop(request) : Optional.of(ask(request));
       if (decided.isEmpty()) {
         return;
       }
@@ -305,7 +306,7 @@ final class CampaignClients implements AutoCloseable {
 
     private void workAt(CampaignNode node, CampaignBooks.Request request)
         throws InterruptedException {
-      CampaignBooks.Decided answer = sender.ask(request, node);
+      CampaignBooks.Decided answer = sender.sendUntilFinal(request, node);
       if (answer.status() == 201) {
         books.jobs.put(request.key(), new String(answer.body(), UTF_8));
       } else {
@@ -499,7 +500,7 @@ final class CampaignClients implements AutoCloseable {
     private record Decided(int status, String text) {}
 
     private CampaignBooks.Decided ask(CampaignBooks.Request request) throws InterruptedException {
-      return sender.ask(request, null);
+      return sender.sendUntilFinal(request, null);
     }
 
     private Decided untilDecided(Function<CampaignNode, HttpRequest> callback)

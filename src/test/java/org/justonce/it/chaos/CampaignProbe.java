@@ -94,7 +94,8 @@ final class CampaignProbe {
 
   private CampaignBooks.Decided post(int node, String key, String path, String body)
       throws InterruptedException {
-    return sender.ask(new CampaignBooks.Request(key, path, body), environment.nodes().get(node));
+    return sender.sendUntilFinal(
+        new CampaignBooks.Request(key, path, body), environment.nodes().get(node));
   }
 
   private static <T> CompletableFuture<T> inThread(Callable<T> work) {

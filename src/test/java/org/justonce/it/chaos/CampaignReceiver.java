@@ -45,14 +45,14 @@ final class CampaignReceiver implements AutoCloseable {
   private final Map<String, String> firstAttempts = new HashMap<>();
 
   private final List<String> breaches = new ArrayList<>();
-  private volatile Receiver.Manner behaviour = this::accept;
+  private volatile Receiver.Responder behaviour = this::accept;
 
   /** Subscribes to all events of the test's tenant, and starts injecting faults. */
   CampaignReceiver(Site site, long seed) {
-    receiver.behave(
+    receiver.setResponder(
         (request, exchange) -> {
           checkAttempt(request);
-          behaviour.answer(request, exchange);
+          behaviour.respond(request, exchange);
         });
     site.acme()
         .post(Subscriber.ENDPOINTS, "{\"url\":\"" + receiver.url() + "\"}")
@@ -68,9 +68,9 @@ final class CampaignReceiver implements AutoCloseable {
   }
 
   private void injectFaults(Random random) throws InterruptedException {
-    List<Receiver.Manner> faults =
+    List<Receiver.Responder> faults =
         List.of(
-            Receiver.answering(500, "broken"),
+            Receiver.responding(500, "broken"),
             (request, exchange) -> {
               exchange.getResponseHeaders().add("Location", receiver.url() + REDIRECT_PATH);
               exchange.sendResponseHeaders(307, -1);

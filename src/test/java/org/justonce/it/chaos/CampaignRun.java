@@ -93,15 +93,15 @@ final class CampaignRun {
   }
 
   /** Injects faults into the servers, or into the database, broker and provider ("parts"). */
-  interface Blows {
-    void strike(CampaignSchedule schedule, List<CampaignSchedule.Named> parts);
+  interface FaultPlan {
+    void inject(CampaignSchedule schedule, List<CampaignSchedule.Named> parts);
   }
 
   /**
    * Runs on two servers with PostgreSQL and a stand-alone broker. Each process gets a small disk of
    * its own if the machine can mount one.
    */
-  CampaignAudit onTwoServers(Blows serverFaults, Blows partFaults) throws Exception {
+  CampaignAudit onTwoServers(FaultPlan serverFaults, FaultPlan partFaults) throws Exception {
     try (PostgresProcess postgres =
             bed.keep(
                 PostgresProcess.start(
@@ -121,7 +121,7 @@ final class CampaignRun {
 
   /** As {@link #onTwoServers}, on a PostgreSQL with standbys that take over. */
   CampaignAudit onTwoServersWithStandby(
-      PatroniCluster databases, Blows serverFaults, Blows partFaults) throws Exception {
+      PatroniCluster databases, FaultPlan serverFaults, FaultPlan partFaults) throws Exception {
     try (BrokerProcess broker = bed.keep(BrokerProcess.start(DELIVERY_ATTEMPTS))) {
       return onTwoServers(
           databases.create("campaign"),
@@ -138,8 +138,8 @@ final class CampaignRun {
       List<Integer> databasePorts,
       List<CampaignSchedule.Named> databaseParts,
       BrokerProcess broker,
-      Blows serverFaults,
-      Blows partFaults)
+      FaultPlan serverFaults,
+      FaultPlan partFaults)
       throws Exception {
     ProviderServer provider = bed.keep(new ProviderServer(Ports.free()));
     List<CampaignNode> nodes = new ArrayList<>();
@@ -176,7 +176,7 @@ final class CampaignRun {
   }
 
   /** Runs on two servers with PostgreSQL and a replicated pair of brokers. */
-  CampaignAudit onTwoServersWithPair(BrokerPair pair, Blows serverFaults, Blows partFaults)
+  CampaignAudit onTwoServersWithPair(BrokerPair pair, FaultPlan serverFaults, FaultPlan partFaults)
       throws Exception {
     try (PostgresProcess postgres =
         bed.keep(PostgresProcess.start(bed.postgres(), name, Optional.empty()))) {
@@ -207,7 +207,7 @@ final class CampaignRun {
   }
 
   /** Runs on one server with the embedded database and broker. */
-  CampaignAudit onOneServer(Blows serverFaults, Blows partFaults) throws Exception {
+  CampaignAudit onOneServer(FaultPlan serverFaults, FaultPlan partFaults) throws Exception {
     ProviderServer provider = bed.keep(new ProviderServer(Ports.free()));
     ServerSetup setup =
         withCommonSettings(ServerSetup.derby(name + "-derby", archive), provider)

@@ -45,7 +45,7 @@ final class CampaignSender {
    *
    * @param fixedNode the node to send to; null for random nodes
    */
-  CampaignBooks.Decided ask(CampaignBooks.Request request, CampaignNode fixedNode)
+  CampaignBooks.Decided sendUntilFinal(CampaignBooks.Request request, CampaignNode fixedNode)
       throws InterruptedException {
     books.requests.put(request.key(), request);
     JustonceClient client = client(path -> nextNode(fixedNode).uri(path), LONG_DEADLINE);
@@ -68,7 +68,7 @@ final class CampaignSender {
    *
    * @return empty if the request was dropped; the audit checks that it had no effect
    */
-  Optional<CampaignBooks.Decided> askOrDrop(CampaignBooks.Request request)
+  Optional<CampaignBooks.Decided> sendOrDrop(CampaignBooks.Request request)
       throws InterruptedException {
     CampaignNode direct = random.nextInt(4) == 0 ? nodes.get(random.nextInt(nodes.size())) : null;
     Function<String, URI> route =
@@ -84,7 +84,7 @@ final class CampaignSender {
       return Optional.empty();
     }
     books.repeats.incrementAndGet();
-    return Optional.of(ask(request, null));
+    return Optional.of(sendUntilFinal(request, null));
   }
 
   private JustonceClient client(Function<String, URI> route, Duration deadline) {

@@ -64,7 +64,7 @@ final class CampaignSteps {
             : Optional.empty();
   }
 
-  CampaignAudit run(CampaignRun.Blows serverFaults, CampaignRun.Blows partFaults) {
+  CampaignAudit run(CampaignRun.FaultPlan serverFaults, CampaignRun.FaultPlan partFaults) {
     try {
       return runAndAudit(serverFaults, partFaults);
     } catch (RuntimeException e) {
@@ -76,7 +76,8 @@ final class CampaignSteps {
     }
   }
 
-  private CampaignAudit runAndAudit(CampaignRun.Blows serverFaults, CampaignRun.Blows partFaults) {
+  private CampaignAudit runAndAudit(
+      CampaignRun.FaultPlan serverFaults, CampaignRun.FaultPlan partFaults) {
     Rows rows = environment.rows();
     disabledProtection.map(Protection::sql).filter(sql -> !sql.isEmpty()).ifPresent(rows::run);
     for (String sku : CampaignClients.SCARCE) {
@@ -102,8 +103,8 @@ final class CampaignSteps {
             books)) {
       runClientsDuringFaults(
           clients,
-          () -> serverFaults.strike(schedule, environment.parts()),
-          () -> partFaults.strike(schedule, environment.parts()));
+          () -> serverFaults.inject(schedule, environment.parts()),
+          () -> partFaults.inject(schedule, environment.parts()));
       receiver.ifPresent(shop -> books.attempt("the receiver", shop::stopFaults));
       awaitExpiry();
       awaitIdle();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.it.rig.Answer;
-import org.justonce.it.rig.GatewayGrounds;
+import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.Receiver;
@@ -88,7 +88,7 @@ class ApiPromiseIT {
 
   private void generateTraffic() {
     String key = UUID.randomUUID().toString();
-    site.as(GatewayGrounds.ACME).post("/gateway/shop/" + key, "{}").key(key).send();
+    site.as(GatewayFixture.ACME).post("/gateway/shop/" + key, "{}").key(key).send();
     try (Receiver receiver = new Receiver();
         Subscriber shop = new Subscriber(site);
         PaymentQueue queue = site.queue()) {

@@ -120,6 +120,6 @@ abstract class Schema30Contract extends ReleasedDataContract {
   void aGatewayKeyWhoseEffectIsUnknownIsNotSentAgain() {
     assertThat(RecordedRequest.read(memory.getJsonObject("bookingInDoubt")).send(server).summary())
         .isEqualTo("503 effect-unknown");
-    assertThat(peers.service().seen("bookings")).isEmpty();
+    assertThat(peers.service().requests("bookings")).isEmpty();
   }
 }

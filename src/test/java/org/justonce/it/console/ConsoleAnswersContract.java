@@ -27,14 +27,14 @@ import org.justonce.it.rig.TestArchive;
 abstract class ConsoleAnswersContract {
 
   private final String id = UUID.randomUUID().toString();
-  private final long amount = Enquiries.rareAmount();
+  private final long amount = ConsoleFixtures.rareAmount();
   private final Site site;
-  private final Enquiries shop;
+  private final ConsoleFixtures shop;
   private final ConsolePages operator;
 
   ConsoleAnswersContract(Site site) {
     this.site = site;
-    this.shop = new Enquiries(site);
+    this.shop = new ConsoleFixtures(site);
     this.operator = ConsolePages.of(site, Api.OPERATOR);
   }
 
@@ -88,14 +88,14 @@ abstract class ConsoleAnswersContract {
 
   @Test
   void anUnpaidOrderListsPaymentsThatMayBelongToIt() {
-    String order = shop.order("W-" + id, amount);
+    String order = shop.placeOrder("W-" + id, amount);
     String page = "order.xhtml?id=" + order;
     assertThat(operator.read(page))
         .doesNotContain("arrived for", "arrived with", "A provider event");
 
-    shop.money("less-" + id, order, amount - 1);
-    shop.money("number-" + id, "W-" + id, 77);
-    shop.money("lost-" + id, "other-" + id, amount);
+    shop.reportPayment("less-" + id, order, amount - 1);
+    shop.reportPayment("number-" + id, "W-" + id, 77);
+    shop.reportPayment("lost-" + id, "other-" + id, amount);
     site.webhooks()
         .deliver(
             id, "{\"type\":\"payment.blessed\",\"data\":{\"orderId\":\"%s\"}}".formatted(order))
@@ -111,11 +111,11 @@ abstract class ConsoleAnswersContract {
 
   @Test
   void onlyOrdersThatCanTakeThePaymentAreProposed() {
-    String unpaid = shop.order("W-" + id, amount);
-    String paid = shop.order("P-" + id, amount);
-    String costlierOrder = shop.order("D-" + id, amount + 1);
-    shop.money("first-" + id, paid, amount);
-    String page = "payment.xhtml?id=" + shop.money("second-" + id, paid, amount);
+    String unpaid = shop.placeOrder("W-" + id, amount);
+    String paid = shop.placeOrder("P-" + id, amount);
+    String costlierOrder = shop.placeOrder("D-" + id, amount + 1);
+    shop.reportPayment("first-" + id, paid, amount);
+    String page = "payment.xhtml?id=" + shop.reportPayment("second-" + id, paid, amount);
 
     assertThat(operator.open(page).text())
         .contains("name=\"candidate0\" value=\"" + unpaid + "\"")
@@ -130,8 +130,8 @@ abstract class ConsoleAnswersContract {
 
   @Test
   void anAmountDifferenceThatThePageDidNotShowIsRejected() {
-    String order = shop.order("W-" + id, amount);
-    String page = "payment.xhtml?id=" + shop.money("tx-" + id, order, amount - 1);
+    String order = shop.placeOrder("W-" + id, amount);
+    String page = "payment.xhtml?id=" + shop.reportPayment("tx-" + id, order, amount - 1);
 
     Answer rejected =
         operator.submit(
@@ -164,10 +164,10 @@ abstract class ConsoleAnswersContract {
 
   @Test
   void aReferenceSharedBySeveralTenantsIsAmbiguous() {
-    String acmeOrder = shop.order(id, amount);
+    String acmeOrder = shop.placeOrder(id, amount);
     assertThat(site.acme().cancel(acmeOrder).send().status()).isEqualTo(200);
-    String globexOrder = shop.order(site.globex(), id, amount);
-    String page = "payment.xhtml?id=" + shop.money("tx-" + id, id, amount);
+    String globexOrder = shop.placeOrder(site.globex(), id, amount);
+    String page = "payment.xhtml?id=" + shop.reportPayment("tx-" + id, id, amount);
 
     assertThat(operator.read(page)).doesNotContain("The payment names it.");
     assertThat(

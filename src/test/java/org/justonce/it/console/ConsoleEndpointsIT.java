@@ -39,7 +39,7 @@ class ConsoleEndpointsIT {
   @Test
   void aDisabledEndpointIsFoundAndEnabledAndItsEventsAreResent() {
     String id = shop.subscribe(receiver);
-    receiver.behave(Receiver.answering(410, "<b>moved away</b>"));
+    receiver.setResponder(Receiver.responding(410, "<b>moved away</b>"));
     String order = shop.api.newOrder();
     await().until(() -> shop.read(id).getString("state").equals("GONE"));
     browser.open("login.xhtml");
@@ -52,7 +52,7 @@ class ConsoleEndpointsIT {
     browser.awaitText("410 <b>moved away</b>");
     browser.assertAccessibleAndResponsive("endpoint");
 
-    receiver.behave(Receiver.answering(200, "thanks"));
+    receiver.setResponder(Receiver.responding(200, "thanks"));
     browser.pressWithoutReason("Enable");
     browser.type("Reason", "the shop is back");
     browser.press("Enable");

@@ -34,12 +34,12 @@ class ConsoleJobsIT {
 
   private final Site site;
   @AutoClose private final Browser browser;
-  private final Enquiries shop;
+  private final ConsoleFixtures shop;
   private String id;
 
   ConsoleJobsIT(TestBed bed) {
     this.site = bed.onPostgres();
-    this.shop = new Enquiries(site);
+    this.shop = new ConsoleFixtures(site);
     this.browser = new Browser(site.server().uri("/admin/"));
     browser.open("login.xhtml");
     logIn();
@@ -68,9 +68,9 @@ class ConsoleJobsIT {
 
   @Test
   void aMissingPaymentIsFoundAndAppliedOnAPhone() {
-    long amount = Enquiries.rareAmount();
-    String order = shop.order("W-" + id, amount);
-    shop.money("tx-" + id, "mistyped-" + id, amount);
+    long amount = ConsoleFixtures.rareAmount();
+    String order = shop.placeOrder("W-" + id, amount);
+    shop.reportPayment("tx-" + id, "mistyped-" + id, amount);
     browser.setWidth(360);
     startAtOverview();
     browser.screenshot("night-1-overview");
@@ -104,8 +104,8 @@ class ConsoleJobsIT {
         site.acme().post(Api.ORDERS, body.formatted(prefix + "-1", email)).send().orderId();
     String unpaid =
         site.acme().post(Api.ORDERS, body.formatted(prefix + "-2", email)).send().orderId();
-    shop.money(prefix + "-full", paid, 2580);
-    shop.money(prefix + "-short", unpaid, 2500);
+    shop.reportPayment(prefix + "-full", paid, 2580);
+    shop.reportPayment(prefix + "-short", unpaid, 2500);
     startAtOverview();
 
     browser.search(email);
@@ -138,9 +138,9 @@ class ConsoleJobsIT {
 
   @Test
   void aPaymentIsAppliedWithTheKeyboardAlone() {
-    long amount = Enquiries.rareAmount();
-    String order = shop.order("W-" + id, amount);
-    shop.money("tx-" + id, order, amount - 50);
+    long amount = ConsoleFixtures.rareAmount();
+    String order = shop.placeOrder("W-" + id, amount);
+    shop.reportPayment("tx-" + id, order, amount - 50);
     startAtOverview();
 
     browser.pressKeys("/", "tx-" + id, Keys.ENTER);
@@ -158,9 +158,9 @@ class ConsoleJobsIT {
 
   @Test
   void theOverviewLeadsToAnUnappliedPaymentAndItsOrder() {
-    long amount = Enquiries.rareAmount();
-    String order = shop.order("W-" + id, amount);
-    shop.money("tx-" + id, "W-" + id, amount);
+    long amount = ConsoleFixtures.rareAmount();
+    String order = shop.placeOrder("W-" + id, amount);
+    shop.reportPayment("tx-" + id, "W-" + id, amount);
     startAtOverview();
 
     assertThat(browser.text())

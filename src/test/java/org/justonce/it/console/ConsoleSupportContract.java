@@ -105,7 +105,7 @@ abstract class ConsoleSupportContract {
 
   @Test
   void anAmountFindsOrdersOfAnyAgeInEachCurrencyThatHasIt() {
-    long major = Enquiries.rareAmount();
+    long major = ConsoleFixtures.rareAmount();
     String old = orderRequest(shop, "W-old", "EUR", major * 100).send().orderId();
     site.rows()
         .run("UPDATE customer_order SET created_at = '2020-01-01 00:00:00' WHERE id = ?", old);
@@ -122,7 +122,7 @@ abstract class ConsoleSupportContract {
     assertThat(search(agent, BigDecimal.valueOf(major, 2).toPlainString()))
         .as("listed, not opened")
         .contains("W-cents");
-    new Enquiries(site).money("short-" + tenant, old, major * 100 - 1);
+    new ConsoleFixtures(site).reportPayment("short-" + tenant, old, major * 100 - 1);
     assertThat(search(agent, BigDecimal.valueOf(major * 100 - 1, 2).toPlainString()))
         .contains("short-" + tenant);
     assertThat(agent.read("orders.xhtml?status=INVENTORY_RESERVED&total=" + major))

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BackService;
-import org.justonce.it.rig.GatewayGrounds;
+import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
@@ -28,7 +28,7 @@ class GatewayForwardingIT {
 
   GatewayForwardingIT(TestBed bed) {
     this.site = bed.gateway().site();
-    this.acme = site.as(GatewayGrounds.ACME);
+    this.acme = site.as(GatewayFixture.ACME);
     this.service = bed.gateway().service();
   }
 
@@ -42,11 +42,11 @@ class GatewayForwardingIT {
             .key(id)
             .send();
     assertThat(response.status()).isEqualTo(201);
-    assertThat(service.seen(id))
+    assertThat(service.requests(id))
         .singleElement()
-        .returns(method, BackService.Seen::method)
-        .returns("/api" + target, BackService.Seen::target)
-        .returns("a=%C3%A4&b=\u00fc", BackService.Seen::body)
+        .returns(method, BackService.Request::method)
+        .returns("/api" + target, BackService.Request::target)
+        .returns("a=%C3%A4&b=\u00fc", BackService.Request::body)
         .returns("application/x-www-form-urlencoded", seen -> seen.header("Content-Type"));
   }
 
@@ -57,8 +57,8 @@ class GatewayForwardingIT {
       assertThat(acme.call(method, "/gateway/once/" + id, null).key("not valid").send().status())
           .isEqualTo(201);
     }
-    assertThat(service.seen(id))
-        .extracting(BackService.Seen::method)
+    assertThat(service.requests(id))
+        .extracting(BackService.Request::method)
         .containsExactly(method, method);
   }
 
@@ -77,12 +77,12 @@ class GatewayForwardingIT {
         .header("Cookie", "cart=1; justonce-console=session; theme=dark")
         .send();
 
-    BackService.Seen seen = service.seen(id).get(0);
+    BackService.Request seen = service.requests(id).get(0);
     assertThat(seen.headers().get("Justonce-Client")).containsExactly("K%C3%B6ln%201");
     assertThat(seen.headers().get("Justonce-Tenant")).containsExactly("acme");
     assertThat(seen.headers().get("X-Forwarded-For")).containsExactly("127.0.0.1");
     assertThat(seen.headers().get("X-Own")).containsExactly("1", "2");
-    assertThat(seen.header("Justonce-Secret")).isEqualTo(GatewayGrounds.SECRET);
+    assertThat(seen.header("Justonce-Secret")).isEqualTo(GatewayFixture.SECRET);
     assertThat(seen.header("Idempotency-Key")).matches("[0-9a-f]{64}");
     assertThat(seen.header("Justonce-Original-Key")).isEqualTo(id);
     assertThat(seen.header("X-Request-ID")).isEqualTo("request-1");
@@ -102,7 +102,7 @@ class GatewayForwardingIT {
     assertThat(response.headers("Set-Cookie")).containsExactly("a=1", "b=2");
     assertThat(response.headers("Keep-Alive")).doesNotContain("timeout=77");
     assertThat(response.headers("Content-Security-Policy")).containsExactly("sandbox");
-    assertThat(service.seen("/bookings/")).as("the redirect is not followed").isEmpty();
+    assertThat(service.requests("/bookings/")).as("the redirect is not followed").isEmpty();
   }
 
   @Test
@@ -114,7 +114,7 @@ class GatewayForwardingIT {
     assertThat(site.as("wrong").get(path).send().summary()).isEqualTo("401 unauthenticated");
     assertThat(site.acme().post(path, "{}").key(id).send().summary()).isEqualTo("403 forbidden");
     assertThat(acme.get("/api/v1/orders").send().summary()).isEqualTo("403 forbidden");
-    assertThat(service.seen(id)).hasSize(1);
+    assertThat(service.requests(id)).hasSize(1);
   }
 
   @Test
@@ -122,7 +122,7 @@ class GatewayForwardingIT {
     assertThat(acme.get("/gateway/nobody/" + id).send().summary()).isEqualTo("404 not-found");
     assertThat(acme.get("/gateway/shop/a/%2e%2e/" + id).send().status()).isEqualTo(400);
     assertThat(acme.call("TRACE", "/gateway/shop/" + id, null).send().status()).isBetween(400, 499);
-    assertThat(service.seen(id)).isEmpty();
+    assertThat(service.requests(id)).isEmpty();
   }
 
   private Answer bookAs(String token) {
@@ -142,11 +142,11 @@ class GatewayForwardingIT {
     assertThat(loggedOut.text()).isEqualTo("of the login check");
     assertThat(loggedOut.header("WWW-Authenticate")).contains("Bearer realm=\"shop\"");
     assertThat(otherUser.body()).isNotEqualTo(first.body());
-    assertThat(service.checks(id))
+    assertThat(service.loginChecks(id))
         .hasSize(4)
         .allMatch(
             check -> check.header("X-Original-Method").equals("POST") && check.body().isEmpty());
-    assertThat(service.seen(id))
+    assertThat(service.requests(id))
         .extracting(
             seen ->
                 seen.header("Authorization")
@@ -160,7 +160,7 @@ class GatewayForwardingIT {
   @Test
   void aNameThatIsNotAsciiArrivesByteForByte() {
     assertThat(bookAs("li.1").status()).isEqualTo(201);
-    assertThat(service.seen(id).get(0).header("Justonce-Client"))
+    assertThat(service.requests(id).get(0).header("Justonce-Client"))
         .isEqualTo(BackService.NAME_IN_UTF_8);
   }
 
@@ -168,7 +168,7 @@ class GatewayForwardingIT {
   @ValueSource(strings = {"nameless", "broken", "elsewhere"})
   void aLoginCheckThatNamesNobodyLetsNobodyThrough(String token) {
     assertThat(bookAs(token).summary()).isEqualTo("502 login-check-failed");
-    assertThat(service.seen(id)).isEmpty();
+    assertThat(service.requests(id)).isEmpty();
   }
 
   @Test
@@ -183,9 +183,9 @@ class GatewayForwardingIT {
             .getString("key");
     assertThat(site.as(key).get("/gateway/shop/" + id).header("X-Api-Key", key).send().status())
         .isEqualTo(201);
-    assertThat(service.seen(id).get(0).header("X-Api-Key")).isNull();
+    assertThat(service.requests(id).get(0).header("X-Api-Key")).isNull();
     assertThat(bookAs(key).status()).isEqualTo(401);
-    assertThat(service.checks(id).get(0).header("Authorization")).isNull();
+    assertThat(service.loginChecks(id).get(0).header("Authorization")).isNull();
   }
 
   @Test
@@ -197,7 +197,7 @@ class GatewayForwardingIT {
           .send();
     }
 
-    assertThat(service.seen(id))
+    assertThat(service.requests(id))
         .singleElement()
         .returns("2", seen -> seen.header("Max-Forwards"))
         .returns(List.of("1.0 edge", "1.1 justonce"), seen -> seen.headers().get("Via"));
@@ -217,9 +217,9 @@ class GatewayForwardingIT {
     assertThat(response.body()).isEmpty();
     assertThat(Stream.of("Location", "Access-Control-Allow-Origin", "Access-Control-Allow-Headers"))
         .allMatch(name -> response.header(name).isEmpty());
-    assertThat(service.seen(id))
+    assertThat(service.requests(id))
         .singleElement()
-        .returns("", BackService.Seen::body)
+        .returns("", BackService.Request::body)
         .returns(null, seen -> seen.header("X-HTTP-Method-Override"));
   }
 }

@@ -19,7 +19,7 @@ import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BackService;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.GatewayGrounds;
+import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
@@ -47,7 +47,7 @@ class GatewayIT {
   }
 
   private Call book(String route, String body) {
-    return site.as(GatewayGrounds.ACME).post("/gateway/" + route + "/" + id, body);
+    return site.as(GatewayFixture.ACME).post("/gateway/" + route + "/" + id, body);
   }
 
   private Call bookWithKey(String route) {
@@ -56,7 +56,7 @@ class GatewayIT {
 
   private CompletableFuture<Answer> startBlockedRequest(String route) {
     CompletableFuture<Answer> running = bookWithKey(route).header("X-Do", "wait " + id).sendAsync();
-    await().until(() -> service.seen(id).size() == 1);
+    await().until(() -> service.requests(id).size() == 1);
     return running;
   }
 
@@ -77,13 +77,13 @@ class GatewayIT {
     assertThat(other.summary()).isEqualTo(REUSED);
     assertThat(other.json().getString("keyAction")).isEqualTo("rotate");
     assertThat(
-            site.as(GatewayGrounds.ACME)
+            site.as(GatewayFixture.ACME)
                 .post("/gateway/shop/" + id + "?a", "{}")
                 .key(id)
                 .send()
                 .summary())
         .isEqualTo(REUSED);
-    assertThat(service.seen(id)).hasSize(1);
+    assertThat(service.requests(id)).hasSize(1);
     await("both refusals are counted")
         .until(
             () -> site.rows().run("SELECT times FROM key_refusal WHERE idempotency_key = ?", id),
@@ -108,20 +108,20 @@ class GatewayIT {
         .allMatch(response -> response.status() == 201 || response.summary().equals(IN_PROGRESS))
         .filteredOn(response -> response.status() == 201 && !response.isReplay())
         .hasSize(1);
-    assertThat(service.seen(id)).hasSize(1);
+    assertThat(service.requests(id)).hasSize(1);
   }
 
   @Test
   void twoTenantsShareNeitherResponsesNorDownstreamKeys() {
     bookWithKey("shop").send();
     assertThat(
-            site.as(GatewayGrounds.GLOBEX)
+            site.as(GatewayFixture.GLOBEX)
                 .post("/gateway/shop/" + id, "{}")
                 .key(id)
                 .send()
                 .isReplay())
         .isFalse();
-    assertThat(service.seen(id))
+    assertThat(service.requests(id))
         .extracting(seen -> seen.header("Idempotency-Key"))
         .hasSize(2)
         .doesNotHaveDuplicates();
@@ -144,7 +144,7 @@ class GatewayIT {
     service.release(id);
 
     assertThat(patient.join().body()).isEqualTo(first.join().body());
-    assertThat(service.seen(id)).hasSize(1);
+    assertThat(service.requests(id)).hasSize(1);
   }
 
   @ParameterizedTest
@@ -163,7 +163,7 @@ class GatewayIT {
     assertThat(first.status()).isEqualTo(status);
     assertThat(first.body()).hasSize(status == 204 ? 0 : 4);
     assertThat(bookWithKey("shop").send().status()).isEqualTo(isStored ? status : 201);
-    assertThat(service.seen(id)).hasSize(isStored ? 1 : 2);
+    assertThat(service.requests(id)).hasSize(isStored ? 1 : 2);
   }
 
   @ParameterizedTest
@@ -177,7 +177,7 @@ class GatewayIT {
 
     await().until(() -> bookWithKey(route).send().status() == 201);
     List<String> keys =
-        service.seen(id).stream().map(seen -> seen.header("Idempotency-Key")).toList();
+        service.requests(id).stream().map(seen -> seen.header("Idempotency-Key")).toList();
     assertThat(keys).hasSizeGreaterThan(1).containsOnly(keys.get(0)).doesNotContainNull();
   }
 
@@ -191,7 +191,7 @@ class GatewayIT {
     await()
         .until(() -> bookWithKey(route).send().summary(), summary -> !summary.equals(IN_PROGRESS));
     assertThat(bookWithKey(route).send().summary()).isEqualTo(UNKNOWN);
-    assertThat(service.seen(id)).hasSize(1);
+    assertThat(service.requests(id)).hasSize(1);
   }
 
   @ParameterizedTest
@@ -203,7 +203,7 @@ class GatewayIT {
             () -> bookWithKey("shop").header("X-Do", "status " + status).send().code().isEmpty());
     assertThat(book("shop", "other").key(id).send().summary()).isEqualTo(REUSED);
     await().until(() -> bookWithKey("shop").send().status() == 201);
-    assertThat(service.seen(id)).hasSize(3);
+    assertThat(service.requests(id)).hasSize(3);
   }
 
   @Test
@@ -218,13 +218,13 @@ class GatewayIT {
   void withoutAKeyALostResponseIsRetryableOnlyForIdempotentMethods() {
     assertThat(book("shop", "{}").header("X-Do", "drop").send().summary()).isEqualTo(UNKNOWN);
     assertThat(
-            site.as(GatewayGrounds.ACME)
+            site.as(GatewayFixture.ACME)
                 .get("/gateway/shop/" + id)
                 .header("X-Do", "drop")
                 .send()
                 .summary())
         .isEqualTo("502 service-failed");
-    assertThat(service.seen(id)).hasSize(2);
+    assertThat(service.requests(id)).hasSize(2);
   }
 
   @Test
@@ -236,17 +236,17 @@ class GatewayIT {
     assertThat(first.json().getBoolean("retryable")).isFalse();
     assertThat(retry.text()).isEqualTo(first.text());
     assertThat(retry.header("Location")).isPresent();
-    assertThat(service.seen(id)).hasSize(1);
+    assertThat(service.requests(id)).hasSize(1);
   }
 
   @Test
   void anOversizedRequestIsRejectedButAnOversizedResponseIsRelayed() {
-    Api acme = site.as(GatewayGrounds.ACME);
+    Api acme = site.as(GatewayFixture.ACME);
     String path = "/gateway/shop/" + id;
-    int limit = GatewayGrounds.MOST_BYTES;
+    int limit = GatewayFixture.MAX_BYTES;
     assertThat(acme.chunked(path, new byte[limit + 1]).key(id).send().summary())
         .isEqualTo("413 payload-too-large");
-    assertThat(service.seen(id)).isEmpty();
+    assertThat(service.requests(id)).isEmpty();
     assertThat(
             acme.chunked(path, new byte[limit])
                 .key(id)
@@ -254,7 +254,7 @@ class GatewayIT {
                 .send()
                 .body())
         .hasSize(limit);
-    assertThat(service.seen(id).get(0).body()).hasSize(limit);
+    assertThat(service.requests(id).get(0).body()).hasSize(limit);
     assertThat(acme.get(path).header("X-Do", "stream " + (limit + 1)).send().body())
         .hasSize(limit + 1);
   }
@@ -264,7 +264,7 @@ class GatewayIT {
     assertThat(book("shop", "{}").key("a b").send().summary())
         .isEqualTo("400 idempotency-key-invalid");
     assertThat(book("once", "{}").send().summary()).isEqualTo("400 idempotency-key-missing");
-    assertThat(service.seen(id)).isEmpty();
+    assertThat(service.requests(id)).isEmpty();
   }
 
   @Test
@@ -282,7 +282,7 @@ class GatewayIT {
     try {
       await()
           .until(() -> book("shop", "{}").send().summary().equals("503 idempotency-unavailable"));
-      assertThat(site.as(GatewayGrounds.ACME).get("/gateway/shop/" + id).send().status())
+      assertThat(site.as(GatewayFixture.ACME).get("/gateway/shop/" + id).send().status())
           .isEqualTo(201);
     } finally {
       setFailFast("automatic");

@@ -127,8 +127,8 @@ class GatewayKillsIT {
         .isEqualTo("503 idempotency-unavailable");
     redis.restart();
     assertThat(sendUntilFinal("again/outage", "outage", 0).replayed()).isTrue();
-    assertThat(stub.seen("outage")).hasSize(1);
-    assertThat(stub.seen("refused")).isEmpty();
+    assertThat(stub.requests("outage")).hasSize(1);
+    assertThat(stub.requests("refused")).isEmpty();
   }
 
   private Rows start(String name, UnaryOperator<ServerSetup> store) {
@@ -204,10 +204,12 @@ class GatewayKillsIT {
     await().until(() -> interrupted.stream().allMatch(CompletableFuture::isCompletedExceptionally));
     assertThat(sendUntilFinal("once/" + atMostOnceId, atMostOnceId, 0).kind())
         .isEqualTo(Outcome.Kind.UNKNOWN);
-    assertThat(stub.seen(atMostOnceId)).hasSize(1);
+    assertThat(stub.requests(atMostOnceId)).hasSize(1);
     assertThat(sendUntilFinal("again/" + atLeastOnceId, atLeastOnceId, 0).kind()).isEqualTo(DONE);
     assertThat(
-            stub.seen(atLeastOnceId).stream().map(seen -> seen.header("Idempotency-Key")).toList())
+            stub.requests(atLeastOnceId).stream()
+                .map(seen -> seen.header("Idempotency-Key"))
+                .toList())
         .hasSize(2)
         .satisfies(keys -> assertThat(keys.get(1)).isEqualTo(keys.get(0)));
   }
@@ -218,7 +220,7 @@ class GatewayKillsIT {
             .key(id)
             .header("X-Do", "wait " + id)
             .sendAsync();
-    await().until(() -> stub.seen(id).size() == 1);
+    await().until(() -> stub.requests(id).size() == 1);
     return response;
   }
 

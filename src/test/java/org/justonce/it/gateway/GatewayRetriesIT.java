@@ -16,7 +16,7 @@ import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BackService;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.GatewayGrounds;
+import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
@@ -34,7 +34,7 @@ class GatewayRetriesIT {
   }
 
   private Call postWithKey(String route, String body) {
-    return site.as(GatewayGrounds.ACME).post("/gateway/" + route + "/" + id, body).key(id);
+    return site.as(GatewayFixture.ACME).post("/gateway/" + route + "/" + id, body).key(id);
   }
 
   private Answer sendForStatus(String route, int status) {
@@ -49,7 +49,7 @@ class GatewayRetriesIT {
     assertThat(first.status()).isEqualTo(status);
     assertThat(first.header("Justonce-Effect")).contains("unknown");
     assertThat(sendForStatus(route, 201).summary()).isEqualTo("503 effect-unknown");
-    assertThat(service.seen(id)).hasSize(1);
+    assertThat(service.requests(id)).hasSize(1);
   }
 
   @ParameterizedTest
@@ -70,7 +70,7 @@ class GatewayRetriesIT {
             .build()
             .send(
                 HttpRequest.newBuilder(site.server().uri("/gateway/shop/" + id))
-                    .header("Authorization", "Bearer " + GatewayGrounds.ACME)
+                    .header("Authorization", "Bearer " + GatewayFixture.ACME)
                     .header("Content-Type", "application/json")
                     .header("X-Do", "status " + rejection)
                     .POST(HttpRequest.BodyPublishers.ofString("{}"))
@@ -103,17 +103,17 @@ class GatewayRetriesIT {
         .containsOnly("409 idempotency-key-reused");
     assertThat(postWithKey("tuned", "{}").header("x-account", "a").send().headers("Set-Cookie"))
         .containsExactly("a=1", "b=2");
-    assertThat(service.seen(id)).hasSize(1);
+    assertThat(service.requests(id)).hasSize(1);
   }
 
   @Test
   void theFirstCallerGetsAResponseThatIsTooLargeToStore() {
-    int bytes = 3 * GatewayGrounds.MOST_BYTES;
+    int bytes = 3 * GatewayFixture.MAX_BYTES;
 
     assertThat(postWithKey("shop", "{}").header("X-Do", "stream " + bytes).send().body())
         .hasSize(bytes);
     assertThat(postWithKey("shop", "{}").send().summary()).isEqualTo("502 service-answer-lost");
-    assertThat(service.seen(id)).hasSize(1);
+    assertThat(service.requests(id)).hasSize(1);
   }
 
   @Test
@@ -129,7 +129,7 @@ class GatewayRetriesIT {
         .isEqualTo(409);
     assertThat(anonymous.get(path).send().status()).isEqualTo(401);
     assertThat(anonymous.post("/gateway/own/logins/" + id, "{}").send().status()).isEqualTo(401);
-    assertThat(service.seen(id))
+    assertThat(service.requests(id))
         .singleElement()
         .returns(null, seen -> seen.header("Justonce-Client"));
   }
@@ -143,7 +143,7 @@ class GatewayRetriesIT {
 
   @Test
   void aByteFingerprintFromThePreviousReleaseStillMatches() {
-    Api acme = site.as(GatewayGrounds.ACME);
+    Api acme = site.as(GatewayFixture.ACME);
     acme.post("/gateway/tuned/released", "{ }").key(id).send();
     site.rows()
         .run(

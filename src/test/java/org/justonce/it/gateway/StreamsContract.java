@@ -148,7 +148,7 @@ abstract class StreamsContract {
       assertThat(retry.isReplay()).isTrue();
       assertThat(retry.text()).isEqualTo(firstChunk(kind) + "data: 2\n\n");
       assertThat(read).hasContent("data: 2\n\n");
-      assertThat(service.seen(id)).hasSize(2);
+      assertThat(service.requests(id)).hasSize(2);
     }
   }
 
@@ -174,7 +174,7 @@ abstract class StreamsContract {
 
       assertThatThrownBy(keyed::readAllBytes).isInstanceOf(IOException.class);
       assertThat(api.post(path()).key(id).send().summary()).isEqualTo("502 service-answer-lost");
-      assertThat(service.seen(id)).hasSize(1);
+      assertThat(service.requests(id)).hasSize(1);
     }
   }
 
@@ -230,7 +230,7 @@ abstract class StreamsContract {
 
     assertThat(api.post(path()).key(id).header("Prefer", "wait=30").send().text())
         .isEqualTo(FIRST_EVENT + "data: 2\n\n");
-    assertThat(service.seen(id)).hasSize(1);
+    assertThat(service.requests(id)).hasSize(1);
   }
 
   @Test
@@ -245,8 +245,8 @@ abstract class StreamsContract {
           .as(traversal)
           .isIn(400, 404);
     }
-    assertThat(service.seen(id))
-        .extracting(BackService.Seen::target)
+    assertThat(service.requests(id))
+        .extracting(BackService.Request::target)
         .containsExactly("/api/" + id + "/2026%2F17");
   }
 
@@ -256,7 +256,7 @@ abstract class StreamsContract {
   void sigtermLetsARunningRequestFinish() {
     CompletableFuture<Answer> running =
         api.post(path(), "{}").key(id).header("X-Do", "wait " + id).sendAsync();
-    await().until(() -> service.seen(id).size() == 1);
+    await().until(() -> service.requests(id).size() == 1);
 
     CompletableFuture<Void> stopped = CompletableFuture.runAsync(site.server()::stop);
     await().during(Duration.ofSeconds(8)).failFast(running::isDone).until(() -> !running.isDone());

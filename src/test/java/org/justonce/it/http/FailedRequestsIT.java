@@ -64,7 +64,7 @@ class FailedRequestsIT {
     try (FullDisk disk = FullDisk.forPayment(site.rows(), id, sqlState)) {
       paymentCalls(payment).forEach(call -> assertRetryable(call.send(), summary));
       paymentCalls(payment).forEach(call -> assertRetryable(call.key(id).send(), summary));
-      assertThat(disk.tries()).isEqualTo(2L * paymentCalls(payment).size());
+      assertThat(disk.attempts()).isEqualTo(2L * paymentCalls(payment).size());
     }
     assertThat(site.rows().payments(order)).isZero();
     assertThat(site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id = ?", id)).isZero();
@@ -85,7 +85,7 @@ class FailedRequestsIT {
     try (FullDisk disk = FullDisk.forRows(site.rows(), "order_line", condition, "53100")) {
       Call order = site.acme().order(SKU, RARE_QUANTITY);
       assertRetryable((keyed ? order.key(id) : order).send(), "503 store-unavailable");
-      assertThat(disk.tries()).isEqualTo(1);
+      assertThat(disk.attempts()).isEqualTo(1);
     }
     assertThat(available()).isEqualTo(before);
   }
@@ -105,7 +105,7 @@ class FailedRequestsIT {
       assertRetryable(failed, summary);
       assertThat(failed.header("Location")).isEmpty();
       assertThat(failed.header("ETag")).isEmpty();
-      assertThat(disk.tries()).isEqualTo(1);
+      assertThat(disk.attempts()).isEqualTo(1);
     }
     assertThat(available()).isEqualTo(before);
 

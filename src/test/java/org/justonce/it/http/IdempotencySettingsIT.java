@@ -92,7 +92,7 @@ class IdempotencySettingsIT {
                     site.rows()
                             .count("SELECT COUNT(*) FROM message_failure WHERE message_id = ?", id)
                         == 1);
-        assertThat(disk.tries()).as("it has waited").isGreaterThan(1);
+        assertThat(disk.attempts()).as("it has waited").isGreaterThan(1);
       }
       await("a later one takes effect").until(() -> site.rows().payments(order) == 1);
     }

@@ -11,7 +11,7 @@ import org.justonce.idempotency.RecordId;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BackService;
-import org.justonce.it.rig.GatewayGrounds;
+import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
@@ -107,11 +107,11 @@ class LateRetriesIT {
 
   @Test
   void theGatewayDoesNotForwardALateRetry() {
-    Api acme = site.as(GatewayGrounds.ACME);
+    Api acme = site.as(GatewayFixture.ACME);
     acme.post("/gateway/shop/" + id, "{}").key(id).send();
     expireKey();
     assertExpired(acme.post("/gateway/shop/" + id, "{}").key(id).send());
-    assertThat(service.seen(id)).hasSize(1);
+    assertThat(service.requests(id)).hasSize(1);
   }
 
   @Test

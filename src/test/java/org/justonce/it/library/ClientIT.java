@@ -2,10 +2,10 @@ package org.justonce.it.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.justonce.client.ScriptedServer.answer;
 import static org.justonce.client.ScriptedServer.hangUp;
 import static org.justonce.client.ScriptedServer.overloaded;
 import static org.justonce.client.ScriptedServer.page;
+import static org.justonce.client.ScriptedServer.respond;
 
 import java.io.IOException;
 import java.net.URI;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.client.JustonceClient;
 import org.justonce.client.Outcome;
 import org.justonce.client.ScriptedServer;
-import org.justonce.client.ScriptedServer.Seen;
+import org.justonce.client.ScriptedServer.ReceivedRequest;
 import org.justonce.client.ScriptedServer.Step;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
@@ -101,7 +101,7 @@ class ClientIT {
     proxy.close();
   }
 
-  private Answer forward(Seen request) {
+  private Answer forward(ReceivedRequest request) {
     Call call =
         site.as(null)
             .call(
@@ -118,8 +118,9 @@ class ClientIT {
     return (request, exchange) -> {
       Answer response = forward(request);
       Step step =
-          answer(response.status(), response.header("Content-Type").orElseThrow(), response.text());
-      (response.isReplay() ? step.replayed() : step).answer(request, exchange);
+          respond(
+              response.status(), response.header("Content-Type").orElseThrow(), response.text());
+      (response.isReplay() ? step.replayed() : step).respond(request, exchange);
     };
   }
 
@@ -127,7 +128,7 @@ class ClientIT {
   private Step forwardThen(Step replacement) {
     return (request, exchange) -> {
       forward(request);
-      replacement.answer(request, exchange);
+      replacement.respond(request, exchange);
     };
   }
 
@@ -156,8 +157,8 @@ class ClientIT {
     proxy.play(forwardThen(hangUp()), forwardThen(page(502)), passThrough());
     assertIsReserved(place(clientKind, SKU));
     assertThat(orderCount()).isEqualTo(before + 1);
-    Seen first = proxy.seen().get(0);
-    assertThat(proxy.seen())
+    ReceivedRequest first = proxy.receivedRequests().get(0);
+    assertThat(proxy.receivedRequests())
         .hasSize(3)
         .allMatch(seen -> seen.key().equals(first.key()) && seen.body().equals(first.body()));
   }
@@ -167,7 +168,7 @@ class ClientIT {
   void aRejectionReachesTheCallerAsItsResponse(String clientKind) {
     proxy.play(forwardThen(hangUp()), passThrough());
     assertThat(place(clientKind, "no-such-sku")).isEqualTo("refused unknown-sku");
-    assertThat(proxy.seen()).hasSize(2);
+    assertThat(proxy.receivedRequests()).hasSize(2);
   }
 
   @ParameterizedTest
@@ -176,7 +177,7 @@ class ClientIT {
     proxy.play(RETRY_IN_AN_HOUR);
     assertThat(place(clientKind, SKU)).isEqualTo("not placed");
     proxy.play(hangUp(), RETRY_IN_AN_HOUR);
-    assertThat(place(clientKind, SKU)).isEqualTo(UNKNOWN + proxy.seen().get(0).key());
+    assertThat(place(clientKind, SKU)).isEqualTo(UNKNOWN + proxy.receivedRequests().get(0).key());
   }
 
   @ParameterizedTest
@@ -201,7 +202,7 @@ class ClientIT {
         .until(() -> result.isDone() || !shop().get("/shop/retries").send().text().equals("0"));
     try (ScriptedServer lateServer = new ScriptedServer(port, passThrough())) {
       assertIsReserved(result.join().text());
-      assertThat(lateServer.seen()).hasSize(1);
+      assertThat(lateServer.receivedRequests()).hasSize(1);
     }
   }
 
@@ -210,12 +211,15 @@ class ClientIT {
     String order = site.acme().newOrder();
     proxy.play(page(503), passThrough());
     assertThat(shop().get("/shop/orders/" + order).send().text()).isEqualTo("INVENTORY_RESERVED");
-    assertThat(proxy.seen()).extracting(Seen::key).hasSize(2).containsOnlyNulls();
+    assertThat(proxy.receivedRequests())
+        .extracting(ReceivedRequest::key)
+        .hasSize(2)
+        .containsOnlyNulls();
   }
 
   @Test
   void aResponseWithoutABodyKeepsItsStatusAndHeaders() {
-    proxy.play(answer(204, "text/plain", "").replayed());
+    proxy.play(respond(204, "text/plain", "").replayed());
     assertThat(shop().post("/shop/raw").send().text()).isEqualTo("204 true false");
   }
 

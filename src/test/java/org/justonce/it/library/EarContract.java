@@ -40,7 +40,7 @@ abstract class EarContract extends StockContract {
       server = bed.keep(AppServer.launch(setup, kind.layDown(setup)));
       server.deploy(ear);
     }
-    usual = awaitServing("/stock", "USUAL");
+    defaultDeployment = awaitServing("/stock", "USUAL");
   }
 
   final Stock deploy(StockArchive.Ear layout) throws IOException {

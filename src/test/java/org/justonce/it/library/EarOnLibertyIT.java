@@ -41,9 +41,10 @@ class EarOnLibertyIT extends EarContract {
    */
   @Test
   void aBodyThatWouldBeLostIsRejectedUntilTheListenerIsDeclared() {
-    Stock.Shelf shelf = usual.shelf();
+    Stock.Shelf shelf = defaultDeployment.shelf();
 
-    usual.assertRejected(shelf.postForm(), UNSUPPORTED, "org.justonce.library.WebModuleSetup");
+    defaultDeployment.assertRejected(
+        shelf.postForm(), UNSUPPORTED, "org.justonce.library.WebModuleSetup");
 
     assertThat(shelf.added()).isZero();
   }

@@ -25,7 +25,7 @@ class EarOnWildFlyIT extends EarContract {
 
   @Test
   void theLibraryBringsItsServletFilterAndItsPages() {
-    assertThat(usual.shelf().postForm().send().text()).isEqualTo("tea");
+    assertThat(defaultDeployment.shelf().postForm().send().text()).isEqualTo("tea");
     assertThat(server.status("/stock/policy/idempotency")).isEqualTo(200);
   }
 

@@ -52,7 +52,7 @@ abstract class StockContract {
   AppServer server;
 
   /** The deployment in the most common layout for this server. */
-  Stock usual;
+  Stock defaultDeployment;
 
   StockContract(TestBed bed, String name) throws IOException {
     database = bed.postgres().create("stock_" + name);
@@ -90,17 +90,19 @@ abstract class StockContract {
   @ParameterizedTest
   @ValueSource(strings = {"items", "ejb"})
   void equalRequestsMakeOneRow(String resource) {
-    usual.assertProtected(resource);
+    defaultDeployment.assertProtected(resource);
   }
 
   @Test
   void equalMessagesMakeOneRowAndOneEventThoughTheListenerHasATransaction() {
-    usual.assertDeduplicated();
+    defaultDeployment.assertDeduplicated();
   }
 
   @Test
   void aKeyDoesNotChangeTheResultOfShortOperations() {
-    assertThat(new Differential(usual, "items").differences(Differential.shortScripts())).isEmpty();
+    assertThat(
+            new Differential(defaultDeployment, "items").differences(Differential.shortScripts()))
+        .isEmpty();
     assertThat(server.log()).doesNotContain("cannot see the calls");
   }
 
@@ -109,7 +111,9 @@ abstract class StockContract {
   void aKeyDoesNotChangeTheResultOfLongerOperations() {
     int count = Integer.getInteger("differential.scripts", 400);
 
-    assertThat(new Differential(usual, "items").differences(Differential.longScripts(count)))
+    assertThat(
+            new Differential(defaultDeployment, "items")
+                .differences(Differential.longScripts(count)))
         .isEmpty();
   }
 
@@ -123,7 +127,8 @@ abstract class StockContract {
     Stream<Script> scripts =
         Differential.longScripts(150).map(script -> Script.valueOf("READ " + script));
 
-    assertThat(new Differential(usual, "items", true, "nothing").differences(scripts)).isEmpty();
+    assertThat(new Differential(defaultDeployment, "items", true, "nothing").differences(scripts))
+        .isEmpty();
   }
 
   @ParameterizedTest
@@ -138,7 +143,7 @@ abstract class StockContract {
   })
   void anOperationThatReliesOnTheFiltersTransactionLosesNoChange(
       String resource, String operation, String script, int status, String expectedRow) {
-    Stock.Shelf shelf = usual.shelf();
+    Stock.Shelf shelf = defaultDeployment.shelf();
 
     shelf.post(resource, operation, script).key(shelf.name()).send().assertStatus(status);
     assertThat(shelf.items()).anyMatch(item -> item.matches(expectedRow));
@@ -154,13 +159,15 @@ abstract class StockContract {
     "detached title merge bean, new story"
   })
   void lazyAndConvertedAttributesDoNotKeepAChangeFromBeingSaved(String steps, String expectedRow) {
-    Stock.Shelf shelf = usual.shelf();
-    usual.rows().run("INSERT INTO sign VALUES (?, 'title', 'story', 'red')", shelf.name());
-    usual.rows().run("INSERT INTO sign_text VALUES (?, 'en', 'tea')", shelf.name());
+    Stock.Shelf shelf = defaultDeployment.shelf();
+    defaultDeployment
+        .rows()
+        .run("INSERT INTO sign VALUES (?, 'title', 'story', 'red')", shelf.name());
+    defaultDeployment.rows().run("INSERT INTO sign_text VALUES (?, 'en', 'tea')", shelf.name());
 
     shelf.post("signs", "", steps).key(shelf.name()).send().assertStatus(204);
     assertThat(
-            usual
+            defaultDeployment
                 .rows()
                 .run(
                     "SELECT concat_ws(' ', title, story, colour, text) FROM sign JOIN sign_text USING (shelf) WHERE shelf = ?",
@@ -172,7 +179,7 @@ abstract class StockContract {
   @ParameterizedTest
   @ValueSource(strings = {"/listener", "/inbox"})
   void aMessageIsAcknowledgedOnlyIfItsWholeEffectIsStored(String channel) {
-    assertThat(new InboxDifferential(usual, channel).differences()).isEmpty();
+    assertThat(new InboxDifferential(defaultDeployment, channel).differences()).isEmpty();
     if (channel.equals("/listener")) {
       await().until(() -> server.log().contains("RollbackException: The effect returned"));
     }
@@ -181,7 +188,7 @@ abstract class StockContract {
   @ParameterizedTest
   @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
   void aRolledBackOperationReportsFailureEvenIfAnInterceptorWritesEarly(Mishap mishap) {
-    Stock.Shelf shelf = usual.shelf();
+    Stock.Shelf shelf = defaultDeployment.shelf();
 
     Answer response =
         shelf
@@ -201,7 +208,7 @@ abstract class StockContract {
   @ParameterizedTest
   @CsvSource({"RETURN_402, Coder.GZIP", "RETURN_402, Coder.PREFIX", "CREATED, Coder.DROP_BODY"})
   void aFailedCommitReplacesTheResponseAndKeepsTheHeadersOfFilters(String ending, String rewrite) {
-    Stock.Shelf shelf = usual.shelf();
+    Stock.Shelf shelf = defaultDeployment.shelf();
 
     Answer response =
         shelf
@@ -229,12 +236,13 @@ abstract class StockContract {
                 "TRANSLATE_UNCHECKED CREATED")
             .map(end -> Script.valueOf("ADD " + end));
 
-    assertThat(new Differential(usual, "items", false, rewrite).differences(scripts)).isEmpty();
+    assertThat(new Differential(defaultDeployment, "items", false, rewrite).differences(scripts))
+        .isEmpty();
   }
 
   @Test
   void aReplayUsesTheRetrysContentEncodingAndOmitsSecrets() {
-    Stock.Shelf shelf = usual.shelf();
+    Stock.Shelf shelf = defaultDeployment.shelf();
     Call call = shelf.post("effects", "/secret", "").key(shelf.name());
 
     byte[] first = Gzip.unpack(call.replacing("Rewrite", "Coder.GZIP Usual.PREFIX").send().body());
@@ -253,7 +261,7 @@ abstract class StockContract {
         Stream.of(Script.Ending.values())
             .map(ending -> new Script(List.of(Script.Step.ADD, Script.Step.HIDE_SECRET), ending));
 
-    assertThat(new Differential(usual, "plain").differences(scripts)).isEmpty();
+    assertThat(new Differential(defaultDeployment, "plain").differences(scripts)).isEmpty();
   }
 
   @ParameterizedTest
@@ -267,9 +275,9 @@ abstract class StockContract {
   })
   void anOperationThatAKeyWouldAlterIsRejectedAndTheLogExplainsTheFix(
       String resource, String operation, String script, String logMessage) {
-    Stock.Shelf shelf = usual.shelf();
+    Stock.Shelf shelf = defaultDeployment.shelf();
 
-    usual.assertRejected(
+    defaultDeployment.assertRejected(
         shelf.post(resource, operation, script).key(shelf.name()), UNSUPPORTED, logMessage);
 
     assertThat(shelf.items()).isEqualTo(Stock.UNTOUCHED);
@@ -278,10 +286,10 @@ abstract class StockContract {
 
   @Test
   void anOperationThatCommitsTheFiltersTransactionIsNotRetryable() {
-    Stock.Shelf shelf = usual.shelf();
+    Stock.Shelf shelf = defaultDeployment.shelf();
     Call call = shelf.post("manual", "/any-transaction", "").key(shelf.name());
 
-    usual.assertRejected(call, "503 effect-unknown", "it uses a UserTransaction");
+    defaultDeployment.assertRejected(call, "503 effect-unknown", "it uses a UserTransaction");
 
     assertThat(call.send().status()).isEqualTo(409);
     assertThat(shelf.added()).isEqualTo(1);
@@ -289,7 +297,7 @@ abstract class StockContract {
 
   @Test
   void anOperationMayRelyOnTheFiltersTransaction() {
-    Stock.Shelf shelf = usual.shelf();
+    Stock.Shelf shelf = defaultDeployment.shelf();
 
     for (String operation : List.of("/direct-insert", "/direct-update")) {
       shelf.post("items", operation, "").key(shelf.name() + operation).send().assertStatus(204);
@@ -303,7 +311,7 @@ abstract class StockContract {
   @ParameterizedTest
   @ValueSource(strings = {"User", "Late-User"})
   void eachCallerHasItsOwnKeysWhicheverFilterLogsItIn(String header) {
-    Stock.Shelf shelf = usual.shelf();
+    Stock.Shelf shelf = defaultDeployment.shelf();
     Function<String, Answer> send =
         user -> shelf.post("items", "/new", "").key(shelf.name()).header(header, user).send();
 
@@ -317,9 +325,9 @@ abstract class StockContract {
 
   @Test
   void aLoginFilterThatRunsAfterTheIdempotencyFilterIsRejected() {
-    Stock.Shelf shelf = usual.shelf();
+    Stock.Shelf shelf = defaultDeployment.shelf();
 
-    usual.assertRejected(
+    defaultDeployment.assertRejected(
         shelf.post("items", "/new", "").key(shelf.name()).header("Last-User", "ann"),
         UNSUPPORTED,
         "@Priority(Priorities.AUTHENTICATION)");
@@ -329,7 +337,7 @@ abstract class StockContract {
 
   @Test
   void theApplicationMayCallAProtectedOperationAsAMethod() {
-    Stock.Shelf shelf = usual.shelf();
+    Stock.Shelf shelf = defaultDeployment.shelf();
 
     assertThat(shelf.post("front", "", "").send().status()).isEqualTo(204);
 
@@ -338,7 +346,7 @@ abstract class StockContract {
 
   @Test
   void requestsWithoutAKeyGiveTheirPermitsBack() {
-    Stock.Shelf shelf = usual.shelf();
+    Stock.Shelf shelf = defaultDeployment.shelf();
 
     for (int i = 0; i <= PERMITS; i++) {
       assertThat(shelf.post("items", "/new", "").send().status()).isEqualTo(200);

@@ -35,7 +35,7 @@ class WarOnPayaraMicroIT extends StockContract {
     broker = bed.keep(BrokerProcess.startAsEmbedded(setup));
     setup = setup.with("justonce.broker.port", String.valueOf(broker.port()));
     server = bed.keep(AppServer.launch(setup, new PayaraMicroHome(setup)));
-    usual = awaitServing("/stock", "stock");
+    defaultDeployment = awaitServing("/stock", "stock");
   }
 
   @AfterAll

@@ -30,9 +30,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.it.rig.Api;
-import org.justonce.it.rig.Billed;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.PayLaterOrders;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
@@ -139,7 +139,7 @@ class AsyncApiIT {
     site.rows()
         .run("UPDATE customer_order SET expires_at = created_at WHERE id = ?", shop.newOrder());
     bed.provider();
-    Billed billed = new Billed(site, shop);
+    PayLaterOrders billed = new PayLaterOrders(site, shop);
     billed.overdue();
     String authorizedOrder = billed.held();
     String command =

@@ -38,7 +38,7 @@ abstract class BrokerFaultsContract extends RealClientsContract {
   private void assertOrdersAreConsumed() throws ClientException {
     assertThat(
             partner
-                .askByAmqp(ORDERS, Message.create(order("acme")).messageId(id))
+                .requestByAmqp(ORDERS, Message.create(order("acme")).messageId(id))
                 .property("status"))
         .isEqualTo(201);
     awaitDegraded(false);

@@ -100,12 +100,12 @@ abstract class EndpointsContract {
   void aFailedDeliveryIsListedAndRetriedWithoutBlockingOtherEndpointsOrOrders() {
     String id = shop.subscribe(receiver);
     try (Receiver silent = new Receiver()) {
-      silent.behave(Receiver.silent());
+      silent.setResponder(Receiver.silent());
       shop.subscribe(silent);
-      receiver.behave(Receiver.answering(500, "the till is broken"));
+      receiver.setResponder(Receiver.responding(500, "the till is broken"));
       String first = paidOrder();
       await().until(() -> !shop.list("/" + id + "/attempts").isEmpty());
-      receiver.behave(
+      receiver.setResponder(
           (request, exchange) ->
               exchange.sendResponseHeaders(request.orderId().equals(first) ? 500 : 200, -1));
       String second = paidOrder();
@@ -127,7 +127,7 @@ abstract class EndpointsContract {
           .contains("\"status\":500", "the till is broken");
       assertThat(shop.read(id).isNull("oldestWaitingSince")).isFalse();
 
-      receiver.behave(Receiver.answering(200, "ok"));
+      receiver.setResponder(Receiver.responding(200, "ok"));
       Subscriber.patch(shop.api, ENDPOINTS + "/" + id, "{\"enabled\":true}").send();
       shop.awaitNothingWaits(id);
       assertThat(receiver.steps(first)).endsWith("1 order.placed", "2 order.paid");
@@ -138,7 +138,7 @@ abstract class EndpointsContract {
   @Test
   void anEndpointDisabledByA410CanBeFoundAndEnabledByAnOperator() {
     String id = shop.subscribe(receiver);
-    receiver.behave(Receiver.answering(410, ""));
+    receiver.setResponder(Receiver.responding(410, ""));
     String order = paidOrder();
     await().until(() -> shop.read(id).getString("state").equals("GONE"));
     assertThat(shop.api.post(ENDPOINTS + "/" + id + "/test").send().summary())
@@ -156,7 +156,7 @@ abstract class EndpointsContract {
                 .getJsonArray("items"))
         .hasSize(2);
 
-    receiver.behave(Receiver.answering(204, ""));
+    receiver.setResponder(Receiver.responding(204, ""));
     assertThat(
             Subscriber.patch(
                     operator,

@@ -156,7 +156,7 @@ class MessagesIT {
     try (FullDisk disk = FullDisk.forPayment(rows, id, sqlState)) {
       queue.send(id, payment.asEvent());
       await("more tries than an effect has that breaks its connection")
-          .until(() -> disk.tries() > 3);
+          .until(() -> disk.attempts() > 3);
       assertThat(failure("reason")).isEmpty();
     }
     awaitTaken(id);

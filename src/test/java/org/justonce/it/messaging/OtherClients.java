@@ -40,7 +40,7 @@ record OtherClients(BrokerProcess broker, String user) {
     return factory;
   }
 
-  <T> T spring(Function<JmsTemplate, T> work) {
+  <T> T withJmsTemplate(Function<JmsTemplate, T> work) {
     try (ActiveMQConnectionFactory factory =
         new ActiveMQConnectionFactory(broker.url(), user, ServerSetup.BROKER_PASSWORD)) {
       JmsTemplate template = new JmsTemplate(factory);
@@ -64,7 +64,7 @@ record OtherClients(BrokerProcess broker, String user) {
   }
 
   /** Sends a request with a dynamic reply address, and returns the reply. */
-  Message<String> askByAmqp(String address, Message<?> request) throws ClientException {
+  Message<String> requestByAmqp(String address, Message<?> request) throws ClientException {
     try (Client client = Client.create();
         Connection connection = connect(client)) {
       Receiver replies = connection.openDynamicReceiver();
@@ -74,7 +74,7 @@ record OtherClients(BrokerProcess broker, String user) {
   }
 
   /** Sends a request, and returns the next frame from the reply queue. */
-  Frame askByStomp(String address, Map<String, String> headers, String body, String replies) {
+  Frame requestByStomp(String address, Map<String, String> headers, String body, String replies) {
     Vertx vertx = Vertx.vertx();
     try {
       StompClientConnection connection =

@@ -91,7 +91,7 @@ abstract class RealClientsContract {
   @Test
   void springOrdersThroughATemporaryQueue() throws JMSException {
     var reply =
-        partner.spring(
+        partner.withJmsTemplate(
             jms -> jms.sendAndReceive(ORDERS, session -> session.createTextMessage(order("acme"))));
 
     assertThat(reply.getIntProperty("status")).isEqualTo(201);
@@ -100,7 +100,7 @@ abstract class RealClientsContract {
   @Test
   void aMapMessageIsRejectedWithAnExplanation() throws JMSException {
     var reply =
-        partner.spring(
+        partner.withJmsTemplate(
             jms ->
                 jms.sendAndReceive(
                     ORDERS,
@@ -121,7 +121,7 @@ abstract class RealClientsContract {
   void theIdOfAnAmqpMessageDeduplicatesAndCorrelates(Object messageId) throws ClientException {
     for (int i = 0; i < 2; i++) {
       Message<String> reply =
-          partner.askByAmqp(ORDERS, Message.create(order("acme")).messageId(messageId));
+          partner.requestByAmqp(ORDERS, Message.create(order("acme")).messageId(messageId));
 
       assertThat(reply.property("status")).isEqualTo(201);
       assertThat(reply.correlationId()).isEqualTo(messageId);
@@ -136,7 +136,7 @@ abstract class RealClientsContract {
             .contentType("application/json;charset=UTF-16LE")
             .messageId(id)
             .correlationId(correlationId);
-    Message<String> reply = partner.askByAmqp(ORDERS, request);
+    Message<String> reply = partner.requestByAmqp(ORDERS, request);
     assertThat(reply.property("status")).isEqualTo(201);
     assertThat(reply.correlationId()).isEqualTo(correlationId);
   }
@@ -166,7 +166,7 @@ abstract class RealClientsContract {
   @ValueSource(strings = {"", "queue://", "/queue/", "queue//"})
   void stompNamesItsReplyQueueInAnyUsualWay(String prefix) {
     Frame reply =
-        partner.askByStomp(
+        partner.requestByStomp(
             ORDERS,
             Map.of("messageId", id, "reply-to", prefix + "answers." + id),
             order("acme"),
@@ -183,7 +183,7 @@ abstract class RealClientsContract {
     String replies = "answers.acme." + id;
 
     assertThat(
-            acme.askByAmqp(
+            acme.requestByAmqp(
                     "orders.acme",
                     Message.create(order("globex"))
                         .messageId(id)
@@ -191,7 +191,7 @@ abstract class RealClientsContract {
                 .property("status"))
         .isEqualTo(403);
     assertThat(
-            acme.askByStomp(
+            acme.requestByStomp(
                     "orders.acme",
                     Map.of(
                         "messageId", id + "-2", "reply-to", replies, "justonceTenants", "globex"),
@@ -214,7 +214,9 @@ abstract class RealClientsContract {
 
     for (String other : List.of("globex", BrokerUsers.PARTNER)) {
       assertThatThrownBy(
-              () -> new OtherClients(broker, other).spring(jms -> jms.receive("answers.acme")))
+              () ->
+                  new OtherClients(broker, other)
+                      .withJmsTemplate(jms -> jms.receive("answers.acme")))
           .hasMessageContaining("permission");
     }
   }

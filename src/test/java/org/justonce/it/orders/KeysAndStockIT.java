@@ -205,7 +205,7 @@ class KeysAndStockIT {
     try (FullDisk disk =
         FullDisk.forRows(site.rows(), "product", "NEW.sku = '" + firstSku + "'", sqlState)) {
       assertThat(order.send().summary()).isEqualTo(summary);
-      assertThat(disk.tries()).as("by the operation alone").isOne();
+      assertThat(disk.attempts()).as("by the operation alone").isOne();
     }
 
     assertThat(order.send().status()).isEqualTo(201);

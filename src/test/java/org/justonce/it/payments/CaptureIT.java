@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
-import org.justonce.it.rig.Billed;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.PayLaterOrders;
 import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
@@ -26,14 +26,14 @@ class CaptureIT {
   private final Site site;
   private final Api shop;
   private final Api operator;
-  private final Billed orders;
+  private final PayLaterOrders orders;
 
   CaptureIT(TestBed bed) {
     provider = bed.provider();
     site = bed.onPostgres();
     shop = site.acme();
     operator = site.as(Api.OPERATOR);
-    orders = new Billed(site, shop);
+    orders = new PayLaterOrders(site, shop);
   }
 
   private static Answer post(Api caller, String order, String action, String body) {

@@ -140,7 +140,7 @@ public final class AppServer implements AutoCloseable {
   /** How often an application has not started, since the first start of the server. */
   private long failures() {
     return Files.exists(folder.console())
-        ? console().lines().filter(line -> line.contains(folder.notStarted())).count()
+        ? console().lines().filter(line -> line.contains(folder.startFailureText())).count()
         : 0;
   }
 
@@ -201,7 +201,7 @@ public final class AppServer implements AutoCloseable {
    * it has noted in files of their own.
    */
   public List<String> complaints() {
-    return UncheckedIo.get(folder::complaints);
+    return UncheckedIo.get(folder::warningsAndErrors);
   }
 
   /** How many threads of the server are inside the class at this moment. */

@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class BackService implements AutoCloseable {
 
-  public record Seen(String method, String target, Headers headers, String body) {
+  public record Request(String method, String target, Headers headers, String body) {
     public String header(String name) {
       return headers.getFirst(name);
     }
@@ -39,8 +39,8 @@ public final class BackService implements AutoCloseable {
 
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final Queue<Seen> requests = new ConcurrentLinkedQueue<>();
-  private final Queue<Seen> checks = new ConcurrentLinkedQueue<>();
+  private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
+  private final Queue<Request> loginChecks = new ConcurrentLinkedQueue<>();
   private final AtomicInteger bookingCounter = new AtomicInteger();
   private final Map<String, CompletableFuture<Void>> gates = new ConcurrentHashMap<>();
 
@@ -63,13 +63,13 @@ public final class BackService implements AutoCloseable {
   }
 
   /** The requests with this text in their path. */
-  public List<Seen> seen(String id) {
+  public List<Request> requests(String id) {
     return requests.stream().filter(request -> request.target().contains(id)).toList();
   }
 
   /** The login checks for the requests with this text in their path. */
-  public List<Seen> checks(String id) {
-    return checks.stream()
+  public List<Request> loginChecks(String id) {
+    return loginChecks.stream()
         .filter(request -> request.header("X-Original-URI").contains(id))
         .toList();
   }
@@ -83,8 +83,8 @@ public final class BackService implements AutoCloseable {
     return gates.computeIfAbsent(id, any -> new CompletableFuture<>());
   }
 
-  private static Seen read(HttpExchange exchange) throws IOException {
-    return new Seen(
+  private static Request read(HttpExchange exchange) throws IOException {
+    return new Request(
         exchange.getRequestMethod(),
         exchange.getRequestURI().toString(),
         exchange.getRequestHeaders(),
@@ -92,7 +92,7 @@ public final class BackService implements AutoCloseable {
   }
 
   private void serve(HttpExchange exchange) throws IOException {
-    Seen request = read(exchange);
+    Request request = read(exchange);
     requests.add(request);
     String[] instruction =
         Objects.requireNonNullElse(request.header("X-Do"), "status 201").split(" ", 2);
@@ -146,8 +146,8 @@ public final class BackService implements AutoCloseable {
   }
 
   private void checkLogin(HttpExchange exchange) throws IOException {
-    Seen request = read(exchange);
-    checks.add(request);
+    Request request = read(exchange);
+    loginChecks.add(request);
     String user =
         Objects.toString(request.header("Authorization"), "nobody").replaceAll("Bearer |\\..*", "");
     if (Set.of("alice", "bob").contains(user)) {

@@ -36,7 +36,7 @@ public record FullDisk(Rows rows) implements AutoCloseable {
   }
 
   /** The number of failed writes. It is also 1 before the first write. */
-  public long tries() {
+  public long attempts() {
     return rows.count("SELECT last_value FROM full_disk");
   }
 

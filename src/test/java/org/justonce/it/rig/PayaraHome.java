@@ -71,12 +71,12 @@ final class PayaraHome implements ServerHome {
   }
 
   @Override
-  public String notStarted() {
+  public String startFailureText() {
     return "Autodeploy failed";
   }
 
   @Override
-  public List<String> complaints() throws IOException {
+  public List<String> warningsAndErrors() throws IOException {
     return Files.readString(messages())
         .lines()
         .filter(line -> !line.contains(AFTER_A_FAILED_DELIVERY))

@@ -115,12 +115,12 @@ public final class PayaraMicroHome implements ServerHome {
   }
 
   @Override
-  public String notStarted() {
+  public String startFailureText() {
     return "Exception while loading the app";
   }
 
   @Override
-  public List<String> complaints() throws IOException {
+  public List<String> warningsAndErrors() throws IOException {
     return Files.readString(messages())
         .lines()
         .filter(line -> line.contains("WARNING") || line.contains("SEVERE"))

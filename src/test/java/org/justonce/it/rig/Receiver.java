@@ -51,15 +51,15 @@ public final class Receiver implements AutoCloseable {
   }
 
   /** Responds to a request. The receiver closes the exchange afterwards. */
-  public interface Manner {
-    void answer(Request request, HttpExchange exchange) throws IOException, InterruptedException;
+  public interface Responder {
+    void respond(Request request, HttpExchange exchange) throws IOException, InterruptedException;
   }
 
   private final int port = Ports.free();
   private final Optional<SSLContext> tls;
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
-  private volatile Manner responder = answering(204, "");
+  private volatile Responder responder = responding(204, "");
   private HttpServer server;
 
   /** Starts a receiver that accepts every request, over plain HTTP. */
@@ -72,7 +72,7 @@ public final class Receiver implements AutoCloseable {
     start();
   }
 
-  public static Manner answering(int status, String text) {
+  public static Responder responding(int status, String text) {
     return (request, exchange) -> {
       byte[] body = text.getBytes(UTF_8);
       exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
@@ -83,11 +83,11 @@ public final class Receiver implements AutoCloseable {
   }
 
   /** Never responds. */
-  public static Manner silent() {
+  public static Responder silent() {
     return (request, exchange) -> new CountDownLatch(1).await();
   }
 
-  public void behave(Manner other) {
+  public void setResponder(Responder other) {
     responder = other;
   }
 
@@ -121,7 +121,7 @@ public final class Receiver implements AutoCloseable {
               new String(exchange.getRequestBody().readAllBytes(), UTF_8),
               Instant.now());
       requests.add(request);
-      responder.answer(request, exchange);
+      responder.respond(request, exchange);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

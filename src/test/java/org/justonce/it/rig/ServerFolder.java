@@ -207,12 +207,12 @@ public final class ServerFolder implements ServerHome {
   }
 
   @Override
-  public String notStarted() {
+  public String startFailureText() {
     return "CWWKZ0002E";
   }
 
   @Override
-  public List<String> complaints() throws IOException {
+  public List<String> warningsAndErrors() throws IOException {
     String log = Files.exists(messages()) ? Files.readString(messages()) : "";
     try (Stream<Path> files = Files.exists(failures()) ? Files.list(failures()) : Stream.empty()) {
       return Stream.concat(

@@ -23,7 +23,7 @@ interface ServerHome {
   Path messages();
 
   /** The text in the console output which shows that an application has failed to start. */
-  String notStarted();
+  String startFailureText();
 
   /** Whether the server has finished deploying, so that a restart finds the application. */
   default boolean hasDeployed() {
@@ -36,5 +36,5 @@ interface ServerHome {
   }
 
   /** The log lines with warnings and errors since the server's last start. */
-  List<String> complaints() throws IOException;
+  List<String> warningsAndErrors() throws IOException;
 }

@@ -34,7 +34,7 @@ public final class TestBed implements AutoCloseable {
   private final Lazy<Site> derby =
       new Lazy<>(
           () -> Site.onDerby(start(shared(ServerSetup.derby("shared-derby", testArchive())))));
-  private final Lazy<GatewayGrounds> gateway = new Lazy<>(() -> GatewayGrounds.start(this));
+  private final Lazy<GatewayFixture> gateway = new Lazy<>(() -> GatewayFixture.start(this));
 
   TestBed() {
     Runtime.getRuntime().addShutdownHook(lastResort);
@@ -144,7 +144,7 @@ public final class TestBed implements AutoCloseable {
   }
 
   /** The shared server with routes and tombstones. */
-  public GatewayGrounds gateway() {
+  public GatewayFixture gateway() {
     return gateway.get();
   }
 

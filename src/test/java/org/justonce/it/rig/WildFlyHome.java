@@ -117,7 +117,7 @@ public final class WildFlyHome implements ServerHome {
   }
 
   @Override
-  public String notStarted() {
+  public String startFailureText() {
     return "WFLYSRV0026";
   }
 
@@ -135,7 +135,7 @@ public final class WildFlyHome implements ServerHome {
   }
 
   @Override
-  public List<String> complaints() throws IOException {
+  public List<String> warningsAndErrors() throws IOException {
     return Files.readString(messages())
         .lines()
         .filter(line -> !line.contains(AFTER_A_FAILED_DELIVERY))

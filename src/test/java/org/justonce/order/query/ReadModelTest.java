@@ -15,7 +15,7 @@ import org.justonce.order.Order;
 import org.justonce.order.OrderView;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
-import org.justonce.order.ownership.Owned;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyMovement;
 import org.justonce.platform.Database;
@@ -71,7 +71,7 @@ class ReadModelTest {
   private static void assertOwns(EntityManager entities, TenantScope tenant, String ids) {
     Database sql = new Database(entities);
     List<String> listed = new ArrayList<>();
-    for (Owned table : List.of(Owned.PAYMENT, Owned.MONEY_BACK)) {
+    for (TenantTable table : List.of(TenantTable.PAYMENT, TenantTable.MONEY_BACK)) {
       Function<String, List<String>> query =
           ownership ->
               new ListQuery("SELECT id FROM " + table.table())

@@ -27,7 +27,7 @@ import org.justonce.stripe.StripeApi.Response;
 public final class GenericAccount {
 
   /** A received payment. Several payments can share a reference. */
-  public record Paid(String ref, String order, long amount) {}
+  public record Payment(String ref, String order, long amount) {}
 
   /** A refund. {@code refundId} and {@code order} come from Justonce; null if staff made it. */
   public record Refund(
@@ -38,7 +38,7 @@ public final class GenericAccount {
 
   private record StoredResponse(Supplier<Response> response, Instant until) {}
 
-  public final List<Paid> payments = new ArrayList<>();
+  public final List<Payment> payments = new ArrayList<>();
   public final Map<String, Refund> refunds = new LinkedHashMap<>();
 
   /** All webhook events so far, delivered or not. */
@@ -50,10 +50,10 @@ public final class GenericAccount {
   /**
    * Responses that replace the result of a lookup or cancellation, by page id or payment reference.
    */
-  public final Map<String, Response> odd = new HashMap<>();
+  public final Map<String, Response> lookupOverrides = new HashMap<>();
 
   /** The amounts that the provider does not refund or capture. */
-  public final Set<Integer> rejected = new HashSet<>();
+  public final Set<Integer> rejectedAmounts = new HashSet<>();
 
   /** The key of every capture request, in order. */
   public final List<String> captureKeys = new ArrayList<>();
@@ -134,7 +134,7 @@ public final class GenericAccount {
 
   private Response refund(JsonObject request, Fault fault) {
     String ref = request.getString("providerRef");
-    if (rejected.contains(request.getInt("amountMinor"))
+    if (rejectedAmounts.contains(request.getInt("amountMinor"))
         || payments.stream().noneMatch(entry -> entry.ref().equals(ref))) {
       return new Response(422, "", false);
     }
@@ -152,8 +152,8 @@ public final class GenericAccount {
 
   private Response lookUp(String[] path) {
     String id = path[2];
-    if (odd.containsKey(id)) {
-      return odd.get(id);
+    if (lookupOverrides.containsKey(id)) {
+      return lookupOverrides.get(id);
     }
     if (path.length == 3) {
       return pages.lookUp(id);
@@ -218,11 +218,11 @@ public final class GenericAccount {
   }
 
   /** Money arrives without a page, as by bank transfer; returns the reference. */
-  public String report(Paid payment) {
+  public String report(Payment payment) {
     return report(payment, Map.of());
   }
 
-  String report(Paid payment, Map<String, String> extraFields) {
+  String report(Payment payment, Map<String, String> extraFields) {
     payments.add(payment);
     emit(
         "payment.settled",

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.justonce.platform.StoredInstant;
-import org.justonce.provider.generic.GenericAccount.Paid;
+import org.justonce.provider.generic.GenericAccount.Payment;
 import org.justonce.stripe.StripeApi.Response;
 
 /** The payment pages of a {@link GenericAccount}, and the money that they hold. */
@@ -22,9 +22,9 @@ final class GenericPages {
 
   private static final class Page {
     final String id;
-    final Paid requestedPayment;
+    final Payment requestedPayment;
     final boolean isManual;
-    final List<Paid> captures = new ArrayList<>();
+    final List<Payment> captures = new ArrayList<>();
     String status = "open";
     boolean isNamedInWebhooks;
     Instant captureBefore;
@@ -33,7 +33,8 @@ final class GenericPages {
       this.id = id;
       // The payment's reference differs from the id of its page.
       String ref = id.replace("-page-", "-money-");
-      requestedPayment = new Paid(ref, request.getString("orderId"), request.getInt("amountMinor"));
+      requestedPayment =
+          new Payment(ref, request.getString("orderId"), request.getInt("amountMinor"));
       isManual = request.getString("capture", "").equals("manual");
     }
 
@@ -44,13 +45,13 @@ final class GenericPages {
     /** Models the worst case, in which the rest of a partial capture is not released. */
     long capturable() {
       return isHeld() || !captures.isEmpty()
-          ? requestedPayment.amount() - captures.stream().mapToLong(Paid::amount).sum()
+          ? requestedPayment.amount() - captures.stream().mapToLong(Payment::amount).sum()
           : 0;
     }
   }
 
   private final Map<String, Page> pages = new LinkedHashMap<>();
-  private final Map<Paid, Page> pendingCaptures = new LinkedHashMap<>();
+  private final Map<Payment, Page> pendingCaptures = new LinkedHashMap<>();
   private final GenericAccount account;
   private final String name;
 
@@ -67,7 +68,7 @@ final class GenericPages {
 
   Response lookUp(String id) {
     Page page = pages.get(id);
-    Paid payment =
+    Payment payment =
         page.status.equals("paid") && page.isManual ? page.captures.get(0) : page.requestedPayment;
     JsonObjectBuilder json = money(payment.ref(), payment.amount()).add("status", page.status);
     return ok(page.isHeld() ? json.add("captureBefore", page.captureBefore.toString()) : json);
@@ -124,10 +125,10 @@ final class GenericPages {
     if (page == null || amount <= 0 || amount > page.capturable()) {
       return () -> new Response(page == null ? 404 : 409, "", false);
     }
-    if (account.rejected.contains(amount)) {
+    if (account.rejectedAmounts.contains(amount)) {
       return () -> ok(Json.createObjectBuilder().add("status", "failed"));
     }
-    Paid capture = addCapture(page, amount);
+    Payment capture = addCapture(page, amount);
     if (isSlow) {
       pendingCaptures.put(capture, page);
     } else {
@@ -173,11 +174,11 @@ final class GenericPages {
   }
 
   /** A further capture always has a reference of its own. */
-  private Paid addCapture(Page page, long amount) {
+  private Payment addCapture(Page page, long amount) {
     boolean isRenamed = account.renamesMoney || !page.captures.isEmpty();
     String ref =
         page.requestedPayment.ref() + (isRenamed ? "-capture-" + page.captures.size() : "");
-    Paid capture = new Paid(ref, page.requestedPayment.order(), amount);
+    Payment capture = new Payment(ref, page.requestedPayment.order(), amount);
     if (!page.captures.isEmpty()) {
       account.capturedTwice.add(page.id);
     }
@@ -187,7 +188,7 @@ final class GenericPages {
     return capture;
   }
 
-  private String settle(Paid money, Page page) {
+  private String settle(Payment money, Page page) {
     if (page.captures.isEmpty() || page.captures.get(0).equals(money)) {
       page.status = "paid";
     }

@@ -60,7 +60,7 @@ class AuthorizationsTest extends HeldOrderContract {
   void aHoldCanBeCapturedAgainAfterARejectedCapture(
       String providerName, long amount, String reason) {
     hold(providerName);
-    shop.generic.values().forEach(one -> one.rejected.add(300));
+    shop.generic.values().forEach(one -> one.rejectedAmounts.add(300));
     shop.capture(order, amount);
     work();
     assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
@@ -70,7 +70,7 @@ class AuthorizationsTest extends HeldOrderContract {
     work();
 
     assertThat(events()).containsExactly("authorized", "capture-failed", "paid");
-    assertThat(taken()).containsExactly(1300L);
+    assertThat(capturedAmounts()).containsExactly(1300L);
   }
 
   @ParameterizedTest
@@ -117,7 +117,7 @@ class AuthorizationsTest extends HeldOrderContract {
 
     shop.pass(2, Duration.ofSeconds(5));
 
-    assertThat(isOnTheCard()).isEqualTo(hasEnded);
+    assertThat(isHeldAtProvider()).isEqualTo(hasEnded);
     assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
     assertThat(authorization().getString("provider")).isEqualTo(hasEnded ? "plain" : "asked");
   }
@@ -127,7 +127,7 @@ class AuthorizationsTest extends HeldOrderContract {
   void anotherPaymentReleasesTheHoldOnlyIfItPaysTheTotal(long amount, String state) {
     hold("plain");
 
-    account.report(new GenericAccount.Paid("transfer", order, amount));
+    account.report(new GenericAccount.Payment("transfer", order, amount));
     shop.deliverAll();
     work();
 
@@ -165,7 +165,7 @@ class AuthorizationsTest extends HeldOrderContract {
 
     assertThat(state()).isEqualTo("CANCELLED " + end + " 0");
     assertThat(shop.books.strings("SELECT status FROM payment WHERE status = 'UNAPPLIED'"))
-        .hasSameSizeAs(taken());
+        .hasSameSizeAs(capturedAmounts());
   }
 
   @Test
@@ -211,7 +211,7 @@ class AuthorizationsTest extends HeldOrderContract {
     Collections.reverse(events);
 
     if (isLookedUp) {
-      shop.operator.askAbout(order);
+      shop.operator.reconcileOrder(order);
     }
     events.forEach(shop::deliver);
 
@@ -247,7 +247,7 @@ class AuthorizationsTest extends HeldOrderContract {
       Collections.shuffle(events, new Random(seed));
 
       events.forEach(shop::deliver);
-      shop.operator.askAbout(order);
+      shop.operator.reconcileOrder(order);
 
       String end =
           captured == 0 ? "INVENTORY_RESERVED (RELEASED|none) 0" : "PAID CAPTURED " + captured;
@@ -266,7 +266,7 @@ class AuthorizationsTest extends HeldOrderContract {
     captureByStaff(900);
     shop.clock.advance(Duration.ofHours(1));
     shop.api.behave(call -> call.contains(path) ? Fault.FORBIDDEN : Fault.NONE);
-    shop.operator.askAbout(order);
+    shop.operator.reconcileOrder(order);
 
     shop.deliverAll();
 
@@ -298,7 +298,7 @@ class AuthorizationsTest extends HeldOrderContract {
     shop.capture(order, 600L);
     work();
 
-    assertThat(taken()).containsExactly(600L);
+    assertThat(capturedAmounts()).containsExactly(600L);
     assertThat(state()).isEqualTo("PAID CAPTURED 600");
   }
 

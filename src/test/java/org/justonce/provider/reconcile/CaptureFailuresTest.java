@@ -30,7 +30,7 @@ class CaptureFailuresTest extends HeldOrderContract {
     shop.passMinutes(5);
 
     assertThat(keys).hasSizeGreaterThan(2).containsOnly(keys.get(0));
-    assertThat(taken()).containsExactly(600L);
+    assertThat(capturedAmounts()).containsExactly(600L);
     assertThat(state()).isEqualTo("PAID CAPTURED 600");
   }
 
@@ -59,7 +59,7 @@ class CaptureFailuresTest extends HeldOrderContract {
 
     shop.passMinutes(3);
 
-    assertThat(taken()).containsExactly(600L);
+    assertThat(capturedAmounts()).containsExactly(600L);
     assertThat(state()).isEqualTo("PAID CAPTURED 600");
     assertThat(events()).containsExactly("authorized", "paid");
   }
@@ -78,7 +78,7 @@ class CaptureFailuresTest extends HeldOrderContract {
     assertThat(outcome(shop.cancel(order))).isEqualTo("order-state-conflict");
     shop.passMinutes(15);
 
-    assertThat(taken()).containsExactly(600L);
+    assertThat(capturedAmounts()).containsExactly(600L);
     assertThat(outcome(shop.capture(order, 600L))).isEqualTo("repeated");
   }
 
@@ -115,7 +115,7 @@ class CaptureFailuresTest extends HeldOrderContract {
     account.endPendingCaptures();
     shop.deliverAll();
 
-    assertThat(taken()).containsExactly(600L);
+    assertThat(capturedAmounts()).containsExactly(600L);
     assertThat(state()).isEqualTo("PAID CAPTURED 600");
   }
 
@@ -150,7 +150,7 @@ class CaptureFailuresTest extends HeldOrderContract {
     shop.pass(3, Duration.ofDays(1));
 
     assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
-    assertThat(isOnTheCard()).isTrue();
+    assertThat(isHeldAtProvider()).isTrue();
     assertThat(Instant.parse(authorization().getString("captureBefore")))
         .isBetween(
             StoredInstant.now().plus(Duration.ofHours(95)),
@@ -180,7 +180,7 @@ class CaptureFailuresTest extends HeldOrderContract {
     shop.deliverAll();
     shop.pass(2, Duration.ofSeconds(5));
 
-    assertThat(isOnTheCard()).isFalse();
+    assertThat(isHeldAtProvider()).isFalse();
     assertThat(shop.books.strings("SELECT status FROM payment_authorization"))
         .containsExactly("RELEASED");
     assertThat(events().contains("authorization-ended")).isEqualTo(isKnown);
@@ -193,7 +193,7 @@ class CaptureFailuresTest extends HeldOrderContract {
     assertThat(shop.refund(order, 100, "R-1", null)).isInstanceOf(RefundResult.Refused.class);
     work();
 
-    assertThat(isOnTheCard()).isTrue();
+    assertThat(isHeldAtProvider()).isTrue();
   }
 
   @ParameterizedTest
@@ -223,7 +223,7 @@ class CaptureFailuresTest extends HeldOrderContract {
     work();
 
     assertThat(shop.refund(order, 901, "R-1", null)).isInstanceOf(RefundResult.Refused.class);
-    assertThat(shop.refund(order, 900, "R-2", null)).isInstanceOf(RefundResult.Asked.class);
+    assertThat(shop.refund(order, 900, "R-2", null)).isInstanceOf(RefundResult.Accepted.class);
     work();
 
     assertThat(shop.books.order(order).getInt("refundedMinor")).isEqualTo(900);

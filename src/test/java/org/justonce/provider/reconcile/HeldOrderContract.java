@@ -107,17 +107,17 @@ abstract class HeldOrderContract {
     }
   }
 
-  boolean isOnTheCard() {
+  boolean isHeldAtProvider() {
     return account == null ? shop.stripe.holds.isHeld(ref) : account.heldPages().contains(page);
   }
 
   /** The amounts that the provider has captured. */
-  List<Long> taken() {
+  List<Long> capturedAmounts() {
     return account == null
         ? shop.stripe.all("payment_intent", "status", "succeeded").stream()
             .map(intent -> (long) intent.getInt("amount_received"))
             .toList()
-        : account.payments.stream().map(GenericAccount.Paid::amount).toList();
+        : account.payments.stream().map(GenericAccount.Payment::amount).toList();
   }
 
   JsonObject authorization() {

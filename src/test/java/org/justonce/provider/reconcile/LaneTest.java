@@ -27,8 +27,8 @@ class LaneTest {
   private final Lane.Work work =
       new Lane.Work() {
         @Override
-        public WorkItems.Backlog findDue(String lane) {
-          return new WorkItems.Backlog(Lane.WIDTH, Duration.ZERO, 0, null);
+        public WorkItemStore.Backlog enqueueDue(String lane) {
+          return new WorkItemStore.Backlog(Lane.MAX_WORKERS, Duration.ZERO, 0, null);
         }
 
         @Override
@@ -75,20 +75,20 @@ class LaneTest {
   @Test
   void twoHundredRefundsAtADeadProviderDelayNoOther() {
     add(200, "dead", "hangs", 1);
-    runUntilHanging(new Lane("dead", work, threads), Lane.WIDTH);
+    runUntilHanging(new Lane("dead", work, threads), Lane.MAX_WORKERS);
     add(1, "alive", "refund", 1);
     new Lane("alive", work, threads).run();
     await().until(() -> done.contains("refund"));
-    assertThat(responses.getQueueLength()).isEqualTo(Lane.WIDTH);
+    assertThat(responses.getQueueLength()).isEqualTo(Lane.MAX_WORKERS);
   }
 
   @Test
   void retriesThatHangLeaveRoomForNewItems() {
     add(200, "slow", "hangs", 2);
     Lane lane = new Lane("slow", work, threads);
-    runUntilHanging(lane, Lane.WIDTH / 2);
+    runUntilHanging(lane, Lane.MAX_WORKERS / 2);
     add(50, "slow", "new", 1);
     await().until(() -> lane.run() != null && done.size() == 50);
-    assertThat(responses.getQueueLength()).isEqualTo(Lane.WIDTH / 2);
+    assertThat(responses.getQueueLength()).isEqualTo(Lane.MAX_WORKERS / 2);
   }
 }

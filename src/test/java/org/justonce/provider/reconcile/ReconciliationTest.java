@@ -175,7 +175,7 @@ class ReconciliationTest extends StripeShopContract {
   void oneNodeHasAnItemAtATimeAndALostClaimChangesNothing() {
     stripe.pay(session);
     shop.clock.advance(Duration.ofMinutes(3));
-    shop.reconciliation.findDue("stripe");
+    shop.reconciliation.enqueueDue("stripe");
     WorkItem paused = shop.items.claim("stripe", true).orElseThrow();
     shop.pass(1, Duration.ofSeconds(30));
     assertThat(status()).isEqualTo("INVENTORY_RESERVED");
@@ -278,7 +278,7 @@ class ReconciliationTest extends StripeShopContract {
   void anOperatorsLookupBooksPaymentAndRefundsWithoutAPoll() {
     stripe.refund(stripe.pay(session), 400, "succeeded", Map.of());
 
-    assertThat(shop.operator.askAbout(order)).isEmpty();
+    assertThat(shop.operator.reconcileOrder(order)).isEmpty();
 
     assertThat(status()).isEqualTo("PAID");
     assertThat(order().getInt("refundedMinor")).isEqualTo(400);

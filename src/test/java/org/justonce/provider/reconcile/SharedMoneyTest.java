@@ -27,7 +27,7 @@ import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.OnEachDatabase.AfterDatabase;
 import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.provider.generic.GenericAccount;
-import org.justonce.provider.generic.GenericAccount.Paid;
+import org.justonce.provider.generic.GenericAccount.Payment;
 
 /** Payments that share a reference, and providers and applications that share an account. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -59,9 +59,9 @@ class SharedMoneyTest {
     String first = shop.place();
     String second = isOtherOrder ? shop.place() : first;
     GenericAccount provider = shop.generic.get("pay");
-    provider.report(new Paid("tx", first, TestedShop.TOTAL));
-    provider.report(new Paid("tx", second, amount));
-    provider.report(new Paid("tx", second, amount));
+    provider.report(new Payment("tx", first, TestedShop.TOTAL));
+    provider.report(new Payment("tx", second, amount));
+    provider.report(new Payment("tx", second, amount));
     shop.deliverAll();
     return List.of(first, second);
   }
@@ -104,8 +104,8 @@ class SharedMoneyTest {
     shareAReference(true, 500);
     shop.generic.get("pay").refundByStaff("tx", TestedShop.TOTAL + 200);
     shop.deliverAll();
-    RefundResult.Asked refund =
-        (RefundResult.Asked) shop.books.unapplied.refund(unappliedIds().get(0), DECISION);
+    RefundResult.Accepted refund =
+        (RefundResult.Accepted) shop.books.unapplied.refund(unappliedIds().get(0), DECISION);
     assertThat(refund.parts().get(0).amountMinor()).isEqualTo(300);
   }
 
@@ -115,13 +115,14 @@ class SharedMoneyTest {
     PaymentFact refunded = new PaymentFact("pay", "tx", orders.get(1), 1700, "EUR");
     shop.books.transactions.commit(
         () ->
-            shop.books.moneyBack.take(
+            shop.books.reversals.record(
                 new PaymentReversalFact(PaymentReversalFact.Change.REFUNDED, refunded, "re", null),
                 Arrival.byNobody()));
     assertThat(shop.books.order(orders.get(0)).getInt("refundedMinor")).isZero();
     assertThat(shop.refund(orders.get(0), 101, null, null))
         .isInstanceOf(RefundResult.Refused.class);
-    assertThat(shop.refund(orders.get(0), 100, null, null)).isInstanceOf(RefundResult.Asked.class);
+    assertThat(shop.refund(orders.get(0), 100, null, null))
+        .isInstanceOf(RefundResult.Accepted.class);
   }
 
   @ParameterizedTest

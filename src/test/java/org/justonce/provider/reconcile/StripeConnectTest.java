@@ -259,7 +259,7 @@ class StripeConnectTest {
     shop.clock.advance(Duration.ofHours(1));
     ledger.holds.capture(intent, 900);
     shop.clock.advance(Duration.ofHours(1));
-    shop.operator.askAbout(order);
+    shop.operator.reconcileOrder(order);
     deliverAll();
 
     assertThat(amount(order, "paidMinor")).isEqualTo(900);

@@ -79,7 +79,7 @@ class StripeRefundsTest extends StripeShopContract {
     shop.pass(1, Duration.ofHours(3));
     assertThat(stripe.refunds(intent)).isEmpty();
     assertThat(refund().getBoolean("needsOperator")).isTrue();
-    assertThat(markFailed()).isInstanceOf(RefundResult.Asked.class);
+    assertThat(markFailed()).isInstanceOf(RefundResult.Accepted.class);
   }
 
   @Test
@@ -177,7 +177,7 @@ class StripeRefundsTest extends StripeShopContract {
 
     stripe.endRefund(pending, false);
     shop.deliverAll();
-    assertThat(shop.refund(order, 1300, null, null)).isInstanceOf(RefundResult.Asked.class);
+    assertThat(shop.refund(order, 1300, null, null)).isInstanceOf(RefundResult.Accepted.class);
   }
 
   @ParameterizedTest
@@ -249,7 +249,7 @@ class StripeRefundsTest extends StripeShopContract {
               operators.race(
                   4,
                   () -> shop.books.unapplied.refund(payment, DECISION).getClass().getSimpleName()))
-          .containsExactlyInAnyOrder("Asked", "DoneBefore", "DoneBefore", "DoneBefore");
+          .containsExactlyInAnyOrder("Accepted", "Repeated", "Repeated", "Repeated");
     }
     assertThat(shop.books.resolutions.apply(payment, shop.place(), null, true, DECISION))
         .isInstanceOf(ResolutionResult.Refused.class);
@@ -258,7 +258,7 @@ class StripeRefundsTest extends StripeShopContract {
     assertThat(stripe.refunded(intent, "succeeded")).isEqualTo(TestedShop.TOTAL);
     assertThat(shop.books.strings("SELECT status FROM payment")).containsExactly("REFUNDED");
     assertThat(shop.books.unapplied.refund(payment, DECISION))
-        .isInstanceOf(RefundResult.DoneBefore.class);
+        .isInstanceOf(RefundResult.Repeated.class);
   }
 
   @Test
@@ -273,13 +273,14 @@ class StripeRefundsTest extends StripeShopContract {
         Queue<RefundRequest> claimed =
             new ConcurrentLinkedQueue<>(
                 shop.books.strings("SELECT id FROM refund WHERE status = 'PENDING'").stream()
-                    .flatMap(id -> shop.books.answers.pending(id).stream())
+                    .flatMap(id -> shop.books.refundOutcomes.pending(id).stream())
                     .toList());
         threads.race(
             8,
             () -> {
               RefundRequest request = claimed.remove();
-              shop.books.answers.take(request, "re_" + request.id(), RefundStatus.DONE, null);
+              shop.books.refundOutcomes.recordResponse(
+                  request, "re_" + request.id(), RefundStatus.DONE, null);
               return request;
             });
       }

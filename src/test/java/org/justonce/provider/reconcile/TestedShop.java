@@ -30,9 +30,9 @@ import org.justonce.platform.Transactions;
 import org.justonce.platform.VirtualClock;
 import org.justonce.provider.Callback;
 import org.justonce.provider.PaymentProviders;
-import org.justonce.provider.ProviderAccounts;
+import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderEventCounts;
-import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderEventStore;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.StandInHttp;
 import org.justonce.provider.checkout.CheckoutSessionStore;
@@ -85,8 +85,8 @@ public final class TestedShop implements AutoCloseable {
   public final VirtualClock clock;
   public final TestedOrders books;
   public final PaymentProviders providers = new PaymentProviders();
-  public final ProviderAccounts accounts;
-  final WorkItems items;
+  public final ProviderAccountStore accounts;
+  final WorkItemStore items;
   final Reconciliation reconciliation;
   public final OperatorInquiries operator;
   public StripeLedger stripe;
@@ -116,9 +116,10 @@ public final class TestedShop implements AutoCloseable {
     ProviderEventCounts uncounted =
         new ProviderEventCounts() {
           @Override
-          public void count(String provider, ProviderEvents.Reason reason, String type) {}
+          public void count(String provider, ProviderEventStore.Reason reason, String type) {}
         };
-    accounts = container.managed(ProviderAccounts.class, new ProviderAccounts(container.database));
+    accounts =
+        container.managed(ProviderAccountStore.class, new ProviderAccountStore(container.database));
     deliveries =
         container.managed(
             PaymentDeliveries.class,
@@ -133,14 +134,14 @@ public final class TestedShop implements AutoCloseable {
                     new AuthorizationStore(container.entityManager, container.database),
                     container.database),
                 providers,
-                books.moneyBack,
+                books.reversals,
                 attempts,
                 new AuthorizationEvents(books.authorizations, pages, providers),
-                new ProviderEvents(container.entityManager, container.database, uncounted)));
+                new ProviderEventStore(container.entityManager, container.database, uncounted)));
     ProviderChecks checks = new ProviderChecks(deliveries, pages);
     AuthorizationSender holds = new AuthorizationSender(books.captures, deliveries);
     requests = new PaymentRequestService(attempts, accounts);
-    items = container.managed(WorkItems.class, new WorkItems(container.database));
+    items = container.managed(WorkItemStore.class, new WorkItemStore(container.database));
     reconciliation =
         new Reconciliation(
             providers,
@@ -149,11 +150,17 @@ public final class TestedShop implements AutoCloseable {
             items,
             checks,
             deliveries,
-            new RefundSender(checks, books.answers),
+            new RefundSender(checks, books.refundOutcomes),
             holds);
     operator =
         new OperatorInquiries(
-            providers, checks, pages, books.paymentQueries, books.answers, holds, reconciliation);
+            providers,
+            checks,
+            pages,
+            books.paymentQueries,
+            books.refundOutcomes,
+            holds,
+            reconciliation);
     sku = books.product(Integer.MAX_VALUE / 2);
     TABLES.forEach(
         table ->
@@ -302,7 +309,7 @@ public final class TestedShop implements AutoCloseable {
   }
 
   public RefundResult refund(String order, long amountMinor, String reference, String key) {
-    return books.refunds.ask(
+    return books.refunds.request(
         TenantScope.of(TENANT),
         order,
         new AskRefund(amountMinor, null, reference, List.of(), null, key),
@@ -321,8 +328,9 @@ public final class TestedShop implements AutoCloseable {
   }
 
   public void deliver(String provider, GenericAccount.Event event) {
-    deliveries.receiveCallback(
-        provider, new Callback.Genuine(event.id(), event.body().toString(), true).from(provider));
+    deliveries.receiveWebhook(
+        provider,
+        new Callback.Verified(event.id(), event.body().toString(), true).toDelivery(provider));
   }
 
   /** Signs a Stripe event, and delivers it as a webhook. */
@@ -332,8 +340,8 @@ public final class TestedShop implements AutoCloseable {
           Webhook.Signature.generateSignatureHeader(
               event.toString(), SECRET, Instant.now().getEpochSecond());
       if (providers.callback(provider, name -> List.of(signature), event.toString().getBytes(UTF_8))
-          instanceof Callback.Genuine genuine) {
-        deliveries.receiveCallback(provider, genuine.from(provider));
+          instanceof Callback.Verified genuine) {
+        deliveries.receiveWebhook(provider, genuine.toDelivery(provider));
       }
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
@@ -354,14 +362,14 @@ public final class TestedShop implements AutoCloseable {
         .queries
         .pastDue(null, 100)
         .forEach(order -> books.deadlines.announceOverdue(order.orderId()));
-    books.queries.overdue(null, 100).forEach(order -> books.orders.expire(order.orderId()));
+    books.queries.pastExpiry(null, 100).forEach(order -> books.orders.expire(order.orderId()));
     providers.all().forEach(provider -> work(provider.name()));
     work(DueWork.MANUAL);
   }
 
   /** Processes a lane's due items on the calling thread. */
   private void work(String lane) {
-    for (long due = reconciliation.findDue(lane).due(); due > 0; due--) {
+    for (long due = reconciliation.enqueueDue(lane).due(); due > 0; due--) {
       reconciliation.claim(lane, true).ifPresent(reconciliation::attempt);
     }
   }

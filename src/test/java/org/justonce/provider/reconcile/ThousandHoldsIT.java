@@ -41,7 +41,7 @@ class ThousandHoldsIT extends HeldOrderContract {
     orders.subList(CAPTURED, orders.size()).forEach(shop::cancel);
     shop.passMinutes(2);
 
-    assertThat(taken()).hasSize(CAPTURED).containsOnly(600L);
+    assertThat(capturedAmounts()).hasSize(CAPTURED).containsOnly(600L);
     assertThat(count("status = 'PAID' AND authorization_status = 'CAPTURED' AND paid_minor = 600"))
         .isEqualTo(CAPTURED);
     assertThat(shop.books.strings("SELECT status FROM payment"))

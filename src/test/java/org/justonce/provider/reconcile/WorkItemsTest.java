@@ -58,7 +58,7 @@ class WorkItemsTest {
 
   @Test
   void aLookupThatAlwaysFailsDelaysNoOtherAndIsShownAsStuck() {
-    provider.odd.put(page, new Response(404, "", false));
+    provider.lookupOverrides.put(page, new Response(404, "", false));
     String stuck = order;
     order = shop.place();
     provider.pay(shop.open(order, NAME).orElseThrow());
@@ -77,7 +77,7 @@ class WorkItemsTest {
 
   @Test
   void theBackoffOfAnItemGrowsUntilAnOperatorEndsIt() {
-    provider.odd.put(page, new Response(404, "", false));
+    provider.lookupOverrides.put(page, new Response(404, "", false));
     shop.clock.advance(Duration.ofMinutes(3));
     shop.pass(16, Duration.ofSeconds(5));
     long attempts = lookupsOf(page);
@@ -89,7 +89,7 @@ class WorkItemsTest {
 
   @Test
   void thePageOfAnEndedOrderIsGivenUpAfterThreeDaysOfFailure() {
-    provider.odd.put(page, new Response(404, "", false));
+    provider.lookupOverrides.put(page, new Response(404, "", false));
     shop.pass(3, Duration.ofDays(1));
     assertThat(shop.items.backlog(NAME).stuck()).isOne();
     shop.pass(1, Duration.ofDays(2));
@@ -143,7 +143,7 @@ class WorkItemsTest {
 
   @Test
   void otherMoneyOfTheSameAmountLeavesThePageWatched() {
-    provider.report(new GenericAccount.Paid("transfer", order, TestedShop.TOTAL));
+    provider.report(new GenericAccount.Payment("transfer", order, TestedShop.TOTAL));
     shop.deliverAll();
     provider.pay(page);
     shop.work();
@@ -154,12 +154,12 @@ class WorkItemsTest {
   @Test
   void theBacklogHasTheAgeOfItsOldestItem() {
     shop.clock.advance(Duration.ofMinutes(3));
-    shop.reconciliation.findDue(NAME);
+    shop.reconciliation.enqueueDue(NAME);
     shop.clock.advance(Duration.ofMinutes(10));
     assertThat(shop.items.backlog(NAME).oldestWait()).isGreaterThan(Duration.ofMinutes(9));
     shop.work();
     assertThat(shop.items.backlog(NAME))
-        .isEqualTo(new WorkItems.Backlog(0, Duration.ZERO, 0, null));
+        .isEqualTo(new WorkItemStore.Backlog(0, Duration.ZERO, 0, null));
   }
 
   @Test
@@ -167,7 +167,7 @@ class WorkItemsTest {
     Stream.generate(shop::place).limit(6).forEach(one -> shop.open(one, NAME));
     shop.clock.advance(Duration.ofMinutes(3));
     try (Rivals nodes = new Rivals()) {
-      nodes.race(4, () -> shop.reconciliation.findDue(NAME));
+      nodes.race(4, () -> shop.reconciliation.enqueueDue(NAME));
       assertThat(nodes.race(8, () -> shop.items.claim(NAME, true).map(WorkItem::subject)))
           .doesNotContain(Optional.empty())
           .doesNotHaveDuplicates();

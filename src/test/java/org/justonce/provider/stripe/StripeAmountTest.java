@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.provider.RefusedByProviderException;
+import org.justonce.provider.RejectedByProviderException;
 
 /** Tests the conversion of amounts. Source: Stripe, "Supported currencies". */
 class StripeAmountTest {
@@ -35,7 +35,7 @@ class StripeAmountTest {
       long minor, String currency, int digits, String shown) {
     assertThatThrownBy(() -> StripeAmount.of(minor, currency))
         .isInstanceOfSatisfying(
-            RefusedByProviderException.class,
+            RejectedByProviderException.class,
             rejection ->
                 assertThat(rejection.problem().detail())
                     .isEqualTo(

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
-import org.justonce.provider.ProviderAccounts;
+import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderProtocol;
 import org.justonce.provider.ProviderProtocolContract;
@@ -26,7 +26,7 @@ class StripeContractTest extends ProviderProtocolContract {
 
   @Override
   protected ProviderProtocol protocol(ProviderHttp http) {
-    return new StripeProtocol(http, new ProviderAccounts());
+    return new StripeProtocol(http, new ProviderAccountStore());
   }
 
   @Override

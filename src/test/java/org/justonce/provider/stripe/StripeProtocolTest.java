@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.provider.Callback;
-import org.justonce.provider.ProviderEvents;
+import org.justonce.provider.ProviderEventStore;
 import org.justonce.provider.ProviderSettings;
 
 /** Tests how the Stripe adapter verifies and translates webhooks, and validates its settings. */
@@ -43,7 +43,7 @@ class StripeProtocolTest {
                     ? Optional.of("stripe")
                     : Optional.ofNullable(settings.get(name.substring(PREFIX.length()))),
             Set.of("generic", "stripe"));
-    protocol.begin(List.of(provider), Duration.ofMinutes(5));
+    protocol.configure(List.of(provider), Duration.ofMinutes(5));
     return protocol;
   }
 
@@ -56,7 +56,7 @@ class StripeProtocolTest {
   }
 
   private Callback read(String body, String... signatures) {
-    return stripe.read(
+    return stripe.readWebhook(
         "stripe",
         name -> name.equals("Stripe-Signature") ? List.of(signatures) : List.of(),
         body.getBytes(StandardCharsets.UTF_8));
@@ -75,27 +75,27 @@ class StripeProtocolTest {
   void aSignatureByAnyConfiguredSecretIsAccepted() {
     String body = EVENT.formatted("payment_intent.succeeded", 1, "{}");
     assertThat(read(body, sign(body, OLD_SECRET, Instant.now())))
-        .isInstanceOf(Callback.Genuine.class);
-    assertThat(read(body, sign(body, SECRET, Instant.now()))).isInstanceOf(Callback.Genuine.class);
+        .isInstanceOf(Callback.Verified.class);
+    assertThat(read(body, sign(body, SECRET, Instant.now()))).isInstanceOf(Callback.Verified.class);
   }
 
   @Test
   void aRejectedWebhookHasItsReason() {
     String body = EVENT.formatted("payment_intent.succeeded", 1, "{}");
-    assertThat(read(body)).as("nobody has signed it").isEqualTo(new Callback.Refused(null));
+    assertThat(read(body)).as("nobody has signed it").isEqualTo(new Callback.Rejected(null));
     assertThat(read(body, sign(body, "whsec_other", Instant.now())))
-        .isEqualTo(new Callback.Refused(ProviderEvents.Reason.WRONG_SIGNATURE));
+        .isEqualTo(new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
     assertThat(read(body + " ", sign(body, SECRET, Instant.now())))
-        .isEqualTo(new Callback.Refused(ProviderEvents.Reason.WRONG_SIGNATURE));
+        .isEqualTo(new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
     assertThat(read(body, sign(body, SECRET, Instant.now().minusSeconds(600))))
-        .isEqualTo(new Callback.Refused(ProviderEvents.Reason.WRONG_TIME));
+        .isEqualTo(new Callback.Rejected(ProviderEventStore.Reason.WRONG_TIME));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "t", "t=", "t=x,v1=y", "t=1,v1", "v1=00", "t=99999999999999999999"})
   void aMalformedSignatureIsAWrongOne(String signature) {
     assertThat(read("{}", signature))
-        .isEqualTo(new Callback.Refused(ProviderEvents.Reason.WRONG_SIGNATURE));
+        .isEqualTo(new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
   }
 
   @ParameterizedTest
@@ -120,7 +120,7 @@ class StripeProtocolTest {
           charge.dispute.closed | {"id":"dp_1","status":"lost","payment_intent":"pi_1","amount":5,"currency":"eur"} | {"type":"payment.dispute-lost","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"disputeRef":"dp_1"}}
           """)
   void eventsAreTranslated(String type, String object, String expected) {
-    assertThat(deliver(type, object)).isEqualTo(new Callback.Genuine("evt_1", expected, true));
+    assertThat(deliver(type, object)).isEqualTo(new Callback.Verified("evt_1", expected, true));
     assertThat(deliver(type, 2, object)).as("once more").isEqualTo(deliver(type, object));
   }
 
@@ -134,7 +134,7 @@ class StripeProtocolTest {
           checkout.session.expired | {"id":"cs_1","metadata":{}}
           """)
   void redundantAndForeignEventsAreIgnored(String type, String object) {
-    assertThat(deliver(type, object)).isEqualTo(new Callback.NothingNew());
+    assertThat(deliver(type, object)).isEqualTo(new Callback.Ignored());
   }
 
   /** The event keeps its type, so that an operator can find it. */
@@ -142,15 +142,15 @@ class StripeProtocolTest {
   void anUnknownEventIsPassedOnWithoutItsDeliveryCount() {
     assertThat(deliver("payout.failed", 3, "{\"id\":\"po_1\"}"))
         .isEqualTo(
-            new Callback.Genuine(
+            new Callback.Verified(
                 "evt_1",
                 "{\"id\":\"evt_1\",\"type\":\"payout.failed\",\"data\":{\"object\":{\"id\":\"po_1\"}}}",
                 true));
     assertThat(deliver("charge.dispute.closed", "{\"status\":\"new\"}"))
-        .isInstanceOf(Callback.Genuine.class);
+        .isInstanceOf(Callback.Verified.class);
     for (String malformed : List.of("{}", "no JSON", "{\"type\":1,\"id\":\"\"}")) {
       assertThat(read(malformed, sign(malformed, SECRET, Instant.now())))
-          .isInstanceOf(Callback.Genuine.class);
+          .isInstanceOf(Callback.Verified.class);
     }
   }
 

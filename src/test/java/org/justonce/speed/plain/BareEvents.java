@@ -58,7 +58,7 @@ class BareEvents {
    * row is inserted as claimed, so that Justonce's relay skips it.
    */
   Write prepareEvent(PlainOrder order) {
-    Map.Entry<String, String> event = Map.entry(Placing.nextId(), order.event().toString());
+    Map.Entry<String, String> event = Map.entry(PendingOrder.nextId(), order.event().toString());
     transactions.registerInterposedSynchronization(
         new Synchronization() {
           @Override

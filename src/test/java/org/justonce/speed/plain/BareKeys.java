@@ -30,9 +30,9 @@ class BareKeys {
   /** Returns 201 with the order, or 409 if the key is already used or the stock is insufficient. */
   Response place(Connection connection, Object tenant, String key, JsonObject body)
       throws SQLException {
-    Optional<Placing> pending =
+    Optional<PendingOrder> pending =
         claim(tenant, key, body).execute(connection) == 1
-            ? Placing.reserveStock(connection, body)
+            ? PendingOrder.reserveStock(connection, body)
             : Optional.empty();
     if (pending.isEmpty()) {
       return Response.status(Response.Status.CONFLICT).build();

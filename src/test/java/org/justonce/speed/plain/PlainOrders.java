@@ -54,7 +54,7 @@ public class PlainOrders {
 
   private static Response place(Connection connection, Object tenant, JsonObject body)
       throws SQLException {
-    Optional<Placing> pending = Placing.lockProduct(connection, body);
+    Optional<PendingOrder> pending = PendingOrder.lockProduct(connection, body);
     if (pending.isEmpty()) {
       return Response.status(Response.Status.CONFLICT).build();
     }
@@ -69,7 +69,7 @@ public class PlainOrders {
             (id, stream, sequence, type, payload, created_at, sent_at, claimed_by, claimed_until,
              trace_context, parked_at)
           VALUES (?, ?, 1, 'order.placed', ?, ?, ?, NULL, NULL, NULL, NULL)""",
-            Placing.nextId(),
+            PendingOrder.nextId(),
             order.id(),
             order.event().toString(),
             order.createdAt(),

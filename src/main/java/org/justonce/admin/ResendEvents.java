@@ -1,0 +1,31 @@
+package org.justonce.admin;
+
+import org.justonce.application.json.RequestDocument;
+import org.justonce.endpoint.EventChoice;
+import org.justonce.platform.ProblemException;
+
+/**
+ * An operator's command to send events again.
+ *
+ * @param endpointId null for the topic
+ * @param reason in the operator's words, 1 to 1024 characters
+ */
+public record ResendEvents(String endpointId, EventChoice choice, String reason) {
+
+  /**
+   * Reads the command, which must name either an endpoint or the topic. The topic is not the
+   * default, because a resend to it reaches every subscriber.
+   *
+   * @throws ProblemException 422 {@code validation-failed}
+   */
+  public static ResendEvents read(RequestDocument document) {
+    String endpointId = document.optionalText("endpointId");
+    if (document.optionalTruth("topic") == (endpointId != null) && document.errors().isEmpty()) {
+      document.note(
+          "endpointId",
+          endpointId == null ? "required" : "form",
+          "must be given, or else topic must be true; not both");
+    }
+    return new ResendEvents(endpointId, EventChoice.read(document), Reason.read(document).reason());
+  }
+}

@@ -1,0 +1,119 @@
+package org.justonce.application.paging;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Currency;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import org.justonce.application.json.Nfc;
+import org.justonce.platform.Database;
+import org.justonce.platform.ListQuery;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.SqlQuery;
+
+/** A {@link ListQuery} of one table, with the filters and sort orders of the console's lists. */
+public final class SortedQuery {
+
+  private final ListQuery query;
+  private final String time;
+  private final String amount;
+
+  /**
+   * Starts a query without conditions.
+   *
+   * @param select the SQL before WHERE; the table must have the column {@code id}
+   * @param time the timestamp column to sort and filter by
+   * @param amount SQL for the amount to sort by, never NULL
+   */
+  public SortedQuery(String select, String time, String amount) {
+    this.query = new ListQuery(select);
+    this.time = time;
+    this.amount = amount;
+  }
+
+  /** Adds a condition, unless it is null. */
+  public SortedQuery and(String condition) {
+    query.and(condition);
+    return this;
+  }
+
+  /** Adds a condition, unless the value is null. Each question mark stands for the value. */
+  public SortedQuery and(String condition, Object value) {
+    query.and(condition, value);
+    return this;
+  }
+
+  /** Adds an IN condition with each stored Unicode form of the string, unless that is null. */
+  public SortedQuery andText(String condition, String text) {
+    return and(condition, Optional.ofNullable(text).map(Nfc::storedForms));
+  }
+
+  /** Filters by an amount in major units, such as 12.90, in any currency; null for no filter. */
+  public SortedQuery andAmount(BigDecimal majorUnits) {
+    if (majorUnits != null) {
+      StringJoiner choices = new StringJoiner(" OR ", "(", ")").add("1 = 0");
+      List<Long> values = new ArrayList<>();
+      currenciesByDecimals()
+          .forEach(
+              (decimals, codes) -> {
+                minorUnits(majorUnits, decimals)
+                    .ifPresent(
+                        minor -> {
+                          choices.add(
+                              "%s = ? AND currency IN ('%s')"
+                                  .formatted(amount, String.join("', '", codes)));
+                          values.add(minor);
+                        });
+              });
+      query.andAll(choices.toString(), values);
+    }
+    return this;
+  }
+
+  /** Converts to minor units; returns empty if the amount has more decimals or overflows. */
+  public static OptionalLong minorUnits(BigDecimal amount, int decimals) {
+    BigDecimal minor = amount.movePointRight(decimals).stripTrailingZeros();
+    return minor.scale() <= 0 && minor.toBigInteger().bitLength() < Long.SIZE
+        ? OptionalLong.of(minor.longValueExact())
+        : OptionalLong.empty();
+  }
+
+  public static Map<Integer, List<String>> currenciesByDecimals() {
+    return Currency.getAvailableCurrencies().stream()
+        .sorted(Comparator.comparing(Currency::getCurrencyCode))
+        .collect(
+            Collectors.groupingBy(
+                currency -> Math.max(0, currency.getDefaultFractionDigits()),
+                Collectors.mapping(Currency::getCurrencyCode, Collectors.toList())));
+  }
+
+  /** Returns the underlying query, which has the conditions so far and no sort order. */
+  public ListQuery query() {
+    return query;
+  }
+
+  public SortedQuery within(TimeRange span) {
+    return and(time + " > ?", span.after()).and(time + " < ?", span.before());
+  }
+
+  /**
+   * Reads a page, without waiting for locks. Transaction: mandatory.
+   *
+   * @throws ProblemException 400 {@code invalid-parameter} for an invalid cursor
+   */
+  public <T> List<T> read(Database database, Paging page, SqlQuery.RowReader<T> reader) {
+    database.limitStatements();
+    String direction = page.sort().isDescending() ? " DESC" : "";
+    return query
+        .orderBy((page.sort().isByTime() ? time : amount) + direction, "id" + direction)
+        .after(
+            QueryParameter.cursor(page.after(), page.sort()::parseCursor),
+            last -> List.of(last.value(), last.id()))
+        .rows(database, reader, page.limit());
+  }
+}

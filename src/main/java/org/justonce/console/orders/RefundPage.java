@@ -1,0 +1,129 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.util.Optional;
+import org.justonce.admin.approval.DualControl;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.ReasonForm;
+import org.justonce.order.Refund;
+import org.justonce.order.RefundResult;
+import org.justonce.order.RefundService;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.RefundView;
+import org.justonce.platform.ProblemException;
+import org.justonce.platform.StoredText;
+
+/** The console page of a refund, on which an operator can mark it as succeeded or failed. */
+@Named("refunds")
+@RequestScoped
+public class RefundPage extends ReasonForm {
+
+  private static final int MAX_REFERENCE = 255;
+
+  @Inject private RefundService refunds;
+  @Inject private DualControl money;
+
+  private String id;
+  private String refundRef;
+
+  private Optional<Refund> refund = Optional.empty();
+
+  public void loadOne() {
+    refund = Optional.ofNullable(id).flatMap(refunds::find);
+  }
+
+  /** Returns the refund, or null if it does not exist. */
+  public RefundView getRefund() {
+    return refund.map(Refund::view).orElse(null);
+  }
+
+  /** Whether an operator may record the result: the refund is pending, with no attempt due. */
+  public boolean isOpen() {
+    return refund.filter(one -> one.isPending() && !one.isToBeSent()).isPresent();
+  }
+
+  /** Returns a sentence that describes the refund's progress. */
+  public String next(RefundView of) {
+    if (of.needsOperator()) {
+      return "Needs manual action: the provider is not connected, or has not confirmed the refund.";
+    }
+    return switch (of.status()) {
+      case PENDING ->
+          of.refundRef() == null ? "Being sent to the provider." : "Processing at the provider.";
+      case DONE ->
+          of.amountMinor() == 0
+              ? "Items were returned without a refund."
+              : "Refunded to the customer.";
+      case FAILED ->
+          OrderProblem.REFUND_TOO_HIGH.code().equals(of.failure())
+              ? "Not sent: less was left of the payment by then."
+              : "Failed. The money was not refunded.";
+    };
+  }
+
+  public String markSucceeded() {
+    return decide(true);
+  }
+
+  public String markFailed() {
+    return decide(false);
+  }
+
+  private String decide(boolean succeeded) {
+    Optional<String> error = ConsolePage.reasonError(getReason());
+    if (error.isPresent()) {
+      return showError(error.get());
+    }
+    String reference = refundRef == null || refundRef.isBlank() ? null : refundRef.strip();
+    if (reference != null
+        && (reference.length() > MAX_REFERENCE || !StoredText.FORM.matcher(reference).matches())) {
+      return showError("The provider's refund id is not valid. Nothing was changed.");
+    }
+    try {
+      return money
+          .endRefund(id, succeeded, reference, new Decision(ConsolePage.operator(), getReason()))
+          .map(this::showResult, ApprovalPage::redirectTo);
+    } catch (ProblemException e) {
+      return showError(
+          e.problem().type().retryable()
+              ? "The provider did not report the status of the refund. Try again later. Nothing was changed."
+              : e.problem().detail());
+    }
+  }
+
+  private String showResult(RefundResult result) {
+    if (result instanceof RefundResult.Refused rejection) {
+      return showError(ConsolePage.rejectionMessage(rejection.refusal()));
+    }
+    ConsolePage.showSuccess(
+        result instanceof RefundResult.Accepted
+            ? "The result of the refund is recorded."
+            : "This result was already recorded. Nothing was changed.");
+    return "/admin/refund.xhtml?faces-redirect=true&id=" + id;
+  }
+
+  private String showError(String message) {
+    ConsolePage.showErrorHere(message);
+    loadOne();
+    return null;
+  }
+
+  public String getId() {
+    return id;
+  }
+
+  public void setId(String id) {
+    this.id = id;
+  }
+
+  public String getRefundRef() {
+    return refundRef;
+  }
+
+  public void setRefundRef(String refundRef) {
+    this.refundRef = refundRef;
+  }
+}

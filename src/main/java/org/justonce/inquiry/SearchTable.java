@@ -1,0 +1,141 @@
+package org.justonce.inquiry;
+
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A table that the global search covers. All fields but the kind are SQL.
+ *
+ * @param columns the select list for the fields of a {@link Hit}, from {@code id} on
+ * @param recencyColumn an indexed column that orders the rows by age
+ * @param exactConditions each has one parameter, and uses an index unless the table is small
+ */
+record SearchTable(
+    Hit.Kind kind,
+    String table,
+    String columns,
+    String recencyColumn,
+    List<String> exactConditions,
+    List<String> substringColumns) {
+
+  /** The condition for a table whose key is a UUID that Justonce generates. */
+  static final String BY_ID = "id = ?";
+
+  private static final String NONE = "CAST(NULL AS VARCHAR(1))";
+
+  /** The most frequently searched tables come first. */
+  static final List<SearchTable> ALL =
+      List.of(
+          new SearchTable(
+              Hit.Kind.ORDER,
+              "customer_order",
+              "id, tenant, reference, status, created_at",
+              "created_at",
+              List.of(
+                  BY_ID, "id IN (SELECT r.order_id FROM order_reference r WHERE r.reference = ?)"),
+              List.of("id", "reference")),
+          new SearchTable(
+              Hit.Kind.PAYMENT,
+              "payment",
+              "id, provider, provider_ref, status, recorded_at",
+              "recorded_at",
+              List.of(
+                  BY_ID, "provider_ref = ?", "claimed_order_id = ? AND reason = 'order-not-found'"),
+              List.of("id", "provider_ref")),
+          new SearchTable(
+              Hit.Kind.ORDER,
+              "payment_attempt",
+              "order_id, provider, provider_payment_id, " + NONE + ", begun_at",
+              "order_id",
+              List.of(),
+              List.of("provider_payment_id")),
+          new SearchTable(
+              Hit.Kind.REFUND,
+              "refund",
+              "id, provider, back_ref, status, asked_at",
+              "asked_at",
+              List.of(BY_ID),
+              List.of("id", "reference", "back_ref")),
+          new SearchTable(
+              Hit.Kind.ORDER,
+              "money_back",
+              "order_id, provider, back_ref, " + NONE + ", told_at",
+              "told_at",
+              List.of(),
+              List.of("back_ref")),
+          new SearchTable(
+              Hit.Kind.IDEMPOTENCY_KEY,
+              "idempotency_record",
+              "idempotency_key, tenant, first_request, " + NONE + ", created_at",
+              "expires_at",
+              List.of("idempotency_key = ? AND tenant IN (SELECT k.tenant FROM api_key k)"),
+              List.of("idempotency_key")),
+          new SearchTable(
+              Hit.Kind.MESSAGE,
+              "inbox",
+              "message_id, consumer, " + NONE + ", " + NONE + ", received_at",
+              "received_at",
+              List.of("message_id = ?"),
+              List.of("message_id")),
+          new SearchTable(
+              Hit.Kind.FAILED_MESSAGE,
+              "message_failure",
+              "message_id, consumer, reason, " + NONE + ", failed_at",
+              "failed_at",
+              List.of("message_id = ?"),
+              List.of("message_id")),
+          new SearchTable(
+              Hit.Kind.CLOSED_MESSAGE,
+              "closed_message",
+              "message_id, consumer, reason, " + NONE + ", closed_at",
+              "closed_at",
+              List.of("message_id = ?"),
+              List.of("message_id")),
+          new SearchTable(
+              Hit.Kind.EVENT,
+              "outbox",
+              "id, " + NONE + ", type, " + NONE + ", created_at",
+              "created_at",
+              List.of(BY_ID),
+              List.of("id")),
+          new SearchTable(
+              Hit.Kind.PROVIDER_EVENT,
+              "provider_event",
+              "id, provider, delivery_id, " + NONE + ", received_at",
+              "received_at",
+              List.of(BY_ID, "delivery_id = ?"),
+              List.of("id", "delivery_id")),
+          new SearchTable(
+              Hit.Kind.PRODUCT,
+              "product",
+              "sku, " + NONE + ", name, " + NONE + ", CAST(NULL AS TIMESTAMP)",
+              "sku",
+              List.of("sku = ?"),
+              List.of("sku", "name")),
+          new SearchTable(
+              Hit.Kind.API_KEY,
+              "api_key",
+              "id, tenant, client, " + NONE + ", created_at",
+              "created_at",
+              List.of(BY_ID, "client = ?"),
+              List.of("id", "client")),
+          new SearchTable(
+              Hit.Kind.WEBHOOK_ENDPOINT,
+              "webhook_endpoint",
+              "id, tenant, url, state, created_at",
+              "id",
+              List.of(BY_ID),
+              List.of("id", "url")));
+
+  /** Returns only the columns that a search needs, so that no large column is sorted. */
+  String columnNames() {
+    return Pattern.compile("[a-z_]+")
+        .matcher(columns + " " + String.join(" ", substringColumns))
+        .results()
+        .map(MatchResult::group)
+        .distinct()
+        .collect(Collectors.joining(", "));
+  }
+}

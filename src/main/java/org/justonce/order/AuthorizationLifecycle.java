@@ -1,0 +1,208 @@
+package org.justonce.order;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.enterprise.event.Event;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.order.authorization.AuthorizationStore;
+import org.justonce.order.authorization.AuthorizationView;
+import org.justonce.order.authorization.PaymentAuthorization;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.AuthorizationStatus;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.ProviderWorkDue;
+import org.justonce.order.value.Refusal;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Changes the status of authorization holds, and updates the order, its history and its events to
+ * match. All methods join the caller's transaction, which has locked the order.
+ */
+@NodeSingleton
+class AuthorizationLifecycle {
+
+  private final AuthorizationStore store;
+  private final OrderStore orders;
+  private final PaymentStore payments;
+  private final OrderHistory history;
+  private final Event<ProviderWorkDue> workDue;
+
+  @Inject
+  AuthorizationLifecycle(
+      AuthorizationStore store,
+      OrderStore orders,
+      PaymentStore payments,
+      OrderHistory history,
+      Event<ProviderWorkDue> workDue) {
+    this.store = store;
+    this.orders = orders;
+    this.payments = payments;
+    this.history = history;
+    this.workDue = workDue;
+  }
+
+  /** The order's holds. This costs no query unless the order is captured manually. */
+  List<PaymentAuthorization> of(Order order) {
+    return order.isManualCapture() ? store.ofOrder(order.id()) : List.of();
+  }
+
+  /** Makes a hold the order's current one if the order can use it, and otherwise releases it. */
+  void attachOrRelease(Order order, PaymentAuthorization hold, Arrival arrival) {
+    if (!order.isWaiting()) {
+      releaseUnneeded(order);
+    } else if (!hold.covers(order.totalMinor(), order.currency())) {
+      requestRelease(order, hold, OrderProblem.AMOUNT_MISMATCH.code());
+    } else if (order.isHeld()) {
+      requestRelease(order, hold, PaymentAuthorization.SECOND_AUTHORIZATION);
+    } else {
+      hold.markAnnounced();
+      order.setCurrentHold(hold);
+      addToHistory(order, hold.note("authorized", null, arrival));
+      publish(order, hold, "order.authorized", "", JSON.createObjectBuilder());
+    }
+  }
+
+  void requestCapture(Order order, PaymentAuthorization hold, long amountMinor, Arrival arrival) {
+    hold.beginCapture(amountMinor);
+    scheduleProviderCall(order, hold, hold.note("capture-requested", null, arrival));
+  }
+
+  void requestRelease(Order order, PaymentAuthorization hold, String reason) {
+    hold.beginRelease(reason);
+    scheduleProviderCall(order, hold, hold.note("release-requested", reason, Arrival.byNobody()));
+  }
+
+  private void scheduleProviderCall(Order order, PaymentAuthorization hold, MoneyNote note) {
+    copyToOrder(order, hold);
+    addToHistory(order, note);
+    workDue.fire(new ProviderWorkDue(note.provider()));
+  }
+
+  /**
+   * Releases the holds of an order that is paid, cancelled or expired. A capture that was sent
+   * continues until its outcome is known, unless an operator has booked its payment.
+   */
+  void releaseUnneeded(Order order) {
+    for (PaymentAuthorization hold :
+        order.isWaiting() ? List.<PaymentAuthorization>of() : of(order)) {
+      Optional<Payment> paid = payment(hold).filter(payment -> payment.isAppliedTo(order));
+      if (hold.isCaptureSent()) {
+        paid.ifPresent(payment -> markCaptured(order, hold, payment.factFor(order)));
+      } else if (hold.status().securesOrder()) {
+        requestRelease(order, hold, "order-ended");
+      }
+      paid.ifPresent(payment -> order.setCurrentHold(hold));
+    }
+  }
+
+  /** Rejects a reported payment that is only an uncaptured hold. */
+  Optional<Refusal> refusalToBook(Order order, PaymentFact fact, Door door) {
+    return of(order).stream()
+        .filter(hold -> hold.matches(fact) && hold.status().securesOrder())
+        .filter(hold -> door != Door.OPERATOR || !hold.isCaptureSent())
+        .findFirst()
+        .map(
+            hold ->
+                new Refusal(
+                    OrderProblem.ORDER_STATE_CONFLICT,
+                    "This payment is only authorized. Capture it to pay the order."));
+  }
+
+  /** The payment with the hold's reference, whoever has reported it. */
+  Optional<Payment> payment(PaymentAuthorization hold) {
+    return payments.find(hold.money());
+  }
+
+  /**
+   * Marks the matching hold as captured when a provider reports a payment, before that is booked.
+   *
+   * @return whether the payment is a partial capture, which settles the order below its total
+   */
+  boolean recordCapture(Order order, PaymentFact fact) {
+    Optional<PaymentAuthorization> source =
+        of(order).stream().filter(hold -> hold.matches(fact)).findFirst();
+    source.ifPresent(hold -> markCaptured(order, hold, fact));
+    return source.filter(hold -> isPartialCapture(order, hold, fact)).isPresent();
+  }
+
+  static boolean isPartialCapture(Order order, PaymentAuthorization hold, PaymentFact captured) {
+    return hold.covers(order.totalMinor(), order.currency())
+        && captured.amountMinor() < order.totalMinor();
+  }
+
+  void markCaptured(Order order, PaymentAuthorization hold, PaymentFact money) {
+    if (!hold.is(AuthorizationStatus.CAPTURED)) {
+      hold.markCaptured(money.amountMinor(), StoredInstant.now());
+      store.deleteReleaseRefund(hold);
+      copyToOrder(order, hold);
+    }
+  }
+
+  void failCapture(Order order, PaymentAuthorization hold, String reason, Arrival arrival) {
+    MoneyNote note = hold.note("capture-failed", reason, arrival);
+    hold.failCapture(reason);
+    copyToOrder(order, hold);
+    reportCaptureFailure(order, hold, note);
+  }
+
+  private void reportCaptureFailure(Order order, PaymentAuthorization hold, MoneyNote note) {
+    addToHistory(order, note);
+    publish(
+        order,
+        hold,
+        "order.capture-failed",
+        hold.failedCaptures() + " " + note.amountMinor(),
+        JSON.createObjectBuilder()
+            .add("attempt", hold.failedCaptures())
+            .add("amountMinor", note.amountMinor())
+            .add("reason", note.reason()));
+  }
+
+  /** Ends a live hold that was not captured. */
+  void end(Order order, PaymentAuthorization hold, boolean isCancelled, Arrival arrival) {
+    Optional<MoneyNote> failure =
+        Optional.of(hold.note("capture-failed", "authorization-ended", arrival))
+            .filter(any -> hold.is(AuthorizationStatus.CAPTURING));
+    failure.ifPresent(note -> hold.failCapture(note.reason()));
+    hold.end(isCancelled, StoredInstant.now());
+    store.deleteReleaseRefund(hold);
+    copyToOrder(order, hold);
+    failure.ifPresent(note -> reportCaptureFailure(order, hold, note));
+    addToHistory(order, hold.note("authorization-ended", hold.reason(), arrival));
+    if (hold.isAnnounced()) {
+      publish(order, hold, "order.authorization-ended", "", JSON.createObjectBuilder());
+    }
+  }
+
+  /** Updates the order's copy of the hold, if this is the order's current hold. */
+  void copyToOrder(Order order, PaymentAuthorization hold) {
+    if (order.isCurrentHold(hold)) {
+      order.setCurrentHold(hold);
+    }
+  }
+
+  private void addToHistory(Order order, MoneyNote note) {
+    history.noted(order.id(), note, StoredInstant.now());
+  }
+
+  private void publish(
+      Order order,
+      PaymentAuthorization hold,
+      String type,
+      String subject,
+      JsonObjectBuilder fields) {
+    orders.appendEventAbout(
+        order,
+        type,
+        hold.id() + subject,
+        fields.add("authorization", AuthorizationView.of(hold).json()),
+        StoredInstant.now());
+  }
+}

@@ -1,0 +1,138 @@
+package org.justonce.order.ownership;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
+import org.justonce.platform.Database;
+import org.justonce.platform.ListQuery;
+
+/**
+ * The tables whose rows belong to a tenant, with the ownership rule as SQL.
+ *
+ * <p>A payment belongs to the tenant of the order that it has paid or, while it is unapplied, that
+ * it names. If no such order exists, it belongs to the tenant that its provider served alone when
+ * it arrived, or else to nobody. A refund or dispute belongs to the tenant of its order or, without
+ * an order, to the owner of its payment. So no row has two owners.
+ */
+public enum TenantTable {
+  CUSTOMER_ORDER,
+  APPROVAL,
+  PAYMENT,
+  PAYMENT_ATTEMPT,
+  REFUND,
+  MONEY_BACK;
+
+  public static Optional<TenantTable> ofTable(String table) {
+    return Stream.of(values()).filter(owned -> owned.table().equals(table)).findFirst();
+  }
+
+  public String table() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Returns SQL conditions with one parameter each, the tenant, who owns the rows that meet any of
+   * them. Run a query for each condition: joined by OR, they keep PostgreSQL from using its
+   * indexes.
+   */
+  public List<String> conditions() {
+    return Stream.concat(byOrder(), byProvider()).toList();
+  }
+
+  /**
+   * Reads a page of the tenant's rows, by merging the pages of its conditions. Transaction:
+   * mandatory.
+   *
+   * @param query reads a page under an ownership condition, which it must ignore if the scope is
+   *     all tenants
+   * @param order the sort order of the query; must tell any two rows apart
+   */
+  public <T> List<T> page(
+      Database database,
+      TenantScope tenant,
+      Function<String, List<T>> query,
+      Comparator<? super T> order,
+      int limit) {
+    if (tenant.isAll()) {
+      return query.apply(conditions().get(0));
+    }
+    Set<T> rows = new TreeSet<>(order);
+    byOrder().map(query).forEach(rows::addAll);
+    if (hasPaymentsWithoutOrder(database, tenant.only().orElseThrow())) {
+      byProvider().map(query).forEach(rows::addAll);
+    }
+    return rows.stream().limit(limit).toList();
+  }
+
+  /** Few tenants have such payments. This lookup saves the others a scan that finds nothing. */
+  private static boolean hasPaymentsWithoutOrder(Database database, String tenant) {
+    return !new ListQuery("SELECT 1 FROM payment")
+        .and("tenant = ? AND order_id IS NULL", tenant)
+        .rows(database, row -> true, 1)
+        .isEmpty();
+  }
+
+  private Stream<String> byOrder() {
+    return switch (this) {
+      case CUSTOMER_ORDER, APPROVAL -> Stream.of("tenant = ?");
+      case PAYMENT -> Stream.of(ownsOrder(orderOfPayment("payment")));
+      case PAYMENT_ATTEMPT -> Stream.of(ownsOrder("payment_attempt.order_id"));
+      case REFUND, MONEY_BACK ->
+          Stream.of(
+              ownsOrder(table() + ".order_id"),
+              "order_id IS NULL AND EXISTS (SELECT 1 FROM payment its, customer_order own WHERE %s AND own.id = %s AND own.tenant = ?)"
+                  .formatted(joinsPayment(table()), orderOfPayment("its")));
+    };
+  }
+
+  private Stream<String> byProvider() {
+    return switch (this) {
+      case PAYMENT -> Stream.of(ownsWithoutOrder("payment"));
+      // DISTINCT makes PostgreSQL start from these few payments.
+      case REFUND, MONEY_BACK ->
+          Stream.of(
+              "order_id IS NULL AND id IN (SELECT DISTINCT b.id FROM payment its, %s b WHERE %s AND %s)"
+                  .formatted(table(), ownsWithoutOrder("its"), joinsPayment("b")));
+      default -> Stream.empty();
+    };
+  }
+
+  /**
+   * Returns an SQL expression for the owner of the payment, refund or dispute with this table
+   * alias. An unreadable payment has no reference, so it is looked up by its id.
+   */
+  public static String tenantOfMovement(String alias) {
+    String ofPayment =
+        "SELECT COALESCE(%s, its.tenant) FROM payment its"
+            .formatted(tenantOfOrder(orderOfPayment("its")));
+    return "COALESCE(%1$s, (%2$s WHERE %3$s), (%2$s WHERE its.id = %4$s.id))"
+        .formatted(tenantOfOrder(alias + ".order_id"), ofPayment, joinsPayment(alias), alias);
+  }
+
+  private static String ownsOrder(String id) {
+    return "EXISTS (SELECT 1 FROM customer_order own WHERE own.id = " + id + " AND own.tenant = ?)";
+  }
+
+  private static String ownsWithoutOrder(String payment) {
+    return "%1$s.tenant = ? AND %1$s.order_id IS NULL AND %2$s IS NULL"
+        .formatted(payment, tenantOfOrder(payment + ".claimed_order_id"));
+  }
+
+  private static String tenantOfOrder(String id) {
+    return "(SELECT own.tenant FROM customer_order own WHERE own.id = " + id + ")";
+  }
+
+  private static String orderOfPayment(String alias) {
+    return "COALESCE(%1$s.order_id, %1$s.claimed_order_id)".formatted(alias);
+  }
+
+  private static String joinsPayment(String alias) {
+    return "its.provider = %1$s.provider AND its.provider_ref = %1$s.provider_ref".formatted(alias);
+  }
+}

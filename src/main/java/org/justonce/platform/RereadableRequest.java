@@ -1,0 +1,132 @@
+package org.justonce.platform;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletInputStream;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.Part;
+import jakarta.ws.rs.ext.Providers;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A request wrapper that replays the body, form parameters and parts once the body has been read
+ * for an idempotent operation. Until then, it delegates to the original request.
+ */
+final class RereadableRequest extends HttpServletRequestWrapper {
+
+  private FormRequest buffered;
+  private byte[] body;
+  private Providers providers;
+  private List<BufferedPart> parts;
+
+  RereadableRequest(HttpServletRequest request) {
+    super(request);
+    RequestState.of(request).rereadable = this;
+  }
+
+  static boolean isMultipart(ServletRequest request) {
+    return Objects.toString(request.getContentType(), "")
+        .toLowerCase(Locale.ROOT)
+        .startsWith("multipart/form-data");
+  }
+
+  void setBody(byte[] decoded) {
+    body = decoded;
+    buffered = new FormRequest((HttpServletRequest) getRequest(), decoded);
+  }
+
+  void parseWith(Providers parsers) {
+    providers = parsers;
+  }
+
+  private ServletRequest current() {
+    return buffered == null ? getRequest() : buffered;
+  }
+
+  private boolean hasParts() {
+    return buffered != null && providers != null && isMultipart(this);
+  }
+
+  private List<BufferedPart> parts() {
+    if (parts == null) {
+      try {
+        parts = BufferedPart.parseAll(body, this, providers);
+      } catch (IOException e) {
+        throw new ProblemException(
+            CommonProblem.MALFORMED_REQUEST, "The body is not valid multipart.");
+      }
+    }
+    return parts;
+  }
+
+  @Override
+  public ServletInputStream getInputStream() throws IOException {
+    return current().getInputStream();
+  }
+
+  @Override
+  public BufferedReader getReader() throws IOException {
+    return current().getReader();
+  }
+
+  @Override
+  public Map<String, String[]> getParameterMap() {
+    if (!hasParts()) {
+      return current().getParameterMap();
+    }
+    Map<String, List<String>> values = new LinkedHashMap<>();
+    FormRequest.addPairs(Objects.toString(getQueryString(), ""), UTF_8, values);
+    for (BufferedPart part : parts()) {
+      if (part.getSubmittedFileName() == null) {
+        values
+            .computeIfAbsent(part.getName(), any -> new ArrayList<>())
+            .add(part.text(FormRequest.charsetOf(this)));
+      }
+    }
+    return FormRequest.asParameters(values);
+  }
+
+  @Override
+  public Enumeration<String> getParameterNames() {
+    return hasParts()
+        ? Collections.enumeration(getParameterMap().keySet())
+        : current().getParameterNames();
+  }
+
+  @Override
+  public String getParameter(String name) {
+    return hasParts()
+        ? getParameterMap().getOrDefault(name, new String[1])[0]
+        : current().getParameter(name);
+  }
+
+  @Override
+  public String[] getParameterValues(String name) {
+    return hasParts() ? getParameterMap().get(name) : current().getParameterValues(name);
+  }
+
+  @Override
+  public Part getPart(String name) throws IOException, ServletException {
+    return hasParts()
+        ? parts().stream().filter(part -> name.equals(part.getName())).findFirst().orElse(null)
+        : super.getPart(name);
+  }
+
+  @Override
+  public Collection<Part> getParts() throws IOException, ServletException {
+    return hasParts() ? List.copyOf(parts()) : super.getParts();
+  }
+}

@@ -1,0 +1,174 @@
+package org.justonce.provider;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.Log;
+import org.justonce.platform.SqlQuery;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Stores each provider's installation id and event cursor, and whether it is failing or paused.
+ *
+ * <p>Transaction: a new one, unless a method says otherwise.
+ */
+@ApplicationScoped
+@Transactional(Transactional.TxType.REQUIRES_NEW)
+public class ProviderAccountStore {
+
+  private static final SqlQuery<ProviderAccount> ACCOUNT =
+      new SqlQuery<>(
+          """
+          SELECT installation, event_cursor, reconciled_at, failing_since, failure, denied, last_webhook_at
+          FROM provider_account WHERE provider = ?""",
+          row ->
+              new ProviderAccount(
+                  row.getString(1),
+                  row.getString(2),
+                  StoredInstant.of(row.getTimestamp(3)),
+                  StoredInstant.of(row.getTimestamp(4)),
+                  row.getString(5),
+                  row.getString(6),
+                  StoredInstant.of(row.getTimestamp(7))));
+
+  private static final SqlQuery<Instant> FIRST_ATTEMPT =
+      new SqlQuery<>(
+          "SELECT COALESCE(MIN(begun_at), CURRENT_TIMESTAMP) FROM payment_attempt WHERE provider = ?",
+          row -> row.getTimestamp(1).toInstant());
+
+  /**
+   * The id of a payment moves to the attempt's row when the attempt ends. Both tables are read
+   * backwards along their primary keys, which grow with time.
+   */
+  private static final SqlQuery<String> LAST_OPENED =
+      new SqlQuery<>(
+          """
+          SELECT * FROM (
+            SELECT provider_payment_id, opened_at FROM payment_request WHERE provider = ?
+            ORDER BY id DESC FETCH FIRST 1 ROWS ONLY) last_open
+          UNION ALL
+          SELECT * FROM (
+            SELECT provider_payment_id, begun_at FROM payment_attempt WHERE provider = ? AND provider_payment_id IS NOT NULL
+            ORDER BY order_id DESC, attempt DESC FETCH FIRST 1 ROWS ONLY) last_ended
+          ORDER BY 2 DESC""",
+          row -> row.getString(1));
+
+  private Database database;
+
+  /** For the container. */
+  public ProviderAccountStore() {}
+
+  @Inject
+  public ProviderAccountStore(Database database) {
+    this.database = database;
+  }
+
+  /** Returns the account of a configured provider, and creates it if it is missing. */
+  public ProviderAccount of(String provider) {
+    return readOrAdd(provider);
+  }
+
+  /** The provider's id of the payment that was opened there last; empty if there is none. */
+  public Optional<String> lastOpenedPaymentId(String provider) {
+    return database.read(LAST_OPENED, provider, provider).stream().findFirst();
+  }
+
+  /** The id with which this installation tags its payments. Transaction: mandatory. */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public String installation(String provider) {
+    return readOrAdd(provider).installation();
+  }
+
+  /** Like {@link #of}, but in the caller's transaction, which is mandatory. */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public ProviderAccount read(String provider) {
+    return readOrAdd(provider);
+  }
+
+  /** Locks the row until the transaction ends. Transaction: mandatory. */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public void lock(String provider) {
+    readOrAdd(provider);
+    set(provider, "installation = installation");
+  }
+
+  /** A new account's event cursor starts at the provider's first payment attempt. */
+  private ProviderAccount readOrAdd(String provider) {
+    List<ProviderAccount> found = database.read(ACCOUNT, provider);
+    if (found.isEmpty()) {
+      database.insertIfAbsent(
+          """
+          INSERT INTO provider_account (provider, installation, event_cursor, events_due_at, next_run_at)
+          VALUES (?, ?, ?, ?, CURRENT_TIMESTAMP)""",
+          provider,
+          Identifiers.next(),
+          String.valueOf(database.read(FIRST_ATTEMPT, provider).get(0).getEpochSecond()),
+          Timestamp.from(Instant.EPOCH));
+      found = database.read(ACCOUNT, provider);
+    }
+    return found.get(0);
+  }
+
+  /** Moves the cursor past processed events. Moving it back only repeats some events. */
+  public void advanceCursor(String provider, String cursor) {
+    set(provider, "event_cursor = ?", cursor);
+  }
+
+  /** Records that a poll has read all events, and which permissions the API key lacks. */
+  public void recordPoll(String provider, Duration interval, String denied) {
+    set(
+        provider,
+        "denied = ?, reconciled_at = CURRENT_TIMESTAMP, events_due_at = "
+            + database.nowPlus(interval),
+        denied);
+  }
+
+  public void clearFailure(String provider) {
+    database.execute(
+        "UPDATE provider_account SET failure = NULL, failing_since = NULL WHERE provider = ? AND failure IS NOT NULL",
+        provider);
+  }
+
+  /** Records a failure. A rate limit also pauses the provider on all nodes for a backoff. */
+  public void recordFailure(String provider, String failure, boolean isRateLimit) {
+    String resumesAt =
+        isRateLimit
+            ? database.nowPlus(Backoff.after(readOrAdd(provider).failingFor()))
+            : "CASE WHEN next_run_at > CURRENT_TIMESTAMP THEN next_run_at ELSE CURRENT_TIMESTAMP END";
+    set(
+        provider,
+        (isRateLimit ? "owner = NULL, " : "")
+            + "failure = ?, failing_since = COALESCE(failing_since, CURRENT_TIMESTAMP), next_run_at = "
+            + resumesAt,
+        Log.line(failure));
+  }
+
+  /** Makes a poll due now, and ends the backoff after a rate limit. */
+  public void pollNow(String provider) {
+    set(
+        provider,
+        "events_due_at = ?, next_run_at = CURRENT_TIMESTAMP",
+        Timestamp.from(Instant.EPOCH));
+  }
+
+  private void set(String provider, String columns, Object... values) {
+    database.execute(
+        "UPDATE provider_account SET " + columns + " WHERE provider = ?",
+        Stream.concat(Stream.of(values), Stream.of(provider)).toArray());
+  }
+
+  public void recordWebhook(String provider, Instant at) {
+    Instant last = readOrAdd(provider).lastWebhookAt();
+    if (last == null || last.isBefore(at)) {
+      set(provider, "last_webhook_at = ?", Timestamp.from(at));
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package org.justonce.it.rig;
+
+import java.util.List;
+
+/** The fixture that gateway tests share: a server with routes and tombstones, and its backend. */
+public record GatewayFixture(Site site, BackService service) {
+
+  public static final String ACME = "key-of-acme-for-the-gateway";
+  public static final String GLOBEX = "key-of-globex-for-the-gateway";
+  public static final String SECRET = "secret-of-the-route";
+  public static final int MAX_BYTES = 100_000;
+
+  /**
+   * Starts the fixture. The route {@code shop} has the defaults and a secret; {@code once} delivers
+   * at most once and requires keys; {@code hasty} and {@code hasty-once} time out after three
+   * seconds; {@code narrow} admits one request at a time; {@code own} uses the backend's login
+   * check; {@code tuned} has the rarer settings; and {@code gone} points at a closed port.
+   */
+  static GatewayFixture start(TestBed bed) {
+    BackService service = bed.keep(new BackService());
+    PostgresDatabase database = bed.postgres().create("gateway");
+    String routes = "justonce.gateway.routes.";
+    ServerSetup setup = ServerSetup.postgres("gateway", bed.testArchive(), database);
+    for (String route : List.of("shop", "once", "hasty", "hasty-once", "narrow", "own", "tuned")) {
+      setup =
+          setup
+              .with(routes + route + ".url", service.url("/api/"))
+              .with(routes + route + ".timeout", route.startsWith("hasty") ? "PT3S" : "PT2M");
+    }
+    setup =
+        setup
+            .with(routes + "shop.secret", SECRET)
+            .with(routes + "once.delivery", "at-most-once")
+            .with(routes + "once.key-required", "true")
+            .with(routes + "hasty-once.delivery", "at-most-once")
+            .with(routes + "narrow.max-concurrent", "1")
+            .with(routes + "own.auth-url", service.url("/me"))
+            .with(routes + "own.auth-header", "X-User")
+            .with(routes + "own.open-paths", "POST /login/*")
+            .with(routes + "tuned.delivery", "at-most-once")
+            .with(routes + "tuned.harmless-statuses", "503")
+            .with(routes + "tuned.fingerprint-headers", "X-Account")
+            .with(routes + "tuned.replay-cookies", "true")
+            .with(routes + "gone.url", "http://127.0.0.1:" + Ports.free())
+            .with(routes + "gone.delivery", "at-most-once")
+            .with("justonce.idempotency.tombstones", "P30D")
+            .with("justonce.idempotency.cache-bytes", "0")
+            .with("justonce.idempotency.purge-interval", "PT1S")
+            .with("justonce.idempotency.max-response-bytes", String.valueOf(MAX_BYTES))
+            .with("justonce.http.max-request-bytes", String.valueOf(MAX_BYTES));
+    Site site = new Site(bed.start(setup), database.rows());
+    ApiKeys.add(site.rows(), ACME, "K\u00f6ln 1", "acme", "gateway");
+    ApiKeys.add(site.rows(), GLOBEX, "globex", "gateway");
+    return new GatewayFixture(site, service);
+  }
+}

@@ -1,0 +1,35 @@
+package org.justonce.speed;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.justonce.it.rig.Rows;
+
+/** A snapshot of the CPU time that each process of a local PostgreSQL has used. */
+record DatabaseCpuTime(Map<Long, Duration> byProcess) {
+
+  static DatabaseCpuTime of(Rows rows) {
+    Map<Long, Duration> cpuTimes = new HashMap<>();
+    for (String id : rows.run("SELECT pid FROM pg_stat_activity")) {
+      long pid = Long.parseLong(id);
+      ProcessHandle.of(pid)
+          .flatMap(process -> process.info().totalCpuDuration())
+          .ifPresent(time -> cpuTimes.put(pid, time));
+    }
+    return new DatabaseCpuTime(cpuTimes);
+  }
+
+  /**
+   * Returns the CPU time used since the earlier snapshot. Processes that have exited in between,
+   * such as vacuum workers, are not counted.
+   */
+  Duration since(DatabaseCpuTime before) {
+    return byProcess.entrySet().stream()
+        .map(
+            entry ->
+                entry
+                    .getValue()
+                    .minus(before.byProcess.getOrDefault(entry.getKey(), Duration.ZERO)))
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+}
