@@ -16,7 +16,6 @@ import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.DuplicateRequest;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.Refusal;
-import org.justonce.platform.Database;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.StoredInstant;
 
@@ -31,7 +30,6 @@ public class CaptureService {
   private OrderStore orders;
   private AuthorizationLifecycle lifecycle;
   private PaymentStore payments;
-  private Database database;
   private Event<Outcome> outcomes;
 
   /** For the container. */
@@ -42,12 +40,10 @@ public class CaptureService {
       OrderStore orders,
       AuthorizationLifecycle lifecycle,
       PaymentStore payments,
-      Database database,
       Event<Outcome> outcomes) {
     this.orders = orders;
     this.lifecycle = lifecycle;
     this.payments = payments;
-    this.database = database;
     this.outcomes = outcomes;
   }
 
@@ -62,7 +58,6 @@ public class CaptureService {
   @Transactional
   public ChangeResult capture(
       TenantScope tenant, String orderId, CapturePayment command, Arrival arrival) {
-    database.connect();
     Order order = orders.lock(tenant, orderId).orElse(null);
     if (order == null) {
       return new ChangeResult.Refused(Refusal.orderNotFound(orderId));
@@ -110,7 +105,6 @@ public class CaptureService {
 
   /** The holds of an order at a provider that have not ended, oldest first. */
   public List<AuthorizationRequest> live(String orderId, String provider) {
-    database.connect();
     return orders.lock(TenantScope.ALL, orderId).map(lifecycle::of).orElse(List.of()).stream()
         .filter(hold -> hold.status().isLive() && hold.money().provider().equals(provider))
         .map(PaymentAuthorization::request)
@@ -180,7 +174,6 @@ public class CaptureService {
   }
 
   private Order lock(String orderId) {
-    database.connect();
     return orders.lock(TenantScope.ALL, orderId).orElseThrow();
   }
 

@@ -14,7 +14,6 @@ import org.justonce.order.value.Deadlines;
 import org.justonce.order.value.ExtendOrder;
 import org.justonce.order.value.MoneyNote;
 import org.justonce.order.value.Refusal;
-import org.justonce.platform.Database;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.StoredInstant;
 
@@ -27,23 +26,17 @@ public class DeadlineService {
   private OrderPlacement placement;
   private PaymentStore payments;
   private OrderHistory history;
-  private Database database;
 
   /** For the container. */
   public DeadlineService() {}
 
   @Inject
   DeadlineService(
-      OrderStore orders,
-      OrderPlacement placement,
-      PaymentStore payments,
-      OrderHistory history,
-      Database database) {
+      OrderStore orders, OrderPlacement placement, PaymentStore payments, OrderHistory history) {
     this.orders = orders;
     this.placement = placement;
     this.payments = payments;
     this.history = history;
-    this.database = database;
   }
 
   /**
@@ -54,7 +47,6 @@ public class DeadlineService {
    */
   public ChangeResult extend(
       TenantScope tenant, String orderId, ExtendOrder command, Arrival arrival) {
-    database.connect();
     Order order = orders.lock(tenant, orderId).orElse(null);
     Optional<Refusal> refusal =
         order == null ? Optional.of(Refusal.orderNotFound(orderId)) : order.refusalUnlessWaiting();
@@ -90,7 +82,6 @@ public class DeadlineService {
 
   /** Sends {@code order.overdue} once for each due date that passes on the database's clock. */
   public void announceOverdue(String orderId) {
-    database.connect();
     Optional<Order> found = orders.lockPastDue(orderId);
     found.ifPresent(order -> order.deadlines().cancelOverdueNotice());
     found.filter(Order::isWaiting).ifPresent(this::announce);

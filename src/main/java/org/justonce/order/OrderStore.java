@@ -299,6 +299,7 @@ public class OrderStore {
 
   /** As {@link #lockPastExpiry}, if the order's due date has passed and no event says so yet. */
   Optional<Order> lockPastDue(String orderId) {
+    database.connect();
     return entityManager
         .createQuery(
             "SELECT o FROM Order o WHERE o.id = :id AND o.deadlines.overdueAt <= CURRENT_TIMESTAMP",

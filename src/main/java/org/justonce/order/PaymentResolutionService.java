@@ -96,7 +96,6 @@ public class PaymentResolutionService {
       FoundData found,
       boolean acceptDifference,
       Decision decision) {
-    database.connect();
     Optional<Order> order = orders.lock(TenantScope.ALL, orderId);
     Optional<Payment> payment = payments.lock(paymentId);
     if (payment.isEmpty()) {

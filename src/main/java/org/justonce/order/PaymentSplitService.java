@@ -18,7 +18,6 @@ import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ProviderTenants;
 import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ResolutionAction;
-import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -37,7 +36,6 @@ public class PaymentSplitService {
   private Refundables refundables;
   private PaymentResolutionService resolutions;
   private ProviderTenants providerTenants;
-  private Database database;
 
   /** For the container. */
   public PaymentSplitService() {}
@@ -48,14 +46,12 @@ public class PaymentSplitService {
       PaymentStore payments,
       Refundables refundables,
       PaymentResolutionService resolutions,
-      ProviderTenants providerTenants,
-      Database database) {
+      ProviderTenants providerTenants) {
     this.orders = orders;
     this.payments = payments;
     this.refundables = refundables;
     this.resolutions = resolutions;
     this.providerTenants = providerTenants;
-    this.database = database;
   }
 
   /**
@@ -98,7 +94,6 @@ public class PaymentSplitService {
 
   /** Takes the locks. Returns the result of a rejected or repeated split, otherwise empty. */
   Optional<ResolutionResult> lockAndCheck(String paymentId, List<PaymentShare> shares) {
-    database.connect();
     shares.stream()
         .map(PaymentShare::orderId)
         .sorted()

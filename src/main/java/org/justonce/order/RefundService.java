@@ -276,7 +276,6 @@ public class RefundService {
 
   /** All refunds that were requested for an order, oldest first; empty for an unknown order. */
   public Optional<List<Refund>> ofOrder(TenantScope tenant, String orderId) {
-    database.connect();
     return orders.find(tenant, orderId).map(order -> refunds.ofOrder(order.id()));
   }
 

@@ -161,7 +161,6 @@ public class Stakes {
 
   /** The stake of {@link OrderService#markPaid}; with a difference, at least the amount due. */
   public Optional<Stake> ofPayment(PaymentFact fact, boolean acceptsDifference) {
-    database.connect();
     return orders
         .lock(TenantScope.ALL, fact.orderId())
         .filter(
@@ -187,7 +186,6 @@ public class Stakes {
 
   /** The stake of {@link CaptureService#capture}: the authorized amount that is not captured. */
   public Optional<Stake> ofCapture(String orderId, CapturePayment command) {
-    database.connect();
     return orders
         .lock(TenantScope.ALL, orderId)
         .filter(order -> order.isHeld() && !order.isCapturing())
@@ -231,7 +229,6 @@ public class Stakes {
    */
   public Optional<Stake> ofApplying(
       String paymentId, String orderId, FoundData found, boolean acceptsDifference) {
-    database.connect();
     Order order = orders.lock(TenantScope.ALL, orderId).orElse(null);
     Payment payment = unapplied(paymentId).orElse(null);
     if (order == null || payment == null || payment.isReadable() != (found == null)) {

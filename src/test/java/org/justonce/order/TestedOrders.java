@@ -164,19 +164,18 @@ public final class TestedOrders {
     splits =
         transactions.managed(
             PaymentSplitService.class,
-            new PaymentSplitService(store, payments, refundables, resolutions, accounts, database));
+            new PaymentSplitService(store, payments, refundables, resolutions, accounts));
     captures =
         transactions.managed(
             CaptureService.class,
-            new CaptureService(store, holds, payments, database, Transactions.unobserved()));
+            new CaptureService(store, holds, payments, Transactions.unobserved()));
     authorizations =
         transactions.managed(
             AuthorizationService.class,
             new AuthorizationService(store, holdStore, holds, ledger, resolutions, accounts));
     deadlines =
         transactions.managed(
-            DeadlineService.class,
-            new DeadlineService(store, placement, payments, history, database));
+            DeadlineService.class, new DeadlineService(store, placement, payments, history));
     stakes =
         new Stakes(
             store, payments, refundables, refunds, refundOutcomes, splits, reserved, database);
