@@ -15,10 +15,7 @@ import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.RunOrder;
 
-/**
- * Runs the lint in the CPU time that the integration tests leave idle. As a step before them, it
- * would take minutes on one core.
- */
+/** Runs the lint beside the integration tests; before them, it would add minutes on one core. */
 @OwnServers
 @Order(RunOrder.FIRST)
 @Tag("not-per-server")

@@ -10,7 +10,7 @@ import jakarta.persistence.Table;
 import jakarta.persistence.Version;
 import java.util.List;
 
-/** A balance, with one attribute of each other common kind. */
+/** A bank account, with a version, basic attributes and a lazy link to a partner account. */
 @Entity
 @Table(name = "account")
 public class Account {
@@ -23,6 +23,7 @@ public class Account {
   @JoinColumn(name = "partner")
   private Account partner;
 
+  /** The accounts whose partner is this account. */
   @OneToMany(mappedBy = "partner")
   private List<Account> followers;
 

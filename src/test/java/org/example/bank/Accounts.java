@@ -17,14 +17,14 @@ public class Accounts {
     return entityManager.find(Account.class, id);
   }
 
-  /** Returns the balance that the account had before. */
+  /** Merges the account, and returns the balance that was stored before. */
   public int save(Account account) {
     int before = find(account.getId()).getBalance();
     entityManager.merge(account);
     return before;
   }
 
-  /** Counts on the account being managed. */
+  /** Adds to the balance without a merge, so the change is saved only for a managed entity. */
   public void add(Account account, int amount) {
     account.add(amount);
   }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.example.notes.WriterFilter;
 
-/** Filters and interceptors. Each acts if the request's header {@code Filter} names it. */
+/** The bank's JAX-RS providers. The request header {@code Filter} selects their behaviour. */
 public final class BankFilters {
   private BankFilters() {}
 
@@ -32,7 +32,7 @@ public final class BankFilters {
     return request.getHeaderString("Idempotency-Key");
   }
 
-  /** Logs the caller in, and has no priority. */
+  /** Logs the caller in, at the default filter priority. */
   @Provider
   public static class Login implements ContainerRequestFilter {
     @Override
@@ -44,7 +44,7 @@ public final class BankFilters {
     }
   }
 
-  /** Counts on running only for a first attempt. */
+  /** Books a fee or checks a version after other filters. It must not run again for a replay. */
   @Provider
   @ApplicationScoped
   @Priority(Priorities.USER + 100)
@@ -85,7 +85,7 @@ public final class BankFilters {
     }
   }
 
-  /** Changes the bytes of responses. */
+  /** Compresses the response body, or writes a prefix before it. */
   @Provider
   @Priority(Priorities.ENTITY_CODER)
   public static class Coder implements WriterInterceptor {

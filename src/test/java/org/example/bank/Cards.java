@@ -4,7 +4,7 @@ import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
 import org.example.bank.Rejections.WrongPinException;
 
-/** Checks PINs as an enterprise bean. */
+/** An EJB that records a wrong card PIN and then throws an application exception. */
 @Stateless
 public class Cards {
   @Inject private Accounts accounts;

@@ -13,7 +13,8 @@ import java.util.logging.Logger;
 import org.justonce.messaging.IdempotentReceiver;
 
 /**
- * The manual's listener. At the first delivery for some customers, it catches a bean's exception.
+ * Books deposits from JMS, in the way that the manual shows. If the customer's name contains
+ * "catches", the first delivery also catches the exception of a transactional bean.
  */
 @MessageDriven(
     activationConfig = {

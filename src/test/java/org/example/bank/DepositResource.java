@@ -17,7 +17,7 @@ import javax.naming.NamingException;
 public class DepositResource {
   private final Semaphore acknowledged = new Semaphore(0);
 
-  /** Waits until the listener has returned. */
+  /** Sends a deposit message, and waits until {@link DepositListener} has processed it. */
   @POST
   public String send(String customer) throws NamingException, InterruptedException {
     ConnectionFactory broker = InitialContext.doLookup("java:comp/DefaultJMSConnectionFactory");

@@ -9,7 +9,7 @@ import jakarta.ws.rs.core.Response;
 import org.example.bank.Rejections.OverdrawnException;
 import org.justonce.idempotency.Idempotent;
 
-/** A protected operation of an enterprise bean. */
+/** An idempotent REST resource that is a stateless EJB and runs a {@link Teller} action. */
 @Path("teller/ejb")
 @Stateless
 public class EjbTellerResource {

@@ -4,7 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import org.justonce.idempotency.Idempotent;
 
-/** A service that repeats the annotation of its resource. */
+/** A CDI service with a needless {@code @Idempotent}, which belongs on REST resources only. */
 @ApplicationScoped
 public class NeedlesslyAnnotated {
   @Inject private Accounts accounts;

@@ -5,11 +5,11 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 
-/** The bank's exceptions, and their responses. */
+/** The bank's exceptions, and the mappers that turn them into HTTP responses. */
 public final class Rejections {
   private Rejections() {}
 
-  /** Keeps the record of the attempt. */
+  /** Rejects a PIN without a rollback, so that the booking of the failed attempt is committed. */
   @ApplicationException(rollback = false)
   public static class WrongPinException extends RuntimeException {
     private final int status;
@@ -19,7 +19,7 @@ public final class Rejections {
     }
   }
 
-  /** Checked, and without a declaration of its own. */
+  /** Signals an overdraft. It is a checked exception without {@code @ApplicationException}. */
   public static class OverdrawnException extends Exception {}
 
   /** Responds with the exception's status. */

@@ -12,11 +12,15 @@ import org.justonce.messaging.Outbox;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
-/** The bodies of the bank's operations, with no transaction of their own. */
+/** The business logic behind the bank's REST operations. It starts no transaction itself. */
 @ApplicationScoped
 public class Teller {
 
-  /** What an operation does. A returned account is one that a transactional bean has read. */
+  /**
+   * A test scenario, named after its steps. BEAN is a call of {@link Accounts}, and RETURNED an
+   * account that this bean has returned. BOOK inserts a booking, APPEND appends an outbox event,
+   * and LINK sets a partner. A DECLARED exception is listed in {@code dontRollbackOn}.
+   */
   public enum Action {
     BOOK,
     TRANSFER,
@@ -49,7 +53,7 @@ public class Teller {
   @Inject private Cards cards;
   @Inject private Outbox outbox;
 
-  /** The customer has two accounts of 100, and the first is the partner of the second. */
+  /** Runs the action on the customer's two accounts of 100; account "a" is the partner of "b". */
   public Response perform(Action action, String customer) throws OverdrawnException {
     String a = customer + "-a";
     String b = customer + "-b";

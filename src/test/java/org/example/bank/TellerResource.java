@@ -14,7 +14,7 @@ import org.example.bank.Rejections.OverdrawnException;
 import org.example.bank.Rejections.WrongPinException;
 import org.justonce.idempotency.Idempotent;
 
-/** The forms of a protected operation that the manuals have allowed. */
+/** REST operations, one for each documented way to use {@code @Idempotent}. */
 @Path("teller")
 @Named("tellerResource")
 @RequestScoped
@@ -50,7 +50,7 @@ public class TellerResource {
     return teller.perform(action, customer);
   }
 
-  /** Is also the action of a Faces page. */
+  /** Books the opening of an account. A Faces page also calls this method directly. */
   @POST
   @Path("open")
   @Idempotent
@@ -59,7 +59,7 @@ public class TellerResource {
     accounts.book(customer, "opened");
   }
 
-  /** The name that the test has given to this archive. */
+  /** Returns the name that the test gave to this deployment. */
   @GET
   public String archive() {
     return ARCHIVE;

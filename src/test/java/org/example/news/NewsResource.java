@@ -18,7 +18,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.messaging.Outbox;
 import org.justonce.platform.Database;
 
-/** Appends events, and reads its own topic as a subscriber would. */
+/** Appends outbox events, and reads them back from the JMS topic as a subscriber would. */
 @ApplicationScoped
 @Path("news")
 public class NewsResource {
@@ -32,7 +32,7 @@ public class NewsResource {
   @ConfigProperty(name = "justonce.outbox.topic")
   private String topic;
 
-  /** Appends an event in each of the two ways; its type is the name of the topic. */
+  /** Appends one event directly and one in an SQL batch. The event type is the topic's name. */
   @POST
   @Transactional
   public void publish() {
@@ -45,18 +45,16 @@ public class NewsResource {
                     stream + "-2", 1, topic, Instant.now(), JsonValue.EMPTY_JSON_OBJECT))));
   }
 
-  /**
-   * The events that have arrived since the last call, one in each line. The first call subscribes.
-   */
+  /** Returns the events received since the last call, one per line. The first call subscribes. */
   @GET
   public String read() {
     StringBuilder events = new StringBuilder();
     try (JMSContext jms = broker.createContext();
         JMSConsumer consumer = jms.createSharedDurableConsumer(jms.createTopic(topic), topic)) {
-      for (String one = consumer.receiveBodyNoWait(String.class);
-          one != null;
-          one = consumer.receiveBodyNoWait(String.class)) {
-        events.append(one).append('\n');
+      for (String event = consumer.receiveBodyNoWait(String.class);
+          event != null;
+          event = consumer.receiveBodyNoWait(String.class)) {
+        events.append(event).append('\n');
       }
     }
     return events.toString();

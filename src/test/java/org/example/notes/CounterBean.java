@@ -2,10 +2,7 @@ package org.example.notes;
 
 import jakarta.ejb.Singleton;
 
-/**
- * An EJB with a final method. A server would reject this bean if the library bound an interceptor
- * to its class.
- */
+/** An EJB with a final method, which fails to deploy if the library intercepts its class. */
 @Singleton
 public class CounterBean implements Counter {
 

@@ -13,16 +13,12 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.justonce.idempotency.Idempotent;
 
-/**
- * Stores notes. If the text begins with "broken", "rude" or "lost", the request fails after the
- * note has been inserted.
- */
+/** Stores notes. A text that begins with "broken", "rude" or "lost" fails after the insert. */
 @Path("notes")
 @RequestScoped
 @Consumes("application/json")
 public class NoteResource {
 
-  /** The body of a request. */
   public static class Draft {
     public String text;
   }

@@ -9,7 +9,6 @@ public class RudeNoteException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Maps the exception to a 422 response. */
   @Provider
   public static class Mapper implements ExceptionMapper<RudeNoteException> {
 

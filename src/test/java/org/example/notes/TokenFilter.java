@@ -9,10 +9,7 @@ import jakarta.servlet.annotation.WebFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 
-/**
- * Reads a request parameter, as a CSRF filter does. This makes the server consume a form body
- * before JAX-RS sees it.
- */
+/** Reads a parameter as a CSRF filter does, so the server consumes a form body before JAX-RS. */
 @WebFilter("/*")
 public class TokenFilter implements Filter {
 

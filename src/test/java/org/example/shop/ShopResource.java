@@ -87,6 +87,7 @@ public class ShopResource {
     }
   }
 
+  /** Places the order through {@link PatientFilter}, which retries for up to two minutes. */
   @POST
   @Path("patient/{sku}")
   public String patiently(@PathParam("sku") String sku, @QueryParam("port") int port) {
@@ -133,10 +134,12 @@ public class ShopResource {
     return Response.status(Response.Status.UNAUTHORIZED).build();
   }
 
+  /** Returns an order for one unit of the product. */
   private static NewOrder one(String sku) {
     return new NewOrder("EUR", List.of(new Orders.Line(sku, 1)));
   }
 
+  /** Makes the call, and describes its outcome as text. */
   private static String told(Supplier<Order> call) {
     try {
       return "placed " + call.get().id();

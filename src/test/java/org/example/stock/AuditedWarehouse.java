@@ -6,7 +6,7 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptors;
 import jakarta.interceptor.InvocationContext;
 
-/** An EJB whose interceptor writes a row after each call, in the same transaction. */
+/** An EJB whose interceptor writes an audit row after each call, in the same transaction. */
 @Stateless
 @Interceptors(AuditedWarehouse.Audit.class)
 public class AuditedWarehouse {
@@ -17,7 +17,6 @@ public class AuditedWarehouse {
     return items.add(shelf, name);
   }
 
-  /** Writes a row for each call. */
   public static class Audit {
 
     @Inject private Finder finder;

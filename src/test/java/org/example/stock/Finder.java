@@ -4,7 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 
-/** Reads items without a transaction. */
+/** Reads and writes items without starting a transaction. Writes need the caller's transaction. */
 @ApplicationScoped
 public class Finder {
 
@@ -24,12 +24,10 @@ public class Finder {
         .getSingleResult();
   }
 
-  /** Fails unless its caller has a transaction. */
   public void persist(Item item) {
     entityManager.persist(item);
   }
 
-  /** Fails unless its caller has a transaction. */
   public void flush() {
     entityManager.flush();
   }

@@ -15,11 +15,11 @@ import java.util.UUID;
 import java.util.logging.Logger;
 import org.justonce.platform.Database;
 
-/** Dooms the current transaction without throwing. */
+/** Injects a fault ("mishap") that keeps the transaction from committing, without throwing. */
 @ApplicationScoped
 public class Mishaps {
 
-  /** How the transaction is doomed. */
+  /** The kind of fault. A CATCH fault makes a call fail and swallows the exception. */
   public enum Mishap {
     NONE,
     CATCH_FAILED_BEAN,
@@ -36,6 +36,7 @@ public class Mishaps {
   @Inject private Items items;
   @Inject private Database database;
 
+  /** Injects the fault into the current transaction. */
   public void suffer(Mishap mishap) {
     try {
       switch (mishap) {
@@ -54,7 +55,7 @@ public class Mishaps {
     }
   }
 
-  /** The server does not learn that PostgreSQL has aborted the transaction. */
+  /** Makes PostgreSQL abort the transaction, without the application server noticing. */
   private static boolean divideByZero(Connection connection) {
     try (Statement statement = connection.createStatement()) {
       return statement.execute("SELECT 1 / 0");

@@ -16,12 +16,12 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.util.Map;
 
-/** Describes a shelf, with attributes whose changes are hard to tell from reads. */
+/** The sign on a shelf. Its lazy, converted and map attributes make dirty checking difficult. */
 @Entity
 @Table(name = "sign")
 public class Sign {
 
-  /** Has no {@code equals}. */
+  /** A value without {@code equals}, so that an unchanged copy looks like a change. */
   public static class Colour implements Serializable {
     private final String name;
 

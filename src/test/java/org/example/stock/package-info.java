@@ -1,5 +1,2 @@
-/**
- * The entities and services of the stock example, which know nothing of idempotency keys. In an
- * EAR, they form the EJB jar.
- */
+/** The stock example's entities and services, unaware of idempotency. They form the EJB jar. */
 package org.example.stock;

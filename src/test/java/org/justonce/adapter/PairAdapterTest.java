@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests how the resource adapter for a primary and a backup broker parses its host list. */
 class PairAdapterTest {
   @ParameterizedTest
   @CsvSource(

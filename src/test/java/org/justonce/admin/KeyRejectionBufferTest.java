@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.idempotency.KeyRefused;
 import org.justonce.idempotency.RecordId;
 
+/** Tests the in-memory counts of requests that were rejected because of their idempotency key. */
 class KeyRejectionBufferTest {
 
   private final KeyRejectionBuffer buffer = new KeyRejectionBuffer();

@@ -8,7 +8,7 @@ public final class TestedAudit {
   private TestedAudit() {}
 
   /** Returns a log that joins its caller's transaction. */
-  public static AuditLog on(Transactions container) {
-    return new AuditLog(container.entityManager, container.database);
+  public static AuditLog on(Transactions transactions) {
+    return new AuditLog(transactions.entityManager, transactions.database);
   }
 }

@@ -17,11 +17,7 @@ public final class EmbeddedBrokerMain {
 
   private EmbeddedBrokerMain() {}
 
-  /**
-   * Runs the broker until standard input is closed. The settings are system properties.
-   *
-   * @param arguments the broker's data folder
-   */
+  /** Runs until stdin closes. The argument is the data folder; settings are system properties. */
   public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
     ArtemisBroker broker =
         new ArtemisBroker(

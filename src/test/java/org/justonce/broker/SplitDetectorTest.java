@@ -17,80 +17,83 @@ import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.TestDatabase;
 import org.justonce.platform.Transactions;
 
-/** Nodes detect together that both brokers of a pair are active (a split brain). */
+/**
+ * Tests that nodes detect a split brain, in which both brokers of a pair are active. A broker's
+ * term is the period during which it is active.
+ */
 @OnEachDatabase
 class SplitDetectorTest {
 
-  private static final List<String> BOTH = List.of("mq1", "mq2");
+  private static final List<String> BOTH_BROKERS = List.of("mq1", "mq2");
   private static final Duration HOUR = Duration.ofHours(1);
 
-  private final Set<String> active = new HashSet<>();
-  private final List<Instant> resentFrom = new ArrayList<>();
+  private final Set<String> activeBrokers = new HashSet<>();
+  private final List<Instant> resendStartTimes = new ArrayList<>();
   private final List<SplitDetector> nodes = new ArrayList<>();
   private Instant now = Instant.parse("2020-01-01T00:00:00Z");
   private Transactions transactions;
   private BrokerTerms terms;
 
   @BeforeEach
-  void use(TestDatabase database) {
+  void setUp(TestDatabase database) {
     database.execute("DELETE FROM broker_term");
     database.execute("DELETE FROM outbox");
     transactions = new Transactions(database);
-    Consumer<EventsInDoubt> resend = events -> resentFrom.add(events.from());
+    Consumer<EventsInDoubt> resend = events -> resendStartTimes.add(events.from());
     terms = transactions.managed(BrokerTerms.class, new BrokerTerms(transactions.database, resend));
   }
 
   @Test
   void failoversAreNoSplitHoweverFastTheyCome() {
-    startNode(BOTH);
-    startNode(BOTH);
+    startNode(BOTH_BROKERS);
+    startNode(BOTH_BROKERS);
     for (int checks : List.of(3, 1, 1, 2, 20, 20)) {
-      runChecks(checks, active.contains("mq1") ? "mq2" : "mq1");
-      send(now);
+      runChecks(checks, activeBrokers.contains("mq1") ? "mq2" : "mq1");
+      insertSentEvent(now);
       assertThat(nodes).allMatch(node -> node.split().isEmpty());
     }
 
-    assertThat(resentFrom).isEmpty();
+    assertThat(resendStartTimes).isEmpty();
   }
 
   @Test
   void theEventsOfTheStoppedBrokersTermAreResentOnce() {
-    startNode(BOTH);
-    startNode(BOTH);
+    startNode(BOTH_BROKERS);
+    startNode(BOTH_BROKERS);
     runChecks(3, "mq1");
-    send(now);
+    insertSentEvent(now);
     now = now.plus(HOUR);
     runChecks(20, "mq2");
-    Instant waitedForLong = now.minus(HOUR.dividedBy(2));
-    send(waitedForLong);
+    Instant delayedEventCreatedAt = now.minus(HOUR.dividedBy(2));
+    insertSentEvent(delayedEventCreatedAt);
     now = now.plus(HOUR);
 
     runChecks(4, "mq1", "mq2");
     assertThat(nodes).allMatch(node -> node.split().orElseThrow().newer().equals("mq1"));
     runChecks(20, "mq1", "mq2");
-    assertThat(resentFrom).isEmpty();
+    assertThat(resendStartTimes).isEmpty();
     runChecks(20, "mq1");
 
-    assertThat(resentFrom).containsExactly(waitedForLong);
+    assertThat(resendStartTimes).containsExactly(delayedEventCreatedAt);
     assertThat(nodes).allMatch(node -> node.split().isEmpty());
   }
 
   @Test
   void aPrimaryThatReturnsSoonCountsAsNewerAndItsEarlierEventsAreNotResent() {
-    startNode(BOTH);
+    startNode(BOTH_BROKERS);
     runChecks(3, "mq1");
-    send(now);
+    insertSentEvent(now);
     now = now.plus(HOUR);
     runChecks(1, "mq1");
     runChecks(1, "mq2");
     runChecks(4, "mq1", "mq2");
-    Instant created = now;
-    send(created);
+    Instant createdAt = now;
+    insertSentEvent(createdAt);
     assertThat(nodes.get(0).split().orElseThrow().newer()).isEqualTo("mq1");
 
     runChecks(20, "mq2");
 
-    assertThat(resentFrom).containsExactly(created);
+    assertThat(resendStartTimes).containsExactly(createdAt);
   }
 
   @Test
@@ -99,29 +102,29 @@ class SplitDetectorTest {
     startNode(List.of("mq2"));
     runChecks(3, "mq1");
     runChecks(20, "mq1", "mq2");
-    Instant created = now;
-    send(created);
+    Instant createdAt = now;
+    insertSentEvent(createdAt);
     assertThat(nodes).allMatch(node -> node.split().isPresent());
-    assertThat(resentFrom).isEmpty();
+    assertThat(resendStartTimes).isEmpty();
 
     runChecks(20, "mq1");
 
-    assertThat(resentFrom).containsExactly(created);
+    assertThat(resendStartTimes).containsExactly(createdAt);
   }
 
   @Test
   void theNextNodeResendsAfterASplitThatEndedWhileNoNodeRan() {
-    startNode(BOTH);
+    startNode(BOTH_BROKERS);
     runChecks(4, "mq1", "mq2");
-    Instant created = now;
-    send(created);
+    Instant createdAt = now;
+    insertSentEvent(createdAt);
     nodes.clear();
     now = now.plus(HOUR);
 
-    startNode(BOTH);
+    startNode(BOTH_BROKERS);
     runChecks(20, "mq2");
 
-    assertThat(resentFrom).containsExactly(created);
+    assertThat(resendStartTimes).containsExactly(createdAt);
   }
 
   @Test
@@ -129,27 +132,27 @@ class SplitDetectorTest {
     startNode(List.of("mq1"));
     startNode(List.of("mq2"));
     runChecks(4, "mq1", "mq2");
-    send(now);
+    insertSentEvent(now);
     now = now.plus(HOUR);
 
     runChecks(4, "mq1", "mq2");
 
-    assertThat(resentFrom).isEmpty();
+    assertThat(resendStartTimes).isEmpty();
   }
 
   private void startNode(List<String> reachable) {
     nodes.add(
         new SplitDetector(
-            BOTH,
-            broker -> reachable.contains(broker) && active.contains(broker),
+            BOTH_BROKERS,
+            broker -> reachable.contains(broker) && activeBrokers.contains(broker),
             terms,
             () -> now));
   }
 
   /** Lets each node check this many times while exactly these brokers are active. */
   private void runChecks(int checks, String... brokers) {
-    active.clear();
-    active.addAll(List.of(brokers));
+    activeBrokers.clear();
+    activeBrokers.addAll(List.of(brokers));
     for (int i = 0; i < checks; i++) {
       for (SplitDetector node : nodes) {
         now = now.plusSeconds(2);
@@ -158,7 +161,7 @@ class SplitDetectorTest {
     }
   }
 
-  private void send(Instant createdAt) {
+  private void insertSentEvent(Instant createdAt) {
     transactions.commit(
         () ->
             transactions.database.execute(

@@ -47,9 +47,7 @@ import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.ConsumerActivity;
 import org.justonce.platform.Proxies;
 
-/**
- * Runs Artemis' adapter against two in-process brokers. The first dies, hangs or stops delivering.
- */
+/** Tests JMS consumers on two in-process brokers, of which the first dies, hangs or stalls. */
 @Tag("proof")
 @Tag("not-per-server")
 class WatchedQueueIT {
@@ -66,7 +64,7 @@ class WatchedQueueIT {
   private final PairAdapter sendersAdapter = new PairAdapter();
 
   private final ConsumerActivity activity = new ConsumerActivity();
-  private Runnable beforeAnEndpoint = () -> {};
+  private Runnable beforeCreateEndpoint = () -> {};
 
   /** Stands in for the message-driven bean. */
   interface Listener extends MessageEndpoint, MessageListener {}
@@ -74,14 +72,14 @@ class WatchedQueueIT {
   @ParameterizedTest
   @ValueSource(
       bytes = {PacketImpl.CREATESESSION_V2, PacketImpl.SESS_CREATECONSUMER, PacketImpl.SESS_START})
-  void theOtherBrokerIsConsumedWhicheverCallGotNoReply(byte call) throws Exception {
+  void theOtherBrokerIsConsumedWhicheverCallGotNoReply(byte packetType) throws Exception {
     ActiveMQServer first = broker(firstPort);
     ActiveMQServer second = broker(secondPort);
     try {
       first.start();
       AtomicInteger calls = new AtomicInteger();
       Interceptor dropReplies =
-          (packet, connection) -> packet.getType() != call || calls.incrementAndGet() < 3;
+          (packet, connection) -> packet.getType() != packetType || calls.incrementAndGet() < 3;
       first.getRemotingService().addIncomingInterceptor(dropReplies);
       BrokerQueries queries = new BrokerQueries(activate());
       await("the third call").until(() -> calls.get() >= 3);
@@ -94,7 +92,7 @@ class WatchedQueueIT {
     }
   }
 
-  /** Artemis' client then leaves a consumer stopped, while the broker hands messages to it. */
+  /** A failover during a consumer's start leaves it stopped, though it is still sent messages. */
   @Test
   void noMessageStaysWithAConsumerThatFailedOverWhileItWasStarted() throws Exception {
     ActiveMQServer first = broker(firstPort);
@@ -102,7 +100,7 @@ class WatchedQueueIT {
     ActiveMQServer second = broker(firstPort);
     Semaphore endpoints = new Semaphore(SESSIONS - 1);
     AtomicReference<Thread> activationThread = new AtomicReference<>();
-    beforeAnEndpoint =
+    beforeCreateEndpoint =
         () -> {
           activationThread.set(Thread.currentThread());
           endpoints.acquireUninterruptibly();
@@ -137,10 +135,10 @@ class WatchedQueueIT {
   /** The proxy simulates a frozen broker, which accepts connections but never responds. */
   @Test
   void consumersAndSendersLeaveABrokerThatHangs() throws Exception {
-    int behindTheProxy = Ports.free();
-    ActiveMQServer first = broker(behindTheProxy);
+    int brokerPort = Ports.free();
+    ActiveMQServer first = broker(brokerPort);
     ActiveMQServer second = broker(secondPort);
-    try (TcpProxy proxy = TcpProxy.to(behindTheProxy)) {
+    try (TcpProxy proxy = TcpProxy.to(brokerPort)) {
       firstPort = proxy.port();
       first.start();
       ConnectionFactory outbound = activate();
@@ -290,7 +288,7 @@ class WatchedQueueIT {
             MessageEndpointFactory.class,
             "createEndpoint",
             (self, method, arguments) -> {
-              beforeAnEndpoint.run();
+              beforeCreateEndpoint.run();
               return listener;
             }),
         specification);

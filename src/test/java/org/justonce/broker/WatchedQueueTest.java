@@ -19,7 +19,7 @@ class WatchedQueueTest {
   private BrokerQueries broker;
 
   @BeforeEach
-  void makeTheAdapter() throws ResourceException {
+  void createAdapter() throws ResourceException {
     ActiveMQRAManagedConnectionFactory outbound = new ActiveMQRAManagedConnectionFactory();
     outbound.setResourceAdapter(new PairAdapter());
     broker = new BrokerQueries((ConnectionFactory) outbound.createConnectionFactory());

@@ -9,22 +9,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the examples in client.md are code of the shop that the integration tests run. */
+/** Checks that each example in client.md is taken from the tested sample shop's source code. */
 class ClientDocumentationTest {
 
   private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
   @Test
   void everyExampleIsCodeOfTheShop() throws IOException {
-    StringBuilder shop = new StringBuilder();
+    StringBuilder shopSource = new StringBuilder();
     try (Stream<Path> files = Files.list(Path.of("src/test/java/org/example/shop"))) {
       for (Path file : files.toList()) {
-        shop.append(oneLine(Files.readString(file)));
+        shopSource.append(oneLine(Files.readString(file)));
       }
     }
     assertThat(EXAMPLE.matcher(Files.readString(Path.of("src/docs/client.md"))).results())
         .hasSizeGreaterThan(4)
-        .allSatisfy(example -> assertThat(shop).contains(oneLine(example.group(1))));
+        .allSatisfy(example -> assertThat(shopSource).contains(oneLine(example.group(1))));
   }
 
   private static String oneLine(String text) {

@@ -13,7 +13,7 @@ final class ClientFixture implements AutoCloseable {
 
   static final String BODY = "{\"name\":\"Grüner Tee\"}";
 
-  /** A tenth of the deadline is the real timeout of the last attempt, so the deadline is long. */
+  /** Long, because the last attempt times out after a tenth of the deadline in real time. */
   static final Duration DEADLINE = Duration.ofSeconds(100);
 
   final ScriptedServer server = new ScriptedServer();
@@ -25,7 +25,7 @@ final class ClientFixture implements AutoCloseable {
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  /** Makes four attempts at most: at 0, 30, 60 and 90 s. */
+  /** Returns a builder for a client that makes at most four attempts: at 0, 30, 60 and 90 s. */
   JustonceClient.Builder client() {
     return JustonceClient.builder()
         .http(http)

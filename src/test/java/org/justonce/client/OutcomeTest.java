@@ -26,10 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.client.Outcome.Kind;
 import org.justonce.client.ScriptedServer.Step;
 
-/** Tests the outcome and the number of attempts for each sequence of responses. */
+/** Tests the client's outcome and number of attempts for each sequence of server responses. */
 class OutcomeTest {
 
-  private static final Map<String, Step> STEPS =
+  private static final Map<String, Step> RESPONSES_BY_NAME =
       Map.ofEntries(
           Map.entry("created", created()),
           Map.entry("lost", hangUp()),
@@ -75,7 +75,7 @@ class OutcomeTest {
   @AutoClose private final ClientFixture fixture = new ClientFixture();
 
   private static Step[] script(String names) {
-    return Arrays.stream(names.split(" ", -1)).map(STEPS::get).toArray(Step[]::new);
+    return Arrays.stream(names.split(" ", -1)).map(RESPONSES_BY_NAME::get).toArray(Step[]::new);
   }
 
   private void assertOutcome(String responses, Kind kind, int attempts) {
@@ -201,13 +201,13 @@ class OutcomeTest {
     "no-stock, REFUSED, REFUSED",
     "created, DONE, DONE"
   })
-  void aCallersKeyMayHaveBeenSentBefore(String response, Kind ifSentBefore, Kind first) {
+  void aCallersKeyMayHaveBeenSentBefore(String response, Kind ifSentBefore, Kind ifNewKey) {
     fixture.server.play(script(response));
     JustonceClient client = fixture.client().build();
     assertThat(client.send(fixture.post().build(), "mine").kind()).isEqualTo(ifSentBefore);
     assertThat(client.send(fixture.post().header("idempotency-key", "mine").build()).kind())
         .isEqualTo(ifSentBefore);
-    assertThat(client.sendFirst(fixture.post().build(), "mine").kind()).isEqualTo(first);
+    assertThat(client.sendFirst(fixture.post().build(), "mine").kind()).isEqualTo(ifNewKey);
     assertThat(fixture.keys()).containsOnly("mine");
   }
 
@@ -238,7 +238,7 @@ class OutcomeTest {
     assertThat(first.replayed()).isFalse();
     assertThat(first.text()).isEqualTo("{\"id\":\"o-1\"}");
     assertThat(first.problem()).isEmpty();
-    Outcome replay = fixture.send(hangUp(), STEPS.get("no-stock").replayed());
+    Outcome replay = fixture.send(hangUp(), RESPONSES_BY_NAME.get("no-stock").replayed());
     assertThat(replay.replayed()).isTrue();
     assertThat(replay.failure()).isEmpty();
     assertThat(replay.problem().flatMap(Problem::keyAction)).contains(Problem.KeyAction.ROTATE);

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.FieldError;
 
+/** Tests the client's parser of {@code application/problem+json} error responses. */
 class ProblemTest {
 
   private static final String COMPLETE_PROBLEM =

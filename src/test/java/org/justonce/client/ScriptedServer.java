@@ -16,19 +16,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/**
- * An HTTP server that handles each request with the next step of a script. The last step repeats.
- */
+/** An HTTP server that handles each request with a script's next step. The last step repeats. */
 public final class ScriptedServer implements AutoCloseable {
 
-  /** A request as it arrived. */
   public record ReceivedRequest(String method, URI uri, Headers headers, String body) {
     public String key() {
       return headers.getFirst("Idempotency-Key");
     }
   }
 
-  /** What to do with one request. */
+  /** Handles one request. */
   public interface Step {
     void respond(ReceivedRequest request, HttpExchange exchange)
         throws IOException, InterruptedException;

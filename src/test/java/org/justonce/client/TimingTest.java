@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class TimingTest {
 
-  private static final Duration NEVER = Duration.ofHours(1);
+  private static final Duration ONE_HOUR = Duration.ofHours(1);
 
   private final ClientFixture fixture = new ClientFixture();
 
@@ -62,14 +62,14 @@ class TimingTest {
   void theDoublingDoesNotOverflow() {
     RetrySchedule schedule =
         new RetrySchedule(
-            NEVER,
+            ONE_HOUR,
             ofSeconds(1),
             ofMillis(1),
             ofSeconds(5),
             () -> fixture.now,
             backoff -> {},
             () -> 1);
-    assertThat(schedule.backoff(5_000, Duration.ZERO, NEVER)).contains(ofSeconds(5));
+    assertThat(schedule.backoff(5_000, Duration.ZERO, ONE_HOUR)).contains(ofSeconds(5));
   }
 
   @Test
@@ -126,14 +126,14 @@ class TimingTest {
   void eachTimeoutEndsABodyThatStalls(String limit) {
     fixture.server.play(partialResponse(silence()));
     JustonceClient.Builder client =
-        fixture.client().deadline(NEVER).tryTimeout(NEVER).backoff(NEVER, NEVER);
+        fixture.client().deadline(ONE_HOUR).tryTimeout(ONE_HOUR).backoff(ONE_HOUR, ONE_HOUR);
     HttpRequest.Builder request = fixture.post();
     switch (limit) {
       case "try" -> client.tryTimeout(ofMillis(200));
       case "request" -> request.timeout(ofMillis(200));
       default -> client.deadline(ofMillis(200));
     }
-    fixture.duringBackoff = backoff -> fixture.now = fixture.now.plus(NEVER);
+    fixture.duringBackoff = backoff -> fixture.now = fixture.now.plus(ONE_HOUR);
     Outcome outcome = client.build().send(request.build());
     assertThat(outcome.kind()).isEqualTo(UNKNOWN);
     assertThat(outcome.failure()).containsInstanceOf(HttpTimeoutException.class);
@@ -144,7 +144,7 @@ class TimingTest {
     try (ServerSocket listener =
         new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
       URI uri = URI.create("http://127.0.0.1:" + listener.getLocalPort());
-      fixture.duringBackoff = backoff -> fixture.now = fixture.now.plus(NEVER);
+      fixture.duringBackoff = backoff -> fixture.now = fixture.now.plus(ONE_HOUR);
       JustonceClient client = fixture.client().tryTimeout(ofSeconds(8)).build();
       CompletableFuture<Outcome> outcome =
           CompletableFuture.supplyAsync(() -> client.send(fixture.post().uri(uri).build()));
@@ -198,7 +198,7 @@ class TimingTest {
   }
 
   @Test
-  void theListenerIsToldOfEachRetryAndNotOfTheEnd() {
+  void theListenerIsCalledForEachRetryButNotForTheFinalOutcome() {
     List<Outcome.Kind> reportedKinds = new ArrayList<>();
     fixture.server.play(overloaded(), hangUp());
     fixture

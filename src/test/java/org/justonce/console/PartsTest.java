@@ -14,24 +14,24 @@ import org.junit.jupiter.api.Test;
 /** Checks that console pages use the shared Facelets tags, and that a sample page shows each. */
 class PartsTest {
 
-  private static final Path WEB = Path.of("src/main/webapp");
+  private static final Path WEBAPP = Path.of("src/main/webapp");
 
   @Test
   void theSamplePageUsesEveryTag() throws IOException {
-    List<String> parts =
+    List<String> tags =
         Pattern.compile("<tag-name>(\\w+)")
-            .matcher(Files.readString(WEB.resolve("WEB-INF/console/parts.taglib.xml")))
+            .matcher(Files.readString(WEBAPP.resolve("WEB-INF/console/parts.taglib.xml")))
             .results()
             .map(found -> "<j:" + found.group(1))
             .toList();
 
-    assertThat(parts).isNotEmpty();
-    assertThat(Path.of("src/test/resources/console/parts.xhtml")).content(UTF_8).contains(parts);
+    assertThat(tags).isNotEmpty();
+    assertThat(Path.of("src/test/resources/console/parts.xhtml")).content(UTF_8).contains(tags);
   }
 
   @Test
-  void noPageHasATableAFilterOrAStyleOfItsOwn() throws IOException {
-    try (Stream<Path> pages = Files.list(WEB.resolve("admin"))) {
+  void noPageUsesARawTableFormOrInlineStyle() throws IOException {
+    try (Stream<Path> pages = Files.list(WEBAPP.resolve("admin"))) {
       assertThat(pages)
           .isNotEmpty()
           .allSatisfy(

@@ -16,9 +16,7 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Runs the demo against the shared server. Two tests run it, which shows that it can be repeated.
- */
+/** Runs the demo against the shared server, twice in all, to show that it can be repeated. */
 class DemoIT {
 
   private final Site site;
@@ -37,17 +35,17 @@ class DemoIT {
     return Demo.run(environment, new PrintStream(output, true, UTF_8));
   }
 
-  private static List<String> withoutReferences(String text) {
+  private static List<String> withoutOrderNumbers(String text) {
     return text.lines().map(line -> line.replaceAll("^([A-Z]+)-\\d+ +", "$1 ")).toList();
   }
 
   @Test
-  void theBooksAgreeAndTheOutputMatchesTheReadme() throws IOException {
+  void theDemosTotalsReconcileAndItsOutputMatchesTheReadme() throws IOException {
     assertThat(run()).as(output.toString(UTF_8)).isEqualTo(Demo.AGREED);
 
     assertThat(output.toString(UTF_8)).contains("The books agree.");
-    assertThat(withoutReferences(Files.readString(Path.of("README.md"))))
-        .containsSequence(withoutReferences(output.toString(UTF_8)));
+    assertThat(withoutOrderNumbers(Files.readString(Path.of("README.md"))))
+        .containsSequence(withoutOrderNumbers(output.toString(UTF_8)));
   }
 
   @Test

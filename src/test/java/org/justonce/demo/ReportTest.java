@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests the demo's report: one request must take effect, and its duplicate must be stopped. */
 class ReportTest {
 
   @ParameterizedTest
@@ -19,14 +20,14 @@ class ReportTest {
     "API, API, false",
     "EFFECT, DOMAIN, false"
   })
-  void aStepIsRightOnlyWithOneEffectAndTheExpectedLayer(
-      Disposition first, Disposition second, boolean isRight) {
+  void aStepPassesOnlyWithOneEffectAndTheExpectedDeduplicationLayer(
+      Disposition first, Disposition second, boolean passes) {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     Report report = new Report(new PrintStream(output, true, UTF_8));
     report.printStep(
         "W-1", "order, retried", List.of(first, second), Disposition.EFFECT, Disposition.API);
 
-    assertThat(report.printSummary(List.of(Books.Figure.count("orders", 1, 1)))).isEqualTo(isRight);
-    assertThat(output.toString(UTF_8).contains("WRONG")).isNotEqualTo(isRight);
+    assertThat(report.printSummary(List.of(Books.Figure.count("orders", 1, 1)))).isEqualTo(passes);
+    assertThat(output.toString(UTF_8).contains("WRONG")).isNotEqualTo(passes);
   }
 }

@@ -41,17 +41,17 @@ abstract class DeliveriesContract extends ResendsContract {
   void aFailingEventBlocksOnlyItsOwnOrder() {
     String first = webhook.publish("a", 1);
     webhook.publish("a", 2);
-    List<ClaimedDelivery> sent = webhook.claim();
-    assertThat(bodies(sent)).containsExactly("a1");
+    List<ClaimedDelivery> claims = webhook.claim();
+    assertThat(bodies(claims)).containsExactly("a1");
     webhook.publish("b", 1);
-    assertThat(bodies(webhook.recordAndClaim(withStatus(sent, 500)))).containsExactly("b1");
+    assertThat(bodies(webhook.recordAndClaim(withStatus(claims, 500)))).containsExactly("b1");
     webhook.publish("a", 3);
     webhook.advanceTime(Duration.ofSeconds(2));
-    sent = webhook.claim();
-    assertThat(sent).extracting(claim -> claim.delivery().eventId()).containsExactly(first);
-    sent = webhook.recordAndClaim(withStatus(sent, 204));
-    assertThat(bodies(sent)).containsExactly("a2");
-    assertThat(bodies(webhook.recordAndClaim(withStatus(sent, 299)))).containsExactly("a3");
+    claims = webhook.claim();
+    assertThat(claims).extracting(claim -> claim.delivery().eventId()).containsExactly(first);
+    claims = webhook.recordAndClaim(withStatus(claims, 204));
+    assertThat(bodies(claims)).containsExactly("a2");
+    assertThat(bodies(webhook.recordAndClaim(withStatus(claims, 299)))).containsExactly("a3");
     Endpoint endpoint = webhook.endpoint();
     List<Attempt> attempts =
         webhook.commit(db -> new EndpointQueries(db).attempts(endpoint, first, null, 9));
@@ -80,11 +80,11 @@ abstract class DeliveriesContract extends ResendsContract {
   void manyRejectedEventsDoNotDelayAnotherEvent() {
     IntStream.range(0, 50).forEach(i -> webhook.publish("refused" + i + "-", 1));
     webhook.publish("good", 1);
-    List<ClaimedDelivery> sent = webhook.claim();
-    while (!sent.isEmpty() && !bodies(sent).contains("good1")) {
-      sent = webhook.recordAndClaim(withStatus(sent, 500));
+    List<ClaimedDelivery> claims = webhook.claim();
+    while (!claims.isEmpty() && !bodies(claims).contains("good1")) {
+      claims = webhook.recordAndClaim(withStatus(claims, 500));
     }
-    assertThat(bodies(sent)).contains("good1");
+    assertThat(bodies(claims)).contains("good1");
   }
 
   @Test
@@ -136,9 +136,9 @@ abstract class DeliveriesContract extends ResendsContract {
     webhook.advanceTime(MAX_BACKOFF);
     List<String> arrived = new ArrayList<>();
     while (webhook.hasWork() || !results.isEmpty()) {
-      List<ClaimedDelivery> sent = webhook.recordAndClaim(results);
-      arrived.addAll(bodies(sent));
-      results = withStatus(sent, 200);
+      List<ClaimedDelivery> claims = webhook.recordAndClaim(results);
+      arrived.addAll(bodies(claims));
+      results = withStatus(claims, 200);
     }
     assertThat(arrived).hasSize(60);
     for (int i = 0; i < 20; i++) {
@@ -161,9 +161,9 @@ abstract class DeliveriesContract extends ResendsContract {
   @Test
   void a410FromThePreviousUrlDoesNotDisableTheEndpoint() {
     webhook.publish("a", 1);
-    List<ClaimedDelivery> sent = webhook.claim();
+    List<ClaimedDelivery> claims = webhook.claim();
     webhook.change(new EndpointChange(WebhookFixture.URL + "/new", null, null));
-    webhook.recordAndClaim(withStatus(sent, 410));
+    webhook.recordAndClaim(withStatus(claims, 410));
     assertThat(webhook.endpoint().isEnabled()).isTrue();
   }
 
@@ -172,9 +172,9 @@ abstract class DeliveriesContract extends ResendsContract {
     String rejectedEvent = webhook.publish("a", 1);
     webhook.publish("a", 2);
     webhook.publish("b", 1);
-    List<ClaimedDelivery> sent = webhook.claim();
-    webhook.recordAndClaim(withStatus(sent.subList(0, 1), 422));
-    webhook.recordAndClaim(withStatus(sent.subList(1, 2), 200));
+    List<ClaimedDelivery> claims = webhook.claim();
+    webhook.recordAndClaim(withStatus(claims.subList(0, 1), 422));
+    webhook.recordAndClaim(withStatus(claims.subList(1, 2), 200));
     webhook.advanceTime(THREE_DAYS.minusHours(1));
     webhook.runUpkeep();
     assertThat(webhook.delivery(rejectedEvent).state()).isEqualTo(Delivery.State.WAITING);
@@ -208,7 +208,7 @@ abstract class DeliveriesContract extends ResendsContract {
   }
 
   @Test
-  void aTestEventIsTriedOnceAndItsFailureSwitchesNothingOff() {
+  void aTestEventIsAttemptedOnceAndItsFailureDoesNotDisableTheEndpoint() {
     String event =
         webhook
             .commit(db -> new EndpointService(db).queueTestEvent(webhook.tenant, webhook.id))
@@ -232,12 +232,12 @@ abstract class DeliveriesContract extends ResendsContract {
         });
     webhook.publish("c", 1);
     assertThat(webhook.claim()).isEmpty();
-    assertThat(rowsAfterAWeek()).containsExactly(1L, 1L);
+    assertThat(purgeAfterAWeekAndCountRows()).containsExactly(1L, 1L);
     webhook.runUpkeep();
-    assertThat(rowsAfterAWeek()).containsExactly(0L, 0L);
+    assertThat(purgeAfterAWeekAndCountRows()).containsExactly(0L, 0L);
   }
 
-  private List<Long> rowsAfterAWeek() {
+  private List<Long> purgeAfterAWeekAndCountRows() {
     webhook.advanceTime(Duration.ofDays(7));
     Upkeep.purgeRules(Duration.ofDays(7))
         .forEach(rule -> webhook.commit(db -> db.purge(rule, null, 100)));
@@ -251,18 +251,18 @@ abstract class DeliveriesContract extends ResendsContract {
   void retryAfterPausesTheWholeEndpoint() {
     webhook.publish("a", 1);
     webhook.publish("b", 1);
-    List<ClaimedDelivery> sent = webhook.claim();
-    Attempt limited =
+    List<ClaimedDelivery> claims = webhook.claim();
+    Attempt rateLimitedAttempt =
         new Attempt(
             Identifiers.next(),
-            sent.get(0).delivery().eventId(),
+            claims.get(0).delivery().eventId(),
             Instant.now(),
             5,
             429,
             "",
             Duration.ofSeconds(60));
-    webhook.recordAndClaim(List.of(new ClaimedDelivery.Result(sent.get(0), limited)));
-    webhook.recordAndClaim(withStatus(sent.subList(1, 2), 500));
+    webhook.recordAndClaim(List.of(new ClaimedDelivery.Result(claims.get(0), rateLimitedAttempt)));
+    webhook.recordAndClaim(withStatus(claims.subList(1, 2), 500));
     webhook.publish("c", 1);
 
     webhook.advanceTime(Duration.ofSeconds(40));

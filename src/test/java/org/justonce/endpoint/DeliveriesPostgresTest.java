@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.justonce.platform.OnPostgres;
 
+/** Runs the webhook delivery tests on PostgreSQL. */
 @OnPostgres
 class DeliveriesPostgresTest extends DeliveriesContract {
 

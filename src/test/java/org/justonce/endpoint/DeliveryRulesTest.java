@@ -6,6 +6,7 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests the backoff of outbound webhooks. */
 class DeliveryRulesTest {
 
   static final DeliveryRules DEFAULT_RULES =

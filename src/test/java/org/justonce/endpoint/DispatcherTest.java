@@ -14,13 +14,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the scheduling of webhook deliveries, with queues that the test drains as executors. */
+/**
+ * Tests the scheduling of webhook deliveries, with queues as executors. A turn is a transaction
+ * that records an endpoint's attempts and claims its next deliveries.
+ */
 class DispatcherTest {
 
   private final Deque<Runnable> healthyTurns = new ArrayDeque<>();
   private final Deque<Runnable> failingTurns = new ArrayDeque<>();
   private final Deque<Runnable> requests = new ArrayDeque<>();
-  private final List<Attempt> recorded = new ArrayList<>();
+  private final List<Attempt> recordedAttempts = new ArrayList<>();
   private final AtomicInteger eventCounter = new AtomicInteger();
   private final AtomicBoolean failsOnce = new AtomicBoolean();
   private final AtomicBoolean isStoreDown = new AtomicBoolean();
@@ -37,7 +40,7 @@ class DispatcherTest {
     if (isStoreDown.get()) {
       throw new IllegalStateException("the database is down");
     }
-    results.forEach(result -> recorded.add(result.attempt()));
+    results.forEach(result -> recordedAttempts.add(result.attempt()));
     return Optional.of(
         Stream.generate(() -> WebhookFixture.newDelivery("e" + eventCounter.incrementAndGet(), ""))
             .limit(window.freeSlots(false))
@@ -48,13 +51,12 @@ class DispatcherTest {
             .toList());
   }
 
-  private Attempt send(ClaimedDelivery sending) {
-    boolean accepts = sending.endpointId().equals("good") && !failsOnce.getAndSet(false);
-    return new Attempt(
-        "a", sending.delivery().eventId(), Instant.EPOCH, 0, accepts ? 200 : 500, "");
+  private Attempt send(ClaimedDelivery claim) {
+    boolean accepts = claim.endpointId().equals("good") && !failsOnce.getAndSet(false);
+    return new Attempt("a", claim.delivery().eventId(), Instant.EPOCH, 0, accepts ? 200 : 500, "");
   }
 
-  private static void run(Deque<Runnable> queue) {
+  private static void runQueued(Deque<Runnable> queue) {
     for (int i = queue.size(); i > 0; i--) {
       queue.remove().run();
     }
@@ -70,7 +72,7 @@ class DispatcherTest {
   @Test
   void anUnresponsiveEndpointGetsNoMoreRequestsOrDatabaseTurns() {
     dispatchTo("silent");
-    run(healthyTurns);
+    runQueued(healthyTurns);
     dispatchTo("silent");
     assertThat(requests).hasSize(4);
     assertThat(healthyTurns).isEmpty();
@@ -80,24 +82,24 @@ class DispatcherTest {
   @Test
   void failuresAreRecordedApartFromSuccesses() {
     dispatchTo("bad", "good");
-    run(healthyTurns);
-    run(requests);
-    run(healthyTurns);
-    assertThat(recorded).hasSize(4).allMatch(Attempt::isTaken);
-    run(failingTurns);
-    assertThat(recorded).hasSize(8);
+    runQueued(healthyTurns);
+    runQueued(requests);
+    runQueued(healthyTurns);
+    assertThat(recordedAttempts).hasSize(4).allMatch(Attempt::isTaken);
+    runQueued(failingTurns);
+    assertThat(recordedAttempts).hasSize(8);
   }
 
   @Test
   void oneFailureDoesNotQueueAHealthyEndpointBehindFailingEndpoints() {
     dispatchTo("good");
-    run(healthyTurns);
+    runQueued(healthyTurns);
     failsOnce.set(true);
-    run(requests);
-    run(healthyTurns);
-    assertThat(recorded).hasSize(4);
-    run(failingTurns);
-    assertThat(recorded).hasSize(4);
+    runQueued(requests);
+    runQueued(healthyTurns);
+    assertThat(recordedAttempts).hasSize(4);
+    runQueued(failingTurns);
+    assertThat(recordedAttempts).hasSize(4);
   }
 
   @Test
@@ -106,18 +108,18 @@ class DispatcherTest {
         IntStream.range(0, Dispatcher.THROTTLE_THRESHOLD / 4 + 10)
             .mapToObj(i -> "silent" + i)
             .toArray(String[]::new));
-    run(healthyTurns);
+    runQueued(healthyTurns);
     assertThat(requests).hasSize(Dispatcher.THROTTLE_THRESHOLD + 10 * 2);
   }
 
   @Test
-  void successesWidenTheWindowUpToTheMaximum() {
+  void successesRaiseTheConcurrencyLimitUpToTheMaximum() {
     dispatchTo("good");
     List<Integer> windows = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      run(healthyTurns);
+      runQueued(healthyTurns);
       windows.add(requests.size());
-      run(requests);
+      runQueued(requests);
     }
     assertThat(windows).containsExactly(4, 8, 16, 16);
   }
@@ -125,14 +127,14 @@ class DispatcherTest {
   @Test
   void attemptsAreRecordedAfterADatabaseOutageEvenForADisabledEndpoint() {
     dispatchTo("good");
-    run(healthyTurns);
-    run(requests);
+    runQueued(healthyTurns);
+    runQueued(requests);
     isStoreDown.set(true);
-    run(healthyTurns);
+    runQueued(healthyTurns);
     assertThat(healthyTurns.size() + failingTurns.size()).isZero();
     isStoreDown.set(false);
     dispatchTo();
-    run(failingTurns);
-    assertThat(recorded).hasSize(4);
+    runQueued(failingTurns);
+    assertThat(recordedAttempts).hasSize(4);
   }
 }

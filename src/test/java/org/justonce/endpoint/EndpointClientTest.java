@@ -32,7 +32,7 @@ import org.justonce.outbound.OutboundProxy;
 /** Tests the webhook HTTP client with a stub resolver and servers on loopback. */
 class EndpointClientTest {
 
-  private static final TargetPolicy ONE_ADDRESS =
+  private static final TargetPolicy LOOPBACK_ONLY =
       new TargetPolicy(TargetPolicy.networks("127.0.0.1"));
   private static final Duration LONG_TIMEOUT = Duration.ofSeconds(50);
   private static final String BODY = "{\"reference\":\"Bär 李\"}";
@@ -43,7 +43,7 @@ class EndpointClientTest {
   private final Queue<String> dnsResults = new ConcurrentLinkedQueue<>();
 
   @AfterEach
-  void end() {
+  void tearDown() {
     receiver.close();
     deadlines.shutdownNow();
   }
@@ -78,7 +78,7 @@ class EndpointClientTest {
   }
 
   private Attempt send(Duration timeout) {
-    try (EndpointClient client = client(ONE_ADDRESS, timeout)) {
+    try (EndpointClient client = client(LOOPBACK_ONLY, timeout)) {
       return client.send(deliveryTo(receiver.url() + "?a=b%2Fc"));
     }
   }
@@ -92,9 +92,9 @@ class EndpointClientTest {
     assertThat(request.header("Content-Type")).isEqualTo("application/json");
     assertThat(request.header("Authorization")).isEqualTo("Basic a:b");
     assertThat(request.id()).isEqualTo("event-1");
-    Instant sent = Instant.ofEpochSecond(Long.parseLong(request.header("webhook-timestamp")));
+    Instant sentAt = Instant.ofEpochSecond(Long.parseLong(request.header("webhook-timestamp")));
     assertThat(request.header("webhook-signature"))
-        .isEqualTo(secrets.sign("event-1", sent, BODY.getBytes(UTF_8)));
+        .isEqualTo(secrets.sign("event-1", sentAt, BODY.getBytes(UTF_8)));
   }
 
   @ParameterizedTest
@@ -137,9 +137,9 @@ class EndpointClientTest {
   @Test
   void aTimeoutAndARefusedConnectionAreDescribed() {
     receiver.setResponder(Receiver.silent());
-    Attempt silence = send(Duration.ofMillis(300));
-    assertThat(silence.status()).isNull();
-    assertThat(silence.answer()).isEqualTo("No answer within 300 ms.");
+    Attempt timedOutAttempt = send(Duration.ofMillis(300));
+    assertThat(timedOutAttempt.status()).isNull();
+    assertThat(timedOutAttempt.answer()).isEqualTo("No answer within 300 ms.");
     receiver.die();
     assertThat(send(LONG_TIMEOUT).answer()).contains("refused").doesNotContain("127.0.0.1");
   }
@@ -188,19 +188,19 @@ class EndpointClientTest {
   @Test
   void tlsNeedsATrustedCertificateForTheNameInTheUrl(@TempDir Path folder) {
     TestCertificate certificate = TestCertificate.create("receiver", folder);
-    TlsSocketStrategy trusting =
+    TlsSocketStrategy trustingTls =
         new DefaultClientTlsStrategy(TestCertificate.trusting(certificate.keystore()));
     dnsResults.add("127.0.0.1");
     try (Receiver secure = new Receiver(Optional.of(certificate.serving()));
         EndpointClient client =
             new EndpointClient(
-                ONE_ADDRESS,
+                LOOPBACK_ONLY,
                 LONG_TIMEOUT,
                 deadlines,
                 OutboundProxy.none(),
                 this::resolve,
-                trusting);
-        EndpointClient untrusting = client(ONE_ADDRESS, LONG_TIMEOUT)) {
+                trustingTls);
+        EndpointClient untrusting = client(LOOPBACK_ONLY, LONG_TIMEOUT)) {
       assertThat(untrusting.send(deliveryTo("https://localhost:" + secure.port())).answer())
           .startsWith("TLS failed");
       assertThat(client.send(deliveryTo("https://shop.test:" + secure.port())).answer())

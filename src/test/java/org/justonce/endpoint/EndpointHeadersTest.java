@@ -7,6 +7,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.StrictJson;
 
+/** Tests the validation of a webhook endpoint's custom HTTP headers. */
 class EndpointHeadersTest {
   @ParameterizedTest
   @ValueSource(

@@ -61,24 +61,28 @@ class ProxyIT {
   @Test
   void aWebhookIsTunnelledToTheCheckedAddressAndTlsVerifiesTheHostName() throws IOException {
     TestCertificate certificate = TestCertificate.create("receiver", folder);
-    try (Receiver shop = new Receiver(Optional.of(certificate.serving()));
-        ForwardProxy proxy = new ForwardProxy(folder, shop.port())) {
+    try (Receiver receiver = new Receiver(Optional.of(certificate.serving()));
+        ForwardProxy proxy = new ForwardProxy(folder, receiver.port())) {
       OutboundProxy outboundProxy = proxy.with("secret", "");
-      String url = "https://localhost:" + shop.port();
+      String url = "https://localhost:" + receiver.port();
 
       assertThat(deliver(url, "127.0.0.2", outboundProxy, certificate).answer())
           .contains("private address");
       assertThat(
-              deliver("https://shop.test:" + shop.port(), "127.0.0.1", outboundProxy, certificate)
+              deliver(
+                      "https://shop.test:" + receiver.port(),
+                      "127.0.0.1",
+                      outboundProxy,
+                      certificate)
                   .answer())
           .startsWith("TLS failed");
       assertThat(deliver(url, "127.0.0.1", outboundProxy, certificate).isTaken()).isTrue();
 
       assertThat(proxy.log())
-          .contains("CONNECT 127.0.0.1:" + shop.port())
+          .contains("CONNECT 127.0.0.1:" + receiver.port())
           .doesNotContain("shop.test");
-      assertThat(shop.requests()).hasSize(1);
-      assertThat(shop.requests().get(0).header("Host")).startsWith("localhost");
+      assertThat(receiver.requests()).hasSize(1);
+      assertThat(receiver.requests().get(0).header("Host")).startsWith("localhost");
     }
   }
 

@@ -30,14 +30,14 @@ abstract class ResendsContract {
   WebhookFixture webhook;
 
   @BeforeEach
-  void use(TestDatabase itsDatabase) {
-    database = itsDatabase;
+  void setUp(TestDatabase testDatabase) {
+    database = testDatabase;
     database.execute("DELETE FROM outbox");
     database.execute("DELETE FROM event_resend");
     webhook = new WebhookFixture(database, List.of("order.placed", "order.paid"));
   }
 
-  private String order(String tenant) {
+  private String insertOrder(String tenant) {
     String id = Identifiers.next();
     webhook.commit(
         db ->
@@ -97,12 +97,12 @@ abstract class ResendsContract {
 
   @Test
   void aResendIncludesOnlyItsTenantTypesAndTimeSpan() {
-    String order = order(webhook.tenant);
+    String order = insertOrder(webhook.tenant);
     insertEvent(order, 1, "order.placed", -1, -1, "too early");
     insertEvent(order, 2, "order.paid", 0, 0, "wanted");
     insertEvent(order, 3, "order.refunded", 1, 1, "another type");
-    insertEvent(order("another"), 1, "order.placed", 2, 2, "another tenant");
-    insertEvent(order(webhook.tenant), 1, "order.placed", 10, 10, "too late");
+    insertEvent(insertOrder("another"), 1, "order.placed", 2, 2, "another tenant");
+    insertEvent(insertOrder(webhook.tenant), 1, "order.placed", 10, 10, "too late");
     requestResend(new EventChoice(null, start, start.plusSeconds(10)));
     assertThat(processPage()).isTrue();
     assertThat(processPage()).isFalse();
@@ -111,13 +111,13 @@ abstract class ResendsContract {
 
   @Test
   void aPagedResendSendsEachEventOnceAndInSequenceDespiteClockSkew() {
-    String skewed = order(webhook.tenant);
-    insertEvent(skewed, 1, "order.placed", 0, 900, "first");
-    insertEvent(skewed, 2, "order.paid", 1, -100, "second");
-    String busy = order(webhook.tenant);
+    String skewedOrder = insertOrder(webhook.tenant);
+    insertEvent(skewedOrder, 1, "order.placed", 0, 900, "first");
+    insertEvent(skewedOrder, 2, "order.paid", 1, -100, "second");
+    String busyOrder = insertOrder(webhook.tenant);
     IntStream.rangeClosed(1, PastEvents.PAGE_SIZE)
-        .forEach(i -> insertEvent(busy, i, "order.paid", i, i, "busy"));
-    insertEvent(order(webhook.tenant), 1, "order.placed", 500, 500, "last");
+        .forEach(i -> insertEvent(busyOrder, i, "order.paid", i, i, "busy"));
+    insertEvent(insertOrder(webhook.tenant), 1, "order.placed", 500, 500, "last");
     requestResend(new EventChoice(null, start, null));
     assertThat(processPage()).isTrue();
     assertThat(bodies(webhook.claim())).doesNotContain("second", "last");
@@ -133,7 +133,7 @@ abstract class ResendsContract {
   @Test
   void aResendIncludesRecentEventsOfOldOrders() {
     insertEvent(
-        order(webhook.tenant), 2, "order.paid", 0, -30 * 86_400, "an invoice of last month");
+        insertOrder(webhook.tenant), 2, "order.paid", 0, -30 * 86_400, "an invoice of last month");
     requestResend(new EventChoice(null, start, null));
     assertThat(processPage()).isTrue();
     assertThat(bodies(webhook.claim())).containsExactly("an invoice of last month");
@@ -160,7 +160,7 @@ abstract class ResendsContract {
   @Test
   void anOpenEndedResendIncludesANewEventFromANodeWithAFastClock() {
     int justNow = (int) Duration.between(start, webhook.commit(Timestamps::now)).toSeconds() + 2;
-    insertEvent(order(webhook.tenant), 1, "order.placed", justNow, justNow, "newest");
+    insertEvent(insertOrder(webhook.tenant), 1, "order.placed", justNow, justNow, "newest");
     requestResend(new EventChoice(null, start, null));
     assertThat(processPage()).isTrue();
     assertThat(bodies(webhook.claim())).containsExactly("newest");
@@ -179,10 +179,10 @@ abstract class ResendsContract {
   }
 
   @Test
-  void aForeignEventAndAnUnpublishedEventCannotBeResent() {
+  void anotherTenantsEventAndAnUnpublishedEventCannotBeResent() {
     EventChoice foreignEvent =
         new EventChoice(
-            insertEvent(order("another"), 1, "order.placed", 0, 0, "theirs"), null, null);
+            insertEvent(insertOrder("another"), 1, "order.placed", 0, 0, "theirs"), null, null);
     assertThatThrownBy(() -> requestResend(foreignEvent)).hasMessage("event-not-found");
     database.execute("UPDATE outbox SET sent_at = NULL");
     assertThatThrownBy(() -> webhook.commit(db -> new Resends(db, RETENTION).toTopic(foreignEvent)))

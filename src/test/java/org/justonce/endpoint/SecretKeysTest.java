@@ -42,17 +42,18 @@ class SecretKeysTest {
   }
 
   @Test
-  void secretsAndHeadersAreReencryptedWithTheFirstKeyWithoutLoss(TestDatabase rows) {
-    WebhookFixture webhook = new WebhookFixture(rows, List.of("order.placed"));
-    EndpointHeaders longest = new EndpointHeaders("Authorization:" + "x".repeat(8178));
-    rows.run(entities -> new EndpointStore(new Database(entities)).setHeaders(webhook.id, longest));
+  void secretsAndHeadersAreReencryptedWithTheFirstKeyWithoutLoss(TestDatabase testDb) {
+    WebhookFixture webhook = new WebhookFixture(testDb, List.of("order.placed"));
+    EndpointHeaders maxHeaders = new EndpointHeaders("Authorization:" + "x".repeat(8178));
+    testDb.run(
+        entities -> new EndpointStore(new Database(entities)).setHeaders(webhook.id, maxHeaders));
     String plainText = reencrypt(webhook, "plain," + OLD_KEY);
 
     assertThat(reencrypt(webhook, OLD_KEY)).doesNotContain("whsec_", "Authorization");
     assertThatThrownBy(() -> reencrypt(webhook, NEW_KEY)).hasMessageContaining("lacks the key");
     assertThat(reencrypt(webhook, NEW_KEY + "," + OLD_KEY)).isEqualTo(reencrypt(webhook, NEW_KEY));
     webhook.publish("a", 1);
-    assertThat(webhook.claim()).extracting(ClaimedDelivery::headers).containsExactly(longest);
+    assertThat(webhook.claim()).extracting(ClaimedDelivery::headers).containsExactly(maxHeaders);
     assertThat(reencrypt(webhook, "plain," + NEW_KEY)).isEqualTo(plainText).startsWith("whsec_");
   }
 }

@@ -7,12 +7,13 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
+/** Tests the signing secrets of outbound webhooks. An old secret stays valid for an overlap. */
 class SecretsTest {
 
   private static final Instant NOW = Instant.ofEpochSecond(1_614_265_330);
   private static final byte[] BODY = "{\"test\": 2432232314}".getBytes(UTF_8);
 
-  /** The example of the Standard Webhooks libraries. */
+  /** Uses the test vector of the Standard Webhooks libraries. */
   @Test
   void signsAsTheStandardSays() {
     Secrets secrets = new Secrets("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw@" + Long.MAX_VALUE);

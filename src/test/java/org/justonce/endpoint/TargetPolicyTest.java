@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests which webhook URLs and addresses are permitted. No test opens a connection. */
 class TargetPolicyTest {
 
-  private final TargetPolicy strict = new TargetPolicy(List.of());
+  private final TargetPolicy publicOnly = new TargetPolicy(List.of());
 
   private static InetAddress address(String text) {
     return Network.parseLiteral(text).orElseThrow();
@@ -62,9 +62,9 @@ class TargetPolicyTest {
         "ff02::1"
       })
   void aNonPublicAddressIsRejectedInAnyNotation(String text) {
-    assertThat(strict.permits(address(text), true)).isFalse();
+    assertThat(publicOnly.permits(address(text), true)).isFalse();
     String host = text.contains(":") ? "[" + text + "]" : text;
-    assertThat(strict.validateUrl("https://" + host + "/events"))
+    assertThat(publicOnly.validateUrl("https://" + host + "/events"))
         .get()
         .asString()
         .contains("private");
@@ -75,7 +75,7 @@ class TargetPolicyTest {
   void anIpv4MappedAddressIsCheckedAsIpv4() throws UnknownHostException {
     byte[] bytes = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1, 10, 0, 0, 1};
     InetAddress mapped = Inet6Address.getByAddress(null, bytes, 0);
-    assertThat(strict.permits(mapped, true)).isFalse();
+    assertThat(publicOnly.permits(mapped, true)).isFalse();
     assertThat(new TargetPolicy(TargetPolicy.networks("10.0.0.1")).permits(mapped, true)).isTrue();
   }
 
@@ -94,21 +94,21 @@ class TargetPolicyTest {
         "64:ff9b::11.0.0.1"
       })
   void aPublicAddressIsPermittedOnlyWithTls(String text) {
-    assertThat(strict.permits(address(text), true)).isTrue();
-    assertThat(strict.permits(address(text), false)).isFalse();
+    assertThat(publicOnly.permits(address(text), true)).isTrue();
+    assertThat(publicOnly.permits(address(text), false)).isFalse();
   }
 
   @Test
   void allowedNetworksArePermittedButPlainHttpOnlyToLoopback() {
-    TargetPolicy targets =
+    TargetPolicy policy =
         new TargetPolicy(TargetPolicy.networks("10.1.0.0/17", "fd00::/8", "127.0.0.1"));
     assertThat(
             Stream.of("10.1.127.255", "10.1.128.0", "fd12::1", "fc00::1", "127.0.0.1", "127.0.0.2")
-                .filter(text -> targets.permits(address(text), true)))
+                .filter(text -> policy.permits(address(text), true)))
         .containsExactly("10.1.127.255", "fd12::1", "127.0.0.1");
-    assertThat(targets.validateUrl("http://127.0.0.1:8000/")).isEmpty();
-    assertThat(targets.validateUrl("http://localhost:8000/")).isEmpty();
-    assertThat(targets.validateUrl("http://10.1.0.1/")).get().asString().contains("https");
+    assertThat(policy.validateUrl("http://127.0.0.1:8000/")).isEmpty();
+    assertThat(policy.validateUrl("http://localhost:8000/")).isEmpty();
+    assertThat(policy.validateUrl("http://10.1.0.1/")).get().asString().contains("https");
   }
 
   @ParameterizedTest
@@ -136,7 +136,7 @@ class TargetPolicyTest {
         "https://[fe80::1%25eth0]/"
       })
   void aMalformedOrForbiddenUrlIsRejected(String url) {
-    assertThat(strict.validateUrl(url)).isPresent();
+    assertThat(publicOnly.validateUrl(url)).isPresent();
   }
 
   @ParameterizedTest
@@ -148,7 +148,7 @@ class TargetPolicyTest {
         "https://[2a00::1]/"
       })
   void anOrdinaryUrlIsAccepted(String url) {
-    assertThat(strict.validateUrl(url)).isEmpty();
+    assertThat(publicOnly.validateUrl(url)).isEmpty();
   }
 
   @ParameterizedTest

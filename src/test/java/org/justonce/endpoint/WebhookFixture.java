@@ -24,10 +24,13 @@ final class WebhookFixture {
 
   private final TestDatabase database;
 
-  WebhookFixture(TestDatabase database, List<String> events) {
+  WebhookFixture(TestDatabase database, List<String> eventTypes) {
     this.database = database;
     this.id =
-        commit(db -> new EndpointService(db).create(tenant, new EndpointChange(URL, events, true)))
+        commit(
+                db ->
+                    new EndpointService(db)
+                        .create(tenant, new EndpointChange(URL, eventTypes, true)))
             .endpoint()
             .id();
   }
@@ -67,8 +70,8 @@ final class WebhookFixture {
     return recordAndClaim(List.of());
   }
 
-  static List<ClaimedDelivery.Result> withStatus(List<ClaimedDelivery> sent, int status) {
-    return sent.stream()
+  static List<ClaimedDelivery.Result> withStatus(List<ClaimedDelivery> claims, int status) {
+    return claims.stream()
         .map(
             claim ->
                 new ClaimedDelivery.Result(
@@ -87,8 +90,8 @@ final class WebhookFixture {
     return new Delivery(id, "order", 1, "order.paid", body, Delivery.Step.NEW, 0, null, null, null);
   }
 
-  static List<String> bodies(List<ClaimedDelivery> sent) {
-    return sent.stream().map(claim -> claim.delivery().payload()).toList();
+  static List<String> bodies(List<ClaimedDelivery> claims) {
+    return claims.stream().map(claim -> claim.delivery().payload()).toList();
   }
 
   Endpoint endpoint() {
@@ -118,11 +121,12 @@ final class WebhookFixture {
     }
   }
 
-  private void shift(String table, String ownerColumn, String key, String column, Duration time) {
+  private void shift(
+      String table, String ownerColumn, String idColumn, String column, Duration time) {
     SqlQuery<Object[]> shiftedTimes =
         new SqlQuery<>(
             "SELECT %1$s, %2$s FROM %3$s WHERE %4$s = ? AND %1$s IS NOT NULL"
-                .formatted(column, key, table, ownerColumn),
+                .formatted(column, idColumn, table, ownerColumn),
             row ->
                 new Object[] {
                   Timestamps.of(row.getTimestamp(1).toInstant().minus(time)), row.getString(2), id
@@ -131,7 +135,7 @@ final class WebhookFixture {
         db ->
             db.executeBatch(
                 "UPDATE %s SET %s = ? WHERE %s = ? AND %s = ?"
-                    .formatted(table, column, key, ownerColumn),
+                    .formatted(table, column, idColumn, ownerColumn),
                 db.read(shiftedTimes, id)));
   }
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests which request bodies the gateway considers equal. */
 class ContentDigestTest {
 
   private static byte[] digest(String type, String body) throws IOException {
@@ -50,7 +51,7 @@ class ContentDigestTest {
         .isEqualTo(digest(null, "[".repeat(100_000)));
   }
 
-  private static byte[] upload(String boundary, String file, String content, String end)
+  private static byte[] multipartDigest(String boundary, String file, String content, String end)
       throws IOException {
     return digest(
         "multipart/form-data; boundary=\"" + boundary + "\"",
@@ -60,10 +61,10 @@ class ContentDigestTest {
 
   @Test
   void aMultipartDigestIgnoresOnlyTheBoundary() throws IOException {
-    assertThat(upload("a", "\u00e4", "x", "--\r\n"))
-        .isEqualTo(upload("bb", "\u00e4", "x", "--\r\n"))
-        .isNotEqualTo(upload("a", "\u00f6", "x", "--\r\n"))
-        .isNotEqualTo(upload("a", "\u00e4", "x\r\n", "--\r\n"))
-        .isNotEqualTo(upload("a", "\u00e4", "x", ""));
+    assertThat(multipartDigest("a", "\u00e4", "x", "--\r\n"))
+        .isEqualTo(multipartDigest("bb", "\u00e4", "x", "--\r\n"))
+        .isNotEqualTo(multipartDigest("a", "\u00f6", "x", "--\r\n"))
+        .isNotEqualTo(multipartDigest("a", "\u00e4", "x\r\n", "--\r\n"))
+        .isNotEqualTo(multipartDigest("a", "\u00e4", "x", ""));
   }
 }

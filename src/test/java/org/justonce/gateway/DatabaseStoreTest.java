@@ -16,7 +16,7 @@ class DatabaseStoreTest extends GatewayStoreContract {
   private TestDatabase database;
 
   @BeforeEach
-  void use(TestDatabase testDatabase) {
+  void setUp(TestDatabase testDatabase) {
     database = testDatabase;
   }
 

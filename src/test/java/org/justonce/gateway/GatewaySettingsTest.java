@@ -18,7 +18,7 @@ import redis.clients.jedis.HostAndPort;
 
 class GatewaySettingsTest {
 
-  private static final String SHOP = "justonce.gateway.routes.shop.";
+  private static final String SHOP_PREFIX = "justonce.gateway.routes.shop.";
 
   /** Reads settings as MicroProfile Config does, also under their environment variable names. */
   private static GatewaySettings read(String... namesAndValues) {
@@ -37,7 +37,7 @@ class GatewaySettingsTest {
 
   @Test
   void aUrlIsAllThatARouteNeeds() {
-    GatewaySettings settings = read(SHOP + "url", "http://shop_1:8000/api/");
+    GatewaySettings settings = read(SHOP_PREFIX + "url", "http://shop_1:8000/api/");
     assertThat(settings.redis()).isEmpty();
     assertThat(settings.routes())
         .containsExactly(
@@ -77,23 +77,23 @@ class GatewaySettingsTest {
     assertThatThrownBy(
             () ->
                 read(
-                    SHOP + "auth-url",
+                    SHOP_PREFIX + "auth-url",
                     "http://me:hidden@shop/",
-                    SHOP + "delivry",
+                    SHOP_PREFIX + "delivry",
                     "at-most-once",
-                    SHOP + "delivery",
+                    SHOP_PREFIX + "delivery",
                     "once",
-                    SHOP + "timeout",
+                    SHOP_PREFIX + "timeout",
                     "30s",
-                    SHOP + "max-concurrent",
+                    SHOP_PREFIX + "max-concurrent",
                     "0",
                     "justonce.gateway.routes.shop-auth.url",
                     "http://shop",
                     "justonce.gateway.redis.url",
                     "redis://:hidden@cache"))
         .hasMessageContainingAll(
-            SHOP + "url must be set",
-            SHOP + "auth-url must be an http",
+            SHOP_PREFIX + "url must be set",
+            SHOP_PREFIX + "auth-url must be an http",
             "JUSTONCE_GATEWAY_ROUTES_SHOP_DELIVRY is no setting",
             "delivery must be at-least-once or at-most-once",
             "timeout must be an ISO 8601",
@@ -114,7 +114,8 @@ class GatewaySettingsTest {
         "http://shop/a b"
       })
   void anInvalidUrlIsRejected(String url) {
-    assertThatThrownBy(() -> read(SHOP + "url", url)).hasMessageContaining("url must be an http");
+    assertThatThrownBy(() -> read(SHOP_PREFIX + "url", url))
+        .hasMessageContaining("url must be an http");
   }
 
   @Test

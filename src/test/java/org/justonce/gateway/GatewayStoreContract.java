@@ -19,7 +19,7 @@ import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.platform.Rivals;
 
-/** The tests that every {@link GatewayStore} must pass, with tombstones enabled. */
+/** The tests that every {@link GatewayStore} must pass. A tombstone marks an expired key. */
 abstract class GatewayStoreContract {
 
   static final Duration LONG = Duration.ofHours(1);
@@ -28,7 +28,7 @@ abstract class GatewayStoreContract {
   static final ClaimResult CLAIMED = new ClaimResult.Claimed();
   static final ClaimResult RUNNING = new ClaimResult.Running(false);
 
-  private static final Duration SHORT = Duration.ofSeconds(1);
+  private static final Duration ONE_SECOND = Duration.ofSeconds(1);
   private static final int THREADS = 8;
 
   private final RecordId key = new RecordId("acme", UUID.randomUUID().toString());
@@ -123,7 +123,7 @@ abstract class GatewayStoreContract {
 
   @Test
   void aLeaseEndsByItself() {
-    store().claim(claim(key, FIRST, SHORT, LONG));
+    store().claim(claim(key, FIRST, ONE_SECOND, LONG));
     await()
         .atMost(Duration.ofMinutes(1))
         .until(() -> store().claim(claim(key, FIRST)).equals(CLAIMED));
@@ -186,7 +186,7 @@ abstract class GatewayStoreContract {
 
   @Test
   void aKeyCanBeUsedAgainAfterItsTombstoneExpires() {
-    store = open(SHORT);
+    store = open(ONE_SECOND);
     completeAndAwaitExpiry();
     KeyClaim newClaim = claim(key, OTHER).takingNothingOver();
     await().atMost(Duration.ofMinutes(1)).until(() -> store().claim(newClaim).equals(CLAIMED));
@@ -195,7 +195,7 @@ abstract class GatewayStoreContract {
   }
 
   private void completeAndAwaitExpiry() {
-    KeyClaim owner = claim(key, FIRST, LONG, SHORT);
+    KeyClaim owner = claim(key, FIRST, LONG, ONE_SECOND);
     store().claim(owner);
     assertThat(store().complete(owner, response("soon gone"))).isTrue();
     await().atMost(Duration.ofMinutes(1)).until(() -> store().find(key).isEmpty());

@@ -40,10 +40,10 @@ class RedisFailuresIT {
   private final RecordId completedKey = new RecordId("acme", "answered");
   private final RecordId runningKey = new RecordId("acme", "running");
   private final RecordId newKey = new RecordId("acme", "fresh");
-  private final KeyClaim owner = claim(runningKey, FIRST, LEASE, LONG);
+  private final KeyClaim runningClaim = claim(runningKey, FIRST, LEASE, LONG);
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private GatewayStore store;
-  private HeldKeys keys;
+  private HeldKeys heldKeys;
 
   @AfterEach
   void close() throws Exception {
@@ -89,8 +89,7 @@ class RedisFailuresIT {
     RedisProcess sentinel = closeLater(redis.startSentinel());
     sentinel.kill();
     open(sentinel.url("redis-sentinel") + "/keys", 1);
-    assertRejected(
-        () -> keys.claim(claim(newKey, FIRST).takingNothingOver()), "idempotency-unavailable");
+    assertNewKeyIsRejected();
     sentinel.restart();
     awaitClaimed(claim(runningKey, FIRST));
     assertThat(replica.ask(Jedis::dbSize)).isPositive();
@@ -108,8 +107,7 @@ class RedisFailuresIT {
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(StoreDownException.class)
         .until(() -> store.find(completedKey).isPresent());
-    assertRejected(
-        () -> keys.claim(claim(newKey, FIRST).takingNothingOver()), "idempotency-unavailable");
+    assertNewKeyIsRejected();
     // The sentinel turns the old primary into the replica that the new primary needs.
     primary.restart();
     assertRecoveredWithoutLoss();
@@ -140,15 +138,14 @@ class RedisFailuresIT {
   void aFullRedisRejectsNewKeysButStillReplaysAndStoresResponses() {
     RedisProcess redis = closeLater(RedisProcess.start());
     openWithKeys(redis.url("redis"), 0);
-    redis.ask(operator -> operator.configSet("maxmemory", "1"));
+    redis.ask(jedis -> jedis.configSet("maxmemory", "1"));
 
-    assertRejected(
-        () -> keys.claim(claim(newKey, FIRST).takingNothingOver()), "idempotency-unavailable");
-    assertThat(store.renew(List.of(owner))).isEmpty();
-    assertThat(keys.complete(owner, response("second"))).isEmpty();
+    assertNewKeyIsRejected();
+    assertThat(store.renew(List.of(runningClaim))).isEmpty();
+    assertThat(heldKeys.complete(runningClaim, response("second"))).isEmpty();
     assertThat(replayedBody(store, completedKey)).isEqualTo("first");
 
-    redis.ask(operator -> operator.configSet("maxmemory", "100mb"));
+    redis.ask(jedis -> jedis.configSet("maxmemory", "100mb"));
     assertRecoveredWithoutLoss();
   }
 
@@ -167,10 +164,10 @@ class RedisFailuresIT {
     RedisProcess redis = closeLater(RedisProcess.start());
     openWithKeys(redis.url("redis"), 0);
     redis.ask(Jedis::flushAll);
-    keys.renewAndRetry();
+    heldKeys.renewAndRetry();
     assertThat(store.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
     redis.ask(Jedis::flushAll);
-    assertThat(keys.complete(owner, response("second"))).isEmpty();
+    assertThat(heldKeys.complete(runningClaim, response("second"))).isEmpty();
     assertThat(replayedBody(store, runningKey)).isEqualTo("second");
   }
 
@@ -181,7 +178,7 @@ class RedisFailuresIT {
     redis.skew(LEASE.multipliedBy(2));
     assertThat(store.claim(claim(runningKey, FIRST).takingNothingOver()))
         .isEqualTo(new ClaimResult.Abandoned());
-    keys.renewAndRetry();
+    heldKeys.renewAndRetry();
     assertThat(store.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
 
     redis.skew(LEASE.multipliedBy(4));
@@ -189,7 +186,7 @@ class RedisFailuresIT {
     assertThat(store.claim(successor)).isEqualTo(CLAIMED);
     store.complete(successor, response("the successor's"));
 
-    assertThat(keys.complete(owner, response("late")).orElseThrow().body())
+    assertThat(heldKeys.complete(runningClaim, response("late")).orElseThrow().body())
         .asString(UTF_8)
         .isEqualTo("the successor's");
     assertThat(replayedBody(store, completedKey)).isEqualTo("first");
@@ -200,9 +197,9 @@ class RedisFailuresIT {
     RedisProcess redis = closeLater(RedisProcess.startWithOwnClock());
     openWithKeys(redis.url("redis"), 0);
     redis.skew(Duration.ofDays(-2));
-    keys.renewAndRetry();
+    heldKeys.renewAndRetry();
     assertThat(store.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
-    assertThat(keys.complete(owner, response("second"))).isEmpty();
+    assertThat(heldKeys.complete(runningClaim, response("second"))).isEmpty();
     assertRecoveredWithoutLoss();
   }
 
@@ -212,14 +209,14 @@ class RedisFailuresIT {
             new RedisStore(
                 RedisSettings.of(url, Optional.of(RedisProcess.PASSWORD), replicas),
                 Optional.empty()));
-    keys = new HeldKeys(store);
+    heldKeys = new HeldKeys(store);
   }
 
   /** Opens the store with one completed key and one key whose request is running. */
   private void openWithKeys(String url, int replicas) {
     open(url, replicas);
     completeWith(completedKey, "first");
-    awaitClaimed(owner);
+    awaitClaimed(runningClaim);
   }
 
   private void completeWith(RecordId key, String body) {
@@ -230,7 +227,7 @@ class RedisFailuresIT {
 
   private void awaitClaimed(KeyClaim claim) {
     retryUntil(() -> store.claim(claim).equals(CLAIMED));
-    assertThat(keys.claim(claim)).isEqualTo(CLAIMED);
+    assertThat(heldKeys.claim(claim)).isEqualTo(CLAIMED);
   }
 
   /** Retries, because a busy machine or a newly started replica may cause a timeout. */
@@ -242,26 +239,30 @@ class RedisFailuresIT {
         .until(step);
   }
 
-  private void assertClaimsFailAndResponseIsPending() {
+  private void assertNewKeyIsRejected() {
     assertRejected(
-        () -> keys.claim(claim(newKey, FIRST).takingNothingOver()), "idempotency-unavailable");
-    assertRejected(() -> keys.complete(owner, response("second")), "answer-not-stored");
-    assertThat(keys.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
-    assertThat(keys.pendingResponseCount()).isOne();
+        () -> heldKeys.claim(claim(newKey, FIRST).takingNothingOver()), "idempotency-unavailable");
+  }
+
+  private void assertClaimsFailAndResponseIsPending() {
+    assertNewKeyIsRejected();
+    assertRejected(() -> heldKeys.complete(runningClaim, response("second")), "answer-not-stored");
+    assertThat(heldKeys.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
+    assertThat(heldKeys.pendingResponseCount()).isOne();
   }
 
   private void assertRecoveredWithoutLoss() {
     retryUntil(
         () -> {
-          keys.renewAndRetry();
-          return keys.pendingResponseCount() == 0;
+          heldKeys.renewAndRetry();
+          return heldKeys.pendingResponseCount() == 0;
         });
     assertThat(replayedBody(store, completedKey)).isEqualTo("first");
     assertThat(replayedBody(store, runningKey)).isEqualTo("second");
     KeyClaim retry = claim(newKey, FIRST).takingNothingOver();
     retryUntil(
         () -> {
-          keys.renewAndRetry();
+          heldKeys.renewAndRetry();
           return store.claim(retry).equals(CLAIMED);
         });
   }

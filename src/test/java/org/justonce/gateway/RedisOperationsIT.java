@@ -43,7 +43,7 @@ class RedisOperationsIT {
       assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
       assertThat(store.fault().orElseThrow().cause()).contains("can forget keys");
 
-      redis.ask(operator -> operator.configSet(setting, safeValue));
+      redis.ask(jedis -> jedis.configSet(setting, safeValue));
       assertThat(store.fault()).isEmpty();
     }
   }
@@ -54,10 +54,10 @@ class RedisOperationsIT {
         "rename-command CONFIG \"\"",
         "user default on >" + RedisProcess.PASSWORD + " ~* +@all -config"
       })
-  void disablingThePersistenceCheckStillReportsFailures(String withoutConfig) {
+  void disablingThePersistenceCheckStillReportsFailures(String configCommandBan) {
     StoreWatch strict = watch(Map.of());
     StoreWatch lenient = watch(Map.of("justonce.gateway.redis.check-persistence", "false"));
-    try (RedisProcess redis = RedisProcess.start("appendonly no", withoutConfig);
+    try (RedisProcess redis = RedisProcess.start("appendonly no", configCommandBan);
         RedisStore store = open(redis.url("redis"))) {
       assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
       assertThat(state(strict, store)).isEqualTo("degraded");
@@ -100,16 +100,16 @@ class RedisOperationsIT {
   }
 
   @Test
-  void aRedisThatSyncsEverySecondIsAwaitedOrReported() {
+  void withFsyncEverySecondTheStoreWaitsForTheFsyncOrReportsAFault() {
     try (RedisProcess redis = RedisProcess.start("appendfsync everysec");
         RedisStore store = open(redis.url("redis"))) {
-      boolean canWait = redis.ask(Jedis::commandList).contains("waitaof");
+      boolean hasWaitAof = redis.ask(Jedis::commandList).contains("waitaof");
 
       assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
 
-      assertThat(redis.ask(operator -> operator.info("commandstats")).contains("waitaof"))
-          .isEqualTo(canWait);
-      assertThat(store.fault().isEmpty()).isEqualTo(canWait);
+      assertThat(redis.ask(jedis -> jedis.info("commandstats")).contains("waitaof"))
+          .isEqualTo(hasWaitAof);
+      assertThat(store.fault().isEmpty()).isEqualTo(hasWaitAof);
     }
   }
 
@@ -127,15 +127,15 @@ class RedisOperationsIT {
 
   @Test
   void aSwitchOverBehindOneAddressIsFollowed() {
-    try (RedisProcess former = RedisProcess.start();
-        RedisProcess next = former.startReplica();
-        TcpProxy address = TcpProxy.to(former.port());
+    try (RedisProcess oldPrimary = RedisProcess.start();
+        RedisProcess newPrimary = oldPrimary.startReplica();
+        TcpProxy proxy = TcpProxy.to(oldPrimary.port());
         RedisStore store =
-            open(former.url("redis").replace(":" + former.port(), ":" + address.port()))) {
+            open(oldPrimary.url("redis").replace(":" + oldPrimary.port(), ":" + proxy.port()))) {
       assertThat(store.fault()).isEmpty();
-      next.ask(Jedis::replicaofNoOne);
-      former.ask(operator -> operator.replicaof("127.0.0.1", next.port()));
-      address.leadTo(next.port());
+      newPrimary.ask(Jedis::replicaofNoOne);
+      oldPrimary.ask(jedis -> jedis.replicaof("127.0.0.1", newPrimary.port()));
+      proxy.leadTo(newPrimary.port());
 
       assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
     }

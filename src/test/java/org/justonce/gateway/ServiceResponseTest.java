@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.outbound.OutboundProxy;
 
-/** Tests reading responses that are written to a raw socket. A {@code ~} stands for CRLF. */
+/** Tests how the gateway reads upstream responses from a socket. A {@code ~} stands for CRLF. */
 @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ServiceResponseTest {
 
@@ -48,15 +48,15 @@ class ServiceResponseTest {
   }
 
   @AfterEach
-  void end() throws IOException {
+  void tearDown() throws IOException {
     client.close();
     connection.close();
     service.close();
     threads.shutdownNow();
   }
 
-  /** The service accepts only one connection. */
-  private ServiceResponse respond(String start) throws Exception {
+  /** Sends a request, and writes the first part of its response. All calls share a connection. */
+  private ServiceResponse respond(String firstPart) throws Exception {
     Future<ServiceResponse> response =
         threads.submit(
             () ->
@@ -67,7 +67,7 @@ class ServiceResponseTest {
     BufferedReader request =
         new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8));
     assertThat(request.lines().takeWhile(line -> !line.isEmpty())).contains("POST / HTTP/1.1");
-    send("HTTP/1.1 200 OK~" + start);
+    send("HTTP/1.1 200 OK~" + firstPart);
     return response.get();
   }
 
@@ -87,34 +87,35 @@ class ServiceResponseTest {
     "Connection: close~~ab,               cd,          abcd,  abcd"
   })
   void aBodyThatPausesAnywhereIsRelayedAndBuffered(
-      String start, String rest, String expectedRelayed, String expectedStored) throws Exception {
-    ByteArrayOutputStream caller = new ByteArrayOutputStream();
+      String firstPart, String rest, String expectedRelayed, String expectedStored)
+      throws Exception {
+    ByteArrayOutputStream relayedBody = new ByteArrayOutputStream();
     List<String> stored = new ArrayList<>();
-    try (ServiceResponse response = respond(start)) {
+    try (ServiceResponse response = respond(firstPart)) {
       assertThat(response.arrivesWithin(Duration.ofMillis(50))).isFalse();
       send(rest);
       connection.shutdownOutput();
 
       response.copyTo(
-          caller,
+          relayedBody,
           buffered ->
               stored.add(
                   buffered
                       .map(complete -> new String(complete.body(), UTF_8))
                       .orElse("too large")));
     }
-    assertThat(caller.toString(UTF_8)).isEqualTo(expectedRelayed);
+    assertThat(relayedBody.toString(UTF_8)).isEqualTo(expectedRelayed);
     assertThat(stored).containsExactly(expectedStored);
   }
 
   @Test
   void quickResponsesArriveWholeOverOneConnection() throws Exception {
-    for (String framed :
+    for (String rawResponse :
         List.of(
             "Transfer-Encoding: chunked~~1~a~1~b~0~~",
             "Content-Length: 2~~ab",
             "Content-Length: 2~~ab")) {
-      try (ServiceResponse response = respond(framed)) {
+      try (ServiceResponse response = respond(rawResponse)) {
         assertThat(response.arrivesWithin(Duration.ofMinutes(1))).isTrue();
         assertThat(response.readFully().orElseThrow().body()).asString(UTF_8).isEqualTo("ab");
       }

@@ -8,6 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.ProblemException;
 
+/** Tests how the gateway maps a request's path and query to the upstream service. */
 class TargetTest {
 
   @ParameterizedTest

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.idempotency.FairQueue.Permit;
 
-/** Simulates random request floods on one thread. The oldest request always ends first. */
+/** Tests that tenants share permits fairly under random floods. The oldest request ends first. */
 class FairQueueTest {
 
   private static final int PERMITS = 18;
@@ -26,8 +26,8 @@ class FairQueueTest {
   private final Deque<Permit> running = new ArrayDeque<>();
   private final List<Permit> waiting = new ArrayList<>();
 
-  private Permit send(String tenant, Set<String> rows) {
-    Permit permit = lane.request(tenant, rows);
+  private Permit send(String tenant, Set<String> rowsToLock) {
+    Permit permit = lane.request(tenant, rowsToLock);
     waiting.add(permit);
     startGrantedRequests();
     return permit;
@@ -59,25 +59,25 @@ class FairQueueTest {
     Random random = new Random(seed * 7919L);
     int products = 1 + seed % 20;
     int lines = 1 + random.nextInt(3);
-    int flooders = 1 + random.nextInt(2);
+    int floodingTenants = 1 + random.nextInt(2);
     Runnable flood =
         () ->
             IntStream.range(0, 3)
                 .forEach(
                     i ->
                         send(
-                            "flood" + random.nextInt(flooders),
+                            "flood" + random.nextInt(floodingTenants),
                             randomProducts(random, lines, products)));
     IntStream.range(0, QUEUE_CAPACITY).forEach(i -> flood.run());
 
     for (int order = 0; order < 10; order++) {
-      Permit quiet = send("quiet", randomProducts(random, 1 + random.nextInt(12), products));
-      for (int ended = 0; ended < PERMITS && quiet.isWaiting(); ended++) {
+      Permit quietRequest = send("quiet", randomProducts(random, 1 + random.nextInt(12), products));
+      for (int ended = 0; ended < PERMITS && quietRequest.isWaiting(); ended++) {
         flood.run();
         endOldest();
       }
-      assertThat(running).as("order " + order).contains(quiet);
-      while (running.contains(quiet)) {
+      assertThat(running).as("order " + order).contains(quietRequest);
+      while (running.contains(quietRequest)) {
         flood.run();
         endOldest();
       }

@@ -4,7 +4,7 @@ import jakarta.persistence.EntityManager;
 import java.util.Optional;
 import org.justonce.platform.OnEachDatabase;
 
-/** The store's contract when it bypasses the entity's mapping, as in another application. */
+/** Runs the store's tests over JDBC, as used when a persistence unit lacks the record entity. */
 @OnEachDatabase
 class IdempotencyStoreByJdbcTest extends IdempotencyStoreTest {
 

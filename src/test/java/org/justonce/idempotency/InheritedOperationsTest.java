@@ -7,16 +7,20 @@ import jakarta.ws.rs.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * Tests the detection of {@code @Idempotent} annotations that inheritance hides from a server. The
+ * nested resources are named after the position of the annotation.
+ */
 class InheritedOperationsTest {
 
   @Path("a")
-  interface Plain {
+  interface UnannotatedApi {
     @POST
     void sell();
   }
 
   @Path("a")
-  interface MarkedMethod {
+  interface ApiWithAnnotatedMethod {
     @POST
     @Idempotent
     void sell();
@@ -24,61 +28,61 @@ class InheritedOperationsTest {
 
   @Path("a")
   @Idempotent
-  interface MarkedType {
+  interface AnnotatedApi {
     @POST
     void sell();
   }
 
   @Idempotent
-  abstract static class MarkedParent {
+  abstract static class AnnotatedParent {
     @POST
     public void sell() {}
   }
 
-  abstract static class ParentWithMarkedMethod {
+  abstract static class ParentWithAnnotatedMethod {
     @POST
     @Idempotent
     public void sell() {}
   }
 
-  static class OnImplementation implements Plain {
+  static class OnImplementation implements UnannotatedApi {
     @Override
     @Idempotent
     public void sell() {}
   }
 
-  static class OnInterfacesMethod implements MarkedMethod {
+  static class OnInterfacesMethod implements ApiWithAnnotatedMethod {
     @Override
     public void sell() {}
   }
 
-  static class OnInterface implements MarkedType {
+  static class OnInterface implements AnnotatedApi {
     @Override
     public void sell() {}
   }
 
   @Path("a")
-  static class OnParent extends MarkedParent {}
+  static class OnParent extends AnnotatedParent {}
 
-  static class Nowhere implements Plain {
+  static class Unannotated implements UnannotatedApi {
     @Override
     public void sell() {}
   }
 
-  static class OnBoth implements MarkedMethod {
+  static class OnBoth implements ApiWithAnnotatedMethod {
     @Override
     @Idempotent
     public void sell() {}
   }
 
   @Idempotent
-  static class OnClass implements Plain {
+  static class OnClass implements UnannotatedApi {
     @Override
     public void sell() {}
   }
 
   @Path("a")
-  static class Inherited extends ParentWithMarkedMethod {}
+  static class OnParentMethod extends ParentWithAnnotatedMethod {}
 
   @ParameterizedTest
   @ValueSource(
@@ -97,7 +101,13 @@ class InheritedOperationsTest {
 
   @ParameterizedTest
   @ValueSource(
-      classes = {Nowhere.class, OnBoth.class, OnClass.class, Inherited.class, MarkedType.class})
+      classes = {
+        Unannotated.class,
+        OnBoth.class,
+        OnClass.class,
+        OnParentMethod.class,
+        AnnotatedApi.class
+      })
   void correctlyAnnotatedAndUnannotatedResourcesAreNotReported(Class<?> resource) {
     assertThat(InheritedOperations.unprotectedIn(resource)).isEmpty();
   }

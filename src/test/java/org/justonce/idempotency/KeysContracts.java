@@ -2,24 +2,24 @@ package org.justonce.idempotency;
 
 import org.junit.jupiter.api.Nested;
 
-/** Runs all idempotency store tests on a database that only the library supports. */
+/** Groups all idempotency store tests, for databases that the library supports but not the WAR. */
 @SuppressWarnings("ClassCanBeStatic") // JUnit runs inner classes only
 abstract class KeysContracts {
 
   @Nested
-  class Races extends SharedClaimRaceContract {}
+  class ConcurrentClaims extends SharedClaimRaceContract {}
 
   @Nested
-  class Switch extends FailFastSwitchTest {}
+  class FailFastSwitching extends FailFastSwitchTest {}
 
   @Nested
-  class Lists extends IdempotencyRecordsTest {}
+  class RecordQueries extends IdempotencyRecordsTest {}
 
   @Nested
   class Store extends IdempotencyStoreTest {}
 
   @Nested
-  class Renewals extends SkippingLeaseContract {}
+  class LeaseRenewals extends SkippingLeaseContract {}
 
   @Nested
   class Purges extends RecordPurgeContract {}

@@ -2,5 +2,6 @@ package org.justonce.idempotency;
 
 import org.justonce.platform.OnMySql;
 
+/** Runs the idempotency store tests on MySQL. */
 @OnMySql
 class KeysMySqlIT extends KeysContracts {}

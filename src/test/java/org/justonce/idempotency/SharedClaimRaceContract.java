@@ -55,16 +55,9 @@ abstract class SharedClaimRaceContract extends ClaimRaceContract {
   }
 
   ClaimResult claimElsewhere(String request) {
+    KeyClaim claim = inTransaction(key(), fingerprint(request));
     return Rivals.result(
-        rivals()
-            .start(
-                () ->
-                    database()
-                        .rollBack(
-                            other ->
-                                store(other)
-                                    .claim(
-                                        inTransaction(key(), fingerprint(request)), CLAIM_WAIT))));
+        rivals().start(() -> database().rollBack(em -> store(em).claim(claim, CLAIM_WAIT))));
   }
 
   @Test
@@ -80,13 +73,13 @@ abstract class SharedClaimRaceContract extends ClaimRaceContract {
                       connected.countDown();
                       ClaimResult result = store(em).claim(claim, Duration.ofSeconds(30));
                       if (result instanceof ClaimResult.Claimed) {
-                        KeyClaim neighbour =
+                        KeyClaim adjacentKey =
                             inTransaction(
                                 new RecordId("acme", key().key() + "0"), fingerprint("first"));
                         assertThat(
                                 database()
                                     .<ClaimResult>rollBack(
-                                        other -> store(other).claim(neighbour, CLAIM_WAIT)))
+                                        other -> store(other).claim(adjacentKey, CLAIM_WAIT)))
                             .isEqualTo(result);
                         store(em).complete(claim, answer(200, "x"));
                       }

@@ -26,8 +26,9 @@ abstract class SkippingLeaseContract extends LeaseContract {
     database.rollBack(
         em -> {
           assertThat(store(em).complete(locked, answer(200, "x"))).isTrue();
-          List<KeyClaim> lost = database.commit(own -> store(own).renew(List.of(locked, other)));
-          assertThat(lost).isEmpty();
+          List<KeyClaim> lostClaims =
+              database.commit(otherEm -> store(otherEm).renew(List.of(locked, other)));
+          assertThat(lostClaims).isEmpty();
           return null;
         });
     assertThat(

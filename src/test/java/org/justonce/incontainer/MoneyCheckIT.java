@@ -40,11 +40,11 @@ class MoneyCheckIT {
   @Inject private PaymentReversalService reversals;
   @Inject private PaymentResolutionService resolutions;
   @Inject private Inventory inventory;
-  @Inject private StockLevels levels;
-  @Inject private Bench bench;
+  @Inject private StockLevels stockLevels;
+  @Inject private Bench fixture;
 
-  private final List<Future<?>> callers = new ArrayList<>();
-  private Crowd crowd;
+  private final List<Future<?>> calls = new ArrayList<>();
+  private Crowd threads;
   private String sku;
   private String orderId;
 
@@ -55,30 +55,30 @@ class MoneyCheckIT {
 
   @BeforeEach
   void placeOrder() throws Exception {
-    crowd = new Crowd();
-    sku = bench.product(10);
+    threads = new Crowd();
+    sku = fixture.product(10);
     PlaceOrder order = new PlaceOrder("EUR", List.of(new PlaceOrder.Line(sku, 3)));
     orderId = ((PlaceResult.Placed) orders.place(TENANT, order)).order().id();
   }
 
   @AfterEach
-  void stopCallers() {
-    crowd.close();
+  void stopThreads() {
+    threads.close();
   }
 
   @Test
   void doesNotDeadlockWithACancellationWhoseProductIsBeingRead() throws Exception {
-    bench.commit(
+    fixture.commit(
         () -> {
           inventory.lock(List.of(sku));
           orders.lockDue(TenantScope.of(TENANT), orderId);
           startConcurrently(() -> reconciliation.check(BusinessTime.today()));
-          startConcurrently(() -> bench.commit(() -> levels.of(List.of(sku))));
+          startConcurrently(() -> fixture.commit(() -> stockLevels.of(List.of(sku))));
           return orders.cancel(TenantScope.of(TENANT), orderId, Arrival.byApi());
         });
 
-    assertThat(callers).allSatisfy(Crowd::result);
-    assertThat(bench.available(sku)).isEqualTo(10);
+    assertThat(calls).allSatisfy(Crowd::result);
+    assertThat(fixture.available(sku)).isEqualTo(10);
   }
 
   @Test
@@ -108,7 +108,7 @@ class MoneyCheckIT {
   void doesNotDeadlockWithTheDismissalOfAPaymentWithoutAnOrder() throws Exception {
     String provider = orderId.replace("-", "");
     orders.recordUnreadable(provider, null, byWebhook());
-    String paymentId = bench.id("payment", "provider", provider);
+    String paymentId = fixture.id("payment", "provider", provider);
     assertNoDeadlockAfter(() -> resolutions.dismiss(paymentId, new Decision("ops", "no money")));
   }
 
@@ -118,7 +118,7 @@ class MoneyCheckIT {
    */
   private void assertNoDeadlockAfter(Runnable write) throws Exception {
     DueResult due =
-        bench.commit(
+        fixture.commit(
             () -> {
               write.run();
               startConcurrently(() -> reconciliation.check(BusinessTime.today()));
@@ -126,7 +126,7 @@ class MoneyCheckIT {
             });
 
     assertThat(due).isInstanceOf(DueResult.Due.class);
-    assertThat(callers).allSatisfy(Crowd::result);
+    assertThat(calls).allSatisfy(Crowd::result);
   }
 
   private PaymentFact payment(String claimedOrderId) {
@@ -139,7 +139,7 @@ class MoneyCheckIT {
 
   /** Starts a concurrent call, and waits until every call has finished or is blocked on a lock. */
   private void startConcurrently(Callable<?> call) throws Exception {
-    callers.add(crowd.start(call));
-    crowd.awaitEndedOrWaiting(callers, bench);
+    calls.add(threads.start(call));
+    threads.awaitEndedOrWaiting(calls, fixture);
   }
 }

@@ -25,10 +25,7 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.CommonProblem;
 
-/**
- * Tests that repeating an order with the same reference does not deadlock with concurrent calls
- * that return the order's units to stock.
- */
+/** Tests that repeating an order's reference cannot deadlock with calls that restock its units. */
 @InContainer
 class RepeatedOrderIT {
 
@@ -37,9 +34,9 @@ class RepeatedOrderIT {
   @Inject private OrderService orders;
   @Inject private RefundService refunds;
   @Inject private Inventory inventory;
-  @Inject private Bench bench;
+  @Inject private Bench fixture;
 
-  private Crowd crowd;
+  private Crowd threads;
   private String sku;
   private PlaceOrder order;
   private String orderId;
@@ -51,8 +48,8 @@ class RepeatedOrderIT {
 
   @BeforeEach
   void placeOrder() throws Exception {
-    crowd = new Crowd();
-    sku = bench.product(10);
+    threads = new Crowd();
+    sku = fixture.product(10);
     OrderDetails details =
         new OrderDetails(sku, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, false, null, false);
     order = new PlaceOrder("EUR", List.of(new PlaceOrder.Line(sku, 3)), details);
@@ -60,8 +57,8 @@ class RepeatedOrderIT {
   }
 
   @AfterEach
-  void stopCallers() {
-    crowd.close();
+  void stopThreads() {
+    threads.close();
   }
 
   @Test
@@ -71,19 +68,19 @@ class RepeatedOrderIT {
             () -> null, () -> orders.cancel(TenantScope.of(TENANT), orderId, Arrival.byApi()));
 
     assertThat(repeat).isInstanceOf(PlaceResult.PlacedBefore.class);
-    assertThat(bench.events(orderId, "order.cancelled")).isOne();
-    assertThat(bench.available(sku)).isEqualTo(10);
+    assertThat(fixture.events(orderId, "order.cancelled")).isOne();
+    assertThat(fixture.available(sku)).isEqualTo(10);
   }
 
   @Test
   void doesNotDeadlockWithTwoExpiries() throws Exception {
     PlaceResult repeat =
         repeatDuringTwoCalls(
-            () -> bench.commit(this::makeOrderOverdue), () -> orders.expire(orderId));
+            () -> fixture.commit(this::makeOrderOverdue), () -> orders.expire(orderId));
 
     assertThat(((PlaceResult.Refused) repeat).refusal().problem()).isEqualTo(CommonProblem.BUSY);
-    assertThat(bench.events(orderId, "order.expired")).isOne();
-    assertThat(bench.available(sku)).isEqualTo(10);
+    assertThat(fixture.events(orderId, "order.expired")).isOne();
+    assertThat(fixture.available(sku)).isEqualTo(10);
   }
 
   @Test
@@ -97,11 +94,11 @@ class RepeatedOrderIT {
             () -> refunds.request(TenantScope.of(TENANT), orderId, oneUnit, Arrival.byApi()));
 
     assertThat(repeat).isInstanceOf(PlaceResult.PlacedBefore.class);
-    assertThat(bench.available(sku)).isEqualTo(9);
+    assertThat(fixture.available(sku)).isEqualTo(9);
   }
 
   private int makeOrderOverdue() {
-    return bench
+    return fixture
         .entityManager()
         .createNativeQuery("UPDATE customer_order SET expires_at = created_at WHERE id = ?")
         .setParameter(1, orderId)
@@ -116,13 +113,13 @@ class RepeatedOrderIT {
       throws Exception {
     List<Future<?>> calls = new ArrayList<>();
     PlaceResult repeat =
-        bench.commit(
+        fixture.commit(
             () -> {
               inventory.lock(List.of(sku));
-              Crowd.result(crowd.start(preparation));
-              calls.add(crowd.start(concurrentCall));
-              calls.add(crowd.start(concurrentCall));
-              crowd.awaitWaiting(2, bench);
+              Crowd.result(threads.start(preparation));
+              calls.add(threads.start(concurrentCall));
+              calls.add(threads.start(concurrentCall));
+              threads.awaitWaiting(2, fixture);
               return orders.place(TENANT, order);
             });
     for (Future<?> call : calls) {

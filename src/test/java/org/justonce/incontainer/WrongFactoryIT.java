@@ -9,12 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.justonce.messaging.EventTopic;
 import org.justonce.messaging.WriteBarrier;
 
-/**
- * Tests the error for a misconfigured JMS connection factory. The mistake blocks all outbox events,
- * so the error must name the setting to correct.
- */
+/** Tests that the error for a wrong JMS factory, which blocks all events, names the setting. */
 @InContainer
-@SuppressWarnings("deprecation") // the released way to name a factory
+@SuppressWarnings("deprecation") // tests the deprecated lookup of a factory by JNDI name
 class WrongFactoryIT {
 
   private static final String SETTING = "justonce.outbox.transacted-factory";

@@ -30,7 +30,7 @@ class AmountParserTest {
         "25.|[]",
         "€|[]"
       })
-  void anAmountIsReadAsCustomersQuoteIt(String typed, String readings) {
-    assertThat(AmountParser.parse(typed)).hasToString(readings);
+  void anAmountIsReadAsCustomersQuoteIt(String input, String possibleAmounts) {
+    assertThat(AmountParser.parse(input)).hasToString(possibleAmounts);
   }
 }

@@ -48,8 +48,8 @@ class BusinessDaysTest {
       throws IOException {
     BusinessTime.setZone(zone);
     database.run(
-        entities -> {
-          Database sql = new Database(entities);
+        entityManager -> {
+          Database sql = new Database(entityManager);
           for (int hour = -1; hour <= hours; hour++) {
             sql.execute(
                 """
@@ -61,7 +61,7 @@ class BusinessDaysTest {
           }
           assertThat(
                   new MoneyDays(day.minusDays(1), day.plusDays(1), TenantScope.ALL)
-                      .list(new MoneyByDay(entities)))
+                      .list(new MoneyByDay(entityManager)))
               .extracting(row -> row.sum(MoneyFigure.WAITING).longValue())
               .containsExactly(1L, hours, 1L);
           List<Long> byHour = new HourlyFigures(sql).ofDay(HourlyFigure.PAYMENTS_RECEIVED, day);

@@ -18,7 +18,7 @@ import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.OutboxEvents;
 
-/** Processes each letter once through the inbox, and appends an outbox event for it. */
+/** Processes each message ("letter") once through the inbox, and appends an outbox event. */
 @Path("mail/{id}")
 @RequestScoped
 @Transactional
@@ -46,6 +46,7 @@ public class MailResource {
     failures.note(new Delivery("mail", id, "a letter"), 1, reason);
   }
 
+  /** Counts the message's inbox entries ("taken"), failures and outbox events ("told"). */
   @GET
   public String story(@PathParam("id") String id) {
     MessageFilter letter = new MessageFilter("mail", id, null, null);

@@ -65,6 +65,7 @@ public class PostResource {
     }
   }
 
+  /** Inserts a note with this text. */
   private void keep(String text) {
     entityManager
         .createNativeQuery("INSERT INTO note (id, text) VALUES (gen_random_uuid(), ?)")

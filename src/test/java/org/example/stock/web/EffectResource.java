@@ -21,7 +21,10 @@ import org.justonce.idempotency.ShownOnce;
 import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Inbox;
 
-/** Runs a script and then a mishap as one effect, through each of the library's channels. */
+/**
+ * Runs a {@link Script} and then injects a transaction fault ("mishap"), inside an idempotent REST
+ * operation, an inbox call or a JMS listener.
+ */
 @Path("effects/{shelf}")
 @RequestScoped
 public class EffectResource {
@@ -68,11 +71,11 @@ public class EffectResource {
 
   private Runnable effect(UriInfo uri, String script) {
     String shelf = shelf(uri);
-    long first = first(uri);
+    long firstItemId = first(uri);
     Mishaps.Mishap mishap = mishap(uri);
     return () -> {
       try {
-        clerk.followInATransaction(script, shelf, first);
+        clerk.followInATransaction(script, shelf, firstItemId);
       } catch (Items.ComplaintException e) {
         throw new IllegalStateException(e);
       }
@@ -84,6 +87,7 @@ public class EffectResource {
     return uri.getPathParameters().getFirst("shelf");
   }
 
+  /** Returns the id of the item on which the script starts. */
   private static long first(UriInfo uri) {
     return Long.parseLong(uri.getQueryParameters().getFirst("first"));
   }

@@ -27,18 +27,18 @@ public class ItemResource {
   @POST
   @Idempotent
   public Response follow(
-      @PathParam("shelf") String shelf, @QueryParam("first") long first, String script)
+      @PathParam("shelf") String shelf, @QueryParam("first") long firstItemId, String script)
       throws Items.ComplaintException {
-    return clerk.follow(script, shelf, first);
+    return clerk.follow(script, shelf, firstItemId);
   }
 
   @POST
   @Path("key-required")
   @Idempotent(keyRequired = true)
   public Response followWithAKey(
-      @PathParam("shelf") String shelf, @QueryParam("first") long first, String script)
+      @PathParam("shelf") String shelf, @QueryParam("first") long firstItemId, String script)
       throws Items.ComplaintException {
-    return clerk.follow(script, shelf, first);
+    return clerk.follow(script, shelf, firstItemId);
   }
 
   /** Adds an item under a new name each time that it runs. */
@@ -87,7 +87,7 @@ public class ItemResource {
   @POST
   @Path("direct-update")
   @Idempotent(keyRequired = true)
-  public void renameDirectly(@QueryParam("first") long first) {
-    finder.find(first).setName("renamed");
+  public void renameDirectly(@QueryParam("first") long firstItemId) {
+    finder.find(firstItemId).setName("renamed");
   }
 }

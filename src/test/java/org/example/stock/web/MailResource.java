@@ -11,7 +11,7 @@ import jakarta.ws.rs.QueryParam;
 import javax.naming.NamingException;
 import org.example.stock.jms.Mail;
 
-/** Lets the tests use the server's own broker. */
+/** Lets tests send JMS messages through the server's broker, and count those received. */
 @Path("mail")
 @RequestScoped
 public class MailResource {

@@ -11,7 +11,6 @@ public final class Mappers {
 
   private Mappers() {}
 
-  /** Signals that an item is sold out. */
   public static class SoldOutException extends RuntimeException {}
 
   /** Maps an unchecked exception to 410. */

@@ -22,7 +22,6 @@ public class PlainResource {
     return new Operations(clerk);
   }
 
-  /** A sub-resource. */
   public static final class Operations {
 
     private final Clerk clerk;
@@ -34,9 +33,9 @@ public class PlainResource {
     @POST
     @Idempotent
     public Response follow(
-        @PathParam("shelf") String shelf, @QueryParam("first") long first, String script)
+        @PathParam("shelf") String shelf, @QueryParam("first") long firstItemId, String script)
         throws Items.ComplaintException {
-      return clerk.follow(script, shelf, first);
+      return clerk.follow(script, shelf, firstItemId);
     }
   }
 }

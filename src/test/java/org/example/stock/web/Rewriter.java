@@ -25,12 +25,12 @@ import java.util.zip.GZIPOutputStream;
 import org.justonce.platform.Problem;
 
 /**
- * Does to a response what applications do in filters and interceptors. The request's header {@code
- * Rewrite} names the changes, each with the class that makes it: {@code Usual.ENVELOPE}.
+ * A filter and interceptor that rewrites responses. The request header {@code Rewrite} names each
+ * change and the subclass that makes it, for example {@code Usual.ENVELOPE}.
  */
 public abstract class Rewriter implements ContainerResponseFilter, WriterInterceptor {
 
-  /** Where a change adds text, the text is different each time. */
+  /** A change to a response. Added text is random; WRITE_ALONE writes it and skips the entity. */
   public enum Change {
     ENVELOPE,
     STATUS,
@@ -44,24 +44,24 @@ public abstract class Rewriter implements ContainerResponseFilter, WriterInterce
     SIGN
   }
 
-  /** Runs after all others. */
+  /** Rewrites the response after all other rewriters. */
   @Provider
   @Priority(0)
   public static class Outermost extends Rewriter
       implements ContainerResponseFilter, WriterInterceptor {}
 
-  /** Has the priority of content codings. */
+  /** Rewrites at the priority of content encoders such as gzip. */
   @Provider
   @Priority(Priorities.ENTITY_CODER)
   public static class Coder extends Rewriter
       implements ContainerResponseFilter, WriterInterceptor {}
 
-  /** Has no priority. */
+  /** Rewrites at the default priority. */
   @Provider
   public static class Usual extends Rewriter
       implements ContainerResponseFilter, WriterInterceptor {}
 
-  /** Runs before all others. */
+  /** Rewrites the response before all other rewriters. */
   @Provider
   @Priority(Priorities.USER + 1000)
   public static class Inner extends Rewriter
@@ -115,7 +115,7 @@ public abstract class Rewriter implements ContainerResponseFilter, WriterInterce
   }
 
   private static void write(Change change, WriterInterceptorContext context) throws IOException {
-    OutputStream wire = context.getOutputStream();
+    OutputStream originalStream = context.getOutputStream();
     switch (change) {
       case REPLACE_ENTITY -> {
         context.setEntity(nonce().getBytes(StandardCharsets.UTF_8));
@@ -123,8 +123,8 @@ public abstract class Rewriter implements ContainerResponseFilter, WriterInterce
         context.setGenericType(byte[].class);
       }
       case PREFIX, WRITE_ALONE -> {
-        wire.write(nonce().getBytes(StandardCharsets.UTF_8));
-        wire.flush();
+        originalStream.write(nonce().getBytes(StandardCharsets.UTF_8));
+        originalStream.flush();
       }
       case CAST_ENTITY -> {
         if (context.getEntity() instanceof byte[]) {
@@ -133,22 +133,22 @@ public abstract class Rewriter implements ContainerResponseFilter, WriterInterce
       }
       case GZIP -> {
         context.getHeaders().putSingle("Content-Encoding", "gzip");
-        context.setOutputStream(new GZIPOutputStream(wire));
+        context.setOutputStream(new GZIPOutputStream(originalStream));
       }
       case SIGN -> context.setOutputStream(new ByteArrayOutputStream());
       default -> {}
     }
-    OutputStream own = context.getOutputStream();
+    OutputStream currentStream = context.getOutputStream();
     if (change != Change.WRITE_ALONE) {
       context.proceed();
     }
     if (change == Change.GZIP) {
-      ((GZIPOutputStream) own).finish();
+      ((GZIPOutputStream) currentStream).finish();
     } else if (change == Change.SIGN) {
-      byte[] body = ((ByteArrayOutputStream) own).toByteArray();
+      byte[] body = ((ByteArrayOutputStream) currentStream).toByteArray();
       context.getHeaders().putSingle("Signature", "nonce-" + UUID.nameUUIDFromBytes(body));
-      wire.write(body);
+      originalStream.write(body);
     }
-    context.setOutputStream(wire);
+    context.setOutputStream(originalStream);
   }
 }

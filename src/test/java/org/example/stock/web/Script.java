@@ -3,12 +3,7 @@ package org.example.stock.web;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * A sequence of typical application actions, which a test sends to a REST operation to run.
- *
- * @param steps the actions, in order
- * @param ending how the operation ends
- */
+/** The application steps that a test asks a REST operation to run, and how the operation ends. */
 public record Script(List<Step> steps, Ending ending) {
 
   /** One action. The result of most steps becomes the current item, on which later steps work. */

@@ -12,7 +12,7 @@ import org.example.stock.Sign;
 import org.example.stock.Signs;
 import org.justonce.idempotency.Idempotent;
 
-/** Changes a sign without a transaction of its own. */
+/** An idempotent operation that changes a {@link Sign} entity and starts no transaction itself. */
 @Path("signs/{shelf}")
 @RequestScoped
 public class SignResource {
@@ -21,7 +21,7 @@ public class SignResource {
   @Inject private Items items;
   @Inject private Finder finder;
 
-  /** The body lists the steps. */
+  /** Loads the shelf's sign, and runs the space-separated steps in the request body. */
   @POST
   @Idempotent
   public void change(@PathParam("shelf") String shelf, String steps) {

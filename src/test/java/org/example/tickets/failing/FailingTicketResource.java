@@ -34,7 +34,10 @@ public class FailingTicketResource {
     AT_ONCE
   }
 
-  /** The failure that follows the sale. {@code ANSWER} is a response that cannot be serialized. */
+  /**
+   * The failure after the sale: a bug ({@code DEFECT}), a 503 ({@code STATUS}), a lock timeout, a
+   * lost database connection, or a response that cannot be serialized ({@code ANSWER}).
+   */
   public enum Failure {
     DEFECT,
     STATUS,

@@ -70,20 +70,27 @@ class OrderSearchTest {
   void theRejectionOfAnInvalidParameterNamesIt(
       String tenant,
       String status,
-      String number,
-      String ref,
+      String reference,
+      String providerRef,
       String after,
       String before,
-      String name) {
+      String invalidParameter) {
     OrderSearch search =
         new OrderSearch(
-            unescaped(tenant), status, unescaped(number), unescaped(ref), after, before, null, 50);
+            unescaped(tenant),
+            status,
+            unescaped(reference),
+            unescaped(providerRef),
+            after,
+            before,
+            null,
+            50);
     assertThatThrownBy(() -> search.read(TenantScope::ofFilter))
         .isInstanceOfSatisfying(
             ProblemException.class,
             e -> {
               assertThat(e.problem().type().code()).isEqualTo("invalid-parameter");
-              assertThat(e.problem().detail()).contains("'" + name + "'");
+              assertThat(e.problem().detail()).contains("'" + invalidParameter + "'");
             });
   }
 

@@ -37,7 +37,7 @@ import org.justonce.provider.reconcile.OperatorInquiries;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 
-/** Tests approvals with a threshold of 5.00 EUR, on a 20.00 order that accepts partial payments. */
+/** Tests second-person approval above 5.00 EUR, on a 20.00 order that accepts partial payments. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class FourEyesTest {
@@ -53,9 +53,9 @@ class FourEyesTest {
         }
       };
 
-  @AutoClose private final Rivals callers = new Rivals();
+  @AutoClose private final Rivals threads = new Rivals();
   private TestedOrders shop;
-  private DualControl money;
+  private DualControl dualControl;
   private Approvals approvals;
   private String order;
 
@@ -66,12 +66,12 @@ class FourEyesTest {
   @BeforeDatabase
   void wire(TestDatabase database) {
     shop = new TestedOrders(database);
-    TestedGate gate = gate("5 EUR", null);
-    money = gate.money();
-    approvals = gate.approvals();
+    TestedGate services = servicesWith("5 EUR", null);
+    dualControl = services.money();
+    approvals = services.approvals();
   }
 
-  private TestedGate gate(String threshold, String dailyLimit) {
+  private TestedGate servicesWith(String threshold, String dailyLimit) {
     return TestedGate.of(shop, new PaymentProviders(), WITHOUT_LOOKUPS, threshold, dailyLimit);
   }
 
@@ -80,13 +80,13 @@ class FourEyesTest {
     order = shop.place(shop.product(20), 20, true);
   }
 
-  private PaymentFact fact(long amount) {
+  private PaymentFact bankPayment(long amount) {
     return new PaymentFact("bank", Identifiers.next(), order, amount, "EUR");
   }
 
   /** Returns the id of the payment. */
   private String receivePayment(long amount) {
-    PaymentFact fact = fact(amount);
+    PaymentFact fact = bankPayment(amount);
     shop.orders.markPaid(TenantScope.ALL, fact, new Arrival(Door.QUEUE, "delivery", "{}"));
     return shop.strings("SELECT id FROM payment WHERE provider_ref = ?", fact.providerRef()).get(0);
   }
@@ -95,30 +95,31 @@ class FourEyesTest {
     return as(ANN, command).waiting().map(Approval::id);
   }
 
+  /** Requests a refund as Ann. Returns the id of the approval request, if approval is needed. */
   private Optional<String> refund(long amount, String reference) {
     return submitForApprovalId(
-        () -> money.refund(order, new AskRefund(amount, "goodwill", reference, List.of())));
+        () -> dualControl.refund(order, new AskRefund(amount, "goodwill", reference, List.of())));
   }
 
   private Approval.Status approve(ApiClient approver, Optional<String> id) {
     return as(approver, () -> approvals.approve(id.orElseThrow())).status();
   }
 
-  private List<String> refunds() {
+  private List<String> refundAmounts() {
     return shop.strings("SELECT amount_minor FROM refund WHERE order_id = ?", order);
   }
 
   @Test
   void concurrentRequestsAndApprovalsRefundOnceAndAuditBothPeople() {
     receivePayment(2000);
-    List<Optional<String>> requests = callers.race(4, () -> refund(600, null));
+    List<Optional<String>> requests = threads.race(4, () -> refund(600, null));
     assertThat(Set.copyOf(requests)).hasSize(1);
-    assertThat(refunds()).isEmpty();
+    assertThat(refundAmounts()).isEmpty();
 
-    assertThat(callers.race(4, () -> approve(BEN, requests.get(0))))
+    assertThat(threads.race(4, () -> approve(BEN, requests.get(0))))
         .containsOnly(Approval.Status.APPROVED);
 
-    assertThat(refunds()).containsExactly("600");
+    assertThat(refundAmounts()).containsExactly("600");
     assertThat(
             shop.strings(
                 "SELECT actor || ': ' || credential FROM audit_entry WHERE target = ?", order))
@@ -130,7 +131,7 @@ class FourEyesTest {
   void thePreviewNamesTheLargestRefundThatNeedsNoApproval(
       String threshold, String dailyLimit, long allowanceMinor) {
     receivePayment(2000);
-    DualControl limited = gate(threshold, dailyLimit).money();
+    DualControl limited = servicesWith(threshold, dailyLimit).money();
     ApiClient clerk = operator(order, order, Roles.SUPPORT);
     LongPredicate needsApproval =
         minor ->
@@ -141,10 +142,10 @@ class FourEyesTest {
                             order, new AskRefund(minor, "goodwill", Identifiers.next(), List.of())))
                 .waiting()
                 .isPresent();
-    long leftMinor = needsApproval.test(200) ? 2000 : 1800;
+    long refundableMinor = needsApproval.test(200) ? 2000 : 1800;
 
     assertThat(as(clerk, () -> limited.preview(order)))
-        .contains(new DualControl.Preview(leftMinor, allowanceMinor));
+        .contains(new DualControl.Preview(refundableMinor, allowanceMinor));
     assertThat(needsApproval.test(allowanceMinor + 1)).isTrue();
     assertThat(allowanceMinor > 0 && needsApproval.test(allowanceMinor)).isFalse();
   }
@@ -153,34 +154,37 @@ class FourEyesTest {
   void anExplicitApprovalRequestWaitsEvenBelowTheThreshold() {
     assertThat(
             submitForApprovalId(
-                () -> money.markPaid(new MarkOrderPaid(fact(1), false, DECISION), true)))
+                () ->
+                    dualControl.markPaid(new MarkOrderPaid(bankPayment(1), false, DECISION), true)))
         .isPresent();
     receivePayment(2000);
 
     Optional<String> request =
         submitForApprovalId(
-            () -> money.refund(order, new AskRefund(1, "goodwill", "a", List.of()), true));
+            () -> dualControl.refund(order, new AskRefund(1, "goodwill", "a", List.of()), true));
 
-    assertThat(refunds()).isEmpty();
+    assertThat(refundAmounts()).isEmpty();
     assertThat(approve(BEN, request)).isEqualTo(Approval.Status.APPROVED);
-    assertThat(refunds()).containsExactly("1");
+    assertThat(refundAmounts()).containsExactly("1");
   }
 
   @Test
   void concurrentSmallAmountsAddUpToTheThreshold() {
     assertThat(
-            callers.race(
+            threads.race(
                 4,
                 () ->
                     submitForApprovalId(
-                        () -> money.markPaid(new MarkOrderPaid(fact(250), false, DECISION)))))
+                        () ->
+                            dualControl.markPaid(
+                                new MarkOrderPaid(bankPayment(250), false, DECISION)))))
         .filteredOn(Optional::isEmpty)
         .hasSize(2);
     receivePayment(1500);
 
-    callers.race(4, () -> refund(250, Identifiers.next()));
+    threads.race(4, () -> refund(250, Identifiers.next()));
 
-    assertThat(refunds()).hasSize(2);
+    assertThat(refundAmounts()).hasSize(2);
   }
 
   @ParameterizedTest
@@ -191,7 +195,7 @@ class FourEyesTest {
 
     assertThatThrownBy(() -> approve(operator(name, person, Roles.OPS), request))
         .isInstanceOf(ProblemException.class);
-    assertThat(refunds()).isEmpty();
+    assertThat(refundAmounts()).isEmpty();
   }
 
   @Test
@@ -214,17 +218,18 @@ class FourEyesTest {
     assertThat(List.of(refund(1500, "b"), refund(1500, "d")))
         .as("a repeat, and too much")
         .allMatch(Optional::isEmpty);
-    assertThat(refunds()).containsExactly("1500");
+    assertThat(refundAmounts()).containsExactly("1500");
   }
 
   @Test
   void manualPaymentsAndRefundsOfUnappliedPaymentsNeedApproval() {
     approve(
         BEN,
-        submitForApprovalId(() -> money.markPaid(new MarkOrderPaid(fact(2000), false, DECISION))));
-    String second = receivePayment(1999);
+        submitForApprovalId(
+            () -> dualControl.markPaid(new MarkOrderPaid(bankPayment(2000), false, DECISION))));
+    String unappliedId = receivePayment(1999);
 
-    approve(BEN, submitForApprovalId(() -> money.refundUnapplied(second, DECISION)));
+    approve(BEN, submitForApprovalId(() -> dualControl.refundUnapplied(unappliedId, DECISION)));
 
     assertThat(shop.order(order).getInt("paidMinor")).isEqualTo(2000);
     assertThat(shop.strings("SELECT asked_by FROM refund WHERE amount_minor = 1999"))
@@ -234,14 +239,14 @@ class FourEyesTest {
   @Test
   void acceptingALargeShortfallNeedsApproval() {
     order = shop.place(shop.product(20), 20, false);
-    String cent = receivePayment(1);
+    String oneCentPayment = receivePayment(1);
 
     approve(
         BEN,
         submitForApprovalId(
             () ->
-                money.resolve(
-                    cent,
+                dualControl.resolve(
+                    oneCentPayment,
                     new ResolvePayment(
                         ResolutionAction.APPLY, order, null, true, List.of(), DECISION))));
 
@@ -257,8 +262,8 @@ class FourEyesTest {
     assertThat(
             List.of(
                 refund(600, null),
-                submitForApprovalId(() -> money.refund(order, other)),
-                as(BEN, () -> money.refund(order, same)).waiting().map(Approval::id)))
+                submitForApprovalId(() -> dualControl.refund(order, other)),
+                as(BEN, () -> dualControl.refund(order, same)).waiting().map(Approval::id)))
         .doesNotHaveDuplicates();
   }
 }

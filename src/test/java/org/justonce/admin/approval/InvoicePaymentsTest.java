@@ -66,24 +66,24 @@ class InvoicePaymentsTest {
   private static final ApiClient BEN =
       new ApiClient("ben", null, Set.of(Roles.FINANCE), "ben", "test");
   private static final Decision DECISION = new Decision("ann", "by the statement");
-  private static final Duration TERM = Duration.ofDays(30);
+  private static final Duration PAYMENT_TERM = Duration.ofDays(30);
 
   private TestedShop shop;
-  private TestedGate gate;
+  private TestedGate services;
   private GenericAccount bank;
   private String invoice;
 
   @BeforeDatabase
   void wire(DataSource emptyDatabase) {
     shop = new TestedShop(emptyDatabase);
-    gate = TestedGate.of(shop.books, shop.providers, shop.operator, "5 EUR", null);
+    services = TestedGate.of(shop.books, shop.providers, shop.operator, "5 EUR", null);
   }
 
   @BeforeEach
   void reset() {
     shop.reset(List.of("plain", "of-globex"));
     bank = shop.generic.get("plain");
-    invoice = shop.placeInvoice(TERM);
+    invoice = shop.placeInvoice(PAYMENT_TERM);
   }
 
   @AfterDatabase
@@ -106,7 +106,7 @@ class InvoicePaymentsTest {
         + (json.getBoolean("overdue", false) ? " overdue" : "");
   }
 
-  private List<String> overdue() {
+  private List<String> overdueOrderIds() {
     return shop.books.queries.list(OrderFilter.ofTenant(TENANT, null, null, true), null, 9).stream()
         .map(OrderView::id)
         .toList();
@@ -123,17 +123,18 @@ class InvoicePaymentsTest {
   }
 
   /** Asserts that Ann's command awaits approval for this amount, then approves it as Ben. */
-  private void approve(long stake, Supplier<Guarded<?>> command) {
+  private void approve(long approvalMinor, Supplier<Guarded<?>> command) {
     JsonObject before = shop.books.order(invoice);
     Approval request = as(ANN, command).waiting().orElseThrow();
-    assertThat(request.stake().amountMinor()).isEqualTo(stake);
+    assertThat(request.stake().amountMinor()).isEqualTo(approvalMinor);
     assertThat(shop.books.order(invoice)).isEqualTo(before);
-    assertThat(as(BEN, () -> gate.approvals().approve(request.id())).status())
+    assertThat(as(BEN, () -> services.approvals().approve(request.id())).status())
         .isEqualTo(Approval.Status.APPROVED);
   }
 
   private Guarded<ResolutionResult> split(String payment, PaymentShare... shares) {
-    return gate.money()
+    return services
+        .money()
         .resolve(
             payment,
             new ResolvePayment(
@@ -145,15 +146,15 @@ class InvoicePaymentsTest {
     receivePayment(invoice, 800);
     shop.pass(1, Duration.ofDays(29));
     assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 800");
-    assertThat(overdue()).isEmpty();
+    assertThat(overdueOrderIds()).isEmpty();
 
     shop.pass(3, Duration.ofDays(200));
     assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 800 overdue");
-    assertThat(overdue()).containsExactly(invoice);
+    assertThat(overdueOrderIds()).containsExactly(invoice);
     receivePayment(invoice, 500);
 
     assertThat(state(invoice)).isEqualTo("PAID 1300");
-    assertThat(overdue()).isEmpty();
+    assertThat(overdueOrderIds()).isEmpty();
     assertThat(shop.books.events(invoice))
         .containsExactly("order.placed", "order.overdue", "order.paid");
   }
@@ -162,36 +163,39 @@ class InvoicePaymentsTest {
   void anInvoicePaidInTimeIsNeverOverdue() {
     receivePayment(invoice, 1300);
 
-    shop.pass(2, TERM);
+    shop.pass(2, PAYMENT_TERM);
 
     assertThat(shop.books.events(invoice)).containsExactly("order.placed", "order.paid");
   }
 
   @Test
   void anExtensionMovesEitherDateAndEachDueDateIsAnnouncedOnce() {
-    shop.pass(2, TERM);
-    extend(invoice, TERM, TERM.multipliedBy(3));
+    shop.pass(2, PAYMENT_TERM);
+    extend(invoice, PAYMENT_TERM, PAYMENT_TERM.multipliedBy(3));
     assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 0");
 
-    shop.pass(2, TERM.plusDays(1));
-    assertThat(extend(invoice, TERM.multipliedBy(2), null))
+    shop.pass(2, PAYMENT_TERM.plusDays(1));
+    assertThat(extend(invoice, PAYMENT_TERM.multipliedBy(2), null))
         .isInstanceOf(ChangeResult.Invalid.class);
-    shop.pass(1, TERM);
+    shop.pass(1, PAYMENT_TERM);
 
     assertThat(shop.books.events(invoice))
         .containsExactly("order.placed", "order.overdue", "order.overdue", "order.expired");
-    assertThat(extend(invoice, null, TERM)).isInstanceOf(ChangeResult.Refused.class);
+    assertThat(extend(invoice, null, PAYMENT_TERM)).isInstanceOf(ChangeResult.Refused.class);
   }
 
   @Test
   void anOrderWithStockIsExtendedUpToItsLongestReservationAndHasNoDueDate() {
-    String cart = shop.place(false);
-    assertThat(extend(cart, null, Duration.ofDays(10))).isInstanceOf(ChangeResult.Changed.class);
+    String stockOrder = shop.place(false);
+    assertThat(extend(stockOrder, null, Duration.ofDays(10)))
+        .isInstanceOf(ChangeResult.Changed.class);
     shop.pass(1, Duration.ofDays(9));
 
-    assertThat(state(cart)).isEqualTo("INVENTORY_RESERVED 0");
-    assertThat(extend(cart, null, Duration.ofDays(6))).isInstanceOf(ChangeResult.Invalid.class);
-    assertThat(extend(cart, Duration.ofHours(1), null)).isInstanceOf(ChangeResult.Invalid.class);
+    assertThat(state(stockOrder)).isEqualTo("INVENTORY_RESERVED 0");
+    assertThat(extend(stockOrder, null, Duration.ofDays(6)))
+        .isInstanceOf(ChangeResult.Invalid.class);
+    assertThat(extend(stockOrder, Duration.ofHours(1), null))
+        .isInstanceOf(ChangeResult.Invalid.class);
     String withStock =
         "{'currency':'EUR','dueAt':'2020-01-01T00:00:00Z','lines':[{'sku':'%s','quantity':1}]}"
             .formatted(shop.books.product(1));
@@ -205,7 +209,7 @@ class InvoicePaymentsTest {
   void cancellingAnInvoiceNeedsApprovalAndUnappliesItsPartialPayments() {
     receivePayment(invoice, 300);
 
-    approve(1300, () -> gate.money().cancel(invoice, DECISION));
+    approve(1300, () -> services.money().cancel(invoice, DECISION));
 
     assertThat(state(invoice)).isEqualTo("CANCELLED 0");
     assertThat(shop.books.strings("SELECT reason FROM payment WHERE status = 'UNAPPLIED'"))
@@ -218,10 +222,11 @@ class InvoicePaymentsTest {
 
   @ParameterizedTest
   @CsvSource({"1350,1350", "1274,1300", "1,1300"})
-  void acceptingADifferenceNeedsApprovalOfAtLeastTheAmountDue(long amount, long stake) {
+  void acceptingADifferenceNeedsApprovalOfAtLeastTheAmountDue(long amount, long approvalMinor) {
     PaymentFact fact = new PaymentFact("bank", "statement-1", invoice, amount, "EUR");
 
-    approve(stake, () -> gate.money().markPaid(new MarkOrderPaid(fact, true, DECISION)));
+    approve(
+        approvalMinor, () -> services.money().markPaid(new MarkOrderPaid(fact, true, DECISION)));
 
     assertThat(state(invoice)).isEqualTo("PAID " + amount);
     assertThat(
@@ -237,9 +242,9 @@ class InvoicePaymentsTest {
     Stream.of(invoice, other).forEach(order -> bank.pay(shop.open(order, "plain").orElseThrow()));
     shop.deliverAll();
 
-    approve(501, () -> gate.money().capture(invoice, new CapturePayment(799L), DECISION));
+    approve(501, () -> services.money().capture(invoice, new CapturePayment(799L), DECISION));
     assertThat(
-            as(ANN, () -> gate.money().capture(other, new CapturePayment(null), DECISION))
+            as(ANN, () -> services.money().capture(other, new CapturePayment(null), DECISION))
                 .waiting())
         .isEmpty();
     shop.pass(1, Duration.ofSeconds(5));
@@ -248,9 +253,9 @@ class InvoicePaymentsTest {
   }
 
   @Test
-  void oneTransferPaysThreeInvoicesOnceAndItsRemainderWaits() {
-    String second = shop.placeInvoice(TERM);
-    String third = shop.placeInvoice(TERM);
+  void oneTransferPaysThreeInvoicesOnceAndItsRemainderStaysUnapplied() {
+    String second = shop.placeInvoice(PAYMENT_TERM);
+    String third = shop.placeInvoice(PAYMENT_TERM);
     String transfer = receivePayment("INV-1 INV-2 INV-3", 3500);
     PaymentShare[] shares = {
       new PaymentShare(invoice, 1300, false),
@@ -283,7 +288,7 @@ class InvoicePaymentsTest {
   })
   void sharesThatExceedThePaymentOrFitNoOrderChangeNothing(
       long first, long second, String problem) {
-    String other = second == 0 ? "unknown" : shop.placeInvoice(TERM);
+    String other = second == 0 ? "unknown" : shop.placeInvoice(PAYMENT_TERM);
     String transfer = receivePayment("INV-1", 2000);
 
     Guarded<ResolutionResult> result =
@@ -312,7 +317,7 @@ class InvoicePaymentsTest {
                   () ->
                       shop.books.splits.split(
                           transfer,
-                          List.of(new PaymentShare(shop.placeInvoice(TERM), 1300, false)),
+                          List.of(new PaymentShare(shop.placeInvoice(PAYMENT_TERM), 1300, false)),
                           DECISION)))
           .filteredOn(ResolutionResult.Resolved.class::isInstance)
           .hasSize(1);
@@ -349,19 +354,20 @@ class InvoicePaymentsTest {
     String payment = receivePayment("INV-2027-1", 400);
     shop.books.unapplied.refund(payment, DECISION);
     TenantScope scope = TenantScope.of(tenant);
-    Transactions container = shop.books.transactions;
+    Transactions transactions = shop.books.transactions;
 
     assertThat(
-            container.commit(
+            transactions.commit(
                 () ->
-                    new PaymentList(container.database)
+                    new PaymentList(transactions.database)
                         .oldestFirst(scope, Payment.Status.UNAPPLIED, null, 9)))
         .hasSize(isVisible ? 1 : 0);
     assertThat(shop.books.refunds.list(scope, null, TimeSlice.oldestFirst(null), 9))
         .hasSize(isVisible ? 1 : 0);
     assertThat(
-            container.commit(
-                () -> new Ownership(container.database).owns(scope, TenantTable.PAYMENT, payment)))
+            transactions.commit(
+                () ->
+                    new Ownership(transactions.database).owns(scope, TenantTable.PAYMENT, payment)))
         .isEqualTo(isVisible);
   }
 

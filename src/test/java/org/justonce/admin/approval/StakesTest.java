@@ -35,7 +35,7 @@ import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 import org.justonce.stripe.StripeApi.Fault;
 
-/** Tests which amounts count towards an approval threshold of 5.00 EUR, on orders of 13.00. */
+/** Tests which amount ("stake") counts towards a 5.00 EUR approval threshold. Orders are 13.00. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class StakesTest {
@@ -45,19 +45,19 @@ class StakesTest {
   private static final Decision DECISION = new Decision("ann", "the customer has called");
 
   private TestedShop shop;
-  private TestedGate gate;
-  private DualControl money;
+  private TestedGate services;
+  private DualControl dualControl;
   private GenericAccount provider;
 
-  private static ApiClient person(String name, String ids) {
-    return new ApiClient(name, null, Set.of(Roles.FINANCE), ids, "test");
+  private static ApiClient person(String name, String identities) {
+    return new ApiClient(name, null, Set.of(Roles.FINANCE), identities, "test");
   }
 
   @BeforeDatabase
   void wire(DataSource emptyDatabase) {
     shop = new TestedShop(emptyDatabase);
-    gate = TestedGate.of(shop.books, shop.providers, shop.operator, "5 EUR", null);
-    money = gate.money();
+    services = TestedGate.of(shop.books, shop.providers, shop.operator, "5 EUR", null);
+    dualControl = services.money();
   }
 
   @BeforeEach
@@ -85,12 +85,12 @@ class StakesTest {
   }
 
   /** Runs the command as Ann. Returns the id of the approval request, if approval is needed. */
-  private static Optional<String> byAnn(Supplier<Guarded<?>> command) {
+  private static Optional<String> runAsAnn(Supplier<Guarded<?>> command) {
     return as(ANN, command).waiting().map(Approval::id);
   }
 
   private Approval approve(Optional<String> request) {
-    return as(BEN, () -> gate.approvals().approve(request.orElseThrow()));
+    return as(BEN, () -> services.approvals().approve(request.orElseThrow()));
   }
 
   private static AskRefund refundOf(long amount) {
@@ -99,9 +99,9 @@ class StakesTest {
 
   private Optional<String> resolve(
       String payment, ResolutionAction action, String order, boolean acceptDifference) {
-    return byAnn(
+    return runAsAnn(
         () ->
-            money.resolve(
+            dualControl.resolve(
                 payment,
                 new ResolvePayment(action, order, null, acceptDifference, List.of(), DECISION)));
   }
@@ -117,9 +117,9 @@ class StakesTest {
   @ValueSource(booleans = {true, false})
   void aFailedRefundCountsUntilTheProviderConfirmsTheFailure(boolean providerConfirms) {
     String order = paidOrder();
-    assertThat(byAnn(() -> money.refund(order, refundOf(500)))).isEmpty();
+    assertThat(runAsAnn(() -> dualControl.refund(order, refundOf(500)))).isEmpty();
     String refund = pendingRefund();
-    assertThat(byAnn(() -> money.endRefund(refund, false, null, DECISION))).isEmpty();
+    assertThat(runAsAnn(() -> dualControl.endRefund(refund, false, null, DECISION))).isEmpty();
     assertThat(
             shop.books.strings(
                 "SELECT outcome FROM audit_entry WHERE order_id = ? ORDER BY id", order))
@@ -128,7 +128,7 @@ class StakesTest {
       provider.endRefund(provider.refunds.values().iterator().next(), false);
       shop.deliverAll();
     }
-    assertThat(byAnn(() -> money.refund(order, refundOf(500))).isEmpty())
+    assertThat(runAsAnn(() -> dualControl.refund(order, refundOf(500))).isEmpty())
         .isEqualTo(providerConfirms);
   }
 
@@ -137,7 +137,8 @@ class StakesTest {
   void resolvingALargeRefundNeedsApproval(boolean succeeded, String status, String outcome) {
     shop.refund(paidOrder(), 600, null, null);
     String refund = pendingRefund();
-    Optional<String> request = byAnn(() -> money.endRefund(refund, succeeded, null, DECISION));
+    Optional<String> request =
+        runAsAnn(() -> dualControl.endRefund(refund, succeeded, null, DECISION));
     assertThat(shop.books.strings("SELECT status FROM refund")).containsExactly("PENDING");
     approve(request);
     assertThat(shop.books.strings("SELECT status FROM refund")).containsExactly(status);
@@ -153,7 +154,7 @@ class StakesTest {
     provider.behave(() -> Fault.SLOW);
     String refund = pendingRefund();
     shop.clock.database.execute("UPDATE refund SET back_ref = NULL");
-    Optional<String> request = byAnn(() -> money.endRefund(refund, false, null, DECISION));
+    Optional<String> request = runAsAnn(() -> dualControl.endRefund(refund, false, null, DECISION));
     shop.deliverAll();
     assertThat(approve(request).status()).isEqualTo(Approval.Status.FAILED);
   }
@@ -191,7 +192,8 @@ class StakesTest {
   void manualPaymentsStillAddUpWhenAppliedToAnotherOrder() {
     for (String order : List.of(shop.place(true), shop.place(true))) {
       PaymentFact part = new PaymentFact("bank", order, order, 500, "EUR");
-      assertThat(byAnn(() -> money.markPaid(new MarkOrderPaid(part, false, DECISION)))).isEmpty();
+      assertThat(runAsAnn(() -> dualControl.markPaid(new MarkOrderPaid(part, false, DECISION))))
+          .isEmpty();
     }
     shop.pass(1, Duration.ofHours(1));
     String last = shop.place(true);
@@ -223,11 +225,11 @@ class StakesTest {
         new ConcurrentLinkedQueue<>(Stream.generate(this::paidOrder).limit(7).toList());
     Supplier<Guarded<?>> refund = () -> limited.refund(orders.remove(), refundOf(500));
     try (Rivals callers = new Rivals()) {
-      assertThat(callers.race(4, () -> byAnn(refund))).filteredOn(Optional::isEmpty).hasSize(2);
+      assertThat(callers.race(4, () -> runAsAnn(refund))).filteredOn(Optional::isEmpty).hasSize(2);
     }
     assertThat(as(person("ann", "oidc:console id:ann"), refund).waiting()).isPresent();
     assertThat(as(BEN, refund).waiting()).isEmpty();
     shop.clock.advance(Duration.ofHours(25));
-    assertThat(byAnn(refund)).isEmpty();
+    assertThat(runAsAnn(refund)).isEmpty();
   }
 }

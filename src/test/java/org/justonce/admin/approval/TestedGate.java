@@ -19,18 +19,18 @@ public record TestedGate(DualControl money, Approvals approvals, ApprovalStore s
       OperatorInquiries inquiries,
       String threshold,
       String dailyLimit) {
-    Transactions container = shop.transactions;
+    Transactions transactions = shop.transactions;
     ApprovalStore store =
-        container.managed(ApprovalStore.class, new ApprovalStore(container.database));
+        transactions.managed(ApprovalStore.class, new ApprovalStore(transactions.database));
     MoneyGate gate =
-        container.managed(
+        transactions.managed(
             MoneyGate.class,
             new MoneyGate(
                 new ApprovalThresholds(
                     Optional.ofNullable(threshold), Optional.ofNullable(dailyLimit)),
-                new DailyLimitStore(container.database),
+                new DailyLimitStore(transactions.database),
                 store,
-                TestedAudit.on(container)));
+                TestedAudit.on(transactions)));
     MoneyActions actions =
         new MoneyActions(
             shop.stakes,
@@ -41,8 +41,8 @@ public record TestedGate(DualControl money, Approvals approvals, ApprovalStore s
             shop.unapplied,
             shop.resolutions,
             shop.splits);
-    DualControl money =
-        container.managed(
+    DualControl dualControl =
+        transactions.managed(
             DualControl.class,
             new DualControl(
                 gate,
@@ -51,8 +51,10 @@ public record TestedGate(DualControl money, Approvals approvals, ApprovalStore s
                 shop.paymentQueries,
                 providers,
                 inquiries,
-                new Ownership(container.database)));
+                new Ownership(transactions.database)));
     return new TestedGate(
-        money, container.managed(Approvals.class, new Approvals(store, actions, gate)), store);
+        dualControl,
+        transactions.managed(Approvals.class, new Approvals(store, actions, gate)),
+        store);
   }
 }

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the normalization of strings to Unicode form NFC. */
 class NfcTest {
 
   private static final String COMPOSED = "caf\u00e9";

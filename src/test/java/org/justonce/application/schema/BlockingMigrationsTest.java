@@ -18,22 +18,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.SqlDialect;
 
 /**
- * No new migration holds up the writers of a table for a time that grows with the table. A
+ * Checks that no new migration blocks a table's writers for a time that grows with the table. A
  * statement passes only if it is known to be harmless on PostgreSQL.
  */
 class BlockingMigrationsTest {
 
   private static final int LAST_EXEMPT_VERSION = 42;
 
-  private static final String TYPE =
+  private static final String COLUMN_TYPE =
       "(SMALLINT|INTEGER|BIGINT|BOOLEAN|DATE|TEXT|BYTEA|(VAR)?CHAR\\(\\d+\\)|TIMESTAMP WITH TIME ZONE)";
 
-  /** ALTER TABLE actions that change only the catalog. They are matched against the outline. */
-  private static final String QUICK_ACTION =
+  /** ALTER TABLE actions that change only the catalog, as {@link #outline} renders them. */
+  private static final String CATALOG_ACTION =
       String.join(
           "|",
           "ADD COLUMN \\w+ "
-              + TYPE
+              + COLUMN_TYPE
               + "( DEFAULT (-?\\d+|''|TRUE|FALSE|CURRENT_TIMESTAMP)| NOT NULL)*",
           "ADD CONSTRAINT \\w+ (CHECK|FOREIGN KEY) [^,]* NOT VALID",
           "ADD CONSTRAINT \\w+ UNIQUE USING INDEX \\w+",
@@ -41,22 +41,23 @@ class BlockingMigrationsTest {
           "ALTER COLUMN \\w+ (DROP NOT NULL|DROP DEFAULT|SET DEFAULT [^,]+)",
           "(RE)?SET \\(\\)");
 
-  private static final Pattern QUICK =
+  private static final Pattern CATALOG_CHANGE =
       Pattern.compile(
-          "(?i)ALTER TABLE \\w+ (%1$s)(, (%1$s))*|DROP (TABLE|INDEX) \\w+".formatted(QUICK_ACTION));
+          "(?i)ALTER TABLE \\w+ (%1$s)(, (%1$s))*|DROP (TABLE|INDEX) \\w+"
+              .formatted(CATALOG_ACTION));
 
   /** Statements that may read a whole table, but do not lock it against writers. */
-  private static final Pattern SLOW =
+  private static final Pattern TABLE_SCAN =
       Pattern.compile(
           "(?i)(INSERT|UPDATE|DELETE|ANALYZE) .*|ALTER TABLE \\w+ VALIDATE CONSTRAINT \\w+");
 
   private static final Pattern NEW_TABLE =
       Pattern.compile("(?i)CREATE TABLE (\\w+) \\((?!.*\\bSELECT\\b).*");
 
-  private static final Pattern TARGET =
+  private static final Pattern ALTERED_TABLE =
       Pattern.compile("(?i)(?:ALTER TABLE|CREATE (?:UNIQUE )?INDEX \\w+ ON) (\\w+) .*");
 
-  private static final Pattern ONE_ROW = Pattern.compile("(?i)INSERT (?!.*\\bSELECT\\b).*");
+  private static final Pattern INSERT_VALUES = Pattern.compile("(?i)INSERT (?!.*\\bSELECT\\b).*");
 
   @Test
   void noNewMigrationBlocksWriters() throws Exception {
@@ -118,18 +119,19 @@ class BlockingMigrationsTest {
     if (!script.concurrentIndexes().isEmpty()) {
       return all.stream().filter(sql -> !sql.contains(" CONCURRENTLY ")).toList();
     }
-    List<String> created = all.stream().flatMap(sql -> table(NEW_TABLE, sql)).toList();
+    List<String> newTables = all.stream().flatMap(sql -> table(NEW_TABLE, sql)).toList();
     List<String> onOldTables =
         all.stream()
-            .filter(sql -> !NEW_TABLE.matcher(sql).matches() && !ONE_ROW.matcher(sql).matches())
-            .filter(sql -> table(TARGET, sql).noneMatch(created::contains))
+            .filter(
+                sql -> !NEW_TABLE.matcher(sql).matches() && !INSERT_VALUES.matcher(sql).matches())
+            .filter(sql -> table(ALTERED_TABLE, sql).noneMatch(newTables::contains))
             .toList();
-    boolean locks =
-        onOldTables.stream().anyMatch(SLOW.asMatchPredicate().negate())
+    boolean takesLock =
+        onOldTables.stream().anyMatch(TABLE_SCAN.asMatchPredicate().negate())
             || all.stream().anyMatch(sql -> sql.matches("(?i).* REFERENCES .*"));
     return onOldTables.stream()
-        .filter(sql -> !QUICK.matcher(outline(sql)).matches())
-        .filter(sql -> locks || !SLOW.matcher(sql).matches())
+        .filter(sql -> !CATALOG_CHANGE.matcher(outline(sql)).matches())
+        .filter(sql -> takesLock || !TABLE_SCAN.matcher(sql).matches())
         .toList();
   }
 

@@ -21,7 +21,7 @@ import org.justonce.platform.Proxies;
 import org.justonce.platform.Rivals;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Migrations run while other sessions write. Most scripts are in src/test/resources/migrations. */
+/** Tests migrating while other sessions write. Most scripts: src/test/resources/migrations. */
 @OnPostgres
 class OnlineMigrationTest {
 
@@ -32,12 +32,12 @@ class OnlineMigrationTest {
   private PGSimpleDataSource database;
 
   @BeforeEach
-  void connect(DataSource empty) {
-    database = (PGSimpleDataSource) empty;
+  void connect(DataSource emptyDatabase) {
+    database = (PGSimpleDataSource) emptyDatabase;
     database.setOptions("-c lock_timeout=5s -c timezone=UTC");
   }
 
-  private Flyway upTo(String version) {
+  private Flyway flywayUpTo(String version) {
     return SchemaUpgrade.configure(database, "classpath:migrations", "history")
         .target(version)
         .load();
@@ -71,7 +71,7 @@ class OnlineMigrationTest {
     return writer;
   }
 
-  private void awaitBuild(String condition) {
+  private void awaitBlockedIndexBuild(String condition) {
     await("a build that waits").until(() -> sql("SELECT pid" + WAITING_BUILDS + condition) != null);
   }
 
@@ -88,11 +88,11 @@ class OnlineMigrationTest {
 
   @Test
   void anIndexBuildBlocksASecondNodeButNoWriter() throws Exception {
-    upTo("1").migrate();
+    flywayUpTo("1").migrate();
     try (Connection writer = writerOf("item")) {
-      Future<Boolean> first = start(upTo("2"));
-      awaitBuild("");
-      Future<Boolean> second = start(upTo("2"));
+      Future<Boolean> first = start(flywayUpTo("2"));
+      awaitBlockedIndexBuild("");
+      Future<Boolean> second = start(flywayUpTo("2"));
       await("the second node")
           .until(
               () ->
@@ -110,10 +110,10 @@ class OnlineMigrationTest {
   @ParameterizedTest
   @ValueSource(strings = {"pg_cancel_backend", "pg_terminate_backend"})
   void theNextStartRepairsAnInterruptedBuild(String interrupt) throws Exception {
-    upTo("1").migrate();
+    flywayUpTo("1").migrate();
     try (Connection writer = writerOf("item")) {
-      Future<Boolean> first = start(upTo("2"));
-      awaitBuild("");
+      Future<Boolean> first = start(flywayUpTo("2"));
+      awaitBlockedIndexBuild("");
       sql("SELECT " + interrupt + "(pid)" + WAITING_BUILDS);
       assertThatThrownBy(() -> Rivals.result(first)).hasStackTraceContaining("due to");
       writer.commit();
@@ -121,22 +121,22 @@ class OnlineMigrationTest {
     assertThat(indexes()).isEqualTo("item_name false");
     assertThat(history()).isEqualTo("1 true");
 
-    SchemaUpgrade.apply(upTo("2"));
+    SchemaUpgrade.apply(flywayUpTo("2"));
     assertThat(indexes()).isEqualTo("item_name true, item_id true");
     assertThat(history()).isEqualTo("1 true, 2 true");
   }
 
   @Test
   void afterAFailedBuildTheIndexesThatWereFinishedAreKept() throws Exception {
-    upTo("1").migrate();
+    flywayUpTo("1").migrate();
     sql("INSERT INTO item VALUES (1, 'again')");
-    assertThatThrownBy(() -> SchemaUpgrade.apply(upTo("2"))).hasMessageContaining("item_id");
-    String finished = sql("SELECT 'item_name'::regclass::oid");
+    assertThatThrownBy(() -> SchemaUpgrade.apply(flywayUpTo("2"))).hasMessageContaining("item_id");
+    String finishedIndexOid = sql("SELECT 'item_name'::regclass::oid");
     sql("DELETE FROM item WHERE name = 'again'");
 
-    SchemaUpgrade.apply(upTo("2"));
+    SchemaUpgrade.apply(flywayUpTo("2"));
     assertThat(indexes()).isEqualTo("item_name true, item_id true");
-    assertThat(sql("SELECT 'item_name'::regclass::oid")).isEqualTo(finished);
+    assertThat(sql("SELECT 'item_name'::regclass::oid")).isEqualTo(finishedIndexOid);
   }
 
   @Test
@@ -147,7 +147,7 @@ class OnlineMigrationTest {
         .migrate();
     try (Connection writer = writerOf("order_line")) {
       Future<Boolean> node = start(SchemaMigration.schema(database));
-      awaitBuild(" AND query LIKE '%order_line_product%'");
+      awaitBlockedIndexBuild(" AND query LIKE '%order_line_product%'");
       sql("DELETE FROM order_line");
       writer.commit();
       assertThat(Rivals.result(node)).isTrue();
@@ -157,7 +157,7 @@ class OnlineMigrationTest {
   /** The autovacuum worker is throttled so much that it would never finish by itself. */
   @Test
   void autovacuumYieldsToAMigration() throws Exception {
-    upTo("2").migrate();
+    flywayUpTo("2").migrate();
     sql(
         """
         ALTER TABLE item SET (autovacuum_vacuum_cost_delay = 100, autovacuum_vacuum_cost_limit = 1);
@@ -175,13 +175,13 @@ class OnlineMigrationTest {
       sql("ALTER SYSTEM RESET autovacuum_naptime");
       sql("SELECT pg_reload_conf()");
     }
-    assertThat(Rivals.result(start(upTo("3")))).isTrue();
+    assertThat(Rivals.result(start(flywayUpTo("3")))).isTrue();
     assertThat(history()).endsWith("3 true");
   }
 
   @Test
-  void aPooledConnectionGetsItsLimitsBackAlsoAfterAFailedBuild() throws Exception {
-    upTo("1").migrate();
+  void aPooledConnectionGetsItsTimeoutsBackEvenAfterAFailedBuild() throws Exception {
+    flywayUpTo("1").migrate();
     sql("INSERT INTO item VALUES (1, 'again')");
     try (Connection pooled = database.getConnection();
         Statement statement = pooled.createStatement()) {
@@ -220,14 +220,14 @@ class OnlineMigrationTest {
 
   @Test
   void noTimeLimitOfTheSessionEndsABuildOrAMigration() throws Exception {
-    upTo("1").migrate();
+    flywayUpTo("1").migrate();
     database.setSocketTimeout(3);
     database.setOptions(
         "-c lock_timeout=3s -c statement_timeout=3s -c transaction_timeout=3s -c idle_in_transaction_session_timeout=3s");
     Future<Boolean> node;
     try (Connection writer = writerOf("item")) {
-      node = start(upTo("4"));
-      awaitBuild(" AND query_start < now() - interval '3.5 s'");
+      node = start(flywayUpTo("4"));
+      awaitBlockedIndexBuild(" AND query_start < now() - interval '3.5 s'");
       writer.commit();
     }
     assertThat(Rivals.result(node)).isTrue();

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -26,6 +27,7 @@ import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
 import org.postgresql.ds.PGSimpleDataSource;
 
+/** Tests schema migration at startup with PostgreSQL's locks, encodings and privileges. */
 @OnPostgres
 class SchemaMigrationPostgresTest extends SchemaMigrationContract {
 
@@ -49,23 +51,18 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
     ((PGSimpleDataSource) dataSource).setOptions("-c lock_timeout=1s -c timezone=UTC");
     try (EntityManagerFactory unit = TestDatabase.persistenceUnit(dataSource);
         EntityManager entityManager = unit.createEntityManager();
-        Rivals rivals = new Rivals();
-        Connection holder = dataSource.getConnection();
-        Statement statement = holder.createStatement()) {
-      holder.setAutoCommit(false);
+        Rivals threads = new Rivals();
+        Connection lockHolder = dataSource.getConnection();
+        Statement statement = lockHolder.createStatement()) {
+      lockHolder.setAutoCommit(false);
       statement.execute("LOCK TABLE customer_order IN ACCESS EXCLUSIVE MODE");
       SchemaMigration migration =
           new SchemaMigration(dataSource, entityManager, Duration.ofMinutes(1));
-      Future<Boolean> start =
-          rivals.start(
-              () -> {
-                migration.prepare();
-                return true;
-              });
+      Future<Boolean> startup = threads.start(Executors.callable(migration::prepare, true));
       await("it waits for the table").until(() -> hasLockWaiter(statement));
       await("its time is over").until(() -> !hasLockWaiter(statement));
-      holder.rollback();
-      assertThat(Rivals.result(start)).isTrue();
+      lockHolder.rollback();
+      assertThat(Rivals.result(startup)).isTrue();
     }
   }
 
@@ -84,7 +81,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
     log.setFilter(logRecords::add);
     try (EntityManagerFactory unit = TestDatabase.persistenceUnit(dataSource);
         EntityManager entityManager = unit.createEntityManager();
-        Rivals rivals = new Rivals();
+        Rivals threads = new Rivals();
         Connection backup = dataSource.getConnection();
         Connection client = dataSource.getConnection();
         Statement dump = backup.createStatement();
@@ -95,19 +92,14 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
       backup.setAutoCommit(false);
       dump.execute("LOCK TABLE customer_order IN ACCESS SHARE MODE");
       SchemaMigration migration = new SchemaMigration(dataSource, entityManager, Duration.ZERO);
-      Future<Boolean> start =
-          rivals.start(
-              () -> {
-                migration.prepare();
-                return true;
-              });
+      Future<Boolean> startup = threads.start(Executors.callable(migration::prepare, true));
       for (int attempt = 0; attempt < 3; attempt++) {
         await("it waits for the table").pollInterval(FAST_POLL).until(() -> hasLockWaiter(dump));
         assertThatCode(() -> write.execute("DELETE FROM customer_order"))
             .doesNotThrowAnyException();
         await("writers have a pause").pollInterval(FAST_POLL).until(() -> !hasLockWaiter(dump));
       }
-      assertThat(start).isNotDone();
+      assertThat(startup).isNotDone();
       assertThat(logRecords)
           .singleElement()
           .extracting(LogRecord::getMessage)
@@ -115,7 +107,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
           .startsWith("Waiting to upgrade the database schema")
           .contains("in use by pg_dump (process ");
       backup.rollback();
-      assertThat(Rivals.result(start)).isTrue();
+      assertThat(Rivals.result(startup)).isTrue();
       assertThat(migration.applied()).contains(migration.needed());
     } finally {
       log.setFilter(null);
@@ -140,7 +132,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
         .hasMessageContainingAll(name, encoding, "ENCODING 'UTF8' TEMPLATE template0");
   }
 
-  /** This happens on Azure, where the owner of a database does not own its schema. */
+  /** On Azure, the owner of a database does not own its schema and so cannot create tables. */
   @ParameterizedTest
   @ValueSource(strings = {"CREATE", "ALL"})
   void aUserWhoMayNotCreateTablesIsToldTheGrant(String revoked, DataSource dataSource)
@@ -199,12 +191,12 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
             .formatted(version, extension));
     ((PGSimpleDataSource) dataSource).setCurrentSchema("public,pg_catalog");
     List<String> warnings = new CopyOnWriteArrayList<>();
-    Logger engines = Logger.getLogger(DistributedEngine.class.getName());
-    engines.setFilter(entry -> warnings.add(entry.getMessage()));
+    Logger engineLog = Logger.getLogger(DistributedEngine.class.getName());
+    engineLog.setFilter(entry -> warnings.add(entry.getMessage()));
     try {
       SessionCheck.require(dataSource);
     } finally {
-      engines.setFilter(null);
+      engineLog.setFilter(null);
     }
     assertThat(warnings)
         .hasSize(engine == null ? 0 : 1)

@@ -11,15 +11,16 @@ import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
 import org.justonce.provider.checkout.PaymentAttemptView;
 
+/** Tests the section of the console's order page that lists payment attempts. */
 class PaymentAttemptsPartTest {
 
-  private static final PaymentAttemptView OPEN =
+  private static final PaymentAttemptView OPEN_ATTEMPT =
       new PaymentAttemptView("demo", 2, Instant.EPOCH, "p-1", null, null);
 
   @Test
   void anAttemptIsUnderWayUntilItEnds() {
-    assertThat(PaymentAttemptsPart.attempt(OPEN, List.of()))
-        .isEqualTo(new PaymentAttemptsPart.Attempt("demo:2", OPEN, "In progress", true));
+    assertThat(PaymentAttemptsPart.attempt(OPEN_ATTEMPT, List.of()))
+        .isEqualTo(new PaymentAttemptsPart.Attempt("demo:2", OPEN_ATTEMPT, "In progress", true));
     PaymentAttemptView expired =
         new PaymentAttemptView("demo", 2, Instant.EPOCH, "p-1", Instant.EPOCH, "payment-expired");
     PaymentAttemptsPart.Attempt ended = PaymentAttemptsPart.attempt(expired, List.of());
@@ -35,12 +36,26 @@ class PaymentAttemptsPartTest {
     "APPLIED, demo, p-2, In progress"
   })
   void anAttemptWhosePaymentHasReachedTheOrderIsPaid(
-      Payment.Status status, String provider, String reference, String result) {
+      Payment.Status status, String provider, String providerRef, String result) {
     PaymentView payment =
         new PaymentView(
-            "id", status, provider, reference, null, 1L, "EUR", null, null, null, null, null, null,
-            null, null);
-    PaymentAttemptsPart.Attempt attempt = PaymentAttemptsPart.attempt(OPEN, List.of(payment));
+            "id",
+            status,
+            provider,
+            providerRef,
+            null,
+            1L,
+            "EUR",
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null);
+    PaymentAttemptsPart.Attempt attempt =
+        PaymentAttemptsPart.attempt(OPEN_ATTEMPT, List.of(payment));
     assertThat(attempt.result()).isEqualTo(result);
     assertThat(attempt.isUnderWay()).isEqualTo(result.equals("In progress"));
   }

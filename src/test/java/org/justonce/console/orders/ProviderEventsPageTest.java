@@ -6,6 +6,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.justonce.provider.ProviderEventStore;
 
+/** Tests the console page that lists ignored and rejected provider webhooks. */
 class ProviderEventsPageTest {
 
   @Test

@@ -9,15 +9,16 @@ import org.justonce.order.AttemptOutcome;
 import org.justonce.order.HistoryView;
 import org.justonce.order.value.Door;
 
+/** Tests how the console words the entries of an order's history. */
 class TimelineTest {
 
-  private static final Instant AT = Instant.EPOCH;
+  private static final Instant TIME = Instant.EPOCH;
 
   private static Timeline.Entry entry(
       String type, AttemptOutcome outcome, String actor, String note) {
     return Timeline.entry(
         new HistoryView(
-            "", type, AT, null, outcome, null, null, null, 2580L, "EUR", null, actor, note));
+            "", type, TIME, null, outcome, null, null, null, 2580L, "EUR", null, actor, note));
   }
 
   @Test
@@ -26,7 +27,7 @@ class TimelineTest {
         new HistoryView(
             "",
             "payment-attempt",
-            AT,
+            TIME,
             Door.CALLBACK,
             AttemptOutcome.UNAPPLIED,
             "amount-mismatch",
@@ -41,7 +42,7 @@ class TimelineTest {
     assertThat(Timeline.entry(entry))
         .isEqualTo(
             new Timeline.Entry(
-                AT,
+                TIME,
                 "Payment of €25.80 not applied",
                 "another amount or currency is due · via webhook · demo · 100%s",
                 null,
@@ -59,11 +60,11 @@ class TimelineTest {
   }
 
   @Test
-  void onlyADuplicateShowsTheLayerThatStoppedIt() {
+  void onlyADuplicateShowsWhichDeduplicationLayerStoppedIt() {
     assertThat(entry("payment-attempt", AttemptOutcome.ALREADY_PAID, null, null))
         .isEqualTo(
             new Timeline.Entry(
-                AT,
+                TIME,
                 "Duplicate payment ignored",
                 "same payment reference · €25.80",
                 "domain",
@@ -76,7 +77,7 @@ class TimelineTest {
     assertThat(entry("refund-requested", null, "night-shift", "too small"))
         .isEqualTo(
             new Timeline.Entry(
-                AT, "Refund of €25.80 requested", "by night-shift", null, "too small"));
+                TIME, "Refund of €25.80 requested", "by night-shift", null, "too small"));
   }
 
   @Test

@@ -45,8 +45,8 @@ class AmountsTest {
     "12.345, KWD, 12345",
     "1, KWD, 1000"
   })
-  void anAmountIsTypedWithAPointOrAComma(String typed, String currency, BigInteger minor) {
-    assertThat(Amounts.parseMinor(typed, currency)).contains(minor);
+  void anAmountIsTypedWithAPointOrAComma(String input, String currency, BigInteger minor) {
+    assertThat(Amounts.parseMinor(input, currency)).contains(minor);
   }
 
   @ParameterizedTest
@@ -66,8 +66,8 @@ class AmountsTest {
     "١٢, EUR",
     "'', EUR"
   })
-  void malformedAmountsAreRejected(String typed, String currency) {
-    assertThat(Amounts.parseMinor(typed, currency)).isEmpty();
+  void malformedAmountsAreRejected(String input, String currency) {
+    assertThat(Amounts.parseMinor(input, currency)).isEmpty();
   }
 
   @ParameterizedTest
@@ -80,20 +80,19 @@ class AmountsTest {
 
   @Test
   void minorUnitsInApiMessagesAreFormattedAsAmounts() {
-    assertThat(new Amounts().formatted("The order's total is 5069 EUR in minor units."))
+    assertThat(amounts.formatted("The order's total is 5069 EUR in minor units."))
         .isEqualTo("The order's total is €50.69.");
-    assertThat(new Amounts().formatted("The amount due is 500 JPY in minor units."))
+    assertThat(amounts.formatted("The amount due is 500 JPY in minor units."))
         .isEqualTo("The amount due is ¥500.");
-    assertThat(new Amounts().formatted("The total is 100 USD in minor units."))
+    assertThat(amounts.formatted("The total is 100 USD in minor units."))
         .isEqualTo("The total is $1.00.");
     assertThat(
-            new Amounts()
-                .formatted(
-                    "Requested by clerk-2. At most 100000 EUR in minor units can be refunded."))
+            amounts.formatted(
+                "Requested by clerk-2. At most 100000 EUR in minor units can be refunded."))
         .isEqualTo("Requested by clerk-2. At most €1,000.00 can be refunded.");
-    assertThat(new Amounts().formatted(Refusal.paymentReversed(500, "EUR", 30).detail()))
+    assertThat(amounts.formatted(Refusal.paymentReversed(500, "EUR", 30).detail()))
         .startsWith("Of the payment's €5.00, €0.30 were refunded or are disputed. ");
-    assertThat(new Amounts().formatted("The returned units of '500 EUR' must be at most 1."))
+    assertThat(amounts.formatted("The returned units of '500 EUR' must be at most 1."))
         .isEqualTo("The returned units of '500 EUR' must be at most 1.");
   }
 }

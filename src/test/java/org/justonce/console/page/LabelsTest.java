@@ -7,6 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.order.value.OrderStatus;
 
+/** Tests the console's display labels for codes, ids and deduplication layers. */
 class LabelsTest {
 
   private final Labels labels = new Labels();

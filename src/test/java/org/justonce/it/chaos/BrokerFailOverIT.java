@@ -28,7 +28,7 @@ class BrokerFailOverIT {
 
   private static final int CLIENTS = 2;
   private static final long SEED = Long.getLong("campaign.seed", System.nanoTime());
-  private static final double PROMISED_SECONDS = 30;
+  private static final double MAX_RESUME_SECONDS = 30;
 
   @Test
   void paymentsAndEventsResumeSoonAfterEachTakeoverAndHappenOnce(TestBed bed) throws Exception {
@@ -38,8 +38,8 @@ class BrokerFailOverIT {
           new CampaignRun(bed, "broker-fail-over", SEED, CLIENTS, false, Optional.empty())
               .onTwoServersWithPair(
                   pair,
-                  (schedule, parts) -> {},
-                  (schedule, parts) -> {
+                  (schedule, faults) -> {},
+                  (schedule, faults) -> {
                     assertResumes("frozen", pair::freezePrimary, pair, schedule.probe());
                     pair.thawAndFailBack();
                     assertResumes("killed", pair::killPrimary, pair, schedule.probe());
@@ -50,30 +50,31 @@ class BrokerFailOverIT {
   }
 
   private static void assertResumes(
-      String fault, Runnable takeOver, BrokerPair pair, CampaignProbe probe) {
-    List<Site> sites = probe.sites();
-    Rows rows = sites.get(0).rows();
+      String fault, Runnable takeOver, BrokerPair pair, CampaignProbe client) {
+    List<Site> sites = client.sites();
+    Rows database = sites.get(0).rows();
     await("healthy nodes").until(() -> sites.stream().allMatch(BrokerFailOverIT::isHealthy));
-    long before = rows.count("SELECT count(*) FROM inbox");
-    await("traffic").until(() -> rows.count("SELECT count(*) FROM inbox") > before + 5);
+    long before = database.count("SELECT count(*) FROM inbox");
+    await("traffic").until(() -> database.count("SELECT count(*) FROM inbox") > before + 5);
     long faultNanos = System.nanoTime();
     takeOver.run();
     long takeoverNanos = System.nanoTime();
 
-    String order = probe.place(0, CampaignProbe.newKey()).join();
-    String message = probe.send(pair.backup.url(), Settlement.of(order));
+    String order = client.place(0, CampaignProbe.newKey()).join();
+    String message = client.send(pair.backup.url(), Settlement.of(order));
     String inboxCountSql = "SELECT count(*) FROM inbox WHERE message_id = ?";
     String unsentCountSql = "SELECT count(*) FROM outbox WHERE stream = ? AND sent_at IS NULL";
     double paymentSeconds =
-        secondsUntil(takeoverNanos, () -> rows.count(inboxCountSql, message) == 1);
-    double eventSeconds = secondsUntil(takeoverNanos, () -> rows.count(unsentCountSql, order) == 0);
+        secondsUntil(takeoverNanos, () -> database.count(inboxCountSql, message) == 1);
+    double eventSeconds =
+        secondsUntil(takeoverNanos, () -> database.count(unsentCountSql, order) == 0);
     double healthSeconds =
         secondsUntil(takeoverNanos, () -> sites.stream().allMatch(BrokerFailOverIT::isHealthy));
     System.out.printf(
         "Primary broker %s: takeover after %.1f s; then a JMS payment after %.1f s, its events after %.1f s, healthy nodes after %.1f s%n",
         fault, (takeoverNanos - faultNanos) / 1e9, paymentSeconds, eventSeconds, healthSeconds);
-    assertThat(paymentSeconds).as("JMS payment, primary " + fault).isLessThan(PROMISED_SECONDS);
-    assertThat(eventSeconds).as("events, primary " + fault).isLessThan(PROMISED_SECONDS);
+    assertThat(paymentSeconds).as("JMS payment, primary " + fault).isLessThan(MAX_RESUME_SECONDS);
+    assertThat(eventSeconds).as("events, primary " + fault).isLessThan(MAX_RESUME_SECONDS);
   }
 
   private static boolean isHealthy(Site site) {

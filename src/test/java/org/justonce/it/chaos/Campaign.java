@@ -10,16 +10,20 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.ZooKeeper;
 
 /**
- * The long chaos tests ("campaigns"), which inject faults into the servers and into the database,
- * broker and provider ("parts"). See src/docs/contributing.md.
+ * The long chaos tests ("campaigns"), which inject faults into ("strike") the servers and the
+ * database, broker and provider ("parts"). See src/docs/contributing.md.
  */
 @Tag("chaos")
 class Campaign {
 
   private static final int SERVER_FAULTS = Integer.getInteger("campaign.server-blows");
-  private static final int PART_FAULTS = Integer.getInteger("campaign.part-blows");
+  private static final int BACKEND_FAULTS = Integer.getInteger("campaign.part-blows");
   private static final int CLIENTS = Integer.getInteger("campaign.clients");
   private static final long SEED = Long.getLong("campaign.seed", System.nanoTime());
+  private static final CampaignRun.FaultPlan SERVER_PLAN =
+      (schedule, faults) -> schedule.strikeServers(SERVER_FAULTS);
+  private static final CampaignRun.FaultPlan BACKEND_PLAN =
+      (schedule, faults) -> schedule.strikeParts(faults, BACKEND_FAULTS);
 
   private final TestBed bed;
   private final CampaignRun run;
@@ -31,21 +35,14 @@ class Campaign {
 
   @Test
   void onTwoServersWithPostgresAndAStandAloneBroker() throws Exception {
-    CampaignAudit audit =
-        run.onTwoServers(
-            (schedule, parts) -> schedule.strikeServers(SERVER_FAULTS),
-            (schedule, parts) -> schedule.strikeParts(parts, PART_FAULTS));
+    CampaignAudit audit = run.onTwoServers(SERVER_PLAN, BACKEND_PLAN);
     assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
   }
 
   @Test
   void onTwoServersWithAStandbyOfTheDatabase() throws Exception {
     try (PatroniCluster cluster = PatroniCluster.start(bed, "campaign")) {
-      CampaignAudit audit =
-          run.onTwoServersWithStandby(
-              cluster,
-              (schedule, parts) -> schedule.strikeServers(SERVER_FAULTS),
-              (schedule, parts) -> schedule.strikeParts(parts, PART_FAULTS));
+      CampaignAudit audit = run.onTwoServersWithStandby(cluster, SERVER_PLAN, BACKEND_PLAN);
       assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
     }
   }
@@ -54,11 +51,7 @@ class Campaign {
   void onTwoServersWithAReplicatedPairOfBrokers() throws Exception {
     try (ZooKeeper quorum = new ZooKeeper();
         BrokerPair pair = BrokerPair.replicated(quorum)) {
-      CampaignAudit audit =
-          run.onTwoServersWithPair(
-              pair,
-              (schedule, parts) -> schedule.strikeServers(SERVER_FAULTS),
-              (schedule, parts) -> schedule.strikeParts(parts, PART_FAULTS));
+      CampaignAudit audit = run.onTwoServersWithPair(pair, SERVER_PLAN, BACKEND_PLAN);
       assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
     }
   }
@@ -67,17 +60,13 @@ class Campaign {
   void inTheMiddleOfRefunds() throws Exception {
     CampaignAudit audit =
         run.onTwoServers(
-            (schedule, parts) -> schedule.killServersInRefunds(SERVER_FAULTS),
-            (schedule, parts) -> schedule.strikeParts(parts, PART_FAULTS));
+            (schedule, faults) -> schedule.killServersInRefunds(SERVER_FAULTS), BACKEND_PLAN);
     assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
   }
 
   @Test
   void onOneServerWithEmbeddedDatabaseAndBroker() throws Exception {
-    CampaignAudit audit =
-        run.onOneServer(
-            (schedule, parts) -> schedule.strikeServers(SERVER_FAULTS),
-            (schedule, parts) -> schedule.strikeParts(parts, PART_FAULTS));
+    CampaignAudit audit = run.onOneServer(SERVER_PLAN, BACKEND_PLAN);
     assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
   }
 }

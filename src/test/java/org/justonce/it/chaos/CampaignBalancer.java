@@ -16,21 +16,20 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
-/** An HTTP client that picks a node for each attempt, as a load balancer does. */
+/** The chaos tests' HTTP client, which picks a node for each attempt as a load balancer does. */
 final class CampaignBalancer extends HttpClient {
 
   private final HttpClient http;
-  private final Function<String, URI> route;
+  private final Function<String, URI> nodeUriForPath;
 
-  /** The route function maps a request's path to a URI on one of the nodes. */
-  CampaignBalancer(HttpClient http, Function<String, URI> route) {
+  CampaignBalancer(HttpClient http, Function<String, URI> nodeUriForPath) {
     this.http = http;
-    this.route = route;
+    this.nodeUriForPath = nodeUriForPath;
   }
 
   private HttpRequest routed(HttpRequest request) {
     return HttpRequest.newBuilder(request, (name, value) -> true)
-        .uri(route.apply(request.uri().getRawPath()))
+        .uri(nodeUriForPath.apply(request.uri().getRawPath()))
         .build();
   }
 

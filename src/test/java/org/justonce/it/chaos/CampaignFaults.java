@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -34,48 +35,44 @@ final class CampaignFaults {
 
   private CampaignFaults() {}
 
-  /**
-   * The faults of a single database.
-   *
-   * @param withLongPause whether to include a pause that exceeds all timeouts
-   */
+  /** The faults of a single database. The optional long pause exceeds all timeouts. */
   static List<CampaignSchedule.Named> ofDatabase(
-      Supplier<PostgresProcess> current, boolean withLongPause) {
-    Runnable restart = () -> current.get().restart();
-    Runnable pause = () -> current.get().pause();
-    Runnable resume = () -> current.get().resume();
+      Supplier<PostgresProcess> postgres, boolean withLongPause) {
+    Runnable restart = () -> postgres.get().restart();
+    Runnable pause = () -> postgres.get().pause();
+    Runnable resume = () -> postgres.get().resume();
     List<CampaignSchedule.Named> faults =
         new ArrayList<>(
             List.of(
-                fault("kill database", () -> current.get().kill(), restart),
-                fault("stop database", () -> current.get().stop(), restart),
+                fault("kill database", () -> postgres.get().kill(), restart),
+                fault("stop database", () -> postgres.get().stop(), restart),
                 fault("pause database", pause, resume),
-                settingsFault("make database read-only", current, READ_ONLY),
-                settingsFault("slow down database disk", current, SLOW_COMMITS)));
+                settingsFault("make database read-only", postgres, READ_ONLY),
+                settingsFault("slow down database disk", postgres, SLOW_COMMITS)));
     if (withLongPause) {
       faults.add(longPause("pause database beyond all limits", pause, resume));
     }
-    current.get().disk().ifPresent(disk -> faults.addAll(ofDatabaseDisk(current.get(), disk)));
+    postgres.get().disk().ifPresent(disk -> faults.addAll(ofDatabaseDisk(postgres.get(), disk)));
     return faults;
   }
 
   /** PostgreSQL may stop when its disk is full, so recovery restarts it. */
   private static List<CampaignSchedule.Named> ofDatabaseDisk(
       PostgresProcess postgres, SmallDisk disk) {
-    Runnable free =
+    Runnable recover =
         () -> {
           disk.free();
           postgres.restart();
         };
     return List.of(
-        fault("fill database disk", () -> disk.fill(0), free),
+        fault("fill database disk", () -> disk.fill(0), recover),
         fault(
             "fill database disk until the database stops",
             () -> {
               disk.fill(0);
               writeUntilItStops(postgres);
             },
-            free));
+            recover));
   }
 
   /** Uses up the preallocated WAL files, so that PostgreSQL must create one on the full disk. */
@@ -98,17 +95,17 @@ final class CampaignFaults {
   }
 
   private static CampaignSchedule.Named settingsFault(
-      String name, Supplier<PostgresProcess> current, Map<String, String> settings) {
+      String name, Supplier<PostgresProcess> postgres, Map<String, String> settings) {
     return fault(
         name,
         () -> {
-          Rows rows = current.get().rows();
+          Rows rows = postgres.get().rows();
           settings.forEach(
               (setting, value) -> rows.run("ALTER SYSTEM SET %s = %s".formatted(setting, value)));
           rows.run("SELECT pg_reload_conf()");
         },
         () -> {
-          Rows rows = current.get().rows();
+          Rows rows = postgres.get().rows();
           settings.keySet().forEach(setting -> rows.run("ALTER SYSTEM RESET " + setting));
           rows.run("SELECT pg_reload_conf()");
         });
@@ -125,7 +122,7 @@ final class CampaignFaults {
             random -> {
               List<PatroniMember> standbys = cluster.allBut(cluster.awaitHealthy());
               standbys.forEach(PatroniMember::freeze);
-              CampaignSchedule.pass(random);
+              sleepRandomTime(random);
               standbys.forEach(PatroniMember::thaw);
             }));
   }
@@ -141,7 +138,7 @@ final class CampaignFaults {
           PatroniMember primary = cluster.awaitHealthy();
           inject.accept(primary);
           cluster.awaitTakeover(primary);
-          CampaignSchedule.pass(random);
+          sleepRandomTime(random);
           recover.accept(primary);
           cluster.awaitHealthy();
         });
@@ -187,9 +184,13 @@ final class CampaignFaults {
         name,
         random -> {
           inject.run();
-          CampaignSchedule.pass(random);
+          sleepRandomTime(random);
           recover.run();
         });
+  }
+
+  private static void sleepRandomTime(Random random) {
+    CampaignSchedule.pass(random);
   }
 
   private static CampaignSchedule.Named longPause(String name, Runnable inject, Runnable recover) {

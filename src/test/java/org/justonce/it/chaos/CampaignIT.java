@@ -20,7 +20,7 @@ import org.justonce.it.rig.TestBed;
 class CampaignIT {
 
   private static final int SERVER_FAULTS = 6;
-  private static final int PART_FAULTS = 14;
+  private static final int BACKEND_FAULTS = 14;
   private static final int CLIENTS = 4;
   private static final long FIXED_SEED = 1;
 
@@ -33,7 +33,7 @@ class CampaignIT {
   @Test
   @Tag("landing")
   void withAFixedSeedEverythingHappensOnce() throws Exception {
-    run("fixed-campaign", FIXED_SEED, SERVER_FAULTS / 2, PART_FAULTS / 2);
+    run("fixed-campaign", FIXED_SEED, SERVER_FAULTS / 2, BACKEND_FAULTS / 2);
   }
 
   @Test
@@ -43,15 +43,15 @@ class CampaignIT {
         "short-campaign",
         Long.getLong("campaign.seed", System.nanoTime()),
         SERVER_FAULTS,
-        PART_FAULTS);
+        BACKEND_FAULTS);
   }
 
-  private void run(String name, long seed, int serverFaults, int partFaults) throws Exception {
+  private void run(String name, long seed, int serverFaults, int backendFaults) throws Exception {
     CampaignAudit audit =
         new CampaignRun(bed, name, seed, CLIENTS, false, Optional.empty())
             .onTwoServers(
-                (schedule, parts) -> schedule.strikeServers(serverFaults),
-                (schedule, parts) -> schedule.strikeParts(parts, partFaults));
+                (schedule, faults) -> schedule.strikeServers(serverFaults),
+                (schedule, faults) -> schedule.strikeParts(faults, backendFaults));
     assertThat(audit.breaches()).as("seed %d", seed).isEmpty();
   }
 }

@@ -27,14 +27,14 @@ final class CampaignProbe {
   static final String SKU = CampaignClients.SKUS.get(0);
 
   private final CampaignEnvironment environment;
-  private final CampaignBooks books;
+  private final CampaignBooks auditRecords;
   private final CampaignSender sender;
 
-  CampaignProbe(CampaignEnvironment environment, CampaignBooks books) {
+  CampaignProbe(CampaignEnvironment environment, CampaignBooks auditRecords) {
     this.environment = environment;
-    this.books = books;
+    this.auditRecords = auditRecords;
     HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    this.sender = new CampaignSender(http, environment.nodes(), books, new Random());
+    this.sender = new CampaignSender(http, environment.nodes(), auditRecords, new Random());
   }
 
   List<Site> sites() {
@@ -55,7 +55,7 @@ final class CampaignProbe {
           assertThat(response.status()).as(new String(response.body(), UTF_8)).isEqualTo(201);
           try (JsonReader json = Json.createReader(new ByteArrayInputStream(response.body()))) {
             String id = json.readObject().getString("id");
-            books.orders.put(id, new CampaignBooks.Placed(id, SKU, 1));
+            auditRecords.orders.put(id, new CampaignBooks.Placed(id, SKU, 1));
             return id;
           }
         });
@@ -63,14 +63,14 @@ final class CampaignProbe {
 
   /** Reports a payment by HTTP, and completes with the status. */
   CompletableFuture<Integer> pay(int node, String key, Settlement payment) {
-    CampaignBooks.Fact fact = books.fact(payment);
+    CampaignBooks.Fact paymentRecord = auditRecords.fact(payment);
     return inThread(
         () -> {
           String path = Api.ORDERS + "/" + payment.orderId() + "/payments";
           int status = post(node, key, path, payment.asRequest()).status();
           if (status == 201) {
-            fact.applied = true;
-            books.paid.add(payment.orderId());
+            paymentRecord.applied = true;
+            auditRecords.paid.add(payment.orderId());
           }
           return status;
         });
@@ -87,8 +87,8 @@ final class CampaignProbe {
     try (PaymentQueue queue = PaymentQueue.at(broker)) {
       queue.send(id, payment.asEvent());
     }
-    books.deliveries.add(id);
-    books.fact(payment).kept = true;
+    auditRecords.deliveries.add(id);
+    auditRecords.fact(payment).kept = true; // The audit now expects the payment to be stored.
     return id;
   }
 

@@ -35,7 +35,7 @@ final class CampaignReceiver implements AutoCloseable {
   private final Receiver receiver = new Receiver();
   private final FutureTask<Void> faultLoop;
 
-  /** Replaces an interrupt: an HTTP server stopped by an interrupted thread may keep its port. */
+  /** Ends the fault loop. With an interrupt instead, a stopped HTTP server may keep its port. */
   private final CountDownLatch stopSignal = new CountDownLatch(1);
 
   /** The accepted events by order id, in the order of their first acceptance. */
@@ -44,7 +44,7 @@ final class CampaignReceiver implements AutoCloseable {
   /** The webhook id and body of each event's first attempt. */
   private final Map<String, String> firstAttempts = new HashMap<>();
 
-  private final List<String> breaches = new ArrayList<>();
+  private final List<String> violations = new ArrayList<>();
   private volatile Receiver.Responder behaviour = this::accept;
 
   /** Subscribes to all events of the test's tenant, and starts injecting faults. */
@@ -80,8 +80,8 @@ final class CampaignReceiver implements AutoCloseable {
               Thread.sleep(TIMEOUT.toMillis() / 2);
               accept(request, exchange);
             });
-    for (int turn = 0; !awaitStop(pause(random).plus(pause(random))); turn++) {
-      int fault = turn % (faults.size() + 1);
+    for (int round = 0; !awaitStop(pause(random).plus(pause(random))); round++) {
+      int fault = round % (faults.size() + 1);
       if (fault == faults.size()) {
         receiver.die();
         awaitStop(pause(random));
@@ -103,14 +103,14 @@ final class CampaignReceiver implements AutoCloseable {
     String idAndBody = request.id() + " " + request.body();
     if (!firstAttempts.computeIfAbsent(event, any -> idAndBody).equals(idAndBody)
         || !request.id().equals(request.event().getString("id"))) {
-      breaches.add(event + " came with another id or body");
+      violations.add(event + " came with another id or body");
     }
     if (request.event().getInt("sequence")
         > acceptedEvents.getOrDefault(request.orderId(), List.of()).size() + 1) {
-      breaches.add(event + " came before the one before it was taken");
+      violations.add(event + " came before the one before it was taken");
     }
     if (request.path().endsWith(REDIRECT_PATH)) {
-      breaches.add(event + " followed a redirect");
+      violations.add(event + " followed a redirect");
     }
   }
 
@@ -135,10 +135,12 @@ final class CampaignReceiver implements AutoCloseable {
     faultLoop.get();
   }
 
-  /** Adds the checks of webhooks: the receiver must have accepted the events of the JMS topic. */
+  /** Adds the webhook checks to the audit: each event on the JMS topic must have been accepted. */
   synchronized void audit(CampaignAudit audit, Map<String, List<String>> topicEvents) {
     audit.also(
-        "tries by HTTP keep id, body and order", receiver.requests().size(), List.copyOf(breaches));
+        "tries by HTTP keep id, body and order",
+        receiver.requests().size(),
+        List.copyOf(violations));
     audit.also(
         "each event is taken by HTTP",
         firstAttempts.size(),

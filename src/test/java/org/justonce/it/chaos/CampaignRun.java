@@ -19,17 +19,14 @@ import org.justonce.it.rig.TcpProxy;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Starts the servers, database, broker and provider of a chaos test in one of several topologies,
- * runs the test, and returns its audit.
- */
+/** Starts the systems of a chaos test in one of several topologies, runs it and audits it. */
 final class CampaignRun {
 
   private static final int DELIVERY_ATTEMPTS = 15;
   private static final long DISK_BYTES = 400 * SmallDisk.MEGABYTE;
   private static final long LOG_DISK_BYTES = 100 * SmallDisk.MEGABYTE;
 
-  private static final List<String> IN_DOUBT_ON_POSTGRES =
+  private static final List<String> POSTGRES_IN_DOUBT_QUERIES =
       List.of(
           "SELECT 'prepared ' || gid FROM pg_prepared_xacts",
           "SELECT 'waits for a lock: ' || pid FROM pg_locks WHERE NOT granted",
@@ -37,7 +34,7 @@ final class CampaignRun {
           SELECT 'idle in its transaction: ' || pid FROM pg_stat_activity
           WHERE state LIKE 'idle in transaction%' AND state_change < now() - interval '10 seconds'""");
 
-  private static final List<String> IN_DOUBT_ON_DERBY =
+  private static final List<String> DERBY_IN_DOUBT_QUERIES =
       List.of(
           "SELECT 'prepared ' || xid FROM SYSCS_DIAG.TRANSACTION_TABLE WHERE status = 'PREPARED'",
           "SELECT 'waits for a lock: ' || xid FROM SYSCS_DIAG.LOCK_TABLE WHERE state = 'WAIT'");
@@ -45,7 +42,7 @@ final class CampaignRun {
   private final TestBed bed;
   private final String name;
   private final long seed;
-  private final int clients;
+  private final int clientCount;
   private final boolean severeFaults;
   private final Optional<Protection> disabledProtection;
   private final boolean supportsRefunds;
@@ -58,19 +55,19 @@ final class CampaignRun {
    * @param seed decides which faults are injected, and when
    * @param severeFaults whether to add skewed clocks, which need a C compiler, and pauses that
    *     exceed all timeouts
-   * @param disabledProtection the protection to remove from the product
+   * @param disabledProtection the safeguard against duplicates to remove from the product
    */
   CampaignRun(
       TestBed bed,
       String name,
       long seed,
-      int clients,
+      int clientCount,
       boolean severeFaults,
       Optional<Protection> disabledProtection) {
     this.bed = bed;
     this.name = name;
     this.seed = seed;
-    this.clients = clients;
+    this.clientCount = clientCount;
     this.severeFaults = severeFaults;
     this.disabledProtection = disabledProtection;
     this.supportsRefunds = true;
@@ -81,27 +78,27 @@ final class CampaignRun {
   }
 
   /** Prepares a test of the last release's WAR, without refunds or severe faults. */
-  CampaignRun(TestBed bed, String name, long seed, int clients, Path archive) {
+  CampaignRun(TestBed bed, String name, long seed, int clientCount, Path archive) {
     this.bed = bed;
     this.name = name;
     this.seed = seed;
-    this.clients = clients;
+    this.clientCount = clientCount;
     this.severeFaults = false;
     this.disabledProtection = Optional.empty();
     this.supportsRefunds = false;
     this.archive = archive;
   }
 
-  /** Injects faults into the servers, or into the database, broker and provider ("parts"). */
+  /** Injects faults into the servers, or into the backends: database, broker and provider. */
   interface FaultPlan {
-    void inject(CampaignSchedule schedule, List<CampaignSchedule.Named> parts);
+    void inject(CampaignSchedule schedule, List<CampaignSchedule.Named> faults);
   }
 
   /**
    * Runs on two servers with PostgreSQL and a stand-alone broker. Each process gets a small disk of
    * its own if the machine can mount one.
    */
-  CampaignAudit onTwoServers(FaultPlan serverFaults, FaultPlan partFaults) throws Exception {
+  CampaignAudit onTwoServers(FaultPlan serverFaults, FaultPlan backendFaults) throws Exception {
     try (PostgresProcess postgres =
             bed.keep(
                 PostgresProcess.start(
@@ -115,13 +112,13 @@ final class CampaignRun {
           CampaignFaults.ofDatabase(() -> postgres, severeFaults),
           broker,
           serverFaults,
-          partFaults);
+          backendFaults);
     }
   }
 
   /** As {@link #onTwoServers}, on a PostgreSQL with standbys that take over. */
   CampaignAudit onTwoServersWithStandby(
-      PatroniCluster databases, FaultPlan serverFaults, FaultPlan partFaults) throws Exception {
+      PatroniCluster databases, FaultPlan serverFaults, FaultPlan backendFaults) throws Exception {
     try (BrokerProcess broker = bed.keep(BrokerProcess.start(DELIVERY_ATTEMPTS))) {
       return onTwoServers(
           databases.create("campaign"),
@@ -129,17 +126,17 @@ final class CampaignRun {
           CampaignFaults.ofCluster(databases),
           broker,
           serverFaults,
-          partFaults);
+          backendFaults);
     }
   }
 
   private CampaignAudit onTwoServers(
       PostgresDatabase database,
       List<Integer> databasePorts,
-      List<CampaignSchedule.Named> databaseParts,
+      List<CampaignSchedule.Named> databaseFaults,
       BrokerProcess broker,
       FaultPlan serverFaults,
-      FaultPlan partFaults)
+      FaultPlan backendFaults)
       throws Exception {
     ProviderServer provider = bed.keep(new ProviderServer(Ports.free()));
     List<CampaignNode> nodes = new ArrayList<>();
@@ -158,26 +155,26 @@ final class CampaignRun {
       nodes.add(CampaignNode.launch(bed, withCommonSettings(setup, provider), proxies));
     }
     nodes.forEach(node -> node.server().awaitReady());
-    List<CampaignSchedule.Named> parts = new ArrayList<>(databaseParts);
-    parts.addAll(CampaignFaults.ofBroker(broker, severeFaults));
-    parts.addAll(CampaignFaults.ofProvider(provider));
+    List<CampaignSchedule.Named> faults = new ArrayList<>(databaseFaults);
+    faults.addAll(CampaignFaults.ofBroker(broker, severeFaults));
+    faults.addAll(CampaignFaults.ofProvider(provider));
     CampaignEnvironment environment =
         new CampaignEnvironment(
             nodes,
-            parts,
+            faults,
             List.of(bed.keep(TcpProxy.to(broker.port()))),
             broker.url(),
             database.rows(),
             EventSubscription.open(broker.url(), name),
             provider,
-            IN_DOUBT_ON_POSTGRES);
-    return new CampaignSteps(environment, seed, clients, disabledProtection, supportsRefunds)
-        .run(serverFaults, partFaults);
+            POSTGRES_IN_DOUBT_QUERIES);
+    return new CampaignSteps(environment, seed, clientCount, disabledProtection, supportsRefunds)
+        .run(serverFaults, backendFaults);
   }
 
   /** Runs on two servers with PostgreSQL and a replicated pair of brokers. */
-  CampaignAudit onTwoServersWithPair(BrokerPair pair, FaultPlan serverFaults, FaultPlan partFaults)
-      throws Exception {
+  CampaignAudit onTwoServersWithPair(
+      BrokerPair pair, FaultPlan serverFaults, FaultPlan backendFaults) throws Exception {
     try (PostgresProcess postgres =
         bed.keep(PostgresProcess.start(bed.postgres(), name, Optional.empty()))) {
       PostgresDatabase database = postgres.create("campaign");
@@ -188,26 +185,26 @@ final class CampaignRun {
         nodes.add(CampaignNode.launch(bed, withCommonSettings(setup, provider), List.of()));
       }
       nodes.forEach(node -> node.server().awaitReady());
-      List<CampaignSchedule.Named> parts = new ArrayList<>(CampaignFaults.ofPair(pair));
-      parts.addAll(CampaignFaults.ofDatabase(() -> postgres, severeFaults));
-      parts.addAll(CampaignFaults.ofProvider(provider));
+      List<CampaignSchedule.Named> faults = new ArrayList<>(CampaignFaults.ofPair(pair));
+      faults.addAll(CampaignFaults.ofDatabase(() -> postgres, severeFaults));
+      faults.addAll(CampaignFaults.ofProvider(provider));
       CampaignEnvironment environment =
           new CampaignEnvironment(
               nodes,
-              parts,
+              faults,
               List.of(),
               pair.url(),
               database.rows(),
               EventSubscription.open(pair.url(), name),
               provider,
-              IN_DOUBT_ON_POSTGRES);
-      return new CampaignSteps(environment, seed, clients, disabledProtection, supportsRefunds)
-          .run(serverFaults, partFaults);
+              POSTGRES_IN_DOUBT_QUERIES);
+      return new CampaignSteps(environment, seed, clientCount, disabledProtection, supportsRefunds)
+          .run(serverFaults, backendFaults);
     }
   }
 
   /** Runs on one server with the embedded database and broker. */
-  CampaignAudit onOneServer(FaultPlan serverFaults, FaultPlan partFaults) throws Exception {
+  CampaignAudit onOneServer(FaultPlan serverFaults, FaultPlan backendFaults) throws Exception {
     ProviderServer provider = bed.keep(new ProviderServer(Ports.free()));
     ServerSetup setup =
         withCommonSettings(ServerSetup.derby(name + "-derby", archive), provider)
@@ -223,9 +220,9 @@ final class CampaignRun {
             Site.onDerby(node.server()).rows(),
             EventSubscription.openEmbedded(setup.brokerUrl(), name),
             provider,
-            IN_DOUBT_ON_DERBY);
-    return new CampaignSteps(environment, seed, clients, disabledProtection, supportsRefunds)
-        .run(serverFaults, partFaults);
+            DERBY_IN_DOUBT_QUERIES);
+    return new CampaignSteps(environment, seed, clientCount, disabledProtection, supportsRefunds)
+        .run(serverFaults, backendFaults);
   }
 
   private ServerSetup withCommonSettings(ServerSetup setup, ProviderServer provider) {

@@ -17,8 +17,9 @@ import org.justonce.client.Outcome;
 import org.justonce.it.rig.Api;
 
 /**
- * Sends the requests of one chaos test client. Requests with a key go through the client library.
- * This class also classifies each response itself, and records a breach if the library disagrees.
+ * Sends the requests of one chaos test client, through the client library if they have a key. It
+ * also classifies each response itself, and records a violation ("breach") if the library
+ * disagrees. A final ("decided") response is one that must not be retried.
  */
 final class CampaignSender {
 
@@ -30,24 +31,21 @@ final class CampaignSender {
 
   private final HttpClient http;
   private final List<CampaignNode> nodes;
-  private final CampaignBooks books;
+  private final CampaignBooks auditRecords;
   private final Random random;
 
-  CampaignSender(HttpClient http, List<CampaignNode> nodes, CampaignBooks books, Random random) {
+  CampaignSender(
+      HttpClient http, List<CampaignNode> nodes, CampaignBooks auditRecords, Random random) {
     this.http = http;
     this.nodes = nodes;
-    this.books = books;
+    this.auditRecords = auditRecords;
     this.random = random;
   }
 
-  /**
-   * Retries until the response is final, also beyond the library's deadline.
-   *
-   * @param fixedNode the node to send to; null for random nodes
-   */
+  /** Retries until the response is final, past the library's deadline. A null node means random. */
   CampaignBooks.Decided sendUntilFinal(CampaignBooks.Request request, CampaignNode fixedNode)
       throws InterruptedException {
-    books.requests.put(request.key(), request);
+    auditRecords.requests.put(request.key(), request);
     JustonceClient client = client(path -> nextNode(fixedNode).uri(path), LONG_DEADLINE);
     long startNanos = System.nanoTime();
     while (true) {
@@ -56,7 +54,7 @@ final class CampaignSender {
       if (result.isPresent()) {
         return result.get();
       }
-      books.repeats.incrementAndGet();
+      auditRecords.repeats.incrementAndGet();
       backOff(startNanos, outcome + " " + outcome.text());
     }
   }
@@ -80,10 +78,10 @@ final class CampaignSender {
       return result;
     }
     if (outcome.kind() == Outcome.Kind.NOT_DONE) {
-      books.dropped.add(request.key());
+      auditRecords.dropped.add(request.key());
       return Optional.empty();
     }
-    books.repeats.incrementAndGet();
+    auditRecords.repeats.incrementAndGet();
     return Optional.of(sendUntilFinal(request, null));
   }
 
@@ -95,16 +93,16 @@ final class CampaignSender {
         .backoff(Duration.ofMillis(40), Duration.ofMillis(220))
         .onRetry(
             attempt -> {
-              books.repeats.incrementAndGet();
+              auditRecords.repeats.incrementAndGet();
               if (attempt.response().filter(CampaignSender::isFinal).isPresent()) {
-                books.breaches.add("the client retried " + attempt + " " + attempt.text());
+                auditRecords.breaches.add("the client retried " + attempt + " " + attempt.text());
               }
             })
         .build();
   }
 
   private CampaignNode nextNode(CampaignNode fixedNode) {
-    books.calls.incrementAndGet();
+    auditRecords.calls.incrementAndGet();
     return fixedNode == null ? nodes.get(random.nextInt(nodes.size())) : fixedNode;
   }
 
@@ -130,21 +128,21 @@ final class CampaignSender {
             .map(it -> List.of(it.statusCode() < 300 ? Outcome.Kind.DONE : Outcome.Kind.REFUSED))
             .orElse(List.of(Outcome.Kind.NOT_DONE, Outcome.Kind.UNKNOWN));
     if (!expected.contains(outcome.kind())) {
-      books.breaches.add("the client said " + outcome + " " + outcome.text());
+      auditRecords.breaches.add("the client said " + outcome + " " + outcome.text());
     }
     if (response.isEmpty()) {
       if (outcome.kind() == Outcome.Kind.UNKNOWN) {
-        books.unknowns.incrementAndGet();
+        auditRecords.unknowns.incrementAndGet();
       }
       return Optional.empty();
     }
     if (outcome.replayed()) {
-      books.replays.incrementAndGet();
+      auditRecords.replays.incrementAndGet();
     }
     CampaignBooks.Decided result =
         new CampaignBooks.Decided(response.get().statusCode(), response.get().body());
-    books.requests.put(request.key(), request);
-    books.answered(request, result);
+    auditRecords.requests.put(request.key(), request);
+    auditRecords.answered(request, result);
     return Optional.of(result);
   }
 
@@ -164,7 +162,7 @@ final class CampaignSender {
       } catch (IOException e) {
         lastFailure = e.toString();
       }
-      books.repeats.incrementAndGet();
+      auditRecords.repeats.incrementAndGet();
       backOff(startNanos, lastFailure);
     }
   }
@@ -177,9 +175,9 @@ final class CampaignSender {
 
   /** Sleeps between two attempts, or gives up if the request has been retried for too long. */
   void backOff(long startNanos, String lastFailure) throws InterruptedException {
-    if (books.givenUp || System.nanoTime() - startNanos > GIVE_UP_AFTER.toNanos()) {
-      books.givenUp = true;
-      books.breaches.add("never answered: " + lastFailure);
+    if (auditRecords.givenUp || System.nanoTime() - startNanos > GIVE_UP_AFTER.toNanos()) {
+      auditRecords.givenUp = true;
+      auditRecords.breaches.add("never answered: " + lastFailure);
       throw new InterruptedException(lastFailure);
     }
     Thread.sleep(20 + random.nextInt(200));

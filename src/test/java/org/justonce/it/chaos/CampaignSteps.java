@@ -22,27 +22,23 @@ import org.justonce.it.rig.Site;
 
 /**
  * The steps of one chaos test: run clients while faults are injected, wait until the system is
- * idle, and audit the result.
+ * idle, and audit the result. A forged message reuses a message id with another body.
  */
 final class CampaignSteps {
 
   private static final long SCARCE_STOCK = 200;
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(5);
 
-  /**
-   * The clients go on until this many deliveries were made, since fewer would rarely reveal a bug.
-   */
+  /** The clients make at least this many deliveries, since fewer would rarely reveal a bug. */
   private static final int MIN_DELIVERIES = 40;
 
   private final CampaignEnvironment environment;
   private final long seed;
   private final int clientCount;
   private final Optional<Protection> disabledProtection;
-  private final CampaignBooks books;
+  private final CampaignBooks records;
 
-  /**
-   * Empty for the last release, which has no outbound webhooks, and when a protection is disabled.
-   */
+  /** The webhook receiver; empty for the last release (no webhooks) or a disabled protection. */
   private final Optional<CampaignReceiver> receiver;
 
   CampaignSteps(
@@ -55,7 +51,7 @@ final class CampaignSteps {
     this.seed = seed;
     this.clientCount = clientCount;
     this.disabledProtection = disabledProtection;
-    this.books = new CampaignBooks(supportsRefunds);
+    this.records = new CampaignBooks(supportsRefunds);
     this.receiver =
         supportsRefunds && disabledProtection.isEmpty()
             ? Optional.of(
@@ -64,9 +60,9 @@ final class CampaignSteps {
             : Optional.empty();
   }
 
-  CampaignAudit run(CampaignRun.FaultPlan serverFaults, CampaignRun.FaultPlan partFaults) {
+  CampaignAudit run(CampaignRun.FaultPlan serverFaults, CampaignRun.FaultPlan backendFaults) {
     try {
-      return runAndAudit(serverFaults, partFaults);
+      return runAndAudit(serverFaults, backendFaults);
     } catch (RuntimeException e) {
       throw new IllegalStateException("a campaign without an audit, seed " + seed, e);
     } finally {
@@ -77,7 +73,7 @@ final class CampaignSteps {
   }
 
   private CampaignAudit runAndAudit(
-      CampaignRun.FaultPlan serverFaults, CampaignRun.FaultPlan partFaults) {
+      CampaignRun.FaultPlan serverFaults, CampaignRun.FaultPlan backendFaults) {
     Rows rows = environment.rows();
     disabledProtection.map(Protection::sql).filter(sql -> !sql.isEmpty()).ifPresent(rows::run);
     for (String sku : CampaignClients.SCARCE) {
@@ -91,8 +87,8 @@ final class CampaignSteps {
             seed,
             environment.nodes(),
             environment.proxies(),
-            new CampaignProbe(environment, books));
-    long begin = System.nanoTime();
+            new CampaignProbe(environment, records));
+    long startNanos = System.nanoTime();
     try (CampaignClients clients =
         new CampaignClients(
             "c" + seed,
@@ -100,17 +96,17 @@ final class CampaignSteps {
             clientCount,
             environment.nodes(),
             environment.senderBrokerUrl(),
-            books)) {
+            records)) {
       runClientsDuringFaults(
           clients,
           () -> serverFaults.inject(schedule, environment.parts()),
-          () -> partFaults.inject(schedule, environment.parts()));
-      receiver.ifPresent(shop -> books.attempt("the receiver", shop::stopFaults));
+          () -> backendFaults.inject(schedule, environment.parts()));
+      receiver.ifPresent(webhooks -> records.attempt("the receiver", webhooks::stopFaults));
       awaitExpiry();
       awaitIdle();
-      books.lookForRecords(rows);
-      books.attempt("a forger", clients::forge);
-      books.attempt("a second question", clients::askAgain);
+      records.lookForRecords(rows);
+      records.attempt("a forger", clients::forge);
+      records.attempt("a second question", clients::askAgain);
     }
     CampaignAudit audit = audit(initialUnits);
     System.out.printf(
@@ -118,13 +114,13 @@ final class CampaignSteps {
         seed,
         environment.nodes().size(),
         clientCount,
-        Duration.ofNanos(System.nanoTime() - begin).toSeconds(),
+        Duration.ofNanos(System.nanoTime() - startNanos).toSeconds(),
         disabledProtection.map(protection -> ", without " + protection).orElse(""),
         schedule.table(),
-        books.calls.get(),
-        books.repeats.get(),
-        books.replays.get(),
-        books.unknowns.get(),
+        records.calls.get(),
+        records.repeats.get(),
+        records.replays.get(),
+        records.unknowns.get(),
         environment.provider().failures(),
         audit.table());
     return audit;
@@ -132,25 +128,28 @@ final class CampaignSteps {
 
   /** Runs the clients until all faults have been injected, and lets them finish their requests. */
   private void runClientsDuringFaults(
-      CampaignClients clients, Runnable serverFaults, Runnable partFaults) {
+      CampaignClients clients, Runnable serverFaults, Runnable backendFaults) {
     AtomicBoolean keepRunning = new AtomicBoolean(true);
     List<Future<Void>> running = clients.begin(keepRunning::get);
-    try (var faultThreads = new FaultThreads()) {
-      books.attempt(
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      records.attempt(
           "a blow",
           () ->
               CompletableFuture.allOf(
-                      faultThreads.begin(serverFaults), faultThreads.begin(partFaults))
+                      CompletableFuture.runAsync(serverFaults, threads),
+                      CompletableFuture.runAsync(backendFaults, threads))
                   .join());
-      tryAwait(() -> books.deliveries.size() >= MIN_DELIVERIES);
+      tryAwait(() -> records.deliveries.size() >= MIN_DELIVERIES);
     } finally {
+      threads.shutdownNow();
       keepRunning.set(false);
     }
     for (CampaignNode node : environment.nodes()) {
-      books.attempt(node.name(), node.server()::awaitReady);
+      records.attempt(node.name(), node.server()::awaitReady);
     }
     for (Future<Void> client : running) {
-      books.attempt("a client", client::get);
+      records.attempt("a client", client::get);
     }
   }
 
@@ -159,7 +158,7 @@ final class CampaignSteps {
     Rows rows = environment.rows();
     String overdue = "status = 'INVENTORY_RESERVED' AND expires_at < CURRENT_TIMESTAMP";
     if (!tryAwait(() -> rows.count("SELECT COUNT(*) FROM customer_order WHERE " + overdue) == 0)) {
-      books.breaches.add("reservations do not end");
+      records.breaches.add("reservations do not end");
     }
     rows.run(
         """
@@ -172,37 +171,37 @@ final class CampaignSteps {
     Rows rows = environment.rows();
     if (!tryAwait(
         () ->
-            Set.copyOf(rows.run("SELECT message_id FROM inbox")).containsAll(books.deliveries)
-                && (books.refunds.isEmpty()
+            Set.copyOf(rows.run("SELECT message_id FROM inbox")).containsAll(records.deliveries)
+                && (records.refunds.isEmpty()
                     || rows.count("SELECT COUNT(*) FROM refund WHERE status = 'PENDING'") == 0)
                 && (receiver.isEmpty()
                     || rows.count("SELECT COUNT(*) FROM webhook_delivery WHERE ended_at IS NULL")
                         == 0)
                 && rows.count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0)) {
-      books.breaches.add("deliveries or events do not come to rest");
+      records.breaches.add("deliveries or events do not come to rest");
     }
-    environment.deadLetters().forEach(id -> books.breaches.add("letter " + id + " has died"));
+    environment.deadLetters().forEach(id -> records.breaches.add("letter " + id + " has died"));
   }
 
   private CampaignAudit audit(Map<String, Long> initialUnits) {
-    Set<String> forgedIds = books.forgedAfter.keySet();
+    Set<String> forgedIds = records.forgedAfter.keySet();
     tryAwait(() -> environment.deadLetters().containsAll(forgedIds));
     tryAwait(() -> environment.queuedMessages() == 0);
     tryAwait(() -> environment.inDoubt().isEmpty());
     List<String> deadIds = environment.deadLetters();
     Map<String, List<String>> events = environment.subscription().takeByOrder();
-    CampaignAudit audit = new CampaignAudit(books, environment.rows(), events);
+    CampaignAudit audit = new CampaignAudit(records, environment.rows(), events);
     audit.run(initialUnits);
     if (disabledProtection.equals(Optional.of(Protection.OUTBOX_DUPLICATE_ID))) {
       audit.eventsArriveOnce();
     }
-    receiver.ifPresent(shop -> shop.audit(audit, events));
+    receiver.ifPresent(webhooks -> webhooks.audit(audit, events));
     audit.also("nothing is in doubt", environment.nodes().size(), environment.inDoubt());
-    long waiting = environment.queuedMessages();
+    long queuedCount = environment.queuedMessages();
     audit.also(
         "no letter is left",
-        books.deliveries.size(),
-        waiting == 0 ? List.of() : List.of(waiting + " wait"));
+        records.deliveries.size(),
+        queuedCount == 0 ? List.of() : List.of(queuedCount + " wait"));
     audit.also(
         "only forged letters are dead",
         deadIds.size(),
@@ -213,18 +212,18 @@ final class CampaignSteps {
         forgedIds.stream().filter(id -> !deadIds.contains(id)).toList());
     audit.also(
         "each order was opened at the provider once",
-        books.requestedPayments.size(),
-        books.requestedPayments.stream()
+        records.requestedPayments.size(),
+        records.requestedPayments.stream()
             .filter(order -> environment.provider().keys(order) > 1)
             .toList());
-    audit.also("each refund is made once", books.refunds.size(), wrongRefunds());
+    audit.also("each refund is made once", records.refunds.size(), wrongRefunds());
     return audit;
   }
 
   /** Describes each order whose refunded sum is wrong in the database or at the provider. */
   private List<String> wrongRefunds() {
-    List<String> wrong = new ArrayList<>();
-    books.refunds.forEach(
+    List<String> mismatches = new ArrayList<>();
+    records.refunds.forEach(
         (order, amount) -> {
           long atProvider = environment.provider().refundedMinor(order);
           long inDatabase =
@@ -232,12 +231,12 @@ final class CampaignSteps {
                   .rows()
                   .count("SELECT refunded_minor FROM customer_order WHERE id = ?", order);
           if (atProvider != amount || inDatabase != amount) {
-            wrong.add(
+            mismatches.add(
                 "of order %s %d were to go back, %d went, and %d are counted"
                     .formatted(order, amount, atProvider, inDatabase));
           }
         });
-    return wrong;
+    return mismatches;
   }
 
   /** Returns false on a timeout instead of throwing, so that the audit can report the cause. */
@@ -251,20 +250,6 @@ final class CampaignSteps {
     } catch (ConditionTimeoutException e) {
       System.out.println("campaign: some things did not come to rest in time");
       return false;
-    }
-  }
-
-  private static final class FaultThreads implements AutoCloseable {
-
-    private final ExecutorService threads = Executors.newCachedThreadPool();
-
-    CompletableFuture<Void> begin(Runnable work) {
-      return CompletableFuture.runAsync(work, threads);
-    }
-
-    @Override
-    public void close() {
-      threads.shutdownNow();
     }
   }
 }

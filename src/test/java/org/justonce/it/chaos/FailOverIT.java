@@ -27,7 +27,7 @@ import org.justonce.it.rig.Signal;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/** A short chaos test in which Patroni replaces the primary three times; nodes need no operator. */
+/** A short chaos test in which Patroni replaces the primary database three times, unattended. */
 @OwnServers
 @Order(RunOrder.LONG)
 @Tag("proof")
@@ -39,9 +39,7 @@ class FailOverIT {
   private static final Duration MAX_RESUME_TIME = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofMillis(500);
 
-  /**
-   * Counts the transactions that have written and are now idle, as those of paused requests are.
-   */
+  /** Counts the transactions that have written and are now idle, as a paused request's is. */
   private static final String IDLE_WRITERS_SQL =
       """
       SELECT count(*) FROM pg_stat_activity WHERE state = 'idle in transaction'
@@ -66,8 +64,8 @@ class FailOverIT {
           new CampaignRun(bed, "fail-over", SEED, CLIENTS, false, Optional.empty())
               .onTwoServersWithStandby(
                   cluster,
-                  (schedule, parts) -> {},
-                  (schedule, parts) -> failOver(schedule.probe()));
+                  (schedule, faults) -> {},
+                  (schedule, faults) -> failOver(schedule.probe()));
       assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
     }
   }
@@ -76,7 +74,7 @@ class FailOverIT {
   private void failOver(CampaignProbe client) {
     probe = client;
     freeze(cluster.awaitHealthy());
-    killInsideARace(cluster.awaitHealthy());
+    killDuringConcurrentRequests(cluster.awaitHealthy());
     switchOver(cluster.awaitHealthy());
     cluster.awaitHealthy();
     probe.sites().forEach(FailOverIT::assertNeedsNoOperator);
@@ -132,10 +130,10 @@ class FailOverIT {
   }
 
   /**
-   * An order and a payment are committed on the primary and not yet confirmed by a standby, while
-   * the other node gets the same key and another payment for the same order.
+   * Kills the primary when it has committed an order and a payment that no standby has confirmed,
+   * while the other node gets the same key and another payment for the same order.
    */
-  private void killInsideARace(PatroniMember primary) {
+  private void killDuringConcurrentRequests(PatroniMember primary) {
     List<Settlement> payments = paymentsForNewOrders();
     Settlement first = Settlement.of(probe.place(0, newKey()).join());
     Site site = probe.sites().get(0);
@@ -145,10 +143,10 @@ class FailOverIT {
             first.orderId());
     String orderKey = newKey();
     String paymentKey = newKey();
-    List<ProcessHandle> standbys =
+    List<ProcessHandle> walReceivers =
         cluster.allBut(primary).stream().map(PatroniMember::logReceiver).toList();
     try (Gate gate = bed.gate()) {
-      List<CompletableFuture<Answer>> held =
+      List<CompletableFuture<Answer>> pausedRequests =
           Stream.of(
                   site.acme().order(CampaignProbe.SKU, 1).key(orderKey),
                   site.acme().pay(first).key(paymentKey))
@@ -159,25 +157,26 @@ class FailOverIT {
           .until(() -> primary.rows().count(IDLE_WRITERS_SQL) >= 2);
       List<CompletableFuture<String>> orders =
           List.of(probe.place(0, orderKey), probe.place(1, orderKey));
-      List<CompletableFuture<Integer>> paid =
+      List<CompletableFuture<Integer>> statuses =
           List.of(
               probe.pay(0, paymentKey, first),
               probe.pay(1, newKey(), Settlement.of(first.orderId())));
       await("concurrent requests wait")
           .until(() -> sessionsWaitingFor(primary, "transactionid") >= 2);
-      standbys.forEach(Signal.STOP::send);
+      walReceivers.forEach(Signal.STOP::send);
       try {
         gate.open();
         await("commits wait").until(() -> sessionsWaitingFor(primary, "SyncRep") >= 2);
         primary.kill();
       } finally {
-        standbys.forEach(Signal.CONT::send);
+        walReceivers.forEach(Signal.CONT::send);
       }
       awaitResumption("killed", primary, payments);
       primary.start();
-      held.forEach(response -> assertThat(response.join().status()).isEqualTo(503));
+      pausedRequests.forEach(response -> assertThat(response.join().status()).isEqualTo(503));
       assertThat(orders.get(0).join()).isEqualTo(orders.get(1).join());
-      assertThat(paid.stream().map(CompletableFuture::join)).containsExactlyInAnyOrder(201, 409);
+      assertThat(statuses.stream().map(CompletableFuture::join))
+          .containsExactlyInAnyOrder(201, 409);
     }
   }
 
@@ -206,15 +205,15 @@ class FailOverIT {
    * @return the new primary
    */
   private PatroniMember awaitResumption(
-      String fault, PatroniMember former, List<Settlement> payments) {
+      String fault, PatroniMember oldPrimary, List<Settlement> payments) {
     long faultNanos = System.nanoTime();
     List<CompletableFuture<Long>> orders =
         Stream.of(0, 1)
             .map(node -> probe.place(node, newKey()).thenApply(id -> System.nanoTime()))
             .toList();
-    String messages = String.join(",", payments.stream().map(probe::send).toList());
-    PatroniMember newPrimary = cluster.awaitTakeover(former);
-    long takeover = System.nanoTime();
+    String messageIds = String.join(",", payments.stream().map(probe::send).toList());
+    PatroniMember newPrimary = cluster.awaitTakeover(oldPrimary);
+    long takeoverNanos = System.nanoTime();
     Rows rows =
         new JdbcRows(PatroniCluster.superuser(List.of(newPrimary.port()), "campaign", "any"));
     String inboxCountSql =
@@ -222,15 +221,18 @@ class FailOverIT {
     await("the payments")
         .atMost(PatroniCluster.CLUSTER_TIMEOUT)
         .pollInterval(POLL)
-        .until(() -> rows.count(inboxCountSql, messages) == MESSAGES);
-    Duration paid = Duration.ofNanos(System.nanoTime() - takeover);
-    Duration ordered =
-        Duration.ofNanos(Math.max(orders.get(0).join(), orders.get(1).join()) - takeover);
+        .until(() -> rows.count(inboxCountSql, messageIds) == MESSAGES);
+    Duration paymentDelay = Duration.ofNanos(System.nanoTime() - takeoverNanos);
+    Duration orderDelay =
+        Duration.ofNanos(Math.max(orders.get(0).join(), orders.get(1).join()) - takeoverNanos);
     System.out.printf(
         "Primary %s: takeover after %.1f s; then orders after %.1f s, JMS payments after %.1f s%n",
-        fault, (takeover - faultNanos) / 1e9, ordered.toMillis() / 1e3, paid.toMillis() / 1e3);
-    assertThat(ordered).as("orders, primary " + fault).isLessThan(MAX_RESUME_TIME);
-    assertThat(paid).as("JMS payments, primary " + fault).isLessThan(MAX_RESUME_TIME);
+        fault,
+        (takeoverNanos - faultNanos) / 1e9,
+        orderDelay.toMillis() / 1e3,
+        paymentDelay.toMillis() / 1e3);
+    assertThat(orderDelay).as("orders, primary " + fault).isLessThan(MAX_RESUME_TIME);
+    assertThat(paymentDelay).as("JMS payments, primary " + fault).isLessThan(MAX_RESUME_TIME);
     return newPrimary;
   }
 }

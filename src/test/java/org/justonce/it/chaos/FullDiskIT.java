@@ -71,12 +71,12 @@ class FullDiskIT {
   }
 
   @AfterEach
-  void free() {
+  void freeDisk() {
     disk.free();
   }
 
   @AfterAll
-  void end() {
+  void tearDown() {
     site.server().close();
     disk.close();
   }
@@ -91,9 +91,9 @@ class FullDiskIT {
     disk.fill(TOO_LITTLE_FOR_A_JOURNAL);
     writeUntilTheBrokerStops();
     disk.fill(0);
-    List<String> later = placeOrders();
-    orders.addAll(later);
-    CompletableFuture<Void> sent = sender.send(payments(later));
+    List<String> laterOrders = placeOrders();
+    orders.addAll(laterOrders);
+    CompletableFuture<Void> sent = sender.send(payments(laterOrders));
     await("noticed").until(() -> site.server().readiness().contains("\"degraded\":true"));
     await("told").until(() -> site.server().console().contains("No room for the embedded broker"));
     assertThat(site.server().status("/health/ready")).isEqualTo(200);
@@ -127,9 +127,9 @@ class FullDiskIT {
     await("the broker has stopped")
         .until(
             () -> {
-              try (PaymentQueue dead = PaymentQueue.at(brokerUrl, PaymentQueue.DEAD)) {
+              try (PaymentQueue deadLetters = PaymentQueue.at(brokerUrl, PaymentQueue.DEAD)) {
                 for (int i = 0; i < 100; i++) {
-                  dead.send(
+                  deadLetters.send(
                       jms -> jms.createTextMessage(LARGE_BODY),
                       producer -> producer.setProperty("_AMQ_ORIG_QUEUE", "of-others"));
                 }
@@ -161,8 +161,8 @@ class FullDiskIT {
     assertThat(rejection.json().getString("detail")).contains("still a dead letter", "Make room");
     assertThat(rejection.header("Retry-After")).isPresent();
     JsonObject letter = deadLetter(id).orElseThrow();
-    Answer all = site.as(Api.OPERATOR).post(Api.DEAD_LETTERS + "/redrive").send();
-    assertThat(all.summary()).isEqualTo("503 broker-unavailable");
+    Answer redriveAllResponse = site.as(Api.OPERATOR).post(Api.DEAD_LETTERS + "/redrive").send();
+    assertThat(redriveAllResponse.summary()).isEqualTo("503 broker-unavailable");
     assertThat(deadLetter(id)).contains(letter);
 
     disk.free();

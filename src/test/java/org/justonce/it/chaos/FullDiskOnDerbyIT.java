@@ -27,7 +27,7 @@ class FullDiskOnDerbyIT {
 
   private static final long DISK_BYTES = 400 * SmallDisk.MEGABYTE;
 
-  private final String id = UUID.randomUUID().toString();
+  private final String keyPrefix = UUID.randomUUID().toString();
   private final List<String> confirmedOrders = new ArrayList<>();
   private final SmallDisk disk;
   private final Site site;
@@ -46,11 +46,11 @@ class FullDiskOnDerbyIT {
     disk.fill(0);
     await("no more orders").pollInterval(Duration.ofMillis(1)).until(() -> placeOrder() == 503);
     await("what was ordered can be read, and no more")
-        .until(() -> statusOf(confirmedOrders.get(0)) == 200 && placeOrder() == 503);
+        .until(() -> httpStatusOfGet(confirmedOrders.get(0)) == 200 && placeOrder() == 503);
 
     disk.free();
     await("orders").until(() -> placeOrder() == 201);
-    assertThat(confirmedOrders).allMatch(order -> statusOf(order) == 200);
+    assertThat(confirmedOrders).allMatch(order -> httpStatusOfGet(order) == 200);
     assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order"))
         .isEqualTo(confirmedOrders.size());
     site.server().close();
@@ -60,14 +60,17 @@ class FullDiskOnDerbyIT {
   /** Places an order, remembers its id if it was confirmed, and returns the HTTP status. */
   private int placeOrder() {
     Answer response =
-        site.acme().order(TestArchive.sku(0), 1).key(id + "-" + confirmedOrders.size()).send();
+        site.acme()
+            .order(TestArchive.sku(0), 1)
+            .key(keyPrefix + "-" + confirmedOrders.size())
+            .send();
     if (response.status() == 201) {
       confirmedOrders.add(response.orderId());
     }
     return response.status();
   }
 
-  private int statusOf(String order) {
+  private int httpStatusOfGet(String order) {
     return site.acme().get(Api.ORDERS + "/" + order).send().status();
   }
 }

@@ -63,7 +63,7 @@ class GrownUpgradeIT {
   private final Queue<String> rejections = new ConcurrentLinkedQueue<>();
   private final AtomicInteger paidOrders = new AtomicInteger();
   private final AtomicLong slowestNanos = new AtomicLong();
-  private volatile boolean isOver;
+  private volatile boolean stopClients;
 
   @Test
   void anUpgradeRejectsNoOrderAndNoPayment(TestBed bed) throws Exception {
@@ -71,12 +71,12 @@ class GrownUpgradeIT {
     Rows rows = database.rows();
     Path oldWar = Path.of(System.getProperty("upgrade.from", TestArchive.product().toString()));
     Path newWar = TestArchive.writeWithMigrations("justonce-next.war", NEXT_MIGRATIONS);
-    try (AppServer old = bed.start(ServerSetup.postgres("grown-old", oldWar, database));
+    try (AppServer oldNode = bed.start(ServerSetup.postgres("grown-old", oldWar, database));
         Rivals threads = new Rivals();
-        Connection report = database.dataSource().getConnection();
-        Statement statement = report.createStatement()) {
+        Connection snapshotHolder = database.dataSource().getConnection();
+        Statement statement = snapshotHolder.createStatement()) {
       new GrownShop(database, 10_000).growTo(ORDERS);
-      nodes.add(old);
+      nodes.add(oldNode);
       List<Future<Boolean>> clients =
           Stream.generate(() -> threads.start(this::placeAndPayOrders)).limit(CLIENTS).toList();
       awaitMoreOrders();
@@ -84,14 +84,14 @@ class GrownUpgradeIT {
       // This open snapshot keeps the first index build from finishing, however small the table is.
       statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
 
-      try (AppServer next = bed.launch(ServerSetup.postgres("grown-new", newWar, database))) {
+      try (AppServer newNode = bed.launch(ServerSetup.postgres("grown-new", newWar, database))) {
         await("an index build")
             .atMost(AppServer.START)
-            .failFast(next::requireAlive)
+            .failFast(newNode::requireAlive)
             .until(() -> isIndexBuildWaiting(rows));
         awaitMoreOrders();
         statement.execute("COMMIT");
-        next.awaitReady();
+        newNode.awaitReady();
         System.out.printf(
             "Upgraded %d orders beside %d new ones; slowest response %d ms; migrations, in ms: %s%n",
             ORDERS,
@@ -99,13 +99,13 @@ class GrownUpgradeIT {
             TimeUnit.NANOSECONDS.toMillis(slowestNanos.get()),
             rows.run(
                 "SELECT version || '=' || execution_time FROM schema_history WHERE version::int > 39 ORDER BY installed_rank"));
-        nodes.add(next);
+        nodes.add(newNode);
         awaitMoreOrders();
-        isOver = true;
+        stopClients = true;
         clients.forEach(Rivals::result);
       }
     } finally {
-      isOver = true;
+      stopClients = true;
     }
 
     assertThat(rejections).isEmpty();
@@ -130,11 +130,11 @@ class GrownUpgradeIT {
 
   /** With two nodes, an order is placed on one and paid on the other. */
   private boolean placeAndPayOrders() {
-    for (int turn = 0; !isOver; turn++) {
-      Answer placed = send(api(turn).order(SKU, 1));
-      if (placed.status() == 201) {
-        Settlement payment = Settlement.of(placed.orderId()).withAmount(PRICE);
-        if (send(api(turn + 1).pay(payment)).status() < 300) {
+    for (int round = 0; !stopClients; round++) {
+      Answer response = send(api(round).order(SKU, 1));
+      if (response.status() == 201) {
+        Settlement payment = Settlement.of(response.orderId()).withAmount(PRICE);
+        if (send(api(round + 1).pay(payment)).status() < 300) {
           paidOrders.incrementAndGet();
         }
       }
@@ -142,8 +142,8 @@ class GrownUpgradeIT {
     return true;
   }
 
-  private Api api(int turn) {
-    return new Api(nodes.get(turn % nodes.size()), Api.ACME);
+  private Api api(int round) {
+    return new Api(nodes.get(round % nodes.size()), Api.ACME);
   }
 
   private Answer send(Call call) {

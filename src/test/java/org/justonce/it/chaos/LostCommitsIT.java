@@ -37,7 +37,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Tag("proof")
 class LostCommitsIT {
   private static final String RECOVERIES = Api.ADMIN + "/recoveries";
-  private static final String PAID = "2 order.paid";
+  private static final String PAID_EVENT = "2 order.paid";
 
   private final Receiver receiver = new Receiver();
   private final PostgresProcess primary;
@@ -54,16 +54,16 @@ class LostCommitsIT {
     standby.follow(primary, "standby");
     primary.restart();
     standby.restart();
-    PostgresDatabase both = database.through(List.of(primary.port(), standby.port()));
+    PostgresDatabase failoverDatabase = database.through(List.of(primary.port(), standby.port()));
     server =
         bed.start(
-            ServerSetup.postgres("lost-commits", bed.testArchive(), both)
+            ServerSetup.postgres("lost-commits", bed.testArchive(), failoverDatabase)
                 .with("justonce.order.expiry-interval", "PT0.1S"));
-    PGSimpleDataSource current = new PGSimpleDataSource();
-    current.setUrl(
+    PGSimpleDataSource currentPrimary = new PGSimpleDataSource();
+    currentPrimary.setUrl(
         "jdbc:postgresql://127.0.0.1:%d,127.0.0.1:%d/lost?user=postgres&targetServerType=primary&hostRecheckSeconds=0"
             .formatted(primary.port(), standby.port()));
-    site = new Site(server, new JdbcRows(current));
+    site = new Site(server, new JdbcRows(currentPrimary));
   }
 
   @AfterEach
@@ -94,7 +94,7 @@ class LostCommitsIT {
     standby.stop();
     assertThat(shop.api.pay(repeatedPayment).send().status()).isEqualTo(201);
     assertThat(shop.api.pay(lostPayment).send().status()).isEqualTo(201);
-    await().until(() -> receiver.steps(repeatedPayment.orderId()).contains(PAID));
+    await().until(() -> receiver.steps(repeatedPayment.orderId()).contains(PAID_EVENT));
     awaitOutboxSent();
     assertThat(recoveries()).isEmpty();
 
@@ -109,15 +109,17 @@ class LostCommitsIT {
     awaitAnExpiry(shop);
     assertThat(shop.api.statusOf(lostPayment.orderId())).isEqualTo("INVENTORY_RESERVED");
     assertThat(shop.api.pay(repeatedPayment).send().status()).isEqualTo(201);
-    await().until(() -> Collections.frequency(receiver.steps(repeatedPayment.orderId()), PAID) > 1);
+    await()
+        .until(
+            () -> Collections.frequency(receiver.steps(repeatedPayment.orderId()), PAID_EVENT) > 1);
     awaitOutboxSent();
     assertThat(
             Stream.concat(
                     topic.take().stream()
-                        .filter(event -> isPayment(event.toString(), repeatedPayment))
+                        .filter(event -> isPaidEventOf(event.toString(), repeatedPayment))
                         .map(event -> event.getString("id")),
                     receiver.requests().stream()
-                        .filter(request -> isPayment(request.body(), repeatedPayment))
+                        .filter(request -> isPaidEventOf(request.body(), repeatedPayment))
                         .map(Receiver.Request::id))
                 .toList())
         .hasSizeGreaterThanOrEqualTo(3)
@@ -126,11 +128,11 @@ class LostCommitsIT {
                 .run("SELECT id FROM outbox WHERE type = 'order.paid'")
                 .toArray(String[]::new));
 
-    checkAsAnOperator();
+    markRecoveryCheckedInConsole();
     await().until(() -> shop.api.statusOf(lostPayment.orderId()).equals("EXPIRED"));
   }
 
-  private static boolean isPayment(String event, Settlement settlement) {
+  private static boolean isPaidEventOf(String event, Settlement settlement) {
     return event.contains("order.paid") && event.contains(settlement.orderId());
   }
 
@@ -146,11 +148,12 @@ class LostCommitsIT {
     await().until(() -> shop.api.statusOf(order).equals("EXPIRED"));
   }
 
+  /** Returns the detected failovers and restores, which an operator must check for lost data. */
   private JsonArray recoveries() {
     return site.as(Api.OPERATOR).get(RECOVERIES).send().json().getJsonArray("items");
   }
 
-  private void checkAsAnOperator() {
+  private void markRecoveryCheckedInConsole() {
     JsonObject recovery = recoveries().getJsonObject(0);
     assertThat(recovery.getString("cause")).isEqualTo("FAILOVER");
     await().until(() -> Metrics.of(site).value("justonce_recoveries_open") == 1);
@@ -165,11 +168,11 @@ class LostCommitsIT {
         Map.of("check:reason", "compared with the statement", "recovery", id));
     assertThat(site.rows().run("SELECT target FROM audit_entry WHERE action = 'RECOVERY_CHECKED'"))
         .containsExactly(id);
-    Answer again =
+    Answer repeatedCheck =
         site.as(Api.OPERATOR)
             .post(RECOVERIES + "/" + id + "/check", "{\"reason\":\"again\"}")
             .send();
-    assertThat(again.json().isNull("checkedAt")).isFalse();
+    assertThat(repeatedCheck.json().isNull("checkedAt")).isFalse();
     await().until(() -> Metrics.of(site).value("justonce_recoveries_open") == 0);
   }
 }

@@ -41,12 +41,12 @@ import org.justonce.it.rig.TestBed;
 class OtherConditionsIT {
 
   private static final int SECONDS_OF_AN_HOUR = 3600;
-  private static final Duration AHEAD = Duration.ofHours(1);
+  private static final Duration CLOCK_OFFSET = Duration.ofHours(1);
 
   /** One round trip locks the product, and one sends all writes. */
   private static final int ROUND_TRIPS_PER_ORDER = 2;
 
-  private static final String OPERATIONS_THAT_WAIT =
+  private static final String PRODUCT_LOCK_WAITERS_SQL =
       """
       SELECT COUNT(*) FROM pg_stat_activity
       WHERE datname = current_database() AND wait_event_type = 'Lock'
@@ -74,7 +74,7 @@ class OtherConditionsIT {
   }
 
   @AfterAll
-  void end() {
+  void tearDown() {
     site.server().close();
   }
 
@@ -127,16 +127,16 @@ class OtherConditionsIT {
     String sku = TestArchive.sku(0);
     site.acme().order(sku, 1).key(id + "-warm").send();
     int before = claimTransactions().size();
-    CompletableFuture<Answer> placed;
-    try (Connection holder = database.dataSource().getConnection();
-        Statement lock = holder.createStatement()) {
-      holder.setAutoCommit(false);
+    CompletableFuture<Answer> response;
+    try (Connection lockHolder = database.dataSource().getConnection();
+        Statement lock = lockHolder.createStatement()) {
+      lockHolder.setAutoCommit(false);
       lock.execute("SELECT sku FROM product WHERE sku = '" + sku + "' FOR UPDATE");
-      placed = site.acme().order(sku, 1).key(id + "-waits").sendAsync();
-      await().until(() -> site.rows().count(OPERATIONS_THAT_WAIT) == 1);
-      holder.rollback();
+      response = site.acme().order(sku, 1).key(id + "-waits").sendAsync();
+      await().until(() -> site.rows().count(PRODUCT_LOCK_WAITERS_SQL) == 1);
+      lockHolder.rollback();
     }
-    assertThat(placed.join().status()).isEqualTo(201);
+    assertThat(response.join().status()).isEqualTo(201);
 
     List<List<String>> claims = claimTransactions();
     assertThat(claims).hasSize(before + 1);
@@ -194,33 +194,33 @@ class OtherConditionsIT {
 
   @Test
   void aWebhookAboveTheConcurrencyLimitGetsBusyWhileOtherRequestsAreServed() {
-    Settlement held = Settlement.of(site.acme().newOrder());
-    String other = Settlement.of(site.acme().newOrder()).asCallback();
+    Settlement blockedPayment = Settlement.of(site.acme().newOrder());
+    String otherBody = Settlement.of(site.acme().newOrder()).asCallback();
     String payment = "payment-" + id;
-    CompletableFuture<Answer> waiting;
+    CompletableFuture<Answer> blockedWebhook;
     try (Gate gate = bed.gate()) {
-      CompletableFuture<Answer> holding =
+      CompletableFuture<Answer> lockingRequest =
           site.acme()
-              .pay(held.withReference("refused-" + id).withAmount(1))
+              .pay(blockedPayment.withReference("refused-" + id).withAmount(1))
               .key(payment)
               .pausing("after-effect", gate.file())
               .sendAsync();
       await().until(() -> site.inside("after-effect", payment) == 1);
-      waiting = site.webhooks().deliver(id + "-1", held.asCallback()).sendAsync();
+      blockedWebhook = site.webhooks().deliver(id + "-1", blockedPayment.asCallback()).sendAsync();
       await("the first waits for the order").until(() -> site.waitingForLocks() == 1);
 
-      Answer busy = site.webhooks().deliver(id + "-2", other).send();
+      Answer busy = site.webhooks().deliver(id + "-2", otherBody).send();
       assertThat(busy.summary()).isEqualTo("503 busy");
       assertThat(busy.header("Retry-After")).isPresent();
       assertThat(site.acme().get(Api.ORDERS).send().status()).isEqualTo(200);
-      assertThat(site.webhooks().as("nobody").deliver(id, other).send().summary())
+      assertThat(site.webhooks().as("nobody").deliver(id, otherBody).send().summary())
           .as("whoever is not genuine waits for nobody")
           .isEqualTo("401 signature-invalid");
       gate.open();
-      assertThat(holding.join().summary()).isEqualTo("422 amount-mismatch");
+      assertThat(lockingRequest.join().summary()).isEqualTo("422 amount-mismatch");
     }
-    assertThat(waiting.join().text()).contains("\"APPLIED\"");
-    assertThat(site.webhooks().deliver(id + "-2", other).send().text()).contains("\"APPLIED\"");
+    assertThat(blockedWebhook.join().text()).contains("\"APPLIED\"");
+    assertThat(site.webhooks().deliver(id + "-2", otherBody).send().text()).contains("\"APPLIED\"");
   }
 
   /** Orders expire after half an hour, so by the node's clock they would be overdue at once. */
@@ -230,10 +230,10 @@ class OtherConditionsIT {
     try {
       await("the clocks are compared")
           .until(() -> logContains("This node's clock differs from the database's"));
-      Instant before = Instant.now().plus(AHEAD);
+      Instant before = Instant.now().plus(CLOCK_OFFSET);
       Answer order = site.acme().order(TestArchive.sku(1), 1).send();
       assertThat(Instant.parse(order.json().getString("createdAt")))
-          .isBetween(before.minusSeconds(2), Instant.now().plus(AHEAD).plusSeconds(2));
+          .isBetween(before.minusSeconds(2), Instant.now().plus(CLOCK_OFFSET).plusSeconds(2));
     } finally {
       resetDatabaseClock();
     }
@@ -252,18 +252,18 @@ class OtherConditionsIT {
             """
             CREATE FUNCTION ahead.clock_timestamp() RETURNS timestamptz LANGUAGE sql
             RETURN pg_catalog.clock_timestamp() + interval '%d seconds'"""
-                .formatted(AHEAD.toSeconds()));
+                .formatted(CLOCK_OFFSET.toSeconds()));
     site.rows()
         .run("ALTER DATABASE " + database.name() + " SET search_path = public, ahead, pg_catalog");
-    endConnections();
+    terminateConnections();
   }
 
   private void resetDatabaseClock() {
     site.rows().run("ALTER DATABASE " + database.name() + " RESET search_path");
-    endConnections();
+    terminateConnections();
   }
 
-  private void endConnections() {
+  private void terminateConnections() {
     site.rows()
         .run(
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = ? AND usename = ?",

@@ -30,7 +30,7 @@ final class PatroniAccount implements AutoCloseable {
   private final Path folder;
   private final Path logs;
 
-  /** Creates the folder. The logs are in the tests' folder, under the given name. */
+  /** Creates the temporary working folder, and a log folder named after the cluster. */
   PatroniAccount(String name) throws IOException {
     logs = ServerFolder.ofTests().resolve(name + "-patroni").toAbsolutePath();
     ServerFolder.delete(logs);

@@ -44,8 +44,8 @@ final class PatroniCluster implements AutoCloseable {
   private PatroniCluster(PatroniAccount account) {
     this.account = account;
     int port = Ports.free();
-    String clients = "http://127.0.0.1:" + port;
-    String peers = "http://127.0.0.1:" + Ports.free();
+    String clientUrl = "http://127.0.0.1:" + port;
+    String peerUrl = "http://127.0.0.1:" + Ports.free();
     members =
         Stream.of("db1", "db2", "db3").map(name -> new PatroniMember(account, name, port)).toList();
     etcd =
@@ -55,11 +55,11 @@ final class PatroniCluster implements AutoCloseable {
             "--name=etcd",
             "--enable-v2",
             "--data-dir=etcd",
-            "--listen-client-urls=" + clients,
-            "--advertise-client-urls=" + clients,
-            "--listen-peer-urls=" + peers,
-            "--initial-advertise-peer-urls=" + peers,
-            "--initial-cluster=etcd=" + peers);
+            "--listen-client-urls=" + clientUrl,
+            "--advertise-client-urls=" + clientUrl,
+            "--listen-peer-urls=" + peerUrl,
+            "--initial-advertise-peer-urls=" + peerUrl,
+            "--initial-cluster=etcd=" + peerUrl);
   }
 
   /** Starts an empty cluster whose first member is the primary. */
@@ -116,10 +116,10 @@ final class PatroniCluster implements AutoCloseable {
   }
 
   private Optional<PatroniMember> primaryIfHealthy() throws IOException {
-    String synchronous = "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'sync'";
+    String syncCountSql = "SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'sync'";
     return synchronousStandbysInEtcd() == 2
         ? members.stream()
-            .filter(member -> member.isPrimary() && member.rows().count(synchronous) == 2)
+            .filter(member -> member.isPrimary() && member.rows().count(syncCountSql) == 2)
             .findAny()
         : Optional.empty();
   }
@@ -142,12 +142,12 @@ final class PatroniCluster implements AutoCloseable {
   }
 
   /** Waits until another member takes writes, and returns it. */
-  PatroniMember awaitTakeover(PatroniMember former) {
-    return await("a takeover from " + former.name())
+  PatroniMember awaitTakeover(PatroniMember oldPrimary) {
+    return await("a takeover from " + oldPrimary.name())
         .atMost(CLUSTER_TIMEOUT)
         .pollInterval(POLL)
         .until(
-            () -> allBut(former).stream().filter(PatroniMember::isPrimary).findAny(),
+            () -> allBut(oldPrimary).stream().filter(PatroniMember::isPrimary).findAny(),
             Optional::isPresent)
         .orElseThrow();
   }
@@ -157,18 +157,14 @@ final class PatroniCluster implements AutoCloseable {
     run("high-availability.md", "patronictl switchover", Map.of(), "");
   }
 
-  /**
-   * Runs the first shell block of a manual page that contains the command.
-   *
-   * @param input the standard input of the commands
-   */
-  void run(String page, String command, Map<String, String> variables, String input) {
+  /** Runs the first shell block of the documentation page that contains the command. */
+  void run(String page, String command, Map<String, String> variables, String stdin) {
     Map<String, String> environment = new HashMap<>(variables);
     environment.put("PATRONICTL_CONFIG_FILE", members.get(0).configuration().toString());
-    account.run(block(page, command), environment, input);
+    account.run(findShellBlock(page, command), environment, stdin);
   }
 
-  private static String block(String page, String command) {
+  private static String findShellBlock(String page, String command) {
     try {
       Matcher blocks =
           Pattern.compile("(?ms)^ *```sh\n(.*?)^ *```$")

@@ -23,9 +23,7 @@ final class PatroniMember {
   private final int apiPort = Ports.free();
   private Process patroni;
 
-  /**
-   * Patroni reads a folder's files in alphabetical order, so overrides.yml wins over example.yml.
-   */
+  /** Writes the configuration. Patroni reads files alphabetically, so overrides.yml wins. */
   PatroniMember(PatroniAccount account, String name, int etcdPort) {
     this.account = account;
     this.name = name;
@@ -83,7 +81,7 @@ final class PatroniMember {
     return new JdbcRows(PatroniCluster.superuser(List.of(port), "postgres", "any"));
   }
 
-  /** Whether its PostgreSQL responds, and takes writes. */
+  /** Whether this member's PostgreSQL responds and accepts writes. */
   boolean isPrimary() {
     try {
       return rows().run("SELECT pg_is_in_recovery()").contains("f");
@@ -96,19 +94,17 @@ final class PatroniMember {
     patroni = account.start(name, "patroni", configuration().toString());
   }
 
-  /** Stops Patroni as its service does, which stops PostgreSQL. */
+  /** Stops Patroni with SIGTERM, upon which Patroni stops PostgreSQL. */
   void stop() {
     patroni.destroy();
     ProcessEnd.await(patroni);
   }
 
-  /**
-   * Kills Patroni and PostgreSQL. They are frozen first, so that none reacts to another's death.
-   */
+  /** Kills Patroni and PostgreSQL, freezing both first so that neither reacts to the other. */
   void kill() {
     if (patroni != null) {
       freeze();
-      List<ProcessHandle> all = Stream.concat(patroni.descendants(), postgres()).toList();
+      List<ProcessHandle> all = Stream.concat(patroni.descendants(), postgresProcesses()).toList();
       ProcessEnd.kill(patroni);
       all.forEach(ProcessHandle::destroyForcibly);
     }
@@ -120,27 +116,26 @@ final class PatroniMember {
       Signal.STOP.send(patroni.toHandle());
     }
     postmaster().ifPresent(Signal.STOP::send);
-    postgres().forEach(Signal.STOP::send);
+    postgresProcesses().forEach(Signal.STOP::send);
   }
 
-  /** Continues PostgreSQL, which nobody demotes while its Patroni is frozen. */
+  /** Resumes only PostgreSQL, which is not demoted while Patroni stays frozen. */
   void continuePostgres() {
-    postgres().forEach(Signal.CONT::send);
+    postgresProcesses().forEach(Signal.CONT::send);
   }
 
-  /** Continues all its processes. */
+  /** Resumes the frozen Patroni and PostgreSQL. */
   void thaw() {
     continuePostgres();
     Signal.CONT.send(patroni.toHandle());
   }
 
-  /** The process that receives the primary's log on this standby. */
   ProcessHandle logReceiver() {
     long pid = rows().count("SELECT pid FROM pg_stat_wal_receiver");
-    return postgres().filter(process -> process.pid() == pid).findAny().orElseThrow();
+    return postgresProcesses().filter(process -> process.pid() == pid).findAny().orElseThrow();
   }
 
-  private Stream<ProcessHandle> postgres() {
+  private Stream<ProcessHandle> postgresProcesses() {
     return postmaster().stream()
         .flatMap(postmaster -> Stream.concat(postmaster.children(), Stream.of(postmaster)));
   }

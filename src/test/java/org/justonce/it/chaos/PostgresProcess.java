@@ -38,28 +38,23 @@ final class PostgresProcess implements AutoCloseable {
   /** The file that ALTER SYSTEM writes, which PostgreSQL reads last. */
   private static final String SETTINGS_FILE = "postgresql.auto.conf";
 
-  private final Path programs;
+  private final Path binFolder;
   private final Path log;
   private final Path data;
   private final Optional<SmallDisk> disk;
   private final int port = Ports.free();
   private Process process;
 
-  private PostgresProcess(Path programs, String name, Optional<SmallDisk> disk) {
+  private PostgresProcess(Path binFolder, String name, Optional<SmallDisk> disk) {
     Path folder = ServerFolder.ofTests().toAbsolutePath();
-    this.programs = programs;
+    this.binFolder = binFolder;
     this.log = folder.resolve("postgres-" + name + ".log");
     this.data =
         disk.map(SmallDisk::folder).orElse(folder).resolve("postgres-" + name).toAbsolutePath();
     this.disk = disk;
   }
 
-  /**
-   * Starts an empty server.
-   *
-   * @param installation supplies the PostgreSQL binaries
-   * @param disk the disk for the data, which is closed with the server
-   */
+  /** Starts an empty server from the installation's binaries. Closing it closes the data disk. */
   static PostgresProcess start(Postgres installation, String name, Optional<SmallDisk> disk) {
     PostgresProcess postgres = new PostgresProcess(installation.programs(), name, disk);
     postgres.initialize();
@@ -102,7 +97,7 @@ final class PostgresProcess implements AutoCloseable {
       // PostgreSQL refuses to run as root. In a user namespace without mappings, nobody is root.
       command.addAll(List.of("unshare", "--user"));
     }
-    command.add(programs.resolve(program).toString());
+    command.add(binFolder.resolve(program).toString());
     command.addAll(List.of(arguments));
     try {
       return new ProcessBuilder(command)

@@ -40,31 +40,31 @@ class RestoreIT {
       try (AppServer server =
           bed.start(ServerSetup.postgres("restore", bed.testArchive(), database))) {
         Site site = new Site(server, database.rows());
-        Api shop = site.acme();
+        Api api = site.acme();
         await("a heartbeat").until(() -> site.rows().count("SELECT beat FROM heartbeat") > 0);
         PatroniMember standby = cluster.members().get(2);
         standby.rows().run("SELECT pg_wal_replay_pause()");
-        Answer placed = shop.order(TestArchive.sku(0), 1).key("before").send();
-        assertThat(shop.pay(Settlement.of(placed.orderId())).send().status()).isEqualTo(201);
+        Answer orderResponse = api.order(TestArchive.sku(0), 1).key("before").send();
+        assertThat(api.pay(Settlement.of(orderResponse.orderId())).send().status()).isEqualTo(201);
         backUpFromLaggingStandby(cluster, standby);
-        String lostOrder = shop.newOrder();
+        String lostOrder = api.newOrder();
 
         server.stop();
         restore(cluster);
         server.restart();
 
-        assertRestored(site, placed, lostOrder);
+        assertRestored(site, orderResponse, lostOrder);
       }
     }
   }
 
-  private static void assertRestored(Site site, Answer placed, String lostOrder) {
-    Api shop = site.acme();
-    assertThat(shop.statusOf(placed.orderId())).isEqualTo("PAID");
-    assertThat(shop.order(TestArchive.sku(0), 1).key("before").send().body())
-        .isEqualTo(placed.body());
-    assertThat(shop.get(Api.ORDERS + "/" + lostOrder).send().status()).isEqualTo(404);
-    assertThat(shop.statusOf(shop.newOrder())).isEqualTo("INVENTORY_RESERVED");
+  private static void assertRestored(Site site, Answer orderResponse, String lostOrder) {
+    Api api = site.acme();
+    assertThat(api.statusOf(orderResponse.orderId())).isEqualTo("PAID");
+    assertThat(api.order(TestArchive.sku(0), 1).key("before").send().body())
+        .isEqualTo(orderResponse.body());
+    assertThat(api.get(Api.ORDERS + "/" + lostOrder).send().status()).isEqualTo(404);
+    assertThat(api.statusOf(api.newOrder())).isEqualTo("INVENTORY_RESERVED");
     assertThat(site.server().readiness()).contains("\"replication\":\"synchronous\"");
     await("the restore is noticed")
         .until(() -> site.rows().count("SELECT count(*) FROM recovery") > 0);
@@ -93,12 +93,12 @@ class RestoreIT {
       cluster.members().get(i).stop();
     }
     cluster.run(MANUAL_PAGE, "patronictl remove", Map.of(), "justonce\nYes I am aware\n");
-    cluster.members().forEach(member -> cluster.run(MANUAL_PAGE, "mv ", dataOf(member), ""));
-    cluster.run(MANUAL_PAGE, "cp -a", dataOf(cluster.members().get(0)), "");
+    cluster.members().forEach(member -> cluster.run(MANUAL_PAGE, "mv ", pgDataOf(member), ""));
+    cluster.run(MANUAL_PAGE, "cp -a", pgDataOf(cluster.members().get(0)), "");
     cluster.startMembers();
   }
 
-  private static Map<String, String> dataOf(PatroniMember member) {
+  private static Map<String, String> pgDataOf(PatroniMember member) {
     return Map.of("PGDATA", member.data().toString());
   }
 }

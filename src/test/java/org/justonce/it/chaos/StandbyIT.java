@@ -29,9 +29,9 @@ import org.justonce.it.rig.TestBed;
 @Tag("not-per-server")
 class StandbyIT {
 
-  private static final String STANDBY = "standby";
-  private static final String ASYNCHRONOUS = "justonce_replication_asynchronous";
-  private static final String WAITING = "justonce_replication_waiting";
+  private static final String STANDBY_NAME = "standby";
+  private static final String ASYNCHRONOUS_METRIC = "justonce_replication_asynchronous";
+  private static final String WAITING_METRIC = "justonce_replication_waiting";
   private static final int READS = 20;
 
   private final PostgresProcess primary;
@@ -44,17 +44,18 @@ class StandbyIT {
     PostgresDatabase database = primary.create("by_hand");
     primary.stop();
     standby.copy(primary);
-    standby.follow(primary, STANDBY);
+    standby.follow(primary, STANDBY_NAME);
     primary.restart();
     standby.restart();
-    PostgresDatabase both = database.through(List.of(primary.port(), standby.port()));
+    PostgresDatabase viaBothHosts = database.through(List.of(primary.port(), standby.port()));
     site =
         new Site(
-            bed.start(ServerSetup.postgres("by-hand", bed.testArchive(), both)), database.rows());
+            bed.start(ServerSetup.postgres("by-hand", bed.testArchive(), viaBothHosts)),
+            database.rows());
   }
 
   @AfterEach
-  void repair() {
+  void resetReplication() {
     primary.restart();
     standby.restart();
     standby.rows().run("SELECT pg_wal_replay_resume()");
@@ -74,12 +75,12 @@ class StandbyIT {
   @Test
   void asynchronousStandbysAreReported() {
     assertThat(awaitHealth(200, "asynchronous")).contains("\"degraded\":true");
-    assertThat(Metrics.of(site).value(ASYNCHRONOUS)).isOne();
+    assertThat(Metrics.of(site).value(ASYNCHRONOUS_METRIC)).isOne();
     assertThat(site.server().log()).contains("standbys are asynchronous");
 
-    setOnPrimary("synchronous_standby_names", STANDBY);
+    setOnPrimary("synchronous_standby_names", STANDBY_NAME);
     assertThat(awaitHealth(200, "synchronous")).doesNotContain("\"degraded\":true");
-    assertThat(Metrics.of(site).value(ASYNCHRONOUS)).isZero();
+    assertThat(Metrics.of(site).value(ASYNCHRONOUS_METRIC)).isZero();
 
     setOnPrimary("synchronous_commit", "local");
     awaitHealth(200, "asynchronous");
@@ -90,7 +91,7 @@ class StandbyIT {
 
   @Test
   void aLaggingStandbyIsNotRead() {
-    await("the standby has the schema").until(() -> isReplayed(currentPosition()));
+    await("the standby has the schema").until(() -> isReplayed(currentWalPosition()));
     standby.rows().run("SELECT pg_wal_replay_pause()");
     Call read = site.acme().get(Api.ORDERS + "/" + site.acme().newOrder());
     primary.stop();
@@ -102,7 +103,7 @@ class StandbyIT {
         .isEqualTo(200);
   }
 
-  private String currentPosition() {
+  private String currentWalPosition() {
     return primary.rows().run("SELECT pg_current_wal_flush_lsn()").get(0);
   }
 
@@ -118,18 +119,18 @@ class StandbyIT {
         .until(() -> primary.rows().run("SHOW synchronous_standby_names").contains("gone"));
     CompletableFuture<Answer> order = site.acme().order(TestArchive.sku(0), 1).sendAsync();
     awaitHealth(503, "waiting-for-standby");
-    assertThat(Metrics.of(site).value(WAITING)).isOne();
+    assertThat(Metrics.of(site).value(WAITING_METRIC)).isOne();
 
-    setOnPrimary("synchronous_standby_names", STANDBY);
+    setOnPrimary("synchronous_standby_names", STANDBY_NAME);
     awaitHealth(200, "synchronous");
     assertThat(order.join().summary()).isIn("201", "503 outcome-unknown");
   }
 
-  /** Such a primary looks the same as a former primary whose standby has taken over. */
+  /** A primary that has lost its standby looks like a former primary after a failover. */
   @Test
   void aPrimaryWithoutItsSynchronousStandbyIsReportedAndNotRead() {
     Call read = site.acme().get(Api.ORDERS + "/" + site.acme().newOrder());
-    setOnPrimary("synchronous_standby_names", STANDBY);
+    setOnPrimary("synchronous_standby_names", STANDBY_NAME);
     standby.stop();
     awaitHealth(503, "waiting-for-standby");
     for (int i = 0; i < READS; i++) {

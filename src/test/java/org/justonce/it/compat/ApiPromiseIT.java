@@ -77,10 +77,7 @@ class ApiPromiseIT {
     Promises.write(METRICS_FILE, metrics());
   }
 
-  /**
-   * The released metric lists were recorded on Open Liberty. No release exports quantiles on
-   * another server.
-   */
+  /** The released metrics were recorded on Open Liberty; other servers export no quantiles. */
   private static boolean isExpectedOnThisServer(String metric) {
     return ServerKind.ofThisRun() == ServerKind.LIBERTY
         || !metric.matches("justonce_gateway_service_seconds( .*)?");
@@ -90,19 +87,16 @@ class ApiPromiseIT {
     String key = UUID.randomUUID().toString();
     site.as(GatewayFixture.ACME).post("/gateway/shop/" + key, "{}").key(key).send();
     try (Receiver receiver = new Receiver();
-        Subscriber shop = new Subscriber(site);
+        Subscriber subscriber = new Subscriber(site);
         PaymentQueue queue = site.queue()) {
-      String endpoint = shop.subscribe(receiver);
-      shop.api.order(TestArchive.sku(0), 1).key(key).send();
-      shop.awaitNothingWaits(endpoint);
+      String endpoint = subscriber.subscribe(receiver);
+      subscriber.api.order(TestArchive.sku(0), 1).key(key).send();
+      subscriber.awaitNothingWaits(endpoint);
       site.awaitAllTaken(queue, key);
     }
   }
 
-  /**
-   * Returns each metric name, and each pair of name and label, such as {@code
-   * justonce_purged_rows_total table}.
-   */
+  /** Returns each metric as {@code name}, and each of its labels as {@code name label}. */
   private Set<String> metrics() {
     Set<String> metrics = new TreeSet<>();
     for (String series : Metrics.of(site).values().keySet()) {

@@ -15,17 +15,14 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/**
- * Tests that the API documents declare large integers as {@code int64}. Without that format,
- * generated clients use 32 bits.
- */
+/** Tests that the API declares large integers as int64, since generators default to 32 bits. */
 class IntegerFormatsTest {
 
   private static final Pattern AMOUNT_OR_STOCK =
       Pattern.compile(".*/properties/(\\w+Minor|available|reserved|sold)");
 
   /** Matches the paths of integers that fit in 32 bits. A line's quantity is at most a million. */
-  private static final Pattern SMALL =
+  private static final Pattern INT32_PATH =
       Pattern.compile(
           """
           .*(Line|/lines/items)/properties/quantity
@@ -45,7 +42,7 @@ class IntegerFormatsTest {
     boolean isSmall() {
       boolean isBoundedParameter =
           path.contains("/parameters/") && keywords.get("maximum") instanceof Integer;
-      return isBoundedParameter || SMALL.matcher(path).matches();
+      return isBoundedParameter || INT32_PATH.matcher(path).matches();
     }
 
     boolean isInt64() {

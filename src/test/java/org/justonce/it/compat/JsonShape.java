@@ -49,30 +49,26 @@ record JsonShape(
     return new JsonShape(Set.of(type), values, Map.of(), Set.of());
   }
 
-  /**
-   * Normalizes a schema.
-   *
-   * @param references resolves a {@code $ref} to its target
-   */
-  static JsonShape of(JsonValue schema, UnaryOperator<JsonObject> references) {
-    return of(schema, references, MAX_DEPTH);
+  /** Normalizes a schema. The resolver returns the target of a {@code $ref}. */
+  static JsonShape of(JsonValue schema, UnaryOperator<JsonObject> resolver) {
+    return of(schema, resolver, MAX_DEPTH);
   }
 
-  private static JsonShape of(JsonValue schema, UnaryOperator<JsonObject> references, int depth) {
+  private static JsonShape of(JsonValue schema, UnaryOperator<JsonObject> resolver, int depth) {
     if (!(schema instanceof JsonObject declared) || declared.isEmpty()) {
       return ANY;
     }
-    JsonShape shape = ofKeywords(declared, references, depth);
+    JsonShape shape = ofKeywords(declared, resolver, depth);
     if (declared.containsKey("$ref")) {
-      shape = shape.and(of(references.apply(declared), references, depth));
+      shape = shape.and(of(resolver.apply(declared), resolver, depth));
     }
     for (JsonValue part : list(declared, "allOf")) {
-      shape = shape.and(of(part, references, depth));
+      shape = shape.and(of(part, resolver, depth));
     }
     for (String choice : List.of("oneOf", "anyOf")) {
       shape =
           list(declared, choice).stream()
-              .map(alternative -> of(alternative, references, depth))
+              .map(alternative -> of(alternative, resolver, depth))
               .reduce(JsonShape::or)
               .map(shape::and)
               .orElse(shape);
@@ -81,7 +77,7 @@ record JsonShape(
   }
 
   private static JsonShape ofKeywords(
-      JsonObject schema, UnaryOperator<JsonObject> references, int depth) {
+      JsonObject schema, UnaryOperator<JsonObject> resolver, int depth) {
     Set<String> types = types(schema);
     if (types.equals(NULL.types)) {
       return NULL;
@@ -99,7 +95,7 @@ record JsonShape(
       if (types.contains("object") && !others.equals(JsonValue.FALSE)) {
         declared.put(ADDITIONAL_FIELDS, others);
       }
-      declared.forEach((name, field) -> fields.put(name, of(field, references, depth - 1)));
+      declared.forEach((name, field) -> fields.put(name, of(field, resolver, depth - 1)));
     }
     return new JsonShape(
         types, strings(allowedValues(schema)), fields, strings(list(schema, "required")));

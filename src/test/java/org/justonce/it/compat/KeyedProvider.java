@@ -14,21 +14,21 @@ import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.ProviderServer.Request;
 
 /**
- * The provider that the released data was written with, so its responses must not change. Payments
- * and refunds are named after their keys, so a retry gets the same id even years later.
+ * A stub payment provider. The fixtures of earlier releases were recorded with it, so its responses
+ * must not change. It derives ids from idempotency keys, so a retry always gets the same id. A hold
+ * is an authorized payment that awaits capture or release.
  */
 final class KeyedProvider implements AutoCloseable {
 
-  /** A capture of this amount is rejected. */
   static final int REJECTED_CAPTURE = 1313;
 
   static final int PENDING_CAPTURE = 7777;
 
-  private final Set<String> refunds = ConcurrentHashMap.newKeySet();
+  private final Set<String> refundIds = ConcurrentHashMap.newKeySet();
   private final ProviderServer server = new ProviderServer(0, this::respond);
   private volatile boolean failsHolds;
-  private volatile boolean silent;
-  private volatile String unanswered;
+  private volatile boolean dropsResponses;
+  private volatile String lastUnansweredPaymentId;
 
   String url() {
     return server.url();
@@ -36,11 +36,11 @@ final class KeyedProvider implements AutoCloseable {
 
   /** From now on, requests for payments and refunds get no response. */
   void stopResponding() {
-    silent = true;
+    dropsResponses = true;
   }
 
   void resumeResponding() {
-    silent = false;
+    dropsResponses = false;
   }
 
   /** From now on, captures and releases get 503. */
@@ -48,27 +48,26 @@ final class KeyedProvider implements AutoCloseable {
     failsHolds = true;
   }
 
-  /** The id of the last payment whose request got no response. */
   Optional<String> unanswered() {
-    return Optional.ofNullable(unanswered);
+    return Optional.ofNullable(lastUnansweredPaymentId);
   }
 
   /** The ids of all requested refunds, with or without a response. */
   Set<String> refunds() {
-    return Set.copyOf(refunds);
+    return Set.copyOf(refundIds);
   }
 
   /**
    * Returns the calls so far, as {@code capture <amount> <key>}, {@code cancel} or {@code refund
    * <amount> <providerRef>}.
    *
-   * @param subject for a hold, the provider's payment id; for a refund, the order id, or the
+   * @param targetId for a hold, the provider's payment id; for a refund, the order id, or the
    *     payment reference if there is no order
    */
-  List<String> callsAbout(String subject) {
+  List<String> callsAbout(String targetId) {
     return Stream.concat(
-            server.requests(subject).stream().filter(Request::isAboutPage),
-            server.requests(refundsOf(subject)).stream())
+            server.requests(targetId).stream().filter(Request::isAboutPage),
+            server.requests(refundsOf(targetId)).stream())
         .map(KeyedProvider::describe)
         .toList();
   }
@@ -90,13 +89,13 @@ final class KeyedProvider implements AutoCloseable {
       String result = request.path().endsWith("/capture") ? captureResult(request) : "{}";
       send(exchange, failsHolds ? 503 : 200, failsHolds ? "{}" : NamedOrders.json(result));
     } else if (request.isRefund()) {
-      refunds.add(id);
-      if (!silent) {
+      refundIds.add(id);
+      if (!dropsResponses) {
         String status = request.body().contains("\"slow\"") ? "pending" : "done";
         send(exchange, 201, "{\"id\":\"%s\",\"status\":\"%s\"}".formatted(id, status));
       }
-    } else if (silent) {
-      unanswered = id;
+    } else if (dropsResponses) {
+      lastUnansweredPaymentId = id;
     } else {
       send(exchange, 201, "{\"id\":\"%1$s\",\"url\":\"https://pay.example/%1$s\"}".formatted(id));
     }

@@ -62,13 +62,14 @@ final class LibraryApi {
    *
    * @param released a released jar, or the output of {@link #writeSignatures} for it
    */
-  static List<String> breakingChanges(File released, File later) {
+  static List<String> breakingChanges(File released, File laterJar) {
     Options options = Options.newDefault();
     options.setAccessModifier(AccessModifier.PROTECTED);
     options.setIgnoreMissingClasses(true);
     List<JApiClass> classes =
         new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
-            .compare(new JApiCmpArchive(released, "released"), new JApiCmpArchive(later, "later"));
+            .compare(
+                new JApiCmpArchive(released, "released"), new JApiCmpArchive(laterJar, "later"));
     new OutputFilter(options).filter(classes);
     return classes.stream().flatMap(LibraryApi::breakingChanges).distinct().toList();
   }
@@ -159,8 +160,8 @@ final class LibraryApi {
   }
 
   private static ClassFile signatureOf(ClassFile type) {
-    type.getMethods().removeIf(method -> isHidden(method.getAccessFlags()));
-    type.getFields().removeIf(field -> isHidden(field.getAccessFlags()));
+    type.getMethods().removeIf(method -> isNotApi(method.getAccessFlags()));
+    type.getFields().removeIf(field -> isNotApi(field.getAccessFlags()));
     Stream.of(
             Stream.of(type.getAttributes()),
             type.getMethods().stream().map(MethodInfo::getAttributes),
@@ -173,7 +174,7 @@ final class LibraryApi {
     return type;
   }
 
-  private static boolean isHidden(int access) {
+  private static boolean isNotApi(int access) {
     return AccessFlag.isPrivate(access) || AccessFlag.isPackage(access);
   }
 }
