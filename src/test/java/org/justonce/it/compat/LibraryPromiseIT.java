@@ -20,7 +20,7 @@ class LibraryPromiseIT {
    * For each release, the records to which a later release added components. No build can match
    * both forms, so the later form is the one that must be kept.
    */
-  private static final Map<String, List<String>> EXTENDED_SINCE =
+  private static final Map<String, List<String>> RECORDS_EXTENDED_AFTER_RELEASE =
       Map.of(
           "schema-15", List.of("org.justonce.messaging.WaitingEvent"),
           "schema-30", List.of("org.justonce.client.Problem"),
@@ -40,7 +40,7 @@ class LibraryPromiseIT {
     assertThat(Promises.missingLines(release, "records.txt", records))
         .as("released records whose components have changed")
         .map(line -> line.substring(0, line.indexOf('(')))
-        .containsExactlyElementsOf(EXTENDED_SINCE.getOrDefault(release, List.of()));
+        .containsExactlyElementsOf(RECORDS_EXTENDED_AFTER_RELEASE.getOrDefault(release, List.of()));
   }
 
   @ParameterizedTest
@@ -57,9 +57,9 @@ class LibraryPromiseIT {
     "schema-55, client.jar"
   })
   void thePublicAndProtectedApiHasNoBreakingChanges(String release, String jar) throws IOException {
-    File built = BuildOutput.ofLibraries("justonce-" + jar).toFile();
-    LibraryApi.writeSignatures(built, Promises.outputFile(jar));
+    File builtJar = BuildOutput.ofLibraries("justonce-" + jar).toFile();
+    LibraryApi.writeSignatures(builtJar, Promises.outputFile(jar));
 
-    assertThat(LibraryApi.breakingChanges(Promises.released(release, jar), built)).isEmpty();
+    assertThat(LibraryApi.breakingChanges(Promises.released(release, jar), builtJar)).isEmpty();
   }
 }

@@ -23,15 +23,14 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.StripeServer;
 import org.justonce.it.rig.WebhookSender;
 
-/** Reads a server's orders by their references, and sends it providers' webhooks. */
+/** A test client that looks up orders by their reference, and sends provider webhooks. */
 record NamedOrders(AppServer server) {
 
-  /** Lets JSON be written with single quotes. */
+  /** Converts single quotes to double quotes, so that JSON literals need no escapes. */
   static String json(String text) {
     return text.replace('\'', '"');
   }
 
-  /** Reads a path below the admin API. */
   JsonObject get(String path) {
     Answer response = new Api(server, Api.OPERATOR).get(Api.ADMIN + path).send();
     assertThat(response.status()).as(response.text()).isEqualTo(200);
@@ -42,24 +41,26 @@ record NamedOrders(AppServer server) {
     return get(path).getJsonArray("items").getValuesAs(JsonObject.class);
   }
 
-  String id(String name) {
-    return items("/orders?reference=" + name).get(0).getString("id");
+  String id(String reference) {
+    return items("/orders?reference=" + reference).get(0).getString("id");
   }
 
-  JsonObject order(String name) {
-    return get("/orders/" + id(name));
+  JsonObject order(String reference) {
+    return get("/orders/" + id(reference));
   }
 
   /** The path of a shop's operation on the order. */
-  String path(String name, String operation) {
-    return Api.ORDERS + "/" + id(name) + "/" + operation;
+  String path(String reference, String operation) {
+    return Api.ORDERS + "/" + id(reference) + "/" + operation;
   }
 
-  /** The statuses of the order and its hold, and its money: {@code PAID CAPTURED +900 -100}. */
-  String state(String name) {
-    JsonObject order = order(name);
+  /** Returns order status, hold status, paid and refunded sum: {@code PAID CAPTURED +900 -100}. */
+  String state(String reference) {
+    JsonObject order = order(reference);
     String hold =
-        order.get("authorization") instanceof JsonObject held ? " " + held.getString("status") : "";
+        order.get("authorization") instanceof JsonObject authorization
+            ? " " + authorization.getString("status")
+            : "";
     return "%s%s +%d -%d"
         .formatted(
             order.getString("status"),
@@ -68,20 +69,19 @@ record NamedOrders(AppServer server) {
             order.getInt("refundedMinor"));
   }
 
-  void awaitState(String name, String state) {
-    await(name)
+  void awaitState(String reference, String state) {
+    await(reference)
         .atMost(Duration.ofMinutes(2))
-        .untilAsserted(() -> assertThat(state(name)).isEqualTo(state));
+        .untilAsserted(() -> assertThat(state(reference)).isEqualTo(state));
   }
 
-  /** The order's events as sequence number and type, the first one first. */
-  List<String> events(String name) {
-    return items("/outbox-events?order=OLDEST&stream=" + id(name)).stream()
+  /** Returns the sequence number and type of the order's events, oldest first. */
+  List<String> events(String reference) {
+    return items("/outbox-events?order=OLDEST&stream=" + id(reference)).stream()
         .map(event -> event.getInt("sequence") + " " + event.getString("type"))
         .toList();
   }
 
-  /** The path of the payment with this reference that waits for an operator. */
   String unapplied(String providerRef) {
     return items("/payments?status=UNAPPLIED&limit=200").stream()
         .filter(payment -> providerRef.equals(payment.getString("providerRef", null)))
@@ -96,13 +96,13 @@ record NamedOrders(AppServer server) {
       String type,
       String providerRef,
       long amountMinor,
-      Map<String, String> more) {
+      Map<String, String> extraFields) {
     JsonObjectBuilder data =
         Json.createObjectBuilder()
             .add("providerRef", providerRef)
             .add("amountMinor", amountMinor)
             .add("currency", "EUR");
-    more.forEach(data::add);
+    extraFields.forEach(data::add);
     return deliver(
         provider,
         Json.createObjectBuilder()
@@ -137,7 +137,7 @@ record NamedOrders(AppServer server) {
     }
   }
 
-  /** The daily totals of these providers, summed up, since moving the times changes the days. */
+  /** Sums the providers' totals over all days, because restoring a snapshot shifts its dates. */
   JsonObject totals(Set<String> providers) {
     Map<String, Long> sums = new TreeMap<>();
     for (JsonObject day : items("/money")) {

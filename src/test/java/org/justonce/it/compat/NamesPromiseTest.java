@@ -25,7 +25,7 @@ import org.justonce.it.rig.UncheckedIo;
  */
 class NamesPromiseTest {
 
-  private static final String FILE = "names.txt";
+  private static final String NAMES_FILE = "names.txt";
 
   /** Matches a complete name in a Java string, XML attribute, server variable or property key. */
   private static final Pattern NAME =
@@ -38,7 +38,7 @@ class NamesPromiseTest {
   private static final Pattern NAME_SUFFIX = Pattern.compile("\"(\\.[a-z0-9-]+)\"");
 
   /** Matches the gateway and endpoint settings, which the code appends to a prefix. */
-  private static final Pattern AFTER_PREFIX =
+  private static final Pattern PREFIXED_SETTING =
       Pattern.compile("(?:name = PREFIX \\+ |\\b(?:text|number|isSecond|apply)\\()\"([a-z.-]+)\"");
 
   private static final Pattern LAUNCHER_SETTING = Pattern.compile("\\bget\\(\"(http\\.[a-z.]+)\"");
@@ -46,16 +46,16 @@ class NamesPromiseTest {
   private static final Pattern ROUTE_SETTING = Pattern.compile("\\bof \\+ \"([a-z-]+)\"");
 
   /** Settings that are still accepted, although the sending modes that they tuned are gone. */
-  private static final Set<String> WITHOUT_EFFECT =
+  private static final Set<String> OBSOLETE_SETTINGS =
       Set.of("justonce.outbox.async-factory", "justonce.outbox.senders");
 
   @ParameterizedTest
   @MethodSource(Promises.RELEASES)
   void everyReleasedNameIsStillKnown(String release) throws IOException {
     Set<String> names = namesInSources();
-    names.addAll(WITHOUT_EFFECT);
-    Promises.write(FILE, names);
-    assertThat(Promises.missingLines(release, FILE, names))
+    names.addAll(OBSOLETE_SETTINGS);
+    Promises.write(NAMES_FILE, names);
+    assertThat(Promises.missingLines(release, NAMES_FILE, names))
         .as("released names that nothing reads")
         .isEmpty();
   }
@@ -94,7 +94,7 @@ class NamesPromiseTest {
     findAll(LAUNCHER_SETTING, text).forEach(name -> names.add("justonce." + name));
     for (String prefix : findAll(NAME_PREFIX, text)) {
       findAll(NAME_SUFFIX, text).forEach(suffix -> names.add(prefix + "*" + suffix));
-      findAll(AFTER_PREFIX, text).forEach(suffix -> names.add(prefix + suffix));
+      findAll(PREFIXED_SETTING, text).forEach(suffix -> names.add(prefix + suffix));
       findAll(ROUTE_SETTING, text).forEach(suffix -> names.add(prefix + "routes.*." + suffix));
     }
     return names;

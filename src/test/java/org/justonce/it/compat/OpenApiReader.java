@@ -20,29 +20,29 @@ final class OpenApiReader {
       Set.of("get", "post", "put", "delete", "patch", "head", "options", "trace");
 
   private final JsonObject document;
-  private final Map<String, Promise> promises = new TreeMap<>();
+  private final Map<String, Promise> guarantees = new TreeMap<>();
 
   OpenApiReader(JsonObject document) {
     this.document = document;
   }
 
   Map<String, Promise> read() {
-    objects(document, "paths")
+    childObjects(document, "paths")
         .forEach(
-            (path, item) ->
-                item.keySet().stream()
+            (path, pathItem) ->
+                pathItem.keySet().stream()
                     .filter(HTTP_METHODS::contains)
-                    .forEach(verb -> readOperation(verb, path, item)));
-    return promises;
+                    .forEach(verb -> readOperation(verb, path, pathItem)));
+    return guarantees;
   }
 
-  private void readOperation(String verb, String path, JsonObject item) {
-    JsonObject operation = item.getJsonObject(verb);
+  private void readOperation(String verb, String path, JsonObject pathItem) {
+    JsonObject operation = pathItem.getJsonObject(verb);
     String location = verb.toUpperCase(Locale.ROOT) + " " + path.replaceAll("\\{[^}]*}", "{}");
     put(location, false);
     put(location + " login", needsLogin(operation));
-    Stream.of(item, operation)
-        .flatMap(owner -> array(owner, "parameters").stream())
+    Stream.of(pathItem, operation)
+        .flatMap(parent -> array(parent, "parameters").stream())
         .map(this::resolve)
         .forEach(
             parameter ->
@@ -55,7 +55,7 @@ final class OpenApiReader {
       put(location + " request", body.getBoolean("required", false));
       readContent(location + " request", body);
     }
-    objects(operation, "responses")
+    childObjects(operation, "responses")
         .forEach(
             (status, response) -> {
               if (status.startsWith("2") || status.startsWith("3")) {
@@ -84,30 +84,30 @@ final class OpenApiReader {
 
   private void readResponse(String location, JsonObject response) {
     put(location, false);
-    objects(response, "headers")
+    childObjects(response, "headers")
         .forEach((name, header) -> put(location + " header:" + name, false, shape(header)));
     readContent(location, response);
   }
 
   private void readProblems(String status, JsonObject response) {
     readResponse(PublishedApi.PROBLEM, response);
-    objects(response, "content").values().stream()
-        .flatMap(media -> objects(media, "examples").keySet().stream())
+    childObjects(response, "content").values().stream()
+        .flatMap(media -> childObjects(media, "examples").keySet().stream())
         .forEach(code -> put(PublishedApi.PROBLEM + " " + status + " " + code, false));
   }
 
-  private void readContent(String location, JsonObject owner) {
-    objects(owner, "content")
+  private void readContent(String location, JsonObject parent) {
+    childObjects(parent, "content")
         .forEach((type, media) -> put(location + " " + type, false, shape(media)));
   }
 
-  private static JsonArray array(JsonObject owner, String name) {
-    return owner.containsKey(name) ? owner.getJsonArray(name) : JsonValue.EMPTY_JSON_ARRAY;
+  private static JsonArray array(JsonObject parent, String name) {
+    return parent.containsKey(name) ? parent.getJsonArray(name) : JsonValue.EMPTY_JSON_ARRAY;
   }
 
-  private Map<String, JsonObject> objects(JsonObject owner, String name) {
+  private Map<String, JsonObject> childObjects(JsonObject parent, String name) {
     Map<String, JsonObject> objects = new TreeMap<>();
-    owner
+    parent
         .getOrDefault(name, JsonValue.EMPTY_JSON_OBJECT)
         .asJsonObject()
         .forEach((key, value) -> objects.put(key, resolve(value)));
@@ -116,19 +116,19 @@ final class OpenApiReader {
 
   private JsonObject resolve(JsonValue value) {
     JsonObject object = value.asJsonObject();
-    return object.containsKey("$ref") ? resolve(target(object)) : object;
+    return object.containsKey("$ref") ? resolve(referencedObject(object)) : object;
   }
 
-  private JsonObject target(JsonObject reference) {
+  private JsonObject referencedObject(JsonObject reference) {
     return document.getValue(reference.getString("$ref").substring(1)).asJsonObject();
   }
 
-  private JsonShape shape(JsonObject owner) {
-    return JsonShape.of(owner.get("schema"), this::target);
+  private JsonShape shape(JsonObject parent) {
+    return JsonShape.of(parent.get("schema"), this::referencedObject);
   }
 
   private void put(String location, boolean required) {
-    promises.put(location, new Promise(required, Set.of(), Set.of()));
+    guarantees.put(location, new Promise(required, Set.of(), Set.of()));
   }
 
   private void put(String location, boolean required, JsonShape shape) {
@@ -137,7 +137,7 @@ final class OpenApiReader {
 
   private void put(String location, String separator, boolean required, JsonShape shape) {
     boolean isResponse = PublishedApi.isResponse(location);
-    promises.put(
+    guarantees.put(
         location, new Promise(required, shape.types(), isResponse ? Set.of() : shape.values()));
     shape
         .fields()

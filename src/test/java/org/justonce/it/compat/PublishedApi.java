@@ -75,9 +75,9 @@ record PublishedApi(Map<String, Promise> promises) {
   List<String> lines() {
     return promises.entrySet().stream()
         .map(
-            promise -> {
-              String description = promise.getValue().describe();
-              return promise.getKey() + (description.isEmpty() ? "" : SEPARATOR + description);
+            entry -> {
+              String description = entry.getValue().describe();
+              return entry.getKey() + (description.isEmpty() ? "" : SEPARATOR + description);
             })
         .toList();
   }

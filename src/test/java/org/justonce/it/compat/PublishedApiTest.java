@@ -15,7 +15,7 @@ class PublishedApiTest {
   private static final String REQUEST = "POST /orders/{} request application/json";
   private static final String RESPONSE = "POST /orders/{} answer:200 application/json";
 
-  private static final String OPERATION =
+  private static final String DOCUMENT =
       """
       {"paths": {"/orders/{id}": {"post": {
         "parameters": [
@@ -43,13 +43,13 @@ class PublishedApiTest {
 
   /** Returns the breaking changes caused by replacing a string in the sample document. */
   private static List<String> breakingChanges(String before, String after) {
-    assertThat(OPERATION).contains(before);
-    return api(OPERATION).breakingChangesIn(api(OPERATION.replace(before, after)));
+    assertThat(DOCUMENT).contains(before);
+    return api(DOCUMENT).breakingChangesIn(api(DOCUMENT.replace(before, after)));
   }
 
   @Test
   void theApiIsWrittenAsLinesAndParsedBack() {
-    PublishedApi api = api(OPERATION);
+    PublishedApi api = api(DOCUMENT);
     assertThat(api.lines())
         .containsExactly(
             "POST /orders/{}",
@@ -143,11 +143,13 @@ class PublishedApiTest {
   @Test
   void anIntegerOfARequestMayBecomeInt64AndNothingNarrower() {
     String parameter = "{\"type\": \"boolean\"}";
-    PublishedApi plain = api(OPERATION.replace(parameter, "{\"type\": \"integer\"}"));
-    String sized = OPERATION.replace(parameter, "{\"type\": \"integer\", \"format\": \"int64\"}");
+    PublishedApi unsizedApi = api(DOCUMENT.replace(parameter, "{\"type\": \"integer\"}"));
+    String int64Document =
+        DOCUMENT.replace(parameter, "{\"type\": \"integer\", \"format\": \"int64\"}");
 
-    assertThat(plain.breakingChangesIn(api(sized))).isEmpty();
-    assertThat(plain.breakingChangesIn(api(sized.replace("int64", "int32")))).hasSize(1);
+    assertThat(unsizedApi.breakingChangesIn(api(int64Document))).isEmpty();
+    assertThat(unsizedApi.breakingChangesIn(api(int64Document.replace("int64", "int32"))))
+        .hasSize(1);
   }
 
   @Test
@@ -204,8 +206,8 @@ class PublishedApiTest {
   @Test
   void aPathParameterMayBeRenamed() {
     String renamed =
-        OPERATION.replace("{id}", "{order}").replace("\"id\", \"in\"", "\"order\", \"in\"");
-    assertThat(api(renamed)).isEqualTo(api(OPERATION));
+        DOCUMENT.replace("{id}", "{order}").replace("\"id\", \"in\"", "\"order\", \"in\"");
+    assertThat(api(renamed)).isEqualTo(api(DOCUMENT));
   }
 
   @ParameterizedTest

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 import javassist.bytecode.ClassFile;
 
 /**
- * The components of a library's records. A record pattern of Java 21 depends on their number, order
- * and types, so a new component breaks it even if the old constructor is kept.
+ * Lists the components of a library's records. Java 21 record patterns depend on their number,
+ * order and types, so a new component is a breaking change even if the old constructor is kept.
  */
 final class RecordComponents {
 
   private RecordComponents() {}
 
-  /** A line for each record that users can name, such as {@code shop.Line(int size)}. */
+  /** Returns the signature of each accessible record, such as {@code shop.Line(int size)}. */
   static Set<String> of(File library) throws IOException, ClassNotFoundException {
     Set<String> records = new TreeSet<>();
     try (JarFile jar = new JarFile(library);
@@ -32,7 +32,7 @@ final class RecordComponents {
         if (Record.class.getName().equals(file.getSuperclass())) {
           Class<?> type = loader.loadClass(file.getName());
           if (isVisible(type)) {
-            records.add(line(type));
+            records.add(signature(type));
           }
         }
       }
@@ -45,7 +45,7 @@ final class RecordComponents {
         && (type.getEnclosingClass() == null || isVisible(type.getEnclosingClass()));
   }
 
-  private static String line(Class<?> type) {
+  private static String signature(Class<?> type) {
     return Stream.of(type.getRecordComponents())
         .map(component -> component.getGenericType().getTypeName() + " " + component.getName())
         .collect(Collectors.joining(", ", type.getName() + "(", ")"));

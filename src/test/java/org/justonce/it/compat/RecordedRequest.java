@@ -33,8 +33,8 @@ record RecordedRequest(String apiKey, String path, String key, String body) {
         json.getString("body"));
   }
 
-  RecordedRequest withBody(String other) {
-    return new RecordedRequest(apiKey, path, key, other);
+  RecordedRequest withBody(String newBody) {
+    return new RecordedRequest(apiKey, path, key, newBody);
   }
 
   Answer send(AppServer server) {

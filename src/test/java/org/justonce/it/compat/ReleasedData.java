@@ -57,7 +57,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
    * @param release the name of the release's folder
    */
   static ReleasedData onDerby(String release) {
-    Path folder = folder(release, "derby");
+    Path folder = createDataFolder(release, "derby");
     return new ReleasedData(
         RELEASES.resolve(release).resolve("derby"),
         folder,
@@ -68,11 +68,11 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
   static ReleasedData onPostgres(String release, PostgresDatabase database) {
     return new ReleasedData(
         RELEASES.resolve(release).resolve("postgres"),
-        folder(release, "postgres"),
+        createDataFolder(release, "postgres"),
         new StoredPostgres(database));
   }
 
-  private static Path folder(String release, String kind) {
+  private static Path createDataFolder(String release, String kind) {
     Path folder = ServerFolder.ofTests().resolve("data-of-" + release + "-" + kind);
     ServerFolder.delete(folder);
     return UncheckedIo.get(() -> Files.createDirectories(folder));
@@ -96,7 +96,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
     return changed;
   }
 
-  private Path memoryFile() {
+  private Path recordedValuesFile() {
     return snapshotFolder.resolve("memory.json");
   }
 
@@ -104,21 +104,23 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
     return new PackedFolder(snapshotFolder.resolve("broker.zip"));
   }
 
-  private Path broker() {
+  private Path brokerFolder() {
     return folder.resolve("broker");
   }
 
   /** Saves the snapshot. The server must have stopped. */
-  void save(JsonObject memory) {
+  void save(JsonObject recordedValues) {
     try {
       Files.createDirectories(snapshotFolder);
       database.save(snapshotFolder);
-      packedBroker().pack(broker());
+      packedBroker().pack(brokerFolder());
       JsonWriterFactory pretty =
           Json.createWriterFactory(Map.of(JsonGenerator.PRETTY_PRINTING, true));
-      try (JsonWriter writer = pretty.createWriter(Files.newBufferedWriter(memoryFile()))) {
+      try (JsonWriter writer = pretty.createWriter(Files.newBufferedWriter(recordedValuesFile()))) {
         writer.write(
-            Json.createObjectBuilder(memory).add(STOPPED_AT, Instant.now().toString()).build());
+            Json.createObjectBuilder(recordedValues)
+                .add(STOPPED_AT, Instant.now().toString())
+                .build());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -127,7 +129,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
 
   /** Reads {@code memory.json}. */
   JsonObject memory() {
-    try (JsonReader reader = Json.createReader(Files.newBufferedReader(memoryFile()))) {
+    try (JsonReader reader = Json.createReader(Files.newBufferedReader(recordedValuesFile()))) {
       return reader.readObject();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -142,7 +144,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
    */
   Duration restore(Consumer<Rows> change) {
     database.load(snapshotFolder);
-    packedBroker().unpack(broker());
+    packedBroker().unpack(brokerFolder());
     Instant stoppedAt = Instant.parse(memory().getString(STOPPED_AT));
     Duration age = Duration.ofSeconds(stoppedAt.until(Instant.now(), ChronoUnit.SECONDS));
     database.change(

@@ -42,8 +42,11 @@ abstract class ReleasedDataContract {
   static final String SUBSCRIBER = "since-the-release";
 
   final ReleasedPeers peers;
+
+  /** The ids, requests and responses that were recorded when the snapshot was written. */
   final JsonObject memory;
-  private final Duration age;
+
+  private final Duration snapshotAge;
   final AppServer server;
   private final Api operator;
 
@@ -61,7 +64,7 @@ abstract class ReleasedDataContract {
    */
   ReleasedDataContract(TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart) {
     this.memory = data.memory();
-    this.age = data.restore(beforeStart);
+    this.snapshotAge = data.restore(beforeStart);
     this.peers = new ReleasedPeers(bed);
     ServerSetup setup = peers.addTo(data.server(name, TestArchive.product()));
     this.server = bed.start(ReleasedData.with(memory.getJsonObject(ReleasedData.SETTINGS), setup));
@@ -80,12 +83,12 @@ abstract class ReleasedDataContract {
     return memory.getJsonArray(section).getValuesAs(JsonObject.class);
   }
 
-  private String order(String name) {
+  private String orderId(String name) {
     return memory.getJsonObject("orders").getString(name);
   }
 
   private String statusOf(String order) {
-    return operator.get(Api.ADMIN_ORDERS + "/" + order(order)).send().json().getString("status");
+    return operator.get(Api.ADMIN_ORDERS + "/" + orderId(order)).send().json().getString("status");
   }
 
   private List<JsonObject> items(String list) {
@@ -117,15 +120,15 @@ abstract class ReleasedDataContract {
     }
     return value instanceof JsonString text
             && ReleasedData.INSTANT.matcher(text.getString()).matches()
-        ? Json.createValue(ReleasedData.shiftTimes(text.getString(), age))
+        ? Json.createValue(ReleasedData.shiftTimes(text.getString(), snapshotAge))
         : value;
   }
 
   /** Removes from the current value all fields that the release's value did not have. */
   private static JsonValue withoutNewFields(JsonValue current, JsonValue recorded) {
-    if (current instanceof JsonObject object && recorded instanceof JsonObject past) {
+    if (current instanceof JsonObject object && recorded instanceof JsonObject original) {
       JsonObjectBuilder result = Json.createObjectBuilder();
-      past.forEach(
+      original.forEach(
           (name, field) -> {
             if (object.containsKey(name)) {
               result.add(name, withoutNewFields(object.get(name), field));
@@ -134,11 +137,11 @@ abstract class ReleasedDataContract {
       return result.build();
     }
     if (current instanceof JsonArray array
-        && recorded instanceof JsonArray past
-        && array.size() == past.size()) {
+        && recorded instanceof JsonArray original
+        && array.size() == original.size()) {
       JsonArrayBuilder result = Json.createArrayBuilder();
       for (int i = 0; i < array.size(); i++) {
-        result.add(withoutNewFields(array.get(i), past.get(i)));
+        result.add(withoutNewFields(array.get(i), original.get(i)));
       }
       return result.build();
     }
@@ -191,10 +194,7 @@ abstract class ReleasedDataContract {
         .allSatisfy(
             (order, events) ->
                 assertThat(eventsByOrder.get(order))
-                    .isEqualTo(
-                        events.asJsonArray().getValuesAs(JsonString.class).stream()
-                            .map(JsonString::getString)
-                            .toList()));
+                    .isEqualTo(events.asJsonArray().getValuesAs(JsonString::getString)));
     memory
         .getOrDefault("firstEvents", JsonValue.EMPTY_JSON_OBJECT)
         .asJsonObject()
@@ -207,7 +207,7 @@ abstract class ReleasedDataContract {
                             .asJsonArray()
                             .getValuesAs(JsonString::getString)
                             .toArray(String[]::new)));
-    assertThat(eventsByOrder).doesNotContainKey(order("parked"));
+    assertThat(eventsByOrder).doesNotContainKey(orderId("parked"));
   }
 
   @Test
@@ -227,7 +227,7 @@ abstract class ReleasedDataContract {
     await("the inbox knows it")
         .until(
             () ->
-                items("/orders/" + order("told") + "/history").stream()
+                items("/orders/" + orderId("told") + "/history").stream()
                     .anyMatch(entry -> entry.getString("stoppedBy", "").equals("message")));
   }
 
@@ -250,14 +250,14 @@ abstract class ReleasedDataContract {
   void anUnappliedPaymentCanBeAppliedToAnUnpaidOrder() {
     String payment = memory.getString("unapplied");
     assertThat(statusOf("waiting")).isEqualTo("INVENTORY_RESERVED");
-    operator.resolve(payment, Api.applyTo(order("waiting"))).send().assertStatus(200);
+    operator.resolve(payment, Api.applyTo(orderId("waiting"))).send().assertStatus(200);
     assertThat(statusOf("waiting")).isEqualTo("PAID");
   }
 
   @Test
   void aRevokedApiKeyStaysRevoked() {
-    Api revoked = new Api(server, memory.getString("revoked"));
-    assertThat(revoked.get(Api.ORDERS).send().summary()).isEqualTo("401 unauthenticated");
+    Api revokedClient = new Api(server, memory.getString("revoked"));
+    assertThat(revokedClient.get(Api.ORDERS).send().summary()).isEqualTo("401 unauthenticated");
   }
 
   @Test

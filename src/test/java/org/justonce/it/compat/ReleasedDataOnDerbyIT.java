@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.TestBed;
 
-/** Runs the upgrade tests on schema 15 data in embedded Derby. */
+/** Tests the upgrade from a Derby snapshot of the release with schema version 15. */
 @Tag("not-per-server")
 @OwnServers
 @Tag("landing")

@@ -5,7 +5,7 @@ import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.TestBed;
 
-/** Runs the upgrade tests on schema 15 data in PostgreSQL. */
+/** Tests the upgrade from a PostgreSQL snapshot of the release with schema version 15. */
 @OwnServers
 @OnLibertyOnly("the embedded broker's folder")
 @Tag("proof")

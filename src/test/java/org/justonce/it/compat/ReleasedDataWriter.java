@@ -8,7 +8,6 @@ import jakarta.json.Json;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonValue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,8 +31,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.WebhookSender;
 
 /**
- * Writes the {@link ReleasedData} snapshot of a release. It uses the server through every channel,
- * kills it during a payment request, and finally stops it with messages and events pending.
+ * Writes the {@link ReleasedData} snapshot of a release. It uses the server by API, webhook and
+ * JMS, kills it during a payment request, and finally stops it with messages and events pending.
  *
  * <p>No build runs this class. To add a release, run this command in the release's checkout, or
  * pass its WAR as {@code -Drelease.war}:
@@ -54,9 +53,9 @@ class ReleasedDataWriter {
   private static final Duration DELIVERY_DELAY = Duration.ofMinutes(2);
 
   private final TestBed bed;
-  private final ReleasedPeers peers;
+  private final ReleasedPeers stubs;
   private final KeyedProvider provider;
-  private final JsonObjectBuilder memory = Json.createObjectBuilder();
+  private final JsonObjectBuilder recordedValues = Json.createObjectBuilder();
   private final JsonArrayBuilder replays = Json.createArrayBuilder();
   private final Map<String, String> orders = new LinkedHashMap<>();
   private final List<String> pathsToRecord = new ArrayList<>();
@@ -65,8 +64,8 @@ class ReleasedDataWriter {
 
   ReleasedDataWriter(TestBed bed) {
     this.bed = bed;
-    this.peers = new ReleasedPeers(bed);
-    this.provider = peers.provider();
+    this.stubs = new ReleasedPeers(bed);
+    this.provider = stubs.provider();
   }
 
   private static Path archive() {
@@ -87,24 +86,19 @@ class ReleasedDataWriter {
     Map<String, String> requiredSettings = new TreeMap<>(Schema39Writer.SETTINGS);
     requiredSettings.putAll(Schema55Writer.SETTINGS);
     JsonObject settings = Json.createObjectBuilder(requiredSettings).build();
-    memory.add(ReleasedData.SETTINGS, settings);
+    recordedValues.add(ReleasedData.SETTINGS, settings);
     ServerSetup setup =
-        ReleasedData.with(settings, peers.addTo(data.server(name, archive())))
+        ReleasedData.with(settings, stubs.addTo(data.server(name, archive())))
             .with("justonce.idempotency.lease", "PT3S");
     server = bed.start(setup);
     EventSubscription.openEmbedded(setup.brokerUrl(), ReleasedDataContract.SUBSCRIBER);
     useAllChannels();
     Schema30Writer schema30 =
-        new Schema30Writer(server, shopApiKey, this::command, memory, pathsToRecord);
+        new Schema30Writer(server, shopApiKey, this::postAndRecord, recordedValues, pathsToRecord);
     schema30.write();
     interruptPaymentRequest();
-    data.database()
-        .change(
-            rows ->
-                new JdbcRows(rows)
-                    .run(
-                        "UPDATE customer_order SET expires_at = created_at WHERE id = ?",
-                        orders.get("expired")));
+    String expireSql = "UPDATE customer_order SET expires_at = created_at WHERE id = ?";
+    data.database().change(rows -> new JdbcRows(rows).run(expireSql, orderId("expired")));
     data.database().change(rows -> Schema39Writer.addAccountant(new JdbcRows(rows)));
     data.database().change(rows -> Schema55Writer.prepare(new JdbcRows(rows)));
     StripeServer stripe = bed.keep(new StripeServer());
@@ -117,13 +111,15 @@ class ReleasedDataWriter {
                 .named(name + "-2")
                 .with("justonce.outbox.duplicate-id-property", "JMS_ACTIVEMQ_RESERVED"));
     NamedOrders namedOrders = new NamedOrders(server);
-    Schema55Writer schema55 = new Schema55Writer(namedOrders, this::command, memory, pathsToRecord);
+    Schema55Writer schema55 =
+        new Schema55Writer(namedOrders, this::postAndRecord, recordedValues, pathsToRecord);
     schema55.checkTheRecovery();
     await("the expiry")
-        .until(() -> new Api(server, shopApiKey).statusOf(order("expired")).equals("EXPIRED"));
+        .until(() -> new Api(server, shopApiKey).statusOf(orderId("expired")).equals("EXPIRED"));
     provider.resumeResponding();
-    new Schema39Writer(server, shopApiKey, this::command, memory, pathsToRecord).write();
-    Schema55Holds holds = new Schema55Holds(schema55, namedOrders, peers.cards(), memory);
+    new Schema39Writer(server, shopApiKey, this::postAndRecord, recordedValues, pathsToRecord)
+        .write();
+    Schema55Holds holds = new Schema55Holds(schema55, namedOrders, stubs.cards(), recordedValues);
     holds.write();
     holds.writeAt(stripe.ledger);
     schema55.write();
@@ -136,10 +132,10 @@ class ReleasedDataWriter {
     server.stop();
     data.database().change(rows -> Schema39Writer.assertSecretsAreEncrypted(new JdbcRows(rows)));
     data.database().change(rows -> Schema55Writer.assertNewTablesHaveRows(new JdbcRows(rows)));
-    data.save(memory.build());
+    data.save(recordedValues.build());
   }
 
-  private String order(String name) {
+  private String orderId(String name) {
     return orders.get(name);
   }
 
@@ -148,7 +144,7 @@ class ReleasedDataWriter {
   }
 
   /** Sends a POST twice, records the replay, and returns the first response. */
-  private Answer command(String apiKey, String key, String path, String body) {
+  private Answer postAndRecord(String apiKey, String key, String path, String body) {
     RecordedRequest request = new RecordedRequest(apiKey, path, key, body);
     Answer first = request.send(server);
     Answer replay = request.send(server);
@@ -159,17 +155,22 @@ class ReleasedDataWriter {
     return first;
   }
 
-  private void place(String name) {
-    Answer placed = command(shopApiKey, "place-" + name, Api.ORDERS, Api.orderBody(SKU, 1));
+  private void placeOrder(String name) {
+    Answer placed = postAndRecord(shopApiKey, "place-" + name, Api.ORDERS, Api.orderBody(SKU, 1));
     orders.put(name, placed.orderId());
   }
 
   private String orderPath(String name, String suffix) {
-    return Api.ORDERS + "/" + order(name) + suffix;
+    return Api.ORDERS + "/" + orderId(name) + suffix;
   }
 
   private Settlement settlement(String name, String reference) {
-    return Settlement.of(order(name)).withReference(reference).withAmount(PRICE);
+    return Settlement.of(orderId(name)).withReference(reference).withAmount(PRICE);
+  }
+
+  private void pay(String key, String orderName, String providerRef) {
+    String body = settlement(orderName, providerRef).asRequest();
+    postAndRecord(shopApiKey, key, orderPath(orderName, PAYMENTS), body);
   }
 
   private void useAllChannels() {
@@ -186,9 +187,9 @@ class ReleasedDataWriter {
             "asked",
             "waiting",
             "awaited")) {
-      place(name);
+      placeOrder(name);
     }
-    command(
+    postAndRecord(
         shopApiKey,
         "place-two-lines",
         Api.ORDERS,
@@ -196,20 +197,11 @@ class ReleasedDataWriter {
         {"currency":"EUR","lines":[{"sku":"%s","quantity":2},{"sku":"limited-edition","quantity":1}]}"""
             .formatted(SKU));
     sendRejectedRequests();
-    command(
-        shopApiKey, "pay", orderPath("paid", PAYMENTS), settlement("paid", "ref-1").asRequest());
-    command(
-        shopApiKey,
-        "pay-again",
-        orderPath("paid", PAYMENTS),
-        settlement("paid", "ref-1").asRequest());
-    command(
-        shopApiKey,
-        "pay-twice",
-        orderPath("paid", PAYMENTS),
-        settlement("paid", "ref-2").asRequest());
-    command(shopApiKey, "cancel", orderPath("cancelled", "/cancellation"), "");
-    command(
+    pay("pay", "paid", "ref-1");
+    pay("pay-again", "paid", "ref-1");
+    pay("pay-twice", "paid", "ref-2");
+    postAndRecord(shopApiKey, "cancel", orderPath("cancelled", "/cancellation"), "");
+    postAndRecord(
         shopApiKey,
         "open",
         orderPath("opened", "/payment-requests"),
@@ -220,12 +212,14 @@ class ReleasedDataWriter {
 
   private void createApiKeys() {
     String path = Api.ADMIN + "/api-keys";
-    String client =
+    String bodyTemplate =
         "{\"client\":\"%s\",\"tenant\":\"acme\",\"roles\":[\"orders\",\"payments\"],\"reason\":\"new\"}";
-    JsonObject activeKey = command(Api.OPERATOR, "shop", path, client.formatted("shop")).json();
-    JsonObject revokedKey = command(Api.OPERATOR, "left", path, client.formatted("left")).json();
+    JsonObject activeKey =
+        postAndRecord(Api.OPERATOR, "shop", path, bodyTemplate.formatted("shop")).json();
+    JsonObject revokedKey =
+        postAndRecord(Api.OPERATOR, "left", path, bodyTemplate.formatted("left")).json();
     shopApiKey = activeKey.getString("key");
-    memory.add("revoked", revokedKey.getString("key"));
+    recordedValues.add("revoked", revokedKey.getString("key"));
     operator()
         .call("DELETE", path + "/" + revokedKey.getString("id") + "?reason=left", null)
         .send();
@@ -236,15 +230,15 @@ class ReleasedDataWriter {
   }
 
   private void sendRejectedRequests() {
-    command(shopApiKey, "unknown-sku", Api.ORDERS, Api.orderBody("café-crème", 1));
-    command(shopApiKey, "too-many", Api.ORDERS, Api.orderBody("limited-edition", 11));
-    command(shopApiKey, "not-valid", Api.ORDERS, Api.orderBody(SKU, 0));
-    command(
+    postAndRecord(shopApiKey, "unknown-sku", Api.ORDERS, Api.orderBody("café-crème", 1));
+    postAndRecord(shopApiKey, "too-many", Api.ORDERS, Api.orderBody("limited-edition", 11));
+    postAndRecord(shopApiKey, "not-valid", Api.ORDERS, Api.orderBody(SKU, 0));
+    postAndRecord(
         shopApiKey,
         "too-little",
         orderPath("waiting", PAYMENTS),
         settlement("waiting", "r").withAmount(1).asRequest());
-    command(Api.GLOBEX, "of-others", orderPath("paid", "/cancellation"), "");
+    postAndRecord(Api.GLOBEX, "of-others", orderPath("paid", "/cancellation"), "");
   }
 
   private void sendMessages() {
@@ -262,10 +256,10 @@ class ReleasedDataWriter {
       queue.send("kept-to-refund", unmatchedEvent.replace("ref-5", "ref-7"));
       queue.send("kept-to-apply", unmatchedEvent.replace("ref-5", "ref-8"));
     }
-    memory.add("callback", webhook).add("event", event);
+    recordedValues.add("callback", webhook).add("event", event);
     await("the messages")
         .until(() -> items("/inbox-entries").size() == 5 && items("/dead-letters").size() == 1);
-    command(Api.OPERATOR, "redrive", Api.DEAD_LETTERS + "/redrive?limit=1", "");
+    postAndRecord(Api.OPERATOR, "redrive", Api.DEAD_LETTERS + "/redrive?limit=1", "");
     for (String id : List.of("callback", "event", "kept")) {
       pathsToRecord.add(Api.ADMIN + "/inbox-entries?messageId=" + id);
     }
@@ -276,7 +270,7 @@ class ReleasedDataWriter {
     return operator().get(Api.ADMIN + list).send().items();
   }
 
-  private String payment(String reference) {
+  private String paymentId(String reference) {
     return items(PAYMENTS).stream()
         .filter(payment -> payment.getString("providerRef").equals(reference))
         .findFirst()
@@ -285,13 +279,15 @@ class ReleasedDataWriter {
   }
 
   private void resolvePayments() {
-    String applied = Api.ADMIN_PAYMENTS + "/" + payment("ref-8");
-    String refunded = Api.ADMIN_PAYMENTS + "/" + payment("ref-7");
-    command(Api.OPERATOR, "apply", applied + "/resolution", Api.applyTo(order("resolved")));
-    command(Api.OPERATOR, "refund", refunded + "/resolution", Api.refund());
-    pathsToRecord.addAll(List.of(applied, refunded, Api.ADMIN_PAYMENTS + "/" + payment("ref-1")));
-    pathsToRecord.add(Api.ADMIN + "/audit?target=" + payment("ref-8"));
-    memory.add("unapplied", payment("ref-5"));
+    String appliedPath = Api.ADMIN_PAYMENTS + "/" + paymentId("ref-8");
+    String refundedPath = Api.ADMIN_PAYMENTS + "/" + paymentId("ref-7");
+    postAndRecord(
+        Api.OPERATOR, "apply", appliedPath + "/resolution", Api.applyTo(orderId("resolved")));
+    postAndRecord(Api.OPERATOR, "refund", refundedPath + "/resolution", Api.refund());
+    pathsToRecord.addAll(
+        List.of(appliedPath, refundedPath, Api.ADMIN_PAYMENTS + "/" + paymentId("ref-1")));
+    pathsToRecord.add(Api.ADMIN + "/audit?target=" + paymentId("ref-8"));
+    recordedValues.add("unapplied", paymentId("ref-5"));
   }
 
   /** Kills the server during a provider call, which leaves the idempotency key claimed. */
@@ -311,26 +307,24 @@ class ReleasedDataWriter {
     await("the provider is asked").until(() -> provider.unanswered().isPresent());
     server.kill();
     assertThat(pendingResponse).failsWithin(Duration.ofMinutes(1));
-    memory.add("brokenOff", request.json().add("payment", provider.unanswered().orElseThrow()));
+    recordedValues.add(
+        "brokenOff", request.json().add("payment", provider.unanswered().orElseThrow()));
   }
 
   private void leaveWorkPending() {
     await("it is dead again").until(() -> items("/dead-letters").size() == 1);
     for (String name : List.of("untold", "untold-end", "parked")) {
-      place(name);
+      placeOrder(name);
     }
-    command(
-        shopApiKey,
-        "pay-untold",
-        orderPath("untold", PAYMENTS),
-        settlement("untold", "ref-9").asRequest());
-    command(shopApiKey, "cancel-untold", orderPath("untold-end", "/cancellation"), "");
-    String stream = "/outbox-events?stream=" + order("parked");
-    String parked = Api.ADMIN + "/outbox-events/" + items(stream).get(0).getString("id") + "/park";
+    pay("pay-untold", "untold", "ref-9");
+    postAndRecord(shopApiKey, "cancel-untold", orderPath("untold-end", "/cancellation"), "");
+    String eventsPath = "/outbox-events?stream=" + orderId("parked");
+    String parkPath =
+        Api.ADMIN + "/outbox-events/" + items(eventsPath).get(0).getString("id") + "/park";
     await("it rests")
-        .until(() -> operator().post(parked, "{\"reason\":\"not yet\"}").send().status() == 200);
-    assertThat(items(stream).get(0).getString("state")).isEqualTo("PARKED");
-    pathsToRecord.add(Api.ADMIN + stream);
+        .until(() -> operator().post(parkPath, "{\"reason\":\"not yet\"}").send().status() == 200);
+    assertThat(items(eventsPath).get(0).getString("state")).isEqualTo("PARKED");
+    pathsToRecord.add(Api.ADMIN + eventsPath);
     try (PaymentQueue queue = PaymentQueue.at(server.setup().brokerUrl())) {
       queue.send(
           jms -> jms.createTextMessage(settlement("awaited", "ref-10").asEvent()),
@@ -356,8 +350,8 @@ class ReleasedDataWriter {
             "resolved",
             "opened",
             "untold")) {
-      pathsToRecord.add(Api.ADMIN_ORDERS + "/" + order(name));
-      String history = Api.ADMIN_ORDERS + "/" + order(name) + "/history?limit=";
+      pathsToRecord.add(Api.ADMIN_ORDERS + "/" + orderId(name));
+      String history = Api.ADMIN_ORDERS + "/" + orderId(name) + "/history?limit=";
       int length = items(history.substring(Api.ADMIN.length()) + "200").size();
       pathsToRecord.add(history + length);
       recordedReads.add(recordResponse(RecordedRequest.get(shopApiKey, orderPath(name, ""))));
@@ -367,12 +361,12 @@ class ReleasedDataWriter {
         path -> recordedReads.add(recordResponse(RecordedRequest.get(Api.OPERATOR, path))));
     JsonObjectBuilder namedOrders = Json.createObjectBuilder();
     orders.forEach(namedOrders::add);
-    memory
+    recordedValues
         .add("orders", namedOrders)
         .add("answers", replays)
         .add("seen", recordedReads)
         .add("deadLetter", items("/dead-letters").get(0))
-        .add("events", events());
+        .add("events", expectedEvents());
   }
 
   private JsonObjectBuilder recordResponse(RecordedRequest request) {
@@ -380,12 +374,11 @@ class ReleasedDataWriter {
     if (response.status() != 200) {
       throw new IllegalStateException(request.path() + ": " + response.text());
     }
-    JsonValue body = response.json();
-    return request.json().add("answer", body);
+    return request.json().add("answer", response.json());
   }
 
   /** Returns the expected sequence of events for each order whose events are known in full. */
-  private JsonObjectBuilder events() {
+  private JsonObjectBuilder expectedEvents() {
     Map<String, JsonArrayBuilder> eventsByOrder = new LinkedHashMap<>();
     List<JsonObject> all =
         orders.values().stream()
@@ -393,11 +386,11 @@ class ReleasedDataWriter {
             .toList();
     for (JsonObject event : all) {
       eventsByOrder
-          .computeIfAbsent(event.getString("stream"), stream -> Json.createArrayBuilder())
+          .computeIfAbsent(event.getString("stream"), eventsPath -> Json.createArrayBuilder())
           .add(event.getInt("sequence") + " " + event.getString("type"));
     }
-    eventsByOrder.get(order("awaited")).add("2 order.paid");
-    eventsByOrder.keySet().removeAll(List.of(order("waiting"), order("parked")));
+    eventsByOrder.get(orderId("awaited")).add("2 order.paid");
+    eventsByOrder.keySet().removeAll(List.of(orderId("waiting"), orderId("parked")));
     JsonObjectBuilder events = Json.createObjectBuilder();
     eventsByOrder.forEach(events::add);
     return events;

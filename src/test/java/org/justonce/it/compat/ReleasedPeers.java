@@ -10,7 +10,7 @@ record ReleasedPeers(KeyedProvider provider, KeyedProvider cards, BackService se
 
   static final String BOOKINGS = "/gateway/hotel/bookings";
 
-  /** The {@code cards} stub serves this provider name and the two below. */
+  /** The card provider's stub also serves the two provider names below. */
   static final String CARDS = "card-pay";
 
   static final String FLAKY = "flaky-pay";

@@ -29,8 +29,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * Settings as the manual of a release taught them have the effects that they had in that release.
- * One server has the settings of all releases. To record a release, which gets only its own:
+ * Tests that the settings documented by each earlier release still have the same effects. One
+ * server runs with the settings of all releases. To record the effects on a release's own build:
  *
  * <pre>
  * ./mvnw verify -Dit.test=ReleasedSettingsIT -Drelease=schema-55 -Drelease.build=ITS_TARGET_FOLDER
@@ -43,8 +43,8 @@ import org.justonce.it.rig.TestBedExtension;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReleasedSettingsIT {
 
-  private final Map<String, StripeServer> stripes = new HashMap<>();
-  private final Map<String, Set<String>> namesOfSettings = new HashMap<>();
+  private final Map<String, StripeServer> stripeByRelease = new HashMap<>();
+  private final Map<String, Set<String>> settingNamesByRelease = new HashMap<>();
   private final boolean isRecording = RecordedResults.releaseToRecord().isPresent();
   private final Site site;
 
@@ -55,24 +55,24 @@ class ReleasedSettingsIT {
             .map(build -> build.resolve("justonce.war"))
             .orElseGet(TestArchive::product);
     ServerSetup setup = ServerSetup.postgres("released-settings", war, database);
-    ReleasedPeers peers = new ReleasedPeers(bed);
+    ReleasedPeers stubs = new ReleasedPeers(bed);
     for (String release : releases()) {
       StripeServer stripe = bed.keep(new StripeServer());
-      stripes.put(release, stripe);
+      stripeByRelease.put(release, stripe);
       Map<String, String> addresses =
           Map.of(
               "@stripe@",
               stripe.url(),
               "@provider@",
-              peers.provider().url(),
+              stubs.provider().url(),
               "@service@",
-              peers.service().url("/api/"));
+              stubs.service().url("/api/"));
       Properties settings = new Properties();
       settings.load(
           new StringReader(
               Files.readString(
                   Promises.released(release, "programs/settings.properties").toPath())));
-      namesOfSettings.put(release, settings.stringPropertyNames());
+      settingNamesByRelease.put(release, settings.stringPropertyNames());
       for (String name : settings.stringPropertyNames()) {
         String value = settings.getProperty(name);
         setup = setup.with(name, addresses.getOrDefault(value, value));
@@ -88,34 +88,35 @@ class ReleasedSettingsIT {
   }
 
   @AfterAll
-  void end() {
+  void stopServer() {
     site.server().close();
   }
 
   @ParameterizedTest
   @MethodSource("releases")
   void settingsHaveTheEffectsThatTheyHad(String release) {
-    compare(
+    assertMatchesRecording(
         RecordedResults.of(release, "settings"),
-        new SettingsProgram(site).run(namesOfSettings.get(release)));
+        new SettingsProgram(site).run(settingNamesByRelease.get(release)));
   }
 
   @ParameterizedTest
   @MethodSource("releases")
-  void stripesAccountMeansWhatItMeant(String release) {
+  void theStripeAccountSettingKeepsItsMeaning(String release) {
     RecordedResults recorded = RecordedResults.of(release, "stripe-account");
-    StripeAccountProgram program = new StripeAccountProgram(site, stripes.get(release), release);
+    StripeAccountProgram program =
+        new StripeAccountProgram(site, stripeByRelease.get(release), release);
     if (!isRecording) {
       program.storeAnEarlierPayment(recorded.expected().get(StripeAccountProgram.OPENED_ON));
     }
-    compare(recorded, program.run());
+    assertMatchesRecording(recorded, program.run());
     if (!isRecording) {
       assertThat(site.server().log())
           .contains("set justonce.payment.providers.stripe-" + release + ".open-on");
     }
   }
 
-  private void compare(RecordedResults recorded, Map<String, String> results) {
+  private void assertMatchesRecording(RecordedResults recorded, Map<String, String> results) {
     if (isRecording) {
       recorded.record(results);
     }

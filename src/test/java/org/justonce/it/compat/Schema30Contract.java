@@ -34,20 +34,16 @@ abstract class Schema30Contract extends ReleasedDataContract {
     this.shop = new Api(server, Api.ACME);
   }
 
-  private int amount(String order, String field) {
-    return shop.get(Api.ORDERS + "/" + memory.getString(order)).send().json().getInt(field);
+  private int amount(String orderName, String field) {
+    return shop.get(Api.ORDERS + "/" + memory.getString(orderName)).send().json().getInt(field);
   }
 
-  private Answer refund(String order, String body) {
-    return shop.post(Schema30Writer.refundsOf(memory.getString(order)), body).send();
+  private Answer refund(String orderName, String body) {
+    return shop.post(Schema30Writer.refundsOf(memory.getString(orderName)), body).send();
   }
 
-  private JsonObject refundOf(String order) {
-    return shop.get(Schema30Writer.refundsOf(memory.getString(order)))
-        .send()
-        .json()
-        .getJsonArray("items")
-        .getJsonObject(0);
+  private JsonObject refundOf(String orderName) {
+    return shop.get(Schema30Writer.refundsOf(memory.getString(orderName))).send().items().get(0);
   }
 
   @Test

@@ -35,7 +35,7 @@ final class Schema30Writer {
 
   private final AppServer server;
   private final Api shop;
-  private final Commands commands;
+  private final Commands recorder;
   private final JsonObjectBuilder recordedValues;
   private final List<String> pathsToRecord;
   private String orderForUnansweredRefund;
@@ -49,12 +49,12 @@ final class Schema30Writer {
   Schema30Writer(
       AppServer server,
       String apiKey,
-      Commands commands,
+      Commands recorder,
       JsonObjectBuilder recordedValues,
       List<String> pathsToRecord) {
     this.server = server;
     this.shop = new Api(server, apiKey);
-    this.commands = commands;
+    this.recorder = recorder;
     this.recordedValues = recordedValues;
     this.pathsToRecord = pathsToRecord;
   }
@@ -62,32 +62,32 @@ final class Schema30Writer {
   void write() {
     stockAProduct();
     refund();
-    dispute();
+    createDisputes();
     subscribe();
     bookThroughGateway();
   }
 
   private void stockAProduct() {
-    String tea = "/api/v1/products/tea";
+    String teaPath = "/api/v1/products/tea";
     new Api(server, Api.OPERATOR)
         .call(
             "PUT",
-            tea,
+            teaPath,
             "{\"name\":\"Th\u00e9 vert\",\"currency\":\"EUR\",\"priceMinor\":500}".getBytes(UTF_8))
         .header("Content-Type", "application/json")
         .send();
-    commands.send(
+    recorder.send(
         Api.OPERATOR,
         "stock",
-        tea + "/stock-movements",
+        teaPath + "/stock-movements",
         "{\"quantity\":100,\"reference\":\"delivery-1\"}");
-    pathsToRecord.addAll(List.of(tea, tea + "/stock-movements"));
+    pathsToRecord.addAll(List.of(teaPath, teaPath + "/stock-movements"));
   }
 
   /** Places and pays an order of 10.00 EUR, with the name as order and payment reference. */
   private String placePaidOrder(String name) {
     String order =
-        commands
+        recorder
             .send(
                 shop.apiKey(),
                 "place-" + name,
@@ -96,8 +96,7 @@ final class Schema30Writer {
         {"currency":"EUR","lines":[{"sku":"tea","quantity":2}],"reference":"%s","metadata":{"customer":"c-1"}}"""
                     .formatted(name))
             .orderId();
-    assertThat(shop.pay(new Settlement("test-pay", name, order, 1000, "EUR")).send().status())
-        .isEqualTo(201);
+    shop.pay(new Settlement("test-pay", name, order, 1000, "EUR")).send().assertStatus(201);
     recordedValues.add(name, order);
     return order;
   }
@@ -119,7 +118,7 @@ final class Schema30Writer {
 
   private String refund(String name, String body) {
     String order = placePaidOrder(name);
-    commands.send(shop.apiKey(), name, refundsOf(order), body);
+    recorder.send(shop.apiKey(), name, refundsOf(order), body);
     await("the provider's response")
         .until(() -> shop.get(refundsOf(order)).send().text().contains("\"refundRef\":\"re-"));
     return order;
@@ -135,7 +134,7 @@ final class Schema30Writer {
         .forEach(id -> recordedValues.add("unansweredRefundRef", id));
   }
 
-  private void dispute() {
+  private void createDisputes() {
     placePaidOrder("disputeOpen");
     report(server, "payment.disputed", "disputeOpen", "dp-1", 1000);
     recordOrder(placePaidOrder("disputeLost"));
@@ -170,16 +169,15 @@ final class Schema30Writer {
       placePaidOrder("delivered");
       await("the deliveries")
           .until(() -> shop.get(path).send().json().isNull("oldestWaitingSince"));
-      assertThat(Subscriber.patch(shop, path, "{\"enabled\":false}").send().status())
-          .isEqualTo(200);
+      Subscriber.patch(shop, path, "{\"enabled\":false}").send().assertStatus(200);
       placePaidOrder("undelivered");
       recordedValues.add("endpoint", path).add("endpointSecret", endpoint.getString("secret"));
     }
   }
 
   private void bookThroughGateway() {
-    String client =
-        commands
+    String gatewayKey =
+        recorder
             .send(
                 Api.OPERATOR,
                 "web",
@@ -187,11 +185,11 @@ final class Schema30Writer {
                 "{\"client\":\"web\",\"roles\":[\"gateway\"],\"reason\":\"new\"}")
             .json()
             .getString("key");
-    commands.send(client, "booked", ReleasedPeers.BOOKINGS, "room 1");
+    recorder.send(gatewayKey, "booked", ReleasedPeers.BOOKINGS, "room 1");
     RecordedRequest booking =
-        new RecordedRequest(client, ReleasedPeers.BOOKINGS, "in-doubt", "room 2");
+        new RecordedRequest(gatewayKey, ReleasedPeers.BOOKINGS, "in-doubt", "room 2");
     assertThat(
-            new Api(server, client)
+            new Api(server, gatewayKey)
                 .post(booking.path(), booking.body())
                 .key(booking.key())
                 .header("X-Do", "drop")

@@ -51,17 +51,17 @@ abstract class Schema39Contract extends Schema30Contract {
     return shop.get(Api.ORDERS + "/" + memory.getString(name)).send().json();
   }
 
-  Answer approve(String apiKey, String approval) {
-    return new Api(server, apiKey).post(memory.getString(approval) + "/approval").send();
+  Answer approve(String apiKey, String approvalName) {
+    return new Api(server, apiKey).post(memory.getString(approvalName) + "/approval").send();
   }
 
   @Test
   void anInvoiceIsDeduplicatedByReferenceAndAcceptsTheRemainingPayment() {
     String id = memory.getString("invoicePartPaid");
-    Answer again = shop.post(Api.ORDERS, Schema39Writer.invoiceBody("invoicePartPaid")).send();
-    assertThat(again.status()).as(again.text()).isEqualTo(200);
-    assertThat(again.json().getString("id")).isEqualTo(id);
-    assertThat(again.json().getInt("dueMinor")).isEqualTo(11_000);
+    Answer retry = shop.post(Api.ORDERS, Schema39Writer.invoiceBody("invoicePartPaid")).send();
+    assertThat(retry.status()).as(retry.text()).isEqualTo(200);
+    assertThat(retry.json().getString("id")).isEqualTo(id);
+    assertThat(retry.json().getInt("dueMinor")).isEqualTo(11_000);
 
     shop.pay(new Settlement("test-pay", "invoice-rest", id, 11_000, "EUR")).send();
     assertThat(shop.statusOf(id)).isEqualTo("PAID");

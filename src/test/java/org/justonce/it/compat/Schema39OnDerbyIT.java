@@ -5,6 +5,7 @@ import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.TestBed;
 
+/** Tests the upgrade from a Derby snapshot of the release with schema version 39. */
 @Tag("landing")
 @OwnServers
 @OnLibertyOnly("the embedded broker's folder")

@@ -36,20 +36,19 @@ final class Schema39Writer {
 
   private final AppServer server;
   private final Api shop;
-  private final Schema30Writer.Commands commands;
+  private final Schema30Writer.Commands recorder;
   private final JsonObjectBuilder recordedValues;
   private final List<String> pathsToRecord;
 
-  /** Takes the same parameters as the constructor of {@link Schema30Writer}. */
   Schema39Writer(
       AppServer server,
       String apiKey,
-      Schema30Writer.Commands commands,
+      Schema30Writer.Commands recorder,
       JsonObjectBuilder recordedValues,
       List<String> pathsToRecord) {
     this.server = server;
     this.shop = new Api(server, apiKey);
-    this.commands = commands;
+    this.recorder = recorder;
     this.recordedValues = recordedValues;
     this.pathsToRecord = pathsToRecord;
   }
@@ -77,17 +76,17 @@ final class Schema39Writer {
   }
 
   void write() {
-    String licence = "/api/v1/products/licence";
+    String productPath = "/api/v1/products/licence";
     new Api(server, Api.OPERATOR)
         .call(
             "PUT",
-            licence,
+            productPath,
             """
             {"name":"Licence","currency":"EUR","priceMinor":5000,"trackStock":false}"""
                 .getBytes(UTF_8))
         .header("Content-Type", "application/json")
         .send();
-    pathsToRecord.add(licence);
+    pathsToRecord.add(productPath);
     pay(placeInvoice("invoicePartPaid"), "invoice-part", 4000);
     decideApprovals();
     leaveApprovalsWaiting();
@@ -96,7 +95,7 @@ final class Schema39Writer {
 
   private String placeInvoice(String name) {
     String order =
-        commands.send(shop.apiKey(), "place-" + name, Api.ORDERS, invoiceBody(name)).orderId();
+        recorder.send(shop.apiKey(), "place-" + name, Api.ORDERS, invoiceBody(name)).orderId();
     recordedValues.add(name, order);
     return order;
   }
@@ -109,7 +108,7 @@ final class Schema39Writer {
   /** Sends a command that needs approval, and returns the path of the approval. */
   private String requestApproval(String name, String order, String pathSuffix, String body) {
     Answer response =
-        commands.send(Api.OPERATOR, name, Api.ADMIN_ORDERS + "/" + order + pathSuffix, body);
+        recorder.send(Api.OPERATOR, name, Api.ADMIN_ORDERS + "/" + order + pathSuffix, body);
     assertThat(response.status()).as(response.text()).isEqualTo(202);
     String path = APPROVALS + response.json().getString("id");
     recordedValues.add(name, path);
@@ -126,10 +125,10 @@ final class Schema39Writer {
     String order = placeInvoice("invoiceRefunded");
     pay(order, "invoice-first", 7000);
     pay(order, "invoice-second", 8000);
-    String rejected = requestRefund("rejectedApproval", order, 15_000);
-    commands.send(ACCOUNTANT, "reject", rejected + "/rejection", "{\"reason\":\"too much\"}");
-    String approved = requestRefund("grantedApproval", order, 9000);
-    commands.send(ACCOUNTANT, "approve", approved + "/approval", "");
+    String rejectedPath = requestRefund("rejectedApproval", order, 15_000);
+    recorder.send(ACCOUNTANT, "reject", rejectedPath + "/rejection", "{\"reason\":\"too much\"}");
+    String approvedPath = requestRefund("grantedApproval", order, 9000);
+    recorder.send(ACCOUNTANT, "approve", approvedPath + "/approval", "");
     String path = Api.ADMIN_ORDERS + "/" + order;
     await("both parts")
         .until(
@@ -137,12 +136,12 @@ final class Schema39Writer {
             refunded -> refunded == 9000);
     pathsToRecord.addAll(
         List.of(
-            rejected,
-            approved,
+            rejectedPath,
+            approvedPath,
             path,
             path + "/refunds",
             path + "/history",
-            Api.ADMIN + "/audit?target=" + approved.substring(APPROVALS.length())));
+            Api.ADMIN + "/audit?target=" + approvedPath.substring(APPROVALS.length())));
   }
 
   private void leaveApprovalsWaiting() {

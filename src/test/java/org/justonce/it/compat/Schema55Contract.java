@@ -19,7 +19,10 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/** As {@link Schema55HoldsContract}, and what {@link Schema55Writer} has stored goes on, too. */
+/**
+ * Extends the upgrade tests to the invoices and bank transfers that {@link Schema55Writer} stored.
+ * A share is the part of a transfer that is applied to one of several orders.
+ */
 abstract class Schema55Contract extends Schema55HoldsContract {
 
   private final JsonObject totalsAtTheStart;
@@ -29,20 +32,20 @@ abstract class Schema55Contract extends Schema55HoldsContract {
     totalsAtTheStart = orders.totals(Schema55Writer.AT_REST);
   }
 
-  private static void prepare(Rows rows, JsonObject memory) {
-    // An upgrade keeps its database, so this copy must not count as a restore.
+  private static void prepare(Rows rows, JsonObject recordedValues) {
+    // Clear the database's identity, so that the server does not detect a restore from backup.
     rows.run("UPDATE heartbeat SET copy_id = NULL");
     rows.run(
         "UPDATE customer_order SET due_at = created_at, overdue_at = created_at WHERE id = ?",
-        memory.getString("dueInTheOutage"));
+        recordedValues.getString("dueInTheOutage"));
   }
 
-  private String transfer(String reference, int amountMinor, String order) {
+  private String reportTransfer(String reference, int amountMinor, String order) {
     return orders.report(
         BANK, "settled", reference, amountMinor, Map.of("orderId", orders.id(order)));
   }
 
-  private String decide(String apiKey, String path, String body) {
+  private String postAs(String apiKey, String path, String body) {
     return new Api(server, apiKey).post(path, json(body)).send().summary();
   }
 
@@ -56,14 +59,14 @@ abstract class Schema55Contract extends Schema55HoldsContract {
 
   @ParameterizedTest
   @CsvSource({"overdue, 2000", "overduePartPaid, 1200", "dueInTheOutage, 2000"})
-  void anOverdueInvoiceIsAnnouncedOnceAndTakesWhatIsDue(String order, int dueMinor) {
+  void anOverdueInvoiceHasOneOverdueEventAndCanBePaid(String order, int dueMinor) {
     await().until(() -> orders.events("dueInTheOutage").contains("2 order.overdue"));
     assertThat(orders.items("/orders?overdue=true"))
-        .extracting(one -> one.getString("reference"))
+        .extracting(item -> item.getString("reference"))
         .contains(order)
         .doesNotContain("extended", "voided");
 
-    assertThat(transfer("rest-of-" + order, dueMinor, order)).isEqualTo("APPLIED");
+    assertThat(reportTransfer("rest-of-" + order, dueMinor, order)).isEqualTo("APPLIED");
 
     assertThat(orders.state(order)).isEqualTo("PAID +2000 -0");
     assertThat(orders.order(order).getBoolean("overdue")).isFalse();
@@ -92,16 +95,16 @@ abstract class Schema55Contract extends Schema55HoldsContract {
     "refundBounced, 1000, bounced, PAID +1000 -1000",
     "disputeWon, 1000, won, PAID +1000 -1000"
   })
-  void whatIsLeftIsRefundedUnderTheProvidersOwnReference(
-      String order, int leftMinor, String providerRef, String state) {
-    refundAllThatIsLeft(order, leftMinor);
+  void theBalanceIsRefundedUnderTheOriginalProviderReference(
+      String order, int refundableMinor, String providerRef, String state) {
+    refundAllThatIsLeft(order, refundableMinor);
     orders.awaitState(order, state);
     assertThat(peers.cards().callsAbout(orders.id(order)))
-        .containsExactly("refund " + leftMinor + " " + providerRef);
+        .containsExactly("refund " + refundableMinor + " " + providerRef);
   }
 
   @Test
-  void nothingIsLeftOfAnOverrefundedOrder() {
+  void anOverrefundedOrderRejectsFurtherRefunds() {
     assertThat(post("overrefunded", "refunds", "{'amountMinor':1}"))
         .isEqualTo("422 refund-too-high");
   }
@@ -116,33 +119,33 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   }
 
   @Test
-  void anOrderWithAShareTakesTheRestOfItsMoney() {
-    transfer("rest-of-a-share", 1500, "shareOfAPart");
+  void anOrderPartlyPaidByAShareAcceptsTheRemainingPayment() {
+    reportTransfer("rest-of-a-share", 1500, "shareOfAPart");
     assertThat(orders.state("shareOfAPart")).isEqualTo("PAID +2000 -0");
   }
 
   @Test
   void aRefundThatCameFirstCountsWhenItsPaymentArrives() {
-    transfer("late", 1000, "refundedBeforePaid");
+    reportTransfer("late", 1000, "refundedBeforePaid");
     assertThat(orders.state("refundedBeforePaid")).isEqualTo("PAID +1000 -250");
   }
 
   @Test
   void splitAndSharedTransfersAreNotBookedAgain() {
-    String arrived = BANK + " EUR arrivedMinor";
-    int before = orders.totals(Set.of(BANK)).getInt(arrived);
+    String totalName = BANK + " EUR arrivedMinor";
+    int before = orders.totals(Set.of(BANK)).getInt(totalName);
     orders.report(BANK, "settled", "split", 4000, Map.of("orderId", "several"));
-    transfer("shared", 1000, "sharedFirst");
-    transfer("shared", 500, "sharedSecond");
-    transfer("shared", 300, "sharedThird");
-    assertThat(orders.totals(Set.of(BANK)).getInt(arrived)).isEqualTo(before);
+    reportTransfer("shared", 1000, "sharedFirst");
+    reportTransfer("shared", 500, "sharedSecond");
+    reportTransfer("shared", 300, "sharedThird");
+    assertThat(orders.totals(Set.of(BANK)).getInt(totalName)).isEqualTo(before);
   }
 
   @ParameterizedTest
   @CsvSource({"split, forTheRemainder, PAID +620 -0", "shared, sharedThird, PAID +300 -0"})
   void aRemainderOrAWaitingShareCanBeApplied(String providerRef, String order, String state) {
     assertThat(
-            decide(
+            postAs(
                 Api.OPERATOR,
                 orders.unapplied(providerRef) + "/resolution",
                 Api.applyTo(orders.id(order))))
@@ -152,16 +155,16 @@ abstract class Schema55Contract extends Schema55HoldsContract {
 
   @ParameterizedTest
   @CsvSource({"of-voided, 500", "split-whole, 600", "part-refunded, 900"})
-  void whatIsLeftOfUnappliedMoneyCanBeReturned(String providerRef, int leftMinor) {
+  void theBalanceOfAnUnappliedPaymentCanBeRefunded(String providerRef, int refundableMinor) {
     assertThat(
-            decide(
+            postAs(
                 Api.OPERATOR, orders.unapplied(providerRef) + "/refunds", "{'reason':'no order'}"))
         .isEqualTo("201");
     await()
         .untilAsserted(
             () ->
                 assertThat(peers.cards().callsAbout(providerRef))
-                    .containsExactly("refund " + leftMinor + " " + providerRef));
+                    .containsExactly("refund " + refundableMinor + " " + providerRef));
   }
 
   @Test
@@ -174,12 +177,12 @@ abstract class Schema55Contract extends Schema55HoldsContract {
 
   @Test
   void decisionsBeforeTheUpgradeCountTowardsTheDailyLimit() {
-    assertThat(voidAsClerk("aboveTheDailyLimit")).isEqualTo("202");
-    assertThat(voidAsClerk("withinTheDailyLimit")).isEqualTo("200");
+    assertThat(cancelAsClerk("aboveTheDailyLimit")).isEqualTo("202");
+    assertThat(cancelAsClerk("withinTheDailyLimit")).isEqualTo("200");
   }
 
-  private String voidAsClerk(String order) {
-    return decide(
+  private String cancelAsClerk(String order) {
+    return postAs(
         Schema55Writer.CLERK,
         Api.ADMIN_ORDERS + "/" + orders.id(order) + "/cancellation",
         "{'reason':'credit note'}");

@@ -16,40 +16,47 @@ import java.util.Map;
 import org.justonce.it.rig.Api;
 import org.justonce.stripe.StripeLedger;
 
-/** Stores holds in each of their statuses. The reference of a hold is that of its order. */
+/**
+ * Adds holds (card authorizations) in every status to a release snapshot. Each name serves as the
+ * reference of both an order and its hold.
+ */
 record Schema55Holds(
     Schema55Writer writer, NamedOrders orders, KeyedProvider cards, JsonObjectBuilder memory) {
 
-  private static final int TOTAL = 9000;
+  private static final int TOTAL_MINOR = 9000;
 
   void write() {
-    List.of("held", "heldToCancel", "heldForStaff").forEach(name -> hold(name, CARDS));
-    memory.add("pageToHold", open("pageToHold", CARDS));
-    hold("captured", CARDS);
-    capture("captured", TOTAL);
+    List.of("held", "heldToCancel", "heldForStaff").forEach(name -> placeHold(name, CARDS));
+    memory.add("pageToHold", startCheckout("pageToHold", CARDS));
+    placeHold("captured", CARDS);
+    capture("captured", TOTAL_MINOR);
     orders.awaitState("captured", "PAID CAPTURED +9000 -0");
-    hold("capturedInPart", CARDS);
+    placeHold("capturedInPart", CARDS);
     capture("capturedInPart", 6000);
     orders.awaitState("capturedInPart", "PAID CAPTURED +6000 -0");
     writer.refund("capturedInPart", 1000, "damaged");
     orders.awaitState("capturedInPart", "PAID CAPTURED +6000 -1000");
-    String rejected = hold("captureRejected", CARDS);
+    String rejectedPaymentId = placeHold("captureRejected", CARDS);
     capture("captureRejected", KeyedProvider.REJECTED_CAPTURE);
     orders.awaitState("captureRejected", "INVENTORY_RESERVED HELD +0 -0");
-    memory.add("rejectedCaptureKey", cards.callsAbout(rejected).get(0).split(" ", -1)[2]);
-    hold("capturePending", CARDS);
+    memory.add("rejectedCaptureKey", cards.callsAbout(rejectedPaymentId).get(0).split(" ", -1)[2]);
+    placeHold("capturePending", CARDS);
     capture("capturePending", KeyedProvider.PENDING_CAPTURE);
-    hold("released", CARDS);
+    placeHold("released", CARDS);
     writer.send(Api.ACME, orders.path("released", "cancellation"), "");
     orders.awaitState("released", "CANCELLED RELEASED +0 -0");
-    hold("lapsed", CARDS);
+    placeHold("lapsed", CARDS);
     orders.report(
-        CARDS, "authorization-ended", "lapsed", TOTAL, Map.of("orderId", orders.id("lapsed")));
+        CARDS,
+        "authorization-ended",
+        "lapsed",
+        TOTAL_MINOR,
+        Map.of("orderId", orders.id("lapsed")));
     orders.awaitState("lapsed", "INVENTORY_RESERVED LAPSED +0 -0");
-    hold("heldTwice", CARDS);
+    placeHold("heldTwice", CARDS);
     orders.report(
-        CARDS, "authorized", "second-hold", TOTAL, Map.of("orderId", orders.id("heldTwice")));
-    hold("captureWaiting", CARDS);
+        CARDS, "authorized", "second-hold", TOTAL_MINOR, Map.of("orderId", orders.id("heldTwice")));
+    placeHold("captureWaiting", CARDS);
     writer.keepApproval(
         "waitingCapture",
         writer.send(
@@ -58,10 +65,10 @@ record Schema55Holds(
             "{'amountMinor':2000,'reason':'the rest is sold out'}"));
   }
 
-  /** Stripe reports the uncaptured part as a refund, and a payment of another application. */
+  /** Adds a partial capture, whose rest Stripe reports as a refund, and an unrelated payment. */
   void writeAt(StripeLedger stripe) {
     JsonArrayBuilder events = Json.createArrayBuilder();
-    Runnable deliver =
+    Runnable deliverWebhooks =
         () ->
             stripe
                 .takeWebhooks()
@@ -71,32 +78,34 @@ record Schema55Holds(
                       events.add(event);
                     });
     stripe.holds.makeRefundObjects(true);
-    String intent = stripe.pay(open("atStripe", "stripe"));
-    deliver.run();
+    String intent = stripe.pay(startCheckout("atStripe", "stripe"));
+    deliverWebhooks.run();
     capture("atStripe", 6000);
     orders.awaitState("atStripe", "PAID CAPTURED +6000 -0");
     stripe.refund(intent, 500, "succeeded", Map.of());
     stripe.payElsewhere(4200, Map.of());
-    deliver.run();
+    deliverWebhooks.run();
     orders.awaitState("atStripe", "PAID CAPTURED +6000 -500");
     memory.add("stripeEvents", events);
   }
 
-  /** The provider gets a capture and a release, and responds with 503. */
+  /** Requests a capture and a release, to which the provider responds with 503. */
   void leaveOutcomesUnknown() {
-    String capturing = hold("captureUnknown", FLAKY);
-    String releasing = hold("releaseUnknown", FLAKY);
+    String idToCapture = placeHold("captureUnknown", FLAKY);
+    String idToRelease = placeHold("releaseUnknown", FLAKY);
     cards.failHolds();
     capture("captureUnknown", 7000);
     writer.send(Api.ACME, orders.path("releaseUnknown", "cancellation"), "");
     await("both calls")
         .until(
-            () -> !cards.callsAbout(capturing).isEmpty() && !cards.callsAbout(releasing).isEmpty());
-    memory.add("unknownCapture", cards.callsAbout(capturing).get(0));
+            () ->
+                !cards.callsAbout(idToCapture).isEmpty()
+                    && !cards.callsAbout(idToRelease).isEmpty());
+    memory.add("unknownCapture", cards.callsAbout(idToCapture).get(0));
   }
 
-  private String open(String name, String provider) {
-    writer.place(name, TOTAL, "'capture':'manual',");
+  private String startCheckout(String name, String provider) {
+    writer.place(name, TOTAL_MINOR, "'capture':'manual',");
     return writer
         .send(
             Api.ACME,
@@ -106,8 +115,8 @@ record Schema55Holds(
         .getString("providerPaymentId");
   }
 
-  private String hold(String name, String provider) {
-    String page = open(name, provider);
+  private String placeHold(String name, String provider) {
+    String paymentId = startCheckout(name, provider);
     String deadline =
         Instant.now().plus(Duration.ofDays(7)).truncatedTo(ChronoUnit.SECONDS).toString();
     assertThat(
@@ -115,11 +124,12 @@ record Schema55Holds(
                 provider,
                 "authorized",
                 name,
-                TOTAL,
-                Map.of("orderId", orders.id(name), "paymentId", page, "captureBefore", deadline)))
+                TOTAL_MINOR,
+                Map.of(
+                    "orderId", orders.id(name), "paymentId", paymentId, "captureBefore", deadline)))
         .isEqualTo("NOTED");
-    memory.add(name, page);
-    return page;
+    memory.add(name, paymentId);
+    return paymentId;
   }
 
   private void capture(String name, int amountMinor) {

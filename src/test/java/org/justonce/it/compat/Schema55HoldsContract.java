@@ -19,7 +19,7 @@ import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.TestBed;
 
-/** As {@link Schema39Contract}, and the holds that {@link Schema55Holds} has stored go on, too. */
+/** Extends the upgrade tests to the holds (card authorizations) in a schema 55 snapshot. */
 abstract class Schema55HoldsContract extends Schema39Contract {
 
   final NamedOrders orders;
@@ -39,7 +39,7 @@ abstract class Schema55HoldsContract extends Schema39Contract {
         .summary();
   }
 
-  /** Shows that exactly this amount is left, by refunding it. */
+  /** Asserts that a refund above this amount is rejected, then refunds the amount. */
   void refundAllThatIsLeft(String order, int amountMinor) {
     assertThat(post(order, "refunds", "{'amountMinor':" + (amountMinor + 1) + "}"))
         .isEqualTo("422 refund-too-high");
@@ -52,11 +52,11 @@ abstract class Schema55HoldsContract extends Schema39Contract {
     assertThat(approve(Schema39Writer.ACCOUNTANT, approval).status()).isEqualTo(200);
   }
 
-  private List<String> calls(String order) {
+  private List<String> providerCalls(String order) {
     return peers.cards().callsAbout(memory.getString(order));
   }
 
-  private String report(String type, String order, String providerRef, int amountMinor) {
+  private String sendWebhook(String type, String order, String providerRef, int amountMinor) {
     return orders.report(
         CARDS,
         type,
@@ -73,47 +73,47 @@ abstract class Schema55HoldsContract extends Schema39Contract {
     orders.awaitState(order, "PAID CAPTURED +8000 -0");
 
     assertThat(post(order, "capture", "{'amountMinor':8000}")).isEqualTo("200");
-    assertThat(calls(order)).singleElement().asString().startsWith("capture 8000 ");
+    assertThat(providerCalls(order)).singleElement().asString().startsWith("capture 8000 ");
   }
 
   @Test
   void aHoldIsReleasedWhenItsOrderIsCancelled() {
     assertThat(post("heldToCancel", "cancellation", "")).isEqualTo("200");
     orders.awaitState("heldToCancel", "CANCELLED RELEASED +0 -0");
-    assertThat(calls("heldToCancel")).containsExactly("cancel");
+    assertThat(providerCalls("heldToCancel")).containsExactly("cancel");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"heldForStaff", "capturePending"})
   void aCaptureThatTheProviderReportsPaysTheOrder(String order) {
-    assertThat(report("settled", order, "money-of-" + order, KeyedProvider.PENDING_CAPTURE))
+    assertThat(sendWebhook("settled", order, "money-of-" + order, KeyedProvider.PENDING_CAPTURE))
         .isEqualTo("APPLIED");
     assertThat(orders.state(order)).isEqualTo("PAID CAPTURED +7777 -0");
   }
 
   @Test
-  void anOpenPageOnlyHoldsTheMoney() {
-    report("authorized", "pageToHold", "new-hold", 9000);
+  void aCheckoutStartedBeforeTheUpgradeOnlyAuthorizes() {
+    sendWebhook("authorized", "pageToHold", "new-hold", 9000);
     assertThat(orders.state("pageToHold")).isEqualTo("INVENTORY_RESERVED HELD +0 -0");
   }
 
   @Test
   void aCaptureWithAnUnknownOutcomeIsRetriedUnderItsKey() {
     orders.awaitState("captureUnknown", "PAID CAPTURED +7000 -0");
-    assertThat(calls("captureUnknown")).containsOnly(memory.getString("unknownCapture"));
+    assertThat(providerCalls("captureUnknown")).containsOnly(memory.getString("unknownCapture"));
   }
 
   @Test
   void aReleaseWithAnUnknownOutcomeIsRetried() {
     orders.awaitState("releaseUnknown", "CANCELLED RELEASED +0 -0");
-    assertThat(calls("releaseUnknown")).containsOnly("cancel");
+    assertThat(providerCalls("releaseUnknown")).containsOnly("cancel");
   }
 
   @Test
   void aCaptureAfterARejectedOneHasAnotherKey() {
     assertThat(post("captureRejected", "capture", "")).isEqualTo("202");
     orders.awaitState("captureRejected", "PAID CAPTURED +9000 -0");
-    assertThat(calls("captureRejected"))
+    assertThat(providerCalls("captureRejected"))
         .singleElement()
         .asString()
         .doesNotEndWith(memory.getString("rejectedCaptureKey"));
@@ -123,7 +123,7 @@ abstract class Schema55HoldsContract extends Schema39Contract {
   void aCaptureThatWaitedForApprovalIsCarriedOutOnce() {
     approveTwice("waitingCapture");
     orders.awaitState("captureWaiting", "PAID CAPTURED +2000 -0");
-    assertThat(calls("captureWaiting")).hasSize(1);
+    assertThat(providerCalls("captureWaiting")).hasSize(1);
   }
 
   @Test
@@ -136,7 +136,7 @@ abstract class Schema55HoldsContract extends Schema39Contract {
 
   @Test
   void capturedMoneyIsNotBookedAgain() {
-    assertThat(report("settled", "captured", "money-" + memory.getString("captured"), 9000))
+    assertThat(sendWebhook("settled", "captured", "money-" + memory.getString("captured"), 9000))
         .isEqualTo("ALREADY_PAID");
     assertThat(orders.state("captured")).isEqualTo("PAID CAPTURED +9000 -0");
   }
@@ -144,10 +144,10 @@ abstract class Schema55HoldsContract extends Schema39Contract {
   @ParameterizedTest
   @CsvSource({"released, CANCELLED RELEASED +0 -0", "lapsed, INVENTORY_RESERVED LAPSED +0 -0"})
   void aLateWebhookDoesNotReviveAHoldThatHasEnded(String order, String state) {
-    report("authorized", order, order, 9000);
+    sendWebhook("authorized", order, order, 9000);
     assertThat(post(order, "capture", "")).startsWith("409");
     assertThat(orders.state(order)).isEqualTo(state);
-    assertThat(calls(order)).isEmpty();
+    assertThat(providerCalls(order)).isEmpty();
   }
 
   @Test

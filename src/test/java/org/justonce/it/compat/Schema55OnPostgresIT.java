@@ -7,6 +7,7 @@ import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
+/** Tests the upgrade from a PostgreSQL snapshot of the release with schema version 55. */
 @Tag("landing")
 @OwnServers
 @ExtendWith(TestBedExtension.class)

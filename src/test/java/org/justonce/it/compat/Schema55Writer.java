@@ -25,20 +25,20 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.StripeServer;
 
 /**
- * Stores what schema 39 did not have: due dates, splits, shared references, daily limits,
- * searchable metadata, a recovery, a reply with two correlation ids, and {@linkplain Schema55Holds
- * holds}.
+ * Adds the features that came after schema 39 to a release snapshot: due dates, split transfers,
+ * reused payment references, daily limits, searchable metadata, a recovery from backup and a stored
+ * JMS reply.
  */
 final class Schema55Writer {
 
-  /** What a server needs to write these data, and to open them. It cannot call Stripe. */
+  /** The settings that a server needs for this data. Stripe is configured for webhooks only. */
   static final Map<String, String> SETTINGS =
       Map.of(
           "justonce.approval.daily-limits", "300 EUR",
           "justonce.payment.providers.stripe.type", "stripe",
           "justonce.payment.providers.stripe.webhook-secrets", StripeServer.SECRET);
 
-  /** The API key of a person who has 6.00 left of the daily limit. */
+  /** The API key of a user who may move only 6.00 EUR more today without an approval. */
   static final String CLERK = "key-of-the-clerk";
 
   /** The providers whose totals do not change until a test acts. */
@@ -49,25 +49,24 @@ final class Schema55Writer {
           "{'tenant':'acme','reference':'byMessage','currency':'EUR','lines':[{'name':'Advice','quantity':1,'unitPriceMinor':1000}]}");
 
   private final NamedOrders orders;
-  private final Schema30Writer.Commands commands;
-  private final JsonObjectBuilder memory;
-  private final List<String> looks;
-  private final List<String> names = new ArrayList<>();
-  private int keys;
+  private final Schema30Writer.Commands recorder;
+  private final JsonObjectBuilder recordedValues;
+  private final List<String> pathsToRecord;
+  private final List<String> orderReferences = new ArrayList<>();
+  private int keyCounter;
 
-  /** The parameters are those of {@link Schema30Writer}. */
   Schema55Writer(
       NamedOrders orders,
-      Schema30Writer.Commands commands,
-      JsonObjectBuilder memory,
-      List<String> looks) {
+      Schema30Writer.Commands recorder,
+      JsonObjectBuilder recordedValues,
+      List<String> pathsToRecord) {
     this.orders = orders;
-    this.commands = commands;
-    this.memory = memory;
-    this.looks = looks;
+    this.recorder = recorder;
+    this.recordedValues = recordedValues;
+    this.pathsToRecord = pathsToRecord;
   }
 
-  /** Adds the clerk, and marks the database as restored, as the manual says. */
+  /** Adds the clerk's API key, and marks the database as restored from a backup. */
   static void prepare(Rows rows) {
     ApiKeys.add(rows, CLERK, "clerk", null, "finance");
     rows.run("UPDATE heartbeat SET copy_id = 'restored'");
@@ -90,7 +89,7 @@ final class Schema55Writer {
         .allSatisfy(table -> assertThat(rows.count("SELECT COUNT(*) FROM " + table)).isPositive());
   }
 
-  /** No order expires until this is done. */
+  /** Confirms the recovery from backup as an operator. No order expires before that. */
   void checkTheRecovery() {
     JsonObject recovery =
         await("the recovery")
@@ -100,26 +99,26 @@ final class Schema55Writer {
         Api.OPERATOR,
         Api.ADMIN + "/recoveries/" + recovery.getString("id") + "/check",
         "{'reason':'compared'}");
-    looks.add(Api.ADMIN + "/recoveries");
+    pathsToRecord.add(Api.ADMIN + "/recoveries");
   }
 
   void write() {
-    new Schema55Transfers(this, orders, memory).write();
+    new Schema55Transfers(this, orders, recordedValues).write();
     useUpADailyLimit();
-    keepMetadata();
+    writeOrdersWithMetadata();
     orderByMessage();
   }
 
   /** Sends a command that must succeed, and keeps its response for a replay. */
   Answer send(String apiKey, String path, String body) {
-    Answer response = commands.send(apiKey, "money-" + ++keys, path, json(body));
+    Answer response = recorder.send(apiKey, "money-" + ++keyCounter, path, json(body));
     assertThat(response.status()).as("%s: %s", path, response.text()).isLessThan(300);
     return response;
   }
 
   /** Places an order in euros. Each of the extra fields ends with a comma. */
   String place(String name, long totalMinor, String fields) {
-    names.add(name);
+    orderReferences.add(name);
     return send(
             Api.ACME,
             Api.ORDERS,
@@ -139,31 +138,31 @@ final class Schema55Writer {
     return send(apiKey, Api.ADMIN_ORDERS + "/" + order + "/" + operation, body);
   }
 
-  void keepApproval(String name, Answer waiting) {
-    String path = Schema39Writer.APPROVALS + waiting.json().getString("id");
-    memory.add(name, path);
-    looks.add(path);
+  void keepApproval(String name, Answer response) {
+    String path = Schema39Writer.APPROVALS + response.json().getString("id");
+    recordedValues.add(name, path);
+    pathsToRecord.add(path);
   }
 
   private void useUpADailyLimit() {
     for (int i = 0; i < 6; i++) {
-      Answer voided =
+      Answer cancellation =
           decide(
               CLERK,
               place("voidedByClerk" + i, 4900, ""),
               "cancellation",
               "{'reason':'credit note'}");
-      assertThat(voided.status()).isEqualTo(200);
-      names.remove("voidedByClerk" + i);
+      assertThat(cancellation.status()).isEqualTo(200);
+      orderReferences.remove("voidedByClerk" + i);
     }
     place("withinTheDailyLimit", 600, "");
     place("aboveTheDailyLimit", 601, "");
   }
 
-  private void keepMetadata() {
+  private void writeOrdersWithMetadata() {
     place("searchable", 1000, "'metadata':{'email':'ann@example.com'},");
     // This response is not kept for a replay, since the erasure changes it.
-    String erased =
+    String erasedOrder =
         new Api(orders.server(), Api.ACME)
             .post(
                 Api.ORDERS,
@@ -171,8 +170,8 @@ final class Schema55Writer {
                     "{'currency':'EUR','reference':'erased','metadata':{'email':'bob@example.com'},'lines':[{'sku':'licence','quantity':1}]}"))
             .send()
             .orderId();
-    decide(Api.OPERATOR, erased, "erasure", "{'reason':'requested'}");
-    names.add("erased");
+    decide(Api.OPERATOR, erasedOrder, "erasure", "{'reason':'requested'}");
+    orderReferences.add("erased");
   }
 
   private void orderByMessage() {
@@ -188,28 +187,28 @@ final class Schema55Writer {
       throw new IllegalStateException(e);
     }
     await("the order").until(() -> !orders.items("/orders?reference=byMessage").isEmpty());
-    names.add("byMessage");
+    orderReferences.add("byMessage");
   }
 
-  /** Notes what must read the same after an upgrade, of all that has been placed so far. */
+  /** Records the events, totals and GET paths that must be the same after an upgrade. */
   void remember() {
-    names.remove("dueInTheOutage");
+    orderReferences.remove("dueInTheOutage");
     JsonObjectBuilder events = Json.createObjectBuilder();
-    for (String name : names) {
+    for (String name : orderReferences) {
       String id = orders.id(name);
       Stream.of("", "/refunds", "/history", "/payment-requests")
-          .forEach(part -> looks.add(Api.ADMIN_ORDERS + "/" + id + part));
+          .forEach(part -> pathsToRecord.add(Api.ADMIN_ORDERS + "/" + id + part));
       events.add(id, Json.createArrayBuilder(orders.events(name)));
     }
     orders.items("/payments?limit=200").stream()
         .filter(payment -> AT_REST.contains(payment.getString("provider")))
-        .forEach(payment -> looks.add(Api.ADMIN_PAYMENTS + "/" + payment.getString("id")));
-    looks.add(Api.ADMIN + "/provider-events?provider=" + BANK);
+        .forEach(payment -> pathsToRecord.add(Api.ADMIN_PAYMENTS + "/" + payment.getString("id")));
+    pathsToRecord.add(Api.ADMIN + "/provider-events?provider=" + BANK);
     orders.items("/audit?limit=200").stream()
         .filter(entry -> entry.get("amountMinor") instanceof JsonNumber)
         .map(entry -> Api.ADMIN + "/audit?target=" + entry.getString("target"))
         .distinct()
-        .forEach(looks::add);
-    memory.add("firstEvents", events).add("totals", orders.totals(AT_REST));
+        .forEach(pathsToRecord::add);
+    recordedValues.add("firstEvents", events).add("totals", orders.totals(AT_REST));
   }
 }

@@ -21,24 +21,26 @@ import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 
-/** Makes the requests by which a shop sees the effects of its settings. */
+/** Probes the effect of each server setting by HTTP, so that releases can be compared. */
 record SettingsProgram(Site site) {
 
-  private static final String BEANS = Api.orderBody("espresso-beans-1kg", 1);
+  private static final String ORDER_BODY = Api.orderBody("espresso-beans-1kg", 1);
 
-  /** The results of those settings that are among the given ones. */
+  /** Returns the observed effect of each given setting that has a probe. */
   Map<String, String> run(Set<String> settings) {
     Map<String, Supplier<String>> probes = new TreeMap<>();
     probes.put("idempotency.header-names", this::retryUnderAnotherHeader);
     probes.put(
-        "idempotency.key-required", () -> site.acme().post(Api.ORDERS, BEANS).send().summary());
+        "idempotency.key-required",
+        () -> site.acme().post(Api.ORDERS, ORDER_BODY).send().summary());
     probes.put("idempotency.reused-status", this::reuseAKey);
-    probes.put("http.max-request-bytes", () -> place(BEANS + " ".repeat(4096)).summary());
-    probes.put("order.reservation", () -> lifetime(BEANS));
-    probes.put("order.payment-term", () -> lifetime(invoice(1000)));
+    probes.put("http.max-request-bytes", () -> place(ORDER_BODY + " ".repeat(4096)).summary());
+    probes.put("order.reservation", () -> timeUntilExpiry(ORDER_BODY));
+    probes.put("order.payment-term", () -> timeUntilExpiry(invoice(1000)));
     probes.put(
         "order.longest-reservation",
-        () -> place(beansWith("'expiresAt':'" + Instant.now().plusSeconds(600) + "'")).summary());
+        () ->
+            place(orderBodyWith("'expiresAt':'" + Instant.now().plusSeconds(600) + "'")).summary());
     probes.put("order.searchable-metadata", this::searchByCustomer);
     probes.put(
         "time-zone", () -> new NamedOrders(site.server()).get("/money").getString("timeZone"));
@@ -49,11 +51,14 @@ record SettingsProgram(Site site) {
         "payment.providers.short-keys.tenants", () -> requestPayment(site.globex()).summary());
     probes.put(
         "gateway.routes.hotel.key-required",
-        () -> client("gateway").post(ReleasedPeers.BOOKINGS, "room").send().summary());
+        () -> clientWithRole("gateway").post(ReleasedPeers.BOOKINGS, "room").send().summary());
     probes.put(
         "gateway.routes.hotel.delivery",
         () ->
-            keyed(client("gateway").post(ReleasedPeers.BOOKINGS, "room").header("X-Do", "drop"))
+            keyed(
+                    clientWithRole("gateway")
+                        .post(ReleasedPeers.BOOKINGS, "room")
+                        .header("X-Do", "drop"))
                 .summary());
     Map<String, String> results = new TreeMap<>();
     probes.forEach(
@@ -66,7 +71,7 @@ record SettingsProgram(Site site) {
   }
 
   static Answer keyed(Call call) {
-    return call.key(unique()).send();
+    return call.key(randomId()).send();
   }
 
   static String invoice(int totalMinor) {
@@ -75,16 +80,16 @@ record SettingsProgram(Site site) {
             .formatted(totalMinor));
   }
 
-  private static String unique() {
+  private static String randomId() {
     return UUID.randomUUID().toString();
   }
 
-  private static String beansWith(String field) {
-    return json("{" + field + ",") + BEANS.substring(1);
+  private static String orderBodyWith(String field) {
+    return json("{" + field + ",") + ORDER_BODY.substring(1);
   }
 
-  private Api client(String role) {
-    String key = unique();
+  private Api clientWithRole(String role) {
+    String key = randomId();
     ApiKeys.add(site.rows(), key, key, null, role);
     return site.as(key);
   }
@@ -94,19 +99,19 @@ record SettingsProgram(Site site) {
   }
 
   private String retryUnderAnotherHeader() {
-    String key = unique();
-    site.acme().post(Api.ORDERS, BEANS).key(key).send();
-    Answer retry = site.acme().post(Api.ORDERS, BEANS).header("X-Request-Key", key).send();
+    String key = randomId();
+    site.acme().post(Api.ORDERS, ORDER_BODY).key(key).send();
+    Answer retry = site.acme().post(Api.ORDERS, ORDER_BODY).header("X-Request-Key", key).send();
     return retry.summary() + (retry.isReplay() ? ", replayed" : "");
   }
 
   private String reuseAKey() {
-    String key = unique();
-    site.acme().post(Api.ORDERS, BEANS).key(key).send();
+    String key = randomId();
+    site.acme().post(Api.ORDERS, ORDER_BODY).key(key).send();
     return site.acme().post(Api.ORDERS, invoice(1000)).key(key).send().summary();
   }
 
-  private String lifetime(String body) {
+  private String timeUntilExpiry(String body) {
     JsonObject order = place(body).json();
     return Duration.between(
             Instant.parse(order.getString("createdAt")),
@@ -117,27 +122,30 @@ record SettingsProgram(Site site) {
   }
 
   private String searchByCustomer() {
-    String order = place(beansWith("'metadata':{'customer':'c-17'}")).orderId();
+    String order = place(orderBodyWith("'metadata':{'customer':'c-17'}")).orderId();
     String page = ConsolePages.of(site, Api.OPERATOR).open("orders.xhtml?metadata=c-17").text();
     return page.contains(order) ? "found" : "not found";
   }
 
   /** One person marks an order of each amount as paid. */
   private String markPaid(int... amountsMinor) {
-    Api person = client("finance");
+    Api financeUser = clientWithRole("finance");
     return IntStream.of(amountsMinor)
         .mapToObj(
             amount ->
-                new Settlement("bank", unique(), place(invoice(amount)).orderId(), amount, "EUR"))
-        .map(payment -> payment.amountMinor() + ": " + keyed(person.markPaid(payment)).summary())
+                new Settlement("bank", randomId(), place(invoice(amount)).orderId(), amount, "EUR"))
+        .map(
+            payment ->
+                payment.amountMinor() + ": " + keyed(financeUser.markPaid(payment)).summary())
         .collect(Collectors.joining(", "));
   }
 
   private static Answer requestPayment(Api shop) {
-    return keyed(shop.requestPayment(keyed(shop.post(Api.ORDERS, BEANS)).orderId(), "short-keys"));
+    return keyed(
+        shop.requestPayment(keyed(shop.post(Api.ORDERS, ORDER_BODY)).orderId(), "short-keys"));
   }
 
-  /** {@link KeyedProvider} names a payment after its key. */
+  /** The stub provider's payment id is "pay-" plus the idempotency key that it received. */
   private String lengthOfTheProvidersKey() {
     String payment = requestPayment(site.acme()).json().getString("providerPaymentId");
     return String.valueOf(payment.length() - "pay-".length());

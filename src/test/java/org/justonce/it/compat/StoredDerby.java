@@ -21,7 +21,7 @@ import org.justonce.it.rig.ServerSetup;
  */
 record StoredDerby(Path folder) implements StoredDatabase {
 
-  private static final String DATABASE_HAS_SHUT_DOWN = "08006";
+  private static final String SHUTDOWN_SQL_STATE = "08006";
 
   static {
     System.setProperty(
@@ -42,7 +42,7 @@ record StoredDerby(Path folder) implements StoredDatabase {
     try {
       dataSource.getConnection().close();
     } catch (SQLException e) {
-      if (!e.getSQLState().equals(DATABASE_HAS_SHUT_DOWN)) {
+      if (!e.getSQLState().equals(SHUTDOWN_SQL_STATE)) {
         throw new IllegalStateException(e);
       }
     }

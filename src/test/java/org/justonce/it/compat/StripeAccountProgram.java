@@ -21,7 +21,10 @@ import org.justonce.platform.Identifiers;
 import org.justonce.stripe.StripeApi;
 import org.justonce.stripe.StripeLedger;
 
-/** A shop whose Stripe provider has the setting {@code account} takes and refunds payments. */
+/**
+ * Probes which Stripe Connect account handles payments, refunds and webhooks when the provider has
+ * the setting {@code account}, so that releases can be compared.
+ */
 final class StripeAccountProgram {
 
   static final String OPENED_ON = "a payment is opened on";
@@ -31,27 +34,27 @@ final class StripeAccountProgram {
 
   private final Site site;
   private final String provider;
-  private final String account;
+  private final String connectedAccountId;
   private final StripeApi api;
   private final Map<String, StripeLedger> ledgers;
 
   StripeAccountProgram(Site site, StripeServer stripe, String release) {
     this.site = site;
     provider = "stripe-" + release;
-    account = "acct_" + release;
+    connectedAccountId = "acct_" + release;
     api = stripe.api;
     ledgers = Map.of(PLATFORM, stripe.ledger, CONNECTED, new StripeLedger(Instant::now));
     api.turnManagedPaymentsOff();
-    api.connect(account, ledgers.get(CONNECTED)).turnManagedPaymentsOff();
+    api.connect(connectedAccountId, ledgers.get(CONNECTED)).turnManagedPaymentsOff();
   }
 
-  /** Stores a payment from before the upgrade, on the account on which the release opened them. */
-  void storeAnEarlierPayment(String where) {
-    String order = place();
+  /** Stores a checkout on the given account, as if the earlier release had created it. */
+  void storeAnEarlierPayment(String accountLabel) {
+    String order = placeOrder();
     Map<String, String> headers =
         new HashMap<>(Map.of("Authorization", "Bearer " + StripeApi.API_KEY));
-    if (where.equals(CONNECTED)) {
-      headers.put("Stripe-Account", account);
+    if (accountLabel.equals(CONNECTED)) {
+      headers.put("Stripe-Account", connectedAccountId);
     }
     api.serve(
         "POST",
@@ -64,7 +67,7 @@ final class StripeAccountProgram {
             "line_items[0][price_data][unit_amount]=1000",
             "line_items[0][price_data][currency]=eur",
             "expires_at=" + Instant.now().plus(Duration.ofHours(1)).getEpochSecond()));
-    JsonObject session = ledgers.get(where).all("checkout.session").get(0);
+    JsonObject session = ledgers.get(accountLabel).all("checkout.session").get(0);
     site.rows()
         .run(
             "INSERT INTO payment_request (id, order_id, provider, provider_payment_id, payment_url, opened_at) VALUES (?, ?, ?, ?, ?, CURRENT_TIMESTAMP)",
@@ -77,9 +80,9 @@ final class StripeAccountProgram {
 
   Map<String, String> run() {
     Map<String, String> results = new TreeMap<>();
-    String order = place();
+    String order = placeOrder();
     String path = Api.ORDERS + "/" + order;
-    Answer opened =
+    Answer response =
         keyed(
             site.acme()
                 .post(
@@ -87,12 +90,12 @@ final class StripeAccountProgram {
                     json(
                         "{'provider':'%s','returnUrl':'https://shop.example/'}"
                             .formatted(provider))));
-    assertThat(opened.status()).as(opened.text()).isEqualTo(202);
-    String session = opened.json().getString("providerPaymentId");
-    String where = ledgers.get(PLATFORM).get(session) == null ? CONNECTED : PLATFORM;
-    results.put(OPENED_ON, where);
+    assertThat(response.status()).as(response.text()).isEqualTo(202);
+    String session = response.json().getString("providerPaymentId");
+    String accountLabel = ledgers.get(PLATFORM).get(session) == null ? CONNECTED : PLATFORM;
+    results.put(OPENED_ON, accountLabel);
 
-    String intent = ledgers.get(where).pay(session);
+    String intent = ledgers.get(accountLabel).pay(session);
     results.put(
         "without webhooks, its order becomes",
         await("the poll")
@@ -103,22 +106,23 @@ final class StripeAccountProgram {
         .until(() -> !site.acme().get(path + "/refunds").send().text().contains("PENDING"));
     results.put(
         "a refund of 400 returns",
-        ledgers.get(where).refunded(intent, "succeeded") + " on " + where);
+        ledgers.get(accountLabel).refunded(intent, "succeeded") + " on " + accountLabel);
 
     results.put("a webhook of the platform is", reportAPayment(Map.of()));
     results.put(
-        "a webhook of the connected account is", reportAPayment(Map.of("account", account)));
+        "a webhook of the connected account is",
+        reportAPayment(Map.of("account", connectedAccountId)));
     results.put("a webhook of another account is", reportAPayment(Map.of("account", "acct_other")));
     return results;
   }
 
-  private String place() {
+  private String placeOrder() {
     return keyed(site.acme().post(Api.ORDERS, SettingsProgram.invoice(1000))).orderId();
   }
 
-  /** The shop has opened this payment itself. */
-  private String reportAPayment(Map<String, String> origin) {
-    String order = place();
+  /** Sends a webhook for a payment that was created outside Justonce, and returns its outcome. */
+  private String reportAPayment(Map<String, String> accountFields) {
+    String order = placeOrder();
     Map<String, Object> intent =
         Map.of(
             "id",
@@ -130,7 +134,7 @@ final class StripeAccountProgram {
             "metadata",
             Map.of("orderId", order));
     JsonObject event =
-        Json.createObjectBuilder(origin)
+        Json.createObjectBuilder(accountFields)
             .add("id", "evt_" + order)
             .add("type", "payment_intent.succeeded")
             .add("data", Json.createObjectBuilder(Map.of("object", intent)))

@@ -37,7 +37,7 @@ final class Browser implements AutoCloseable {
   private static final Path SCREENSHOTS = Path.of("target", "screenshots");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-  private static final int MAX_TABS = 60;
+  private static final int MAX_TAB_PRESSES = 60;
 
   /**
    * Finds the control that expands a hidden element. The script returns null until the page has
@@ -51,7 +51,7 @@ final class Browser implements AutoCloseable {
           ?? document.querySelector(`.toolbar [aria-controls="${hidden.closest('.panel:not(.shown)')?.id}"]`)
           ?? (hidden.closest('nav:not(.shown)') && document.querySelector('button.menu'));""";
 
-  private static final String AXE_SCRIPT = axe();
+  private static final String AXE_SCRIPT = loadAxeScript();
 
   private static final String VIOLATIONS_SCRIPT =
       """
@@ -70,12 +70,12 @@ final class Browser implements AutoCloseable {
         .observe(document.body, {subtree: true, childList: true, attributes: true});""";
 
   private final ChromeDriver driver;
-  private final URI console;
+  private final URI consoleUri;
   private int clicks;
 
   /** Starts a browser without a session. */
-  Browser(URI console) {
-    this.console = console;
+  Browser(URI consoleUri) {
+    this.consoleUri = consoleUri;
     ChromeOptions options = new ChromeOptions();
     options.setBinary(System.getProperty("justonce.test.chromium", "/usr/bin/chromium"));
     options.addArguments(
@@ -89,7 +89,7 @@ final class Browser implements AutoCloseable {
     this.driver = new ChromeDriver(service, options);
   }
 
-  private static String axe() {
+  private static String loadAxeScript() {
     try {
       return new EmbeddedResourceAxeProvider().getScript();
     } catch (IOException | OperationNotSupportedException e) {
@@ -99,7 +99,7 @@ final class Browser implements AutoCloseable {
 
   /** Opens a console page and waits until it has loaded. */
   void open(String page) {
-    driver.get(console.resolve("/admin/" + page).toString());
+    driver.get(consoleUri.resolve("/admin/" + page).toString());
   }
 
   String title() {
@@ -117,7 +117,6 @@ final class Browser implements AutoCloseable {
     input.sendKeys(text);
   }
 
-  /** Returns the value of the field with this label. */
   String fieldValue(String label) {
     return field(label).getDomProperty("value");
   }
@@ -127,7 +126,6 @@ final class Browser implements AutoCloseable {
     driver.executeScript("arguments[0].value = arguments[1]", field(label), value);
   }
 
-  /** Chooses a file for the field with this label. */
   void choose(String label, Path file) {
     field(label).sendKeys(file.toAbsolutePath().toString());
   }
@@ -158,7 +156,7 @@ final class Browser implements AutoCloseable {
   /** Presses Tab until the named element has the focus, and asserts a visible focus ring. */
   void tabTo(String name) {
     for (int i = 0;
-        i < MAX_TABS && !driver.switchTo().activeElement().getAccessibleName().equals(name);
+        i < MAX_TAB_PRESSES && !driver.switchTo().activeElement().getAccessibleName().equals(name);
         i++) {
       pressKeys(Keys.TAB);
     }
@@ -185,8 +183,12 @@ final class Browser implements AutoCloseable {
     awaitTrue("window.wasSeen");
   }
 
+  private WebDriverWait newWait() {
+    return new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL);
+  }
+
   private void awaitTrue(String expression) {
-    new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
+    newWait()
         .ignoring(WebDriverException.class)
         .until(any -> (Boolean) driver.executeScript("return " + expression));
   }
@@ -215,7 +217,7 @@ final class Browser implements AutoCloseable {
   WebElement awaitConfirmation() {
     WebElement confirmButton = find(By.className("ui-confirmdialog-yes"));
     AtomicReference<Rectangle> before = new AtomicReference<>();
-    new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
+    newWait()
         .until(any -> confirmButton.getRect().equals(before.getAndSet(confirmButton.getRect())));
     return confirmButton;
   }
@@ -258,7 +260,6 @@ final class Browser implements AutoCloseable {
     return driver.getCurrentUrl();
   }
 
-  /** Returns the page's HTML. */
   String source() {
     return driver.getPageSource();
   }
@@ -300,7 +301,7 @@ final class Browser implements AutoCloseable {
 
   /** Retries, because an auto-refresh may replace the link between the lookup and the click. */
   private void follow(By link) {
-    new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
+    newWait()
         .ignoring(StaleElementReferenceException.class)
         .until(
             any -> {
@@ -311,7 +312,7 @@ final class Browser implements AutoCloseable {
 
   /** Waits for a visible element of the first matching locator, expanding hidden sections. */
   private WebElement find(By... locators) {
-    return new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
+    return newWait()
         .withMessage(
             () ->
                 "%s at %s after %d clicks in: %s"
@@ -339,21 +340,17 @@ final class Browser implements AutoCloseable {
 
   /** Waits until the page shows the text, ignoring the errors caused by page loads in between. */
   void awaitText(String text) {
-    new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
+    newWait()
         .ignoring(WebDriverException.class)
         .until(ExpectedConditions.textToBePresentInElementLocated(By.tagName("body"), text));
   }
 
   /** Waits until the page has a status badge with this text. */
   void awaitState(String state) {
-    new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL)
+    String badge = "//span[starts-with(@class, 'state ')][normalize-space(.) = '" + state + "']";
+    newWait()
         .ignoring(WebDriverException.class)
-        .until(
-            ExpectedConditions.presenceOfElementLocated(
-                By.xpath(
-                    "//span[starts-with(@class, 'state ')][normalize-space(.) = '"
-                        + state
-                        + "']")));
+        .until(ExpectedConditions.presenceOfElementLocated(By.xpath(badge)));
   }
 
   void setWidth(int pixels) {
@@ -363,7 +360,6 @@ final class Browser implements AutoCloseable {
     driver.executeAsyncScript("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
   }
 
-  /** Returns whether the page needs horizontal scrolling. */
   boolean isWiderThanItsWindow() {
     return (Boolean)
         driver.executeScript(

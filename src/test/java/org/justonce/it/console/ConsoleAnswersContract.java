@@ -29,12 +29,12 @@ abstract class ConsoleAnswersContract {
   private final String id = UUID.randomUUID().toString();
   private final long amount = ConsoleFixtures.rareAmount();
   private final Site site;
-  private final ConsoleFixtures shop;
+  private final ConsoleFixtures fixtures;
   private final ConsolePages operator;
 
   ConsoleAnswersContract(Site site) {
     this.site = site;
-    this.shop = new ConsoleFixtures(site);
+    this.fixtures = new ConsoleFixtures(site);
     this.operator = ConsolePages.of(site, Api.OPERATOR);
   }
 
@@ -88,14 +88,14 @@ abstract class ConsoleAnswersContract {
 
   @Test
   void anUnpaidOrderListsPaymentsThatMayBelongToIt() {
-    String order = shop.placeOrder("W-" + id, amount);
+    String order = fixtures.placeOrder("W-" + id, amount);
     String page = "order.xhtml?id=" + order;
     assertThat(operator.read(page))
         .doesNotContain("arrived for", "arrived with", "A provider event");
 
-    shop.reportPayment("less-" + id, order, amount - 1);
-    shop.reportPayment("number-" + id, "W-" + id, 77);
-    shop.reportPayment("lost-" + id, "other-" + id, amount);
+    fixtures.reportPayment("less-" + id, order, amount - 1);
+    fixtures.reportPayment("number-" + id, "W-" + id, 77);
+    fixtures.reportPayment("lost-" + id, "other-" + id, amount);
     site.webhooks()
         .deliver(
             id, "{\"type\":\"payment.blessed\",\"data\":{\"orderId\":\"%s\"}}".formatted(order))
@@ -111,27 +111,27 @@ abstract class ConsoleAnswersContract {
 
   @Test
   void onlyOrdersThatCanTakeThePaymentAreProposed() {
-    String unpaid = shop.placeOrder("W-" + id, amount);
-    String paid = shop.placeOrder("P-" + id, amount);
-    String costlierOrder = shop.placeOrder("D-" + id, amount + 1);
-    shop.reportPayment("first-" + id, paid, amount);
-    String page = "payment.xhtml?id=" + shop.reportPayment("second-" + id, paid, amount);
+    String unpaidOrder = fixtures.placeOrder("W-" + id, amount);
+    String paidOrder = fixtures.placeOrder("P-" + id, amount);
+    String costlierOrder = fixtures.placeOrder("D-" + id, amount + 1);
+    fixtures.reportPayment("first-" + id, paidOrder, amount);
+    String page = "payment.xhtml?id=" + fixtures.reportPayment("second-" + id, paidOrder, amount);
 
     assertThat(operator.open(page).text())
-        .contains("name=\"candidate0\" value=\"" + unpaid + "\"")
+        .contains("name=\"candidate0\" value=\"" + unpaidOrder + "\"")
         .doesNotContain("candidate1", costlierOrder, "dismissal:dismiss");
     assertThat(operator.read(page)).contains("It comes from the customer whose order it names.");
-    assertThat(operator.read("order.xhtml?id=" + unpaid)).doesNotContain("second-" + id);
+    assertThat(operator.read("order.xhtml?id=" + unpaidOrder)).doesNotContain("second-" + id);
     Map<String, String> fields =
-        Map.of("candidate0", unpaid, "accepted0", "", "candidates:reason", "because");
+        Map.of("candidate0", unpaidOrder, "accepted0", "", "candidates:reason", "because");
     assertThat(operator.submit(page, "candidates", "apply0", fields).status()).isEqualTo(302);
-    assertThat(site.acme().statusOf(unpaid)).isEqualTo("PAID");
+    assertThat(site.acme().statusOf(unpaidOrder)).isEqualTo("PAID");
   }
 
   @Test
   void anAmountDifferenceThatThePageDidNotShowIsRejected() {
-    String order = shop.placeOrder("W-" + id, amount);
-    String page = "payment.xhtml?id=" + shop.reportPayment("tx-" + id, order, amount - 1);
+    String order = fixtures.placeOrder("W-" + id, amount);
+    String page = "payment.xhtml?id=" + fixtures.reportPayment("tx-" + id, order, amount - 1);
 
     Answer rejected =
         operator.submit(
@@ -164,20 +164,14 @@ abstract class ConsoleAnswersContract {
 
   @Test
   void aReferenceSharedBySeveralTenantsIsAmbiguous() {
-    String acmeOrder = shop.placeOrder(id, amount);
+    String acmeOrder = fixtures.placeOrder(id, amount);
     assertThat(site.acme().cancel(acmeOrder).send().status()).isEqualTo(200);
-    String globexOrder = shop.placeOrder(site.globex(), id, amount);
-    String page = "payment.xhtml?id=" + shop.reportPayment("tx-" + id, id, amount);
+    String globexOrder = fixtures.placeOrder(site.globex(), id, amount);
+    String page = "payment.xhtml?id=" + fixtures.reportPayment("tx-" + id, id, amount);
 
     assertThat(operator.read(page)).doesNotContain("The payment names it.");
-    assertThat(
-            operator
-                .submit(
-                    page,
-                    "resolution",
-                    "apply",
-                    Map.of("resolution:order", id, "resolution:reason", "because"))
-                .text())
+    Map<String, String> fields = Map.of("resolution:order", id, "resolution:reason", "because");
+    assertThat(operator.submit(page, "resolution", "apply", fields).text())
         .contains("Orders of several tenants have this reference.");
     assertThat(site.globex().statusOf(globexOrder)).isEqualTo("INVENTORY_RESERVED");
   }
@@ -198,11 +192,9 @@ abstract class ConsoleAnswersContract {
           .contains("Give a reason");
       assertThat(queue.deadMessages()).contains(id);
 
-      assertThat(
-              operator
-                  .submit(page, "redrive", "discard", Map.of("redrive:reason", "no payment"))
-                  .status())
-          .isEqualTo(302);
+      operator
+          .submit(page, "redrive", "discard", Map.of("redrive:reason", "no payment"))
+          .assertStatus(302);
 
       assertThat(queue.deadMessages()).doesNotContain(id);
     }
@@ -223,31 +215,32 @@ abstract class ConsoleAnswersContract {
     Settlement payment = Settlement.of(site.acme().newOrder());
     site.webhooks().deliver(id, payment.asCallback()).send();
     site.webhooks().deliver(id, payment.withAmount(1).asCallback()).send();
-    String list = "message-failures.xhtml?messageId=" + id;
+    String listPage = "message-failures.xhtml?messageId=" + id;
     assertThat(operator.read("index.xhtml")).containsPattern("[0-9] failed message");
     Matcher checkbox =
-        Pattern.compile("name=\"ticked\" value=\"([^\"]+)\"").matcher(operator.open(list).text());
+        Pattern.compile("name=\"ticked\" value=\"([^\"]+)\"")
+            .matcher(operator.open(listPage).text());
     assertThat(checkbox.find()).isTrue();
-    assertThat(operator.submit(list, "chosen", "do", Map.of("chosen:reason", "known")).text())
+    assertThat(operator.submit(listPage, "chosen", "do", Map.of("chosen:reason", "known")).text())
         .contains("Select at least one message.");
 
     operator.submit(
-        list, "chosen", "do", Map.of("ticked", checkbox.group(1), "chosen:reason", "known"));
+        listPage, "chosen", "do", Map.of("ticked", checkbox.group(1), "chosen:reason", "known"));
 
-    assertThat(operator.read(list)).contains("No failed messages found.");
+    assertThat(operator.read(listPage)).contains("No failed messages found.");
     assertThat(operator.read("closed-message.xhtml?id=" + id))
         .contains("Failure acknowledged", "known", "another body");
     site.webhooks().deliver(id, payment.withAmount(1).asCallback()).send();
-    assertThat(operator.read(list)).contains("another body");
+    assertThat(operator.read(listPage)).contains("another body");
   }
 
   @Test
   void aStuckKeyIsShownOnTheOverview() {
-    String row =
+    String insertSql =
         """
         INSERT INTO idempotency_record (tenant, idempotency_key, fingerprint, state, owner, lease_until, created_at, expires_at)
         VALUES ('acme', ?, 'v1:f', 'PROCESSING', 'run', '2999-01-01 00:00:00', '2020-01-01 00:00:00', '2999-01-01 00:00:00')""";
-    site.rows().run(row, id);
+    site.rows().run(insertSql, id);
     try {
       assertThat(operator.read("index.xhtml"))
           .containsPattern("stuck keys? (oldest: )?1 Jan 2020, 00:00");
@@ -263,10 +256,10 @@ abstract class ConsoleAnswersContract {
   @Test
   void hourlyFiguresAreComparedWithTheDayAndTheWeekBefore() {
     LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(20);
-    String move = "UPDATE customer_order SET created_at = '%s' WHERE id = ?";
+    String backdateSql = "UPDATE customer_order SET created_at = '%s' WHERE id = ?";
     for (String time :
         List.of(day + " 05:00:00", day + " 05:59:59", day.minusDays(1) + " 06:00:00")) {
-      site.rows().run(move.formatted(time), site.acme().newOrder());
+      site.rows().run(backdateSql.formatted(time), site.acme().newOrder());
     }
     site.rows()
         .run(

@@ -4,6 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.TestBed;
 
+/** Tests how the admin console explains problems, on Derby. */
 @OnLibertyOnly("Derby")
 @Tag("proof")
 class ConsoleAnswersOnDerbyIT extends ConsoleAnswersContract {

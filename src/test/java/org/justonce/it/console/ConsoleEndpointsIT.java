@@ -81,14 +81,9 @@ class ConsoleEndpointsIT {
     browser.follow("Resend to the topic");
     browser.awaitText("Every subscriber");
     resendAndAwait("The resend has started");
-    await()
-        .until(
-            () ->
-                site.rows()
-                        .count(
-                            "SELECT COUNT(*) FROM event_resend WHERE event_id = ? AND endpoint_id IS NULL AND events = 1",
-                            event)
-                    == 1);
+    String resendCountSql =
+        "SELECT COUNT(*) FROM event_resend WHERE event_id = ? AND endpoint_id IS NULL AND events = 1";
+    await().until(() -> site.rows().count(resendCountSql, event) == 1);
     assertThat(browser.logEntries()).isEmpty();
   }
 

@@ -40,9 +40,9 @@ class ConsoleFormsIT {
     String reference = "tx-é日本-" + id;
     String order = site.globex().newOrder();
     site.webhooks().deliver(id, Settlement.of(order).withReference(reference).asCallback()).send();
-    String found =
+    String html =
         operator.open("orders.xhtml?providerRef=" + ConsolePages.encode(reference)).text();
-    assertThat(found).contains(order).contains("value=\"" + reference + "\"");
+    assertThat(html).contains(order).contains("value=\"" + reference + "\"");
   }
 
   @Test
@@ -84,20 +84,15 @@ class ConsoleFormsIT {
     String event = site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
     ApiKeys.add(site.rows(), id, "acme", "orders");
 
-    assertNeedsAReason("payment.xhtml?id=" + new KeptPayments(site).lost(), "return", "refund");
+    String unappliedPaymentId = new KeptPayments(site).lost();
+    assertNeedsAReason("payment.xhtml?id=" + unappliedPaymentId, "return", "refund");
     assertNeedsAReason("api-key.xhtml?id=" + id, "revocation", "do");
     assertNeedsAReason("outbox-event.xhtml?id=" + event, "park", "do");
     assertNeedsAReason("dead-letters.xhtml", "all", "do");
     assertNeedsAReason("dead-letter.xhtml", "redrive", "do");
     assertNeedsAReason("endpoint.xhtml", "on", "do");
-    assertThat(
-            operator
-                .submit(
-                    "order.xhtml?id=" + order,
-                    "refund",
-                    "do",
-                    Map.of("refund:refundAmount", "0.30", "refund:refundReason", ""))
-                .text())
+    Map<String, String> fields = Map.of("refund:refundAmount", "0.30", "refund:refundReason", "");
+    assertThat(operator.submit("order.xhtml?id=" + order, "refund", "do", fields).text())
         .contains("Give a reason");
   }
 
@@ -172,8 +167,8 @@ class ConsoleFormsIT {
   void aFormOfAnExpiredSessionChangesNothingAndReopensAfterLogin() {
     String order = site.globex().newOrder();
     String url = "/admin/order.xhtml?id=" + order;
-    Answer sent = site.as(null).post(url, "payment_SUBMIT=1").send();
-    String login = sent.header("Location").orElseThrow();
+    Answer response = site.as(null).post(url, "payment_SUBMIT=1").send();
+    String login = response.header("Location").orElseThrow();
     assertThat(login).endsWith("/admin/login.xhtml?refused=" + ConsolePages.encode(url));
     assertThat(site.as(null).get(login.substring(login.indexOf("/admin/"))).send().text())
         .contains("Your session ended. Nothing was changed.")
@@ -196,17 +191,17 @@ class ConsoleFormsIT {
 
   @Test
   void anUnreadablePaymentShowsItsRawEventAndTheAvailableActions() {
-    String unreadable = new KeptPayments(site).unreadable(site.globex().newOrder());
-    assertThat(operator.open("payment.xhtml?id=" + unreadable).text())
+    String unreadablePaymentId = new KeptPayments(site).unreadable(site.globex().newOrder());
+    assertThat(operator.open("payment.xhtml?id=" + unreadablePaymentId).text())
         .contains("Event as received", "payment.settled", "Dismiss")
         .doesNotContain("Apply to order");
-    String readable = new KeptPayments(site).lost();
-    String page = operator.open("payment.xhtml?id=" + readable).text();
+    String unappliedPaymentId = new KeptPayments(site).lost();
+    String page = operator.open("payment.xhtml?id=" + unappliedPaymentId).text();
     assertThat(page).contains("Apply to order").doesNotContain("id=\"dismissal:dismiss\"");
     assertThat(
             operator
                 .sending(
-                    "payment.xhtml?id=" + readable,
+                    "payment.xhtml?id=" + unappliedPaymentId,
                     "resolution",
                     ConsolePages.view(page),
                     Map.of(

@@ -34,12 +34,12 @@ class ConsoleJobsIT {
 
   private final Site site;
   @AutoClose private final Browser browser;
-  private final ConsoleFixtures shop;
+  private final ConsoleFixtures fixtures;
   private String id;
 
   ConsoleJobsIT(TestBed bed) {
     this.site = bed.onPostgres();
-    this.shop = new ConsoleFixtures(site);
+    this.fixtures = new ConsoleFixtures(site);
     this.browser = new Browser(site.server().uri("/admin/"));
     browser.open("login.xhtml");
     logIn();
@@ -69,8 +69,8 @@ class ConsoleJobsIT {
   @Test
   void aMissingPaymentIsFoundAndAppliedOnAPhone() {
     long amount = ConsoleFixtures.rareAmount();
-    String order = shop.placeOrder("W-" + id, amount);
-    shop.reportPayment("tx-" + id, "mistyped-" + id, amount);
+    String order = fixtures.placeOrder("W-" + id, amount);
+    fixtures.reportPayment("tx-" + id, "mistyped-" + id, amount);
     browser.setWidth(360);
     startAtOverview();
     browser.screenshot("night-1-overview");
@@ -104,8 +104,8 @@ class ConsoleJobsIT {
         site.acme().post(Api.ORDERS, body.formatted(prefix + "-1", email)).send().orderId();
     String unpaid =
         site.acme().post(Api.ORDERS, body.formatted(prefix + "-2", email)).send().orderId();
-    shop.reportPayment(prefix + "-full", paid, 2580);
-    shop.reportPayment(prefix + "-short", unpaid, 2500);
+    fixtures.reportPayment(prefix + "-full", paid, 2580);
+    fixtures.reportPayment(prefix + "-short", unpaid, 2500);
     startAtOverview();
 
     browser.search(email);
@@ -118,9 +118,9 @@ class ConsoleJobsIT {
     browser.awaitText("Payment of €25.80 received");
     assertThat(browser.fieldValue("Amount")).isEqualTo("25.80");
     browser.type("Reason", "one pack was torn");
-    for (String wrong : List.of("1.000", "25.81", "ten")) {
-      browser.type("Amount", wrong + Keys.ENTER);
-      assertThat(browser.has("[id='refund:refundAmount']:invalid")).as(wrong).isTrue();
+    for (String invalidAmount : List.of("1.000", "25.81", "ten")) {
+      browser.type("Amount", invalidAmount + Keys.ENTER);
+      assertThat(browser.has("[id='refund:refundAmount']:invalid")).as(invalidAmount).isTrue();
     }
     browser.type("Amount", "12,9");
     browser.assertAccessible();
@@ -139,8 +139,8 @@ class ConsoleJobsIT {
   @Test
   void aPaymentIsAppliedWithTheKeyboardAlone() {
     long amount = ConsoleFixtures.rareAmount();
-    String order = shop.placeOrder("W-" + id, amount);
-    shop.reportPayment("tx-" + id, order, amount - 50);
+    String order = fixtures.placeOrder("W-" + id, amount);
+    fixtures.reportPayment("tx-" + id, order, amount - 50);
     startAtOverview();
 
     browser.pressKeys("/", "tx-" + id, Keys.ENTER);
@@ -159,8 +159,8 @@ class ConsoleJobsIT {
   @Test
   void theOverviewLeadsToAnUnappliedPaymentAndItsOrder() {
     long amount = ConsoleFixtures.rareAmount();
-    String order = shop.placeOrder("W-" + id, amount);
-    shop.reportPayment("tx-" + id, "W-" + id, amount);
+    String order = fixtures.placeOrder("W-" + id, amount);
+    fixtures.reportPayment("tx-" + id, "W-" + id, amount);
     startAtOverview();
 
     assertThat(browser.text())
@@ -187,11 +187,8 @@ class ConsoleJobsIT {
   void theIdempotencyKeyPageExplainsA409() {
     site.acme().order(TestArchive.sku(0), 1).key(id).send();
     site.acme().order(TestArchive.sku(0), 2).key(id).send();
-    await()
-        .until(
-            () ->
-                site.rows().count("SELECT COUNT(*) FROM key_refusal WHERE idempotency_key = ?", id)
-                    == 1);
+    String rejectionCountSql = "SELECT COUNT(*) FROM key_refusal WHERE idempotency_key = ?";
+    await().until(() -> site.rows().count(rejectionCountSql, id) == 1);
     startAtOverview();
 
     browser.search(id);

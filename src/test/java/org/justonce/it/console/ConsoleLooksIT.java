@@ -42,11 +42,11 @@ class ConsoleLooksIT {
   @Test
   void everyPageIsAccessibleAndResponsive(TestBed bed) {
     Site site = bed.onPostgres();
-    String payment = new KeptPayments(site).lost();
+    String unappliedPaymentId = new KeptPayments(site).lost();
     String order = site.acme().newOrder();
     site.acme().pay(Settlement.of(order)).send();
     String event = site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
-    String key =
+    String apiKeyId =
         site.rows()
             .run("SELECT id FROM api_key WHERE key_hash = ?", ApiKeys.sha256(Api.OPERATOR))
             .get(0);
@@ -54,10 +54,10 @@ class ConsoleLooksIT {
         Map.of(
             "money.xhtml", "?check=true",
             "order.xhtml", "?id=" + order,
-            "payment.xhtml", "?id=" + payment,
+            "payment.xhtml", "?id=" + unappliedPaymentId,
             "product.xhtml", "?sku=" + TestArchive.sku(0),
             "outbox-event.xhtml", "?id=" + event,
-            "api-key.xhtml", "?id=" + key,
+            "api-key.xhtml", "?id=" + apiKeyId,
             "search.xhtml", "?q=sku-00");
     try (Browser browser = new Browser(site.server().uri("/admin/"))) {
       browser.open("login.xhtml");

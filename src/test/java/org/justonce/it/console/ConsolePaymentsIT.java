@@ -41,16 +41,17 @@ class ConsolePaymentsIT {
         .orderId();
   }
 
-  private String paidOrder() {
+  private String placePaidOrder() {
     String order = placeOrder("");
-    assertThat(
-            site.acme().pay(Settlement.of(order).withAmount(200).withReference(id)).send().status())
-        .isEqualTo(201);
+    site.acme()
+        .pay(Settlement.of(order).withAmount(200).withReference(id))
+        .send()
+        .assertStatus(201);
     return order;
   }
 
   /** Reports a payment that cannot be applied to the claimed order, and returns its id. */
-  private String unappliedPayment(long amountMinor, String claimedOrderId) {
+  private String reportUnappliedPayment(long amountMinor, String claimedOrderId) {
     site.webhooks()
         .deliver(
             "lost-" + id,
@@ -64,7 +65,7 @@ class ConsolePaymentsIT {
 
   @Test
   void aRejectedRefundKeepsItsInputAndTheCorrectedRefundRestocks() {
-    String order = paidOrder();
+    String order = placePaidOrder();
     String page = "order.xhtml?id=" + order;
     Map<String, String> fields = new LinkedHashMap<>();
     fields.put("refund:refundAmount", "9,50");
@@ -90,19 +91,14 @@ class ConsolePaymentsIT {
   @Test
   void anInvalidAmountIsRejectedWithAnExample() {
     String page = "order.xhtml?id=" + placeOrder("");
-    assertThat(
-            operator
-                .submit(
-                    page,
-                    "payment",
-                    "do",
-                    Map.of(
-                        "payment:provider", "acme-pay",
-                        "payment:reference", id,
-                        "payment:amount", "1.290,00",
-                        "payment:currency", "EUR",
-                        "payment:reason", "told by telephone"))
-                .text())
+    Map<String, String> fields =
+        Map.of(
+            "payment:provider", "acme-pay",
+            "payment:reference", id,
+            "payment:amount", "1.290,00",
+            "payment:currency", "EUR",
+            "payment:reason", "told by telephone");
+    assertThat(operator.submit(page, "payment", "do", fields).text())
         .contains("Amount must be an amount such as 12.90. Nothing was changed.")
         .contains("value=\"1.290,00\"");
   }
@@ -118,7 +114,7 @@ class ConsolePaymentsIT {
   @Test
   void aPaymentIsAppliedToAnIdThatWasPastedWithBlanks() {
     String order = placeOrder(",\"partialPayments\":true");
-    String paymentPage = "payment.xhtml?id=" + unappliedPayment(50, "lost-" + id);
+    String paymentPage = "payment.xhtml?id=" + reportUnappliedPayment(50, "lost-" + id);
     Map<String, String> fields =
         Map.of("resolution:order", "  " + order + " ", "resolution:reason", " found ");
     assertThat(operator.submit(paymentPage, "resolution", "apply", fields).status()).isEqualTo(302);
@@ -129,15 +125,15 @@ class ConsolePaymentsIT {
   @Test
   void anUnderpaymentSuggestsItsOrderAndShowsTheDifference() {
     String order = placeOrder("");
-    assertThat(operator.open("payment.xhtml?id=" + unappliedPayment(1, order)).text())
+    assertThat(operator.open("payment.xhtml?id=" + reportUnappliedPayment(1, order)).text())
         .contains("name=\"candidate0\" value=\"" + order + "\"")
         .contains("The order counts as paid with €1.99 less than is due.");
   }
 
   @Test
   void aPaymentIsFoundByItsReferenceInAnyStatus() {
-    String order = paidOrder();
-    String payment = unappliedPayment(7, "nobody");
+    String order = placePaidOrder();
+    String payment = reportUnappliedPayment(7, "nobody");
     assertThat(operator.open("payments.xhtml?providerRef=" + id).text())
         .contains(order, "€2.00", "Applied");
     assertThat(operator.open("payments.xhtml?providerRef=lost-" + id).text())
@@ -191,7 +187,7 @@ class ConsolePaymentsIT {
 
   @Test
   void aRefundOfZeroOnlyRestocks() {
-    String order = paidOrder();
+    String order = placePaidOrder();
     String refunds = Api.ORDERS + "/" + order + "/refunds";
 
     operator.submit(

@@ -66,12 +66,8 @@ class ConsoleProductsIT {
 
   @Test
   void aRejectedFormShowsItsErrorsAndKeepsItsInput() {
-    assertThat(
-            submit(
-                    "products.xhtml",
-                    "create",
-                    Map.of("sku", sku, "name", "Tea", "price", "1.490,00"))
-                .text())
+    Map<String, String> fields = Map.of("sku", sku, "name", "Tea", "price", "1.490,00");
+    assertThat(submit("products.xhtml", "create", fields).text())
         .contains("Price must be an amount such as 12.90", "Currency is required")
         .contains("value=\"1.490,00\"");
     createProduct();

@@ -57,6 +57,12 @@ class ConsoleProvidersIT {
         .getString("providerPaymentId");
   }
 
+  private void awaitAndOpenPayment(String idQuery, String... parameters) {
+    String id =
+        await().until(() -> site.rows().run(idQuery, parameters), ids -> !ids.isEmpty()).get(0);
+    browser.open("payment.xhtml?id=" + id);
+  }
+
   private void reloadUntilText(String page, String text) {
     await(text)
         .until(
@@ -98,8 +104,8 @@ class ConsoleProvidersIT {
     String session = openCheckoutSession(order);
     stripe.api.behave(call -> call.contains(session) ? Fault.FAILED_BEFORE : Fault.NONE);
     site.acme().cancel(order).send();
-    String item = "work_item WHERE subject = ? AND failure IS NOT NULL";
-    await().until(() -> site.rows().count("SELECT COUNT(*) FROM " + item, order) == 1);
+    String failedItemSql = "work_item WHERE subject = ? AND failure IS NOT NULL";
+    await().until(() -> site.rows().count("SELECT COUNT(*) FROM " + failedItemSql, order) == 1);
     site.rows()
         .run(
             "UPDATE work_item SET failing_since = {fn TIMESTAMPADD(SQL_TSI_MINUTE, -10, failing_since)} WHERE subject = ?",
@@ -124,10 +130,7 @@ class ConsoleProvidersIT {
     try (PaymentQueue queue = site.queue()) {
       queue.send(first.orderId(), first.withOrder(site.acme().newOrder()).withAmount(50).asEvent());
     }
-    String sharedRefQuery = "SELECT id FROM payment WHERE shared_ref IS NOT NULL";
-    browser.open(
-        "payment.xhtml?id="
-            + await().until(() -> site.rows().run(sharedRefQuery), ids -> !ids.isEmpty()).get(0));
+    awaitAndOpenPayment("SELECT id FROM payment WHERE shared_ref IS NOT NULL");
     browser.awaitText("has reported this reference before");
     browser.assertAccessibleAndResponsive("shared-reference");
     browser.type("Reason for dismissing", "a duplicate");
@@ -156,14 +159,7 @@ class ConsoleProvidersIT {
   @Test
   void anUnappliedPaymentIsRefundedThroughTheProvider() {
     String intent = stripe.ledger.payElsewhere(70, Map.of("orderId", site.acme().newOrder()));
-    String page =
-        "payment.xhtml?id="
-            + await()
-                .until(
-                    () -> site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", intent),
-                    ids -> !ids.isEmpty())
-                .get(0);
-    browser.open(page);
+    awaitAndOpenPayment("SELECT id FROM payment WHERE provider_ref = ?", intent);
     browser.type("Reason for the refund", "too little");
     browser.screenshot("refundable-payment");
 

@@ -39,12 +39,12 @@ abstract class ConsoleSearchContract {
   private final String id = UUID.randomUUID().toString();
   private final long amount = ConsoleFixtures.rareAmount();
   private final Site site;
-  private final ConsoleFixtures shop;
+  private final ConsoleFixtures fixtures;
   private final ConsolePages operator;
 
   ConsoleSearchContract(Site site) {
     this.site = site;
-    this.shop = new ConsoleFixtures(site);
+    this.fixtures = new ConsoleFixtures(site);
     this.operator = ConsolePages.of(site, Api.OPERATOR);
   }
 
@@ -57,8 +57,8 @@ abstract class ConsoleSearchContract {
 
   @Test
   void oneHitLeadsStraightToItsPage() {
-    String order = shop.placeOrder("Bestellung é" + id, amount);
-    String payment = shop.reportPayment("pi_" + id, order, amount);
+    String order = fixtures.placeOrder("Bestellung é" + id, amount);
+    String payment = fixtures.reportPayment("pi_" + id, order, amount);
     site.acme().order(TestArchive.sku(46), 1).key("key-" + id).send();
     String event = site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
 
@@ -86,7 +86,7 @@ abstract class ConsoleSearchContract {
 
   @Test
   void severalHitsAreListedAndNoHitShowsAMessage() {
-    String order = shop.placeOrder("W-" + id, amount);
+    String order = fixtures.placeOrder("W-" + id, amount);
     site.webhooks()
         .deliver("m-" + id, Settlement.of(order).withReference("tx-" + id).asCallback())
         .send();
@@ -105,8 +105,8 @@ abstract class ConsoleSearchContract {
 
   @Test
   void paymentsAreFilteredByOrderAmountAndDay() {
-    String order = shop.placeOrder("W-" + id, amount);
-    shop.reportPayment("tx-" + id, order, amount);
+    String order = fixtures.placeOrder("W-" + id, amount);
+    fixtures.reportPayment("tx-" + id, order, amount);
     String decimalAmount = BigDecimal.valueOf(amount, 2).toPlainString();
     LocalDate day =
         LocalDate.parse(
@@ -147,7 +147,8 @@ abstract class ConsoleSearchContract {
     List<String> oldestFirst =
         IntStream.range(0, 27).mapToObj(i -> "tx%02d-%s".formatted(i, id)).toList();
     oldestFirst.forEach(
-        reference -> shop.reportPayment(reference, id, 1 + (oldestFirst.indexOf(reference) % 3)));
+        reference ->
+            fixtures.reportPayment(reference, id, 1 + (oldestFirst.indexOf(reference) % 3)));
     List<String> smallestFirst =
         oldestFirst.stream()
             .sorted(Comparator.comparing(one -> oldestFirst.indexOf(one) % 3))
@@ -193,7 +194,7 @@ abstract class ConsoleSearchContract {
   @Test
   void anExportHasTypedDatesAndAmountsAndEscapesFormulas() throws IOException {
     String formula = "=1+" + id;
-    shop.reportPayment(formula, id, 2580);
+    fixtures.reportPayment(formula, id, 2580);
     String refundEvent =
         Settlement.of(id)
             .withReference(formula)

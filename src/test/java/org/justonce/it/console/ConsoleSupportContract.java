@@ -80,14 +80,14 @@ abstract class ConsoleSupportContract {
     String second = orderRequest(shop, "W-2", "EUR", 200).send().orderId();
     orderRequest(site.globex(), "G-" + tenant, "EUR", 300).send();
 
-    for (String pasted :
+    for (String searchTerm :
         List.of(
             email,
             "Ann Example <" + email.toUpperCase(Locale.ROOT) + ">",
             "mailto:" + email,
             email + ",")) {
-      assertThat(search(agent, pasted))
-          .as(pasted)
+      assertThat(search(agent, searchTerm))
+          .as(searchTerm)
           .containsSubsequence("W-2 €2.00 Awaiting payment", "W-1 €1.00")
           .doesNotContain("G-");
     }
@@ -105,30 +105,30 @@ abstract class ConsoleSupportContract {
 
   @Test
   void anAmountFindsOrdersOfAnyAgeInEachCurrencyThatHasIt() {
-    long major = ConsoleFixtures.rareAmount();
-    String old = orderRequest(shop, "W-old", "EUR", major * 100).send().orderId();
+    long amountMajor = ConsoleFixtures.rareAmount();
+    String oldOrder = orderRequest(shop, "W-old", "EUR", amountMajor * 100).send().orderId();
     site.rows()
-        .run("UPDATE customer_order SET created_at = '2020-01-01 00:00:00' WHERE id = ?", old);
-    orderRequest(shop, "W-yen", "JPY", major).send();
-    orderRequest(shop, "W-cents", "EUR", major).send();
-    orderRequest(site.globex(), "G-" + tenant, "EUR", major * 100).send();
-    orderRequest(shop, "W-new", "EUR", major * 100).send();
+        .run("UPDATE customer_order SET created_at = '2020-01-01 00:00:00' WHERE id = ?", oldOrder);
+    orderRequest(shop, "W-yen", "JPY", amountMajor).send();
+    orderRequest(shop, "W-cents", "EUR", amountMajor).send();
+    orderRequest(site.globex(), "G-" + tenant, "EUR", amountMajor * 100).send();
+    orderRequest(shop, "W-new", "EUR", amountMajor * 100).send();
 
-    assertThat(search(agent, String.format(Locale.GERMAN, "%,d,00 €", major)))
+    assertThat(search(agent, String.format(Locale.GERMAN, "%,d,00 €", amountMajor)))
         .containsSubsequence("W-new", "W-yen", "W-old")
         .doesNotContain("W-cents", "G-");
-    assertThat(operator.read("orders.xhtml?sort=OLDEST&total=" + major))
+    assertThat(operator.read("orders.xhtml?sort=OLDEST&total=" + amountMajor))
         .containsSubsequence("W-old", "W-yen", "G-", "W-new");
-    assertThat(search(agent, BigDecimal.valueOf(major, 2).toPlainString()))
+    assertThat(search(agent, BigDecimal.valueOf(amountMajor, 2).toPlainString()))
         .as("listed, not opened")
         .contains("W-cents");
-    new ConsoleFixtures(site).reportPayment("short-" + tenant, old, major * 100 - 1);
-    assertThat(search(agent, BigDecimal.valueOf(major * 100 - 1, 2).toPlainString()))
+    new ConsoleFixtures(site).reportPayment("short-" + tenant, oldOrder, amountMajor * 100 - 1);
+    assertThat(search(agent, BigDecimal.valueOf(amountMajor * 100 - 1, 2).toPlainString()))
         .contains("short-" + tenant);
-    assertThat(agent.read("orders.xhtml?status=INVENTORY_RESERVED&total=" + major))
+    assertThat(agent.read("orders.xhtml?status=INVENTORY_RESERVED&total=" + amountMajor))
         .contains("W-old", "W-yen")
         .doesNotContain("W-cents");
-    assertThat(agent.read("orders.xhtml?tenant=globex&total=" + major))
+    assertThat(agent.read("orders.xhtml?tenant=globex&total=" + amountMajor))
         .contains("No orders found.");
   }
 
@@ -241,9 +241,9 @@ abstract class ConsoleSupportContract {
                 Api.ORDERS + "/" + payment.orderId() + "/refunds",
                 "{\"amountMinor\":1,\"reference\":\"R\"}");
     refundCall.get().send();
-    long api = duplicateCount("API");
-    long domain = duplicateCount("Domain");
-    long message = duplicateCount("Message");
+    long apiBefore = duplicateCount("API");
+    long domainBefore = duplicateCount("Domain");
+    long messageBefore = duplicateCount("Message");
 
     orderCall.send();
     webhook.send();
@@ -254,9 +254,9 @@ abstract class ConsoleSupportContract {
     await()
         .until(
             () ->
-                duplicateCount("API") > api
-                    && duplicateCount("Domain") >= domain + 3
-                    && duplicateCount("Message") > message);
+                duplicateCount("API") > apiBefore
+                    && duplicateCount("Domain") >= domainBefore + 3
+                    && duplicateCount("Message") > messageBefore);
     assertThat(agent.read("order.xhtml?id=" + payment.orderId()))
         .contains(
             "Duplicate payment ignored Message layer", "Duplicate payment ignored Domain layer");

@@ -20,13 +20,13 @@ import org.justonce.it.rig.ServerFolder;
  */
 final class IdentityProvider implements AutoCloseable {
   private final int port = Ports.free();
-  private final Process node;
+  private final Process nodeProcess;
 
   IdentityProvider(int justoncePort) throws IOException {
     Path folder =
         Files.createTempDirectory(Files.createDirectories(ServerFolder.ofTests()), "oidc");
     Files.copy(Path.of("src/test/resources/identity-provider.mjs"), folder.resolve("main.mjs"));
-    node =
+    nodeProcess =
         new ProcessBuilder(
                 "sh",
                 "-c",
@@ -66,6 +66,6 @@ final class IdentityProvider implements AutoCloseable {
 
   @Override
   public void close() {
-    ProcessEnd.kill(node);
+    ProcessEnd.kill(nodeProcess);
   }
 }

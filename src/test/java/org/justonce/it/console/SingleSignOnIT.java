@@ -59,7 +59,7 @@ class SingleSignOnIT {
     site.server().close();
   }
 
-  private static Call invoice(Api client) {
+  private static Call invoiceRequest(Api client) {
     return client.post(
         Api.ORDERS,
         "{\"currency\":\"EUR\",\"lines\":[{\"name\":\"Consulting\",\"quantity\":1,\"unitPriceMinor\":900000}]}");
@@ -73,8 +73,8 @@ class SingleSignOnIT {
 
   @Test
   void supportRequestsALargeRefundAndFinanceApprovesItOnAPhone() {
-    String order = invoice(shop).send().orderId();
-    String otherTenantsOrder = invoice(site.globex()).send().orderId();
+    String order = invoiceRequest(shop).send().orderId();
+    String otherTenantsOrder = invoiceRequest(site.globex()).send().orderId();
     shop.pay(Settlement.of(order).withAmount(900_000)).send();
     try (Browser browser = new Browser(site.server().uri("/admin/"))) {
       browser.open("orders.xhtml");
@@ -145,12 +145,13 @@ class SingleSignOnIT {
 
   @Test
   void aRetryWithARenewedTokenIsReplayed() {
-    Answer first = invoice(shop).key("renewed").send();
-    Answer retry = invoice(site.as(provider.accessToken("justonce-api"))).key("renewed").send();
+    Answer first = invoiceRequest(shop).key("renewed").send();
+    Answer retry =
+        invoiceRequest(site.as(provider.accessToken("justonce-api"))).key("renewed").send();
 
     assertThat(retry.isReplay()).isTrue();
     assertThat(retry.orderId()).isEqualTo(first.orderId());
-    assertThat(invoice(site.as(provider.accessToken("other-api"))).send().summary())
+    assertThat(invoiceRequest(site.as(provider.accessToken("other-api"))).send().summary())
         .isEqualTo("401 unauthenticated");
   }
 
@@ -161,19 +162,15 @@ class SingleSignOnIT {
         {"tenant":"initech","reference":"1","currency":"EUR","lines":[{"name":"Consulting","quantity":1,"unitPriceMinor":100}]}""";
     try (MessagePartner partner = MessagePartner.of(site)) {
       assertThat(partner.ask("justonce.orders", "known", order).summary()).isEqualTo("201");
-      assertThat(
-              partner
-                  .ask("justonce.orders", "unknown", order.replace("initech", "none"))
-                  .body()
-                  .toString())
+      String unknownTenantsOrder = order.replace("initech", "none");
+      assertThat(partner.ask("justonce.orders", "unknown", unknownTenantsOrder).body().toString())
           .contains("unknown-tenant");
     }
   }
 
   @Test
   void aUserWithoutARoleAndAnInvalidCallbackCannotLogIn() {
-    assertThat(site.as(null).get("/sso/callback?code=stolen&state=other").send().status())
-        .isEqualTo(403);
+    site.as(null).get("/sso/callback?code=stolen&state=other").send().assertStatus(403);
     assertThat(
             site.as(null)
                 .get(

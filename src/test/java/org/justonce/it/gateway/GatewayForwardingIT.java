@@ -17,7 +17,11 @@ import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/** Tests the gateway's authentication, and the headers that it forwards in each direction. */
+/**
+ * Tests the gateway's authentication, and the headers that it forwards in each direction. The
+ * header {@code X-Do} tells the stub service how to respond. A login check is the gateway's call to
+ * the service to authenticate a caller.
+ */
 @Tag("landing")
 class GatewayForwardingIT {
 
@@ -47,15 +51,14 @@ class GatewayForwardingIT {
         .returns(method, BackService.Request::method)
         .returns("/api" + target, BackService.Request::target)
         .returns("a=%C3%A4&b=\u00fc", BackService.Request::body)
-        .returns("application/x-www-form-urlencoded", seen -> seen.header("Content-Type"));
+        .returns("application/x-www-form-urlencoded", request -> request.header("Content-Type"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"GET", "HEAD", "OPTIONS"})
   void aSafeMethodIgnoresTheKey(String method) {
     for (int i = 0; i < 2; i++) {
-      assertThat(acme.call(method, "/gateway/once/" + id, null).key("not valid").send().status())
-          .isEqualTo(201);
+      acme.call(method, "/gateway/once/" + id, null).key("not valid").send().assertStatus(201);
     }
     assertThat(service.requests(id))
         .extracting(BackService.Request::method)
@@ -77,19 +80,19 @@ class GatewayForwardingIT {
         .header("Cookie", "cart=1; justonce-console=session; theme=dark")
         .send();
 
-    BackService.Request seen = service.requests(id).get(0);
-    assertThat(seen.headers().get("Justonce-Client")).containsExactly("K%C3%B6ln%201");
-    assertThat(seen.headers().get("Justonce-Tenant")).containsExactly("acme");
-    assertThat(seen.headers().get("X-Forwarded-For")).containsExactly("127.0.0.1");
-    assertThat(seen.headers().get("X-Own")).containsExactly("1", "2");
-    assertThat(seen.header("Justonce-Secret")).isEqualTo(GatewayFixture.SECRET);
-    assertThat(seen.header("Idempotency-Key")).matches("[0-9a-f]{64}");
-    assertThat(seen.header("Justonce-Original-Key")).isEqualTo(id);
-    assertThat(seen.header("X-Request-ID")).isEqualTo("request-1");
-    assertThat(seen.header("Accept-Encoding")).isEqualTo("identity");
-    assertThat(seen.header("Cookie")).isEqualTo("cart=1; theme=dark");
+    BackService.Request request = service.requests(id).get(0);
+    assertThat(request.headers().get("Justonce-Client")).containsExactly("K%C3%B6ln%201");
+    assertThat(request.headers().get("Justonce-Tenant")).containsExactly("acme");
+    assertThat(request.headers().get("X-Forwarded-For")).containsExactly("127.0.0.1");
+    assertThat(request.headers().get("X-Own")).containsExactly("1", "2");
+    assertThat(request.header("Justonce-Secret")).isEqualTo(GatewayFixture.SECRET);
+    assertThat(request.header("Idempotency-Key")).matches("[0-9a-f]{64}");
+    assertThat(request.header("Justonce-Original-Key")).isEqualTo(id);
+    assertThat(request.header("X-Request-ID")).isEqualTo("request-1");
+    assertThat(request.header("Accept-Encoding")).isEqualTo("identity");
+    assertThat(request.header("Cookie")).isEqualTo("cart=1; theme=dark");
     assertThat(Stream.of("Authorization", "Justonce_Client", "Proxy-Authorization"))
-        .noneMatch(seen.headers()::containsKey);
+        .noneMatch(request.headers()::containsKey);
   }
 
   @Test
@@ -125,16 +128,16 @@ class GatewayForwardingIT {
     assertThat(service.requests(id)).isEmpty();
   }
 
-  private Answer bookAs(String token) {
+  private Answer postWithToken(String token) {
     return site.as(token).post("/gateway/own/" + id, "{}").key(id).header("X-User", "bob").send();
   }
 
   @Test
   void theLoginCheckRunsForEachRequestAndScopesItsKey() {
-    Answer first = bookAs("alice.old");
-    Answer withNewerToken = bookAs("alice.new");
-    Answer loggedOut = bookAs("expired");
-    Answer otherUser = bookAs("bob.1");
+    Answer first = postWithToken("alice.old");
+    Answer withNewerToken = postWithToken("alice.new");
+    Answer loggedOut = postWithToken("expired");
+    Answer otherUser = postWithToken("bob.1");
 
     assertThat(withNewerToken.isReplay()).isTrue();
     assertThat(withNewerToken.body()).isEqualTo(first.body());
@@ -148,26 +151,26 @@ class GatewayForwardingIT {
             check -> check.header("X-Original-Method").equals("POST") && check.body().isEmpty());
     assertThat(service.requests(id))
         .extracting(
-            seen ->
-                seen.header("Authorization")
+            request ->
+                request.header("Authorization")
                     + " "
-                    + seen.header("Justonce-Client")
+                    + request.header("Justonce-Client")
                     + " "
-                    + seen.header("X-User"))
+                    + request.header("X-User"))
         .containsExactly("Bearer alice.old alice null", "Bearer bob.1 bob null");
   }
 
   @Test
   void aNameThatIsNotAsciiArrivesByteForByte() {
-    assertThat(bookAs("li.1").status()).isEqualTo(201);
+    assertThat(postWithToken("li.1").status()).isEqualTo(201);
     assertThat(service.requests(id).get(0).header("Justonce-Client"))
         .isEqualTo(BackService.NAME_IN_UTF_8);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"nameless", "broken", "elsewhere"})
-  void aLoginCheckThatNamesNobodyLetsNobodyThrough(String token) {
-    assertThat(bookAs(token).summary()).isEqualTo("502 login-check-failed");
+  void aRequestIsRejectedIfTheLoginCheckReturnsNoUser(String token) {
+    assertThat(postWithToken(token).summary()).isEqualTo("502 login-check-failed");
     assertThat(service.requests(id)).isEmpty();
   }
 
@@ -181,10 +184,9 @@ class GatewayForwardingIT {
             .send()
             .json()
             .getString("key");
-    assertThat(site.as(key).get("/gateway/shop/" + id).header("X-Api-Key", key).send().status())
-        .isEqualTo(201);
+    site.as(key).get("/gateway/shop/" + id).header("X-Api-Key", key).send().assertStatus(201);
     assertThat(service.requests(id).get(0).header("X-Api-Key")).isNull();
-    assertThat(bookAs(key).status()).isEqualTo(401);
+    assertThat(postWithToken(key).status()).isEqualTo(401);
     assertThat(service.loginChecks(id).get(0).header("Authorization")).isNull();
   }
 
@@ -199,8 +201,8 @@ class GatewayForwardingIT {
 
     assertThat(service.requests(id))
         .singleElement()
-        .returns("2", seen -> seen.header("Max-Forwards"))
-        .returns(List.of("1.0 edge", "1.1 justonce"), seen -> seen.headers().get("Via"));
+        .returns("2", request -> request.header("Max-Forwards"))
+        .returns(List.of("1.0 edge", "1.1 justonce"), request -> request.headers().get("Via"));
   }
 
   @Test
@@ -220,6 +222,6 @@ class GatewayForwardingIT {
     assertThat(service.requests(id))
         .singleElement()
         .returns("", BackService.Request::body)
-        .returns(null, seen -> seen.header("X-HTTP-Method-Override"));
+        .returns(null, request -> request.header("X-HTTP-Method-Override"));
   }
 }

@@ -24,20 +24,26 @@ import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/** Tests the gateway and its database store with a service that ignores idempotency keys. */
+/**
+ * Tests the gateway and its database store with a stub booking service that ignores idempotency
+ * keys. The header {@code X-Do} tells the stub how to respond. {@link GatewayFixture} defines the
+ * routes.
+ */
 @Tag("landing")
 class GatewayIT {
 
   private static final String IN_PROGRESS = "409 idempotency-request-in-progress";
-  private static final String REUSED = "409 idempotency-key-reused";
-  private static final String UNKNOWN = "503 effect-unknown";
+  private static final String KEY_REUSED = "409 idempotency-key-reused";
+  private static final String EFFECT_UNKNOWN = "503 effect-unknown";
 
   private final String id = UUID.randomUUID().toString();
   private final Site site;
+  private final Api acme;
   private final BackService service;
 
   GatewayIT(TestBed bed) {
     this.site = bed.gateway().site();
+    this.acme = site.as(GatewayFixture.ACME);
     this.service = bed.gateway().service();
   }
 
@@ -46,26 +52,27 @@ class GatewayIT {
     service.release(id);
   }
 
-  private Call book(String route, String body) {
-    return site.as(GatewayFixture.ACME).post("/gateway/" + route + "/" + id, body);
+  private Call booking(String route, String body) {
+    return acme.post("/gateway/" + route + "/" + id, body);
   }
 
-  private Call bookWithKey(String route) {
-    return book(route, "{}").key(id);
+  private Call keyedBooking(String route) {
+    return booking(route, "{}").key(id);
   }
 
   private CompletableFuture<Answer> startBlockedRequest(String route) {
-    CompletableFuture<Answer> running = bookWithKey(route).header("X-Do", "wait " + id).sendAsync();
+    CompletableFuture<Answer> response =
+        keyedBooking(route).header("X-Do", "wait " + id).sendAsync();
     await().until(() -> service.requests(id).size() == 1);
-    return running;
+    return response;
   }
 
   @Test
   void aRetryGetsTheFirstResponseAndADifferentRequestIsRejected() {
     Metrics before = Metrics.of(site);
-    Answer first = bookWithKey("shop").send();
-    Answer retry = bookWithKey("shop").send();
-    Answer other = book("shop", "[]").key(id).send();
+    Answer first = keyedBooking("shop").send();
+    Answer retry = keyedBooking("shop").send();
+    Answer other = booking("shop", "[]").key(id).send();
 
     assertThat(List.of(first, retry)).extracting(Answer::status).containsOnly(201);
     assertThat(List.of(first, retry)).extracting(Answer::isReplay).containsExactly(false, true);
@@ -74,15 +81,10 @@ class GatewayIT {
       assertThat(retry.headers(header)).hasSize(1).isEqualTo(first.headers(header));
     }
     assertThat(retry.headers("Set-Cookie")).isEmpty();
-    assertThat(other.summary()).isEqualTo(REUSED);
+    assertThat(other.summary()).isEqualTo(KEY_REUSED);
     assertThat(other.json().getString("keyAction")).isEqualTo("rotate");
-    assertThat(
-            site.as(GatewayFixture.ACME)
-                .post("/gateway/shop/" + id + "?a", "{}")
-                .key(id)
-                .send()
-                .summary())
-        .isEqualTo(REUSED);
+    assertThat(acme.post("/gateway/shop/" + id + "?a", "{}").key(id).send().summary())
+        .isEqualTo(KEY_REUSED);
     assertThat(service.requests(id)).hasSize(1);
     await("both refusals are counted")
         .until(
@@ -103,7 +105,7 @@ class GatewayIT {
   @Test
   void concurrentRequestsWithOneKeyBookOnce() {
     List<CompletableFuture<Answer>> responses =
-        IntStream.range(0, 32).mapToObj(i -> bookWithKey("shop").sendAsync()).toList();
+        IntStream.range(0, 32).mapToObj(i -> keyedBooking("shop").sendAsync()).toList();
     assertThat(responses.stream().map(CompletableFuture::join))
         .allMatch(response -> response.status() == 201 || response.summary().equals(IN_PROGRESS))
         .filteredOn(response -> response.status() == 201 && !response.isReplay())
@@ -113,7 +115,7 @@ class GatewayIT {
 
   @Test
   void twoTenantsShareNeitherResponsesNorDownstreamKeys() {
-    bookWithKey("shop").send();
+    keyedBooking("shop").send();
     assertThat(
             site.as(GatewayFixture.GLOBEX)
                 .post("/gateway/shop/" + id, "{}")
@@ -122,7 +124,7 @@ class GatewayIT {
                 .isReplay())
         .isFalse();
     assertThat(service.requests(id))
-        .extracting(seen -> seen.header("Idempotency-Key"))
+        .extracting(request -> request.header("Idempotency-Key"))
         .hasSize(2)
         .doesNotHaveDuplicates();
   }
@@ -130,20 +132,21 @@ class GatewayIT {
   @Test
   void aRunningKeyIsInProgressItsLeaseIsRenewedAndItCanBeWaitedFor() {
     CompletableFuture<Answer> first = startBlockedRequest("shop");
-    String lease =
+    String leaseQuery =
         "SELECT CAST(lease_until AS VARCHAR(64)) FROM idempotency_record WHERE idempotency_key = ?";
-    List<String> initialLease = site.rows().run(lease, id);
-    await().until(() -> !site.rows().run(lease, id).equals(initialLease));
+    List<String> initialLease = site.rows().run(leaseQuery, id);
+    await().until(() -> !site.rows().run(leaseQuery, id).equals(initialLease));
 
-    Answer impatient = bookWithKey("shop").header("Prefer", "wait=1").send();
-    assertThat(impatient.summary()).isEqualTo(IN_PROGRESS);
-    assertThat(impatient.header("Retry-After")).isPresent();
-    assertThat(impatient.header("Preference-Applied")).contains("wait=1");
-    assertThat(book("shop", "other").key(id).send().summary()).isEqualTo(REUSED);
-    CompletableFuture<Answer> patient = bookWithKey("shop").header("Prefer", "wait=30").sendAsync();
+    Answer shortWaitResponse = keyedBooking("shop").header("Prefer", "wait=1").send();
+    assertThat(shortWaitResponse.summary()).isEqualTo(IN_PROGRESS);
+    assertThat(shortWaitResponse.header("Retry-After")).isPresent();
+    assertThat(shortWaitResponse.header("Preference-Applied")).contains("wait=1");
+    assertThat(booking("shop", "other").key(id).send().summary()).isEqualTo(KEY_REUSED);
+    CompletableFuture<Answer> longWaitResponse =
+        keyedBooking("shop").header("Prefer", "wait=30").sendAsync();
     service.release(id);
 
-    assertThat(patient.join().body()).isEqualTo(first.join().body());
+    assertThat(longWaitResponse.join().body()).isEqualTo(first.join().body());
     assertThat(service.requests(id)).hasSize(1);
   }
 
@@ -159,10 +162,10 @@ class GatewayIT {
     "502, false"
   })
   void aServiceStatusIsRelayedAndStoredByTheRulesOfTheApi(int status, boolean isStored) {
-    Answer first = bookWithKey("shop").header("X-Do", "status " + status).send();
+    Answer first = keyedBooking("shop").header("X-Do", "status " + status).send();
     assertThat(first.status()).isEqualTo(status);
     assertThat(first.body()).hasSize(status == 204 ? 0 : 4);
-    assertThat(bookWithKey("shop").send().status()).isEqualTo(isStored ? status : 201);
+    assertThat(keyedBooking("shop").send().status()).isEqualTo(isStored ? status : 201);
     assertThat(service.requests(id)).hasSize(isStored ? 1 : 2);
   }
 
@@ -170,14 +173,14 @@ class GatewayIT {
   @CsvSource({"shop, drop, 502 service-failed", "hasty, wait, 504 service-timeout"})
   void afterALostResponseOnlyARetryIsForwardedWithTheSameKey(
       String route, String fault, String problem) {
-    Answer first = bookWithKey(route).header("X-Do", fault + " " + id).send();
+    Answer first = keyedBooking(route).header("X-Do", fault + " " + id).send();
     assertThat(first.summary()).isEqualTo(problem);
     assertThat(first.json().getBoolean("retryable")).isTrue();
-    assertThat(book(route, "other").key(id).send().summary()).isEqualTo(REUSED);
+    assertThat(booking(route, "other").key(id).send().summary()).isEqualTo(KEY_REUSED);
 
-    await().until(() -> bookWithKey(route).send().status() == 201);
+    await().until(() -> keyedBooking(route).send().status() == 201);
     List<String> keys =
-        service.requests(id).stream().map(seen -> seen.header("Idempotency-Key")).toList();
+        service.requests(id).stream().map(request -> request.header("Idempotency-Key")).toList();
     assertThat(keys).hasSizeGreaterThan(1).containsOnly(keys.get(0)).doesNotContainNull();
   }
 
@@ -185,52 +188,48 @@ class GatewayIT {
   @CsvSource({"once, drop", "hasty-once, wait", "once, status 504"})
   void anAtMostOnceRouteReportsAnUnknownEffect(String route, String fault) {
     Answer first =
-        bookWithKey(route).header("X-Do", fault.equals("wait") ? "wait " + id : fault).send();
-    assertThat(first.summary()).isEqualTo(UNKNOWN);
+        keyedBooking(route).header("X-Do", fault.equals("wait") ? "wait " + id : fault).send();
+    assertThat(first.summary()).isEqualTo(EFFECT_UNKNOWN);
     assertThat(first.json().getBoolean("retryable")).isFalse();
     await()
-        .until(() -> bookWithKey(route).send().summary(), summary -> !summary.equals(IN_PROGRESS));
-    assertThat(bookWithKey(route).send().summary()).isEqualTo(UNKNOWN);
+        .until(() -> keyedBooking(route).send().summary(), summary -> !summary.equals(IN_PROGRESS));
+    assertThat(keyedBooking(route).send().summary()).isEqualTo(EFFECT_UNKNOWN);
     assertThat(service.requests(id)).hasSize(1);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {400, 404, 409, 422, 429, 500})
   void aRejectedRetryLeavesTheKeyBoundToItsRequest(int status) {
-    bookWithKey("shop").header("X-Do", "drop").send();
+    keyedBooking("shop").header("X-Do", "drop").send();
     await()
         .until(
-            () -> bookWithKey("shop").header("X-Do", "status " + status).send().code().isEmpty());
-    assertThat(book("shop", "other").key(id).send().summary()).isEqualTo(REUSED);
-    await().until(() -> bookWithKey("shop").send().status() == 201);
+            () -> keyedBooking("shop").header("X-Do", "status " + status).send().code().isEmpty());
+    assertThat(booking("shop", "other").key(id).send().summary()).isEqualTo(KEY_REUSED);
+    await().until(() -> keyedBooking("shop").send().status() == 201);
     assertThat(service.requests(id)).hasSize(3);
   }
 
   @Test
   void aServiceThatCannotBeReachedUsesUpNoKey() {
-    assertThat(bookWithKey("gone").send().summary()).isEqualTo("502 service-unreachable");
-    assertThat(bookWithKey("gone").send().summary()).isEqualTo("502 service-unreachable");
-    assertThat(book("gone", "{}").send().summary()).isEqualTo("502 service-unreachable");
-    assertThat(bookWithKey("shop").send().status()).isEqualTo(201);
+    assertThat(keyedBooking("gone").send().summary()).isEqualTo("502 service-unreachable");
+    assertThat(keyedBooking("gone").send().summary()).isEqualTo("502 service-unreachable");
+    assertThat(booking("gone", "{}").send().summary()).isEqualTo("502 service-unreachable");
+    assertThat(keyedBooking("shop").send().status()).isEqualTo(201);
   }
 
   @Test
   void withoutAKeyALostResponseIsRetryableOnlyForIdempotentMethods() {
-    assertThat(book("shop", "{}").header("X-Do", "drop").send().summary()).isEqualTo(UNKNOWN);
-    assertThat(
-            site.as(GatewayFixture.ACME)
-                .get("/gateway/shop/" + id)
-                .header("X-Do", "drop")
-                .send()
-                .summary())
+    assertThat(booking("shop", "{}").header("X-Do", "drop").send().summary())
+        .isEqualTo(EFFECT_UNKNOWN);
+    assertThat(acme.get("/gateway/shop/" + id).header("X-Do", "drop").send().summary())
         .isEqualTo("502 service-failed");
     assertThat(service.requests(id)).hasSize(2);
   }
 
   @Test
   void aTruncatedResponseIsReportedAndItsRequestNeverRunsAgain() {
-    Answer first = bookWithKey("shop").header("X-Do", "cut").send();
-    Answer retry = bookWithKey("shop").send();
+    Answer first = keyedBooking("shop").header("X-Do", "cut").send();
+    Answer retry = keyedBooking("shop").send();
     assertThat(first.summary()).isEqualTo("502 service-answer-lost");
     assertThat(first.json().getString("detail")).contains("status 201");
     assertThat(first.json().getBoolean("retryable")).isFalse();
@@ -241,7 +240,7 @@ class GatewayIT {
 
   @Test
   void anOversizedRequestIsRejectedButAnOversizedResponseIsRelayed() {
-    Api acme = site.as(GatewayFixture.ACME);
+
     String path = "/gateway/shop/" + id;
     int limit = GatewayFixture.MAX_BYTES;
     assertThat(acme.chunked(path, new byte[limit + 1]).key(id).send().summary())
@@ -261,17 +260,17 @@ class GatewayIT {
 
   @Test
   void aRequestWithAnInvalidOrMissingKeyIsNotForwarded() {
-    assertThat(book("shop", "{}").key("a b").send().summary())
+    assertThat(booking("shop", "{}").key("a b").send().summary())
         .isEqualTo("400 idempotency-key-invalid");
-    assertThat(book("once", "{}").send().summary()).isEqualTo("400 idempotency-key-missing");
+    assertThat(booking("once", "{}").send().summary()).isEqualTo("400 idempotency-key-missing");
     assertThat(service.requests(id)).isEmpty();
   }
 
   @Test
   void aSlowServiceOverloadsOnlyItsOwnRoute() {
     CompletableFuture<Answer> slow = startBlockedRequest("narrow");
-    assertThat(book("narrow", "{}").send().summary()).isEqualTo("503 overloaded");
-    assertThat(book("shop", "{}").send().status()).isEqualTo(201);
+    assertThat(booking("narrow", "{}").send().summary()).isEqualTo("503 overloaded");
+    assertThat(booking("shop", "{}").send().status()).isEqualTo(201);
     service.release(id);
     assertThat(slow.join().status()).isEqualTo(201);
   }
@@ -281,12 +280,12 @@ class GatewayIT {
     setFailFast("closed");
     try {
       await()
-          .until(() -> book("shop", "{}").send().summary().equals("503 idempotency-unavailable"));
-      assertThat(site.as(GatewayFixture.ACME).get("/gateway/shop/" + id).send().status())
-          .isEqualTo(201);
+          .until(
+              () -> booking("shop", "{}").send().summary().equals("503 idempotency-unavailable"));
+      acme.get("/gateway/shop/" + id).send().assertStatus(201);
     } finally {
       setFailFast("automatic");
-      await().until(() -> book("shop", "{}").send().status() == 201);
+      await().until(() -> booking("shop", "{}").send().status() == 201);
     }
   }
 

@@ -101,7 +101,7 @@ class GatewayKillsIT {
 
   @Test
   void noGuestIsBookedTwiceWithTheDatabaseStore() {
-    start("kills_database", setup -> setup);
+    startGateways("kills_database", setup -> setup);
     killInTurn();
   }
 
@@ -109,7 +109,7 @@ class GatewayKillsIT {
   void noGuestIsBookedTwiceWithTheRedisStore() {
     RedisProcess redis = closeLater(RedisProcess.start());
     Rows rows =
-        start(
+        startGateways(
             "kills_redis",
             setup ->
                 setup
@@ -119,10 +119,10 @@ class GatewayKillsIT {
     assertThat(rows.count("SELECT COUNT(*) FROM idempotency_record")).isZero();
 
     Api api = new Api(gateways.get(0), API_KEY);
-    CompletableFuture<Answer> running = startBlockedRequest(api, "again", "outage");
+    CompletableFuture<Answer> blockedRequest = startBlockedRequest(api, "again", "outage");
     redis.kill();
     stub.release("outage");
-    assertThat(running.join().summary()).isEqualTo("503 answer-not-stored");
+    assertThat(blockedRequest.join().summary()).isEqualTo("503 answer-not-stored");
     assertThat(api.post("/gateway/again/refused", "").key("new").send().summary())
         .isEqualTo("503 idempotency-unavailable");
     redis.restart();
@@ -131,7 +131,7 @@ class GatewayKillsIT {
     assertThat(stub.requests("refused")).isEmpty();
   }
 
-  private Rows start(String name, UnaryOperator<ServerSetup> store) {
+  private Rows startGateways(String name, UnaryOperator<ServerSetup> configureStore) {
     PostgresDatabase database = bed.postgres().create(name);
     String routes = "justonce.gateway.routes.";
     gateways =
@@ -145,7 +145,7 @@ class GatewayKillsIT {
                         .with(routes + "once.delivery", "at-most-once")
                         .with(routes + "again.url", stub.url("/api"))
                         .with("justonce.idempotency.lease", "PT5S"))
-            .map(setup -> closeLater(bed.launch(store.apply(setup))))
+            .map(setup -> closeLater(bed.launch(configureStore.apply(setup))))
             .toList();
     gateways.forEach(AppServer::awaitReady);
     ApiKeys.add(database.rows(), API_KEY, "acme", "gateway");
@@ -171,32 +171,34 @@ class GatewayKillsIT {
                 .containsExactly(json(outcome.text()).asJsonObject());
           }
         });
-    List<String> unknown =
+    List<String> unconfirmedGuests =
         outcomes.keySet().stream().filter(guest -> outcomes.get(guest).kind() != DONE).toList();
-    assertThat(unknown).as("only what ran at a kill").hasSizeLessThanOrEqualTo(2 * CLIENTS);
+    assertThat(unconfirmedGuests)
+        .as("only what ran at a kill")
+        .hasSizeLessThanOrEqualTo(2 * CLIENTS);
     System.out.printf(
         "%d guests, %d booked, none twice; %d were told effect-unknown, of whom %d are booked%n",
         outcomes.size(),
         bookingsByGuest.size(),
-        unknown.size(),
-        unknown.stream().filter(bookingsByGuest::containsKey).count());
+        unconfirmedGuests.size(),
+        unconfirmedGuests.stream().filter(bookingsByGuest::containsKey).count());
   }
 
   /** Kills a gateway while the service holds one at-most-once and one at-least-once request. */
-  private void killUnderTraffic(int victim) {
+  private void killUnderTraffic(int gatewayIndex) {
     AtomicBoolean stop = new AtomicBoolean();
     List<Future<Integer>> clients =
         IntStream.range(0, CLIENTS).mapToObj(i -> threads.start(() -> bookUntil(stop, i))).toList();
     awaitMoreGuests();
-    String atMostOnceId = "once-" + victim;
-    String atLeastOnceId = "again-" + victim;
-    Api api = new Api(gateways.get(victim), API_KEY);
+    String atMostOnceId = "once-" + gatewayIndex;
+    String atLeastOnceId = "again-" + gatewayIndex;
+    Api api = new Api(gateways.get(gatewayIndex), API_KEY);
     List<CompletableFuture<Answer>> interrupted =
         List.of(
             startBlockedRequest(api, "once", atMostOnceId),
             startBlockedRequest(api, "again", atLeastOnceId));
 
-    gateways.get(victim).kill();
+    gateways.get(gatewayIndex).kill();
 
     awaitMoreGuests();
     stop.set(true);
@@ -206,10 +208,8 @@ class GatewayKillsIT {
         .isEqualTo(Outcome.Kind.UNKNOWN);
     assertThat(stub.requests(atMostOnceId)).hasSize(1);
     assertThat(sendUntilFinal("again/" + atLeastOnceId, atLeastOnceId, 0).kind()).isEqualTo(DONE);
-    assertThat(
-            stub.requests(atLeastOnceId).stream()
-                .map(seen -> seen.header("Idempotency-Key"))
-                .toList())
+    assertThat(stub.requests(atLeastOnceId))
+        .extracting(request -> request.header("Idempotency-Key"))
         .hasSize(2)
         .satisfies(keys -> assertThat(keys.get(1)).isEqualTo(keys.get(0)));
   }

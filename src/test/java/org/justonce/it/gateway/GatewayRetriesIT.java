@@ -37,32 +37,32 @@ class GatewayRetriesIT {
     return site.as(GatewayFixture.ACME).post("/gateway/" + route + "/" + id, body).key(id);
   }
 
-  private Answer sendForStatus(String route, int status) {
+  private Answer sendWithUpstreamStatus(String route, int status) {
     return postWithKey(route, "{}").header("X-Do", "status " + status).send();
   }
 
   @ParameterizedTest
   @CsvSource({"once, 500", "once, 503", "once, 524", "once, 408", "tuned, 500", "tuned, 429"})
   void atMostOnceNeverRunsAgainAfterAnError(String route, int status) {
-    Answer first = sendForStatus(route, status);
+    Answer first = sendWithUpstreamStatus(route, status);
 
     assertThat(first.status()).isEqualTo(status);
     assertThat(first.header("Justonce-Effect")).contains("unknown");
-    assertThat(sendForStatus(route, 201).summary()).isEqualTo("503 effect-unknown");
+    assertThat(sendWithUpstreamStatus(route, 201).summary()).isEqualTo("503 effect-unknown");
     assertThat(service.requests(id)).hasSize(1);
   }
 
   @ParameterizedTest
   @CsvSource({"once, 401", "once, 429", "tuned, 503"})
-  void aHarmlessStatusFreesTheKey(String route, int status) {
-    assertThat(sendForStatus(route, status).header("Justonce-Effect")).isEmpty();
+  void aStatusThatRulesOutAnEffectFreesTheKey(String route, int status) {
+    assertThat(sendWithUpstreamStatus(route, status).header("Justonce-Effect")).isEmpty();
     assertThat(postWithKey(route, "[]").send().status()).isEqualTo(201);
   }
 
   @ParameterizedTest
   @CsvSource({"504, 409", "500, 422", "503, 404"})
   void aRejectionAfterAnErrorIsNotStoredAndTheOutcomeStaysUnknown(int error, int rejection) {
-    sendForStatus("shop", error);
+    sendWithUpstreamStatus("shop", error);
 
     Outcome outcome =
         JustonceClient.builder()
@@ -78,8 +78,7 @@ class GatewayRetriesIT {
                 id);
 
     assertThat(outcome.kind()).isEqualTo(Outcome.Kind.UNKNOWN);
-    assertThat(postWithKey("shop", "{}").header("Prefer", "wait=30").send().status())
-        .isEqualTo(201);
+    postWithKey("shop", "{}").header("Prefer", "wait=30").send().assertStatus(201);
   }
 
   @Test
@@ -121,21 +120,19 @@ class GatewayRetriesIT {
     String path = "/gateway/own/login/" + id;
     Api anonymous = site.as(null);
 
-    assertThat(anonymous.post(path, "{}").key(id).header("Justonce-Client", "bob").send().status())
-        .isEqualTo(201);
+    anonymous.post(path, "{}").key(id).header("Justonce-Client", "bob").send().assertStatus(201);
     assertThat(anonymous.post(path, "{}").key(id).send().isReplay()).isTrue();
     assertThat(site.as("bob.1").post(path, "{}").key(id).send().status()).isEqualTo(409);
-    assertThat(anonymous.post(path, "{}").key(id).header("X-Api-Key", "b").send().status())
-        .isEqualTo(409);
+    anonymous.post(path, "{}").key(id).header("X-Api-Key", "b").send().assertStatus(409);
     assertThat(anonymous.get(path).send().status()).isEqualTo(401);
     assertThat(anonymous.post("/gateway/own/logins/" + id, "{}").send().status()).isEqualTo(401);
     assertThat(service.requests(id))
         .singleElement()
-        .returns(null, seen -> seen.header("Justonce-Client"));
+        .returns(null, request -> request.header("Justonce-Client"));
   }
 
   @Test
-  void theStartWarnsOfARouteWhoseDeliveryIsNotChosen() {
+  void startupWarnsOfARouteWithoutADeliverySetting() {
     assertThat(site.server().log())
         .contains("Choose justonce.gateway.routes.shop.delivery")
         .doesNotContain("routes.once.delivery");

@@ -95,7 +95,7 @@ abstract class StreamsContract {
   }
 
   @AfterAll
-  void end() {
+  void stopServers() {
     site.server().close();
     broker.close();
     service.close();
@@ -106,7 +106,7 @@ abstract class StreamsContract {
   }
 
   /** Opens a response, and consumes the chunk that the service sends before it blocks. */
-  private InputStream openStream(String method, String kind, HttpClient.Version version)
+  private InputStream openStream(String method, String stubMode, HttpClient.Version version)
       throws IOException, InterruptedException {
     InputStream events =
         HttpClient.newBuilder()
@@ -118,36 +118,36 @@ abstract class StreamsContract {
                     .timeout(Duration.ofMinutes(1))
                     .header("Authorization", "Bearer " + API_KEY)
                     .header("Idempotency-Key", id)
-                    .header("X-Do", kind + " " + id)
+                    .header("X-Do", stubMode + " " + id)
                     .build(),
                 HttpResponse.BodyHandlers.ofInputStream())
             .body();
-    assertThat(events.readNBytes(firstChunk(kind).length()))
+    assertThat(events.readNBytes(firstChunk(stubMode).length()))
         .asString(UTF_8)
-        .isEqualTo(firstChunk(kind));
+        .isEqualTo(firstChunk(stubMode));
     return events;
   }
 
-  private static String firstChunk(String kind) {
-    return kind.equals("late") ? "" : FIRST_EVENT;
+  private static String firstChunk(String stubMode) {
+    return stubMode.equals("late") ? "" : FIRST_EVENT;
   }
 
   @ParameterizedTest
   @Timeout(90)
   @ValueSource(strings = {"events", "json", "sized", "late"})
-  void aSlowResponseIsStreamedAndIsReplayableAsSoonAsItEnds(String kind) throws Exception {
-    try (InputStream read = openStream("GET", kind, HttpClient.Version.HTTP_1_1);
-        InputStream keyed = openStream("POST", kind, HttpClient.Version.HTTP_1_1)) {
+  void aSlowResponseIsStreamedAndIsReplayableAsSoonAsItEnds(String stubMode) throws Exception {
+    try (InputStream getBody = openStream("GET", stubMode, HttpClient.Version.HTTP_1_1);
+        InputStream postBody = openStream("POST", stubMode, HttpClient.Version.HTTP_1_1)) {
       assertThat(api.post(path()).key(id).send().summary())
           .isEqualTo("409 idempotency-request-in-progress");
       service.release(id);
-      assertThat(keyed).hasContent("data: 2\n\n");
+      assertThat(postBody).hasContent("data: 2\n\n");
 
       Answer retry = api.post(path()).key(id).send();
 
       assertThat(retry.isReplay()).isTrue();
-      assertThat(retry.text()).isEqualTo(firstChunk(kind) + "data: 2\n\n");
-      assertThat(read).hasContent("data: 2\n\n");
+      assertThat(retry.text()).isEqualTo(firstChunk(stubMode) + "data: 2\n\n");
+      assertThat(getBody).hasContent("data: 2\n\n");
       assertThat(service.requests(id)).hasSize(2);
     }
   }
@@ -155,24 +155,24 @@ abstract class StreamsContract {
   @ParameterizedTest
   @Timeout(90)
   @ValueSource(strings = {"events", "sized"})
-  void aStreamWhoseKeyWasTakenOverIsAborted(String kind) throws Exception {
-    try (InputStream keyed = openStream("POST", kind, HttpClient.Version.HTTP_1_1)) {
+  void aStreamWhoseKeyWasTakenOverIsAborted(String stubMode) throws Exception {
+    try (InputStream postBody = openStream("POST", stubMode, HttpClient.Version.HTTP_1_1)) {
       site.rows()
           .run("UPDATE idempotency_record SET owner = 'other' WHERE idempotency_key = ?", id);
       service.release(id);
 
-      assertThatThrownBy(keyed::readAllBytes).isInstanceOf(IOException.class);
+      assertThatThrownBy(postBody::readAllBytes).isInstanceOf(IOException.class);
     }
   }
 
   @ParameterizedTest
   @Timeout(90)
   @ValueSource(strings = {"broken-json", "broken-sized"})
-  void aKeyWhoseStreamBrokeOffNeverRunsAgain(String kind) throws Exception {
-    try (InputStream keyed = openStream("POST", kind, HttpClient.Version.HTTP_1_1)) {
+  void aKeyWhoseStreamBrokeOffNeverRunsAgain(String stubMode) throws Exception {
+    try (InputStream postBody = openStream("POST", stubMode, HttpClient.Version.HTTP_1_1)) {
       service.release(id);
 
-      assertThatThrownBy(keyed::readAllBytes).isInstanceOf(IOException.class);
+      assertThatThrownBy(postBody::readAllBytes).isInstanceOf(IOException.class);
       assertThat(api.post(path()).key(id).send().summary()).isEqualTo("502 service-answer-lost");
       assertThat(service.requests(id)).hasSize(1);
     }
@@ -214,9 +214,9 @@ abstract class StreamsContract {
           .hasSize(2_000_000);
       assertThat(site.acme().get(Api.ORDERS).send().status()).isEqualTo(200);
 
-      try (InputStream write = openStream("POST", "json", HttpClient.Version.HTTP_1_1)) {
+      try (InputStream postBody = openStream("POST", "json", HttpClient.Version.HTTP_1_1)) {
         service.release(id);
-        assertThat(write).hasContent("data: 2\n\n");
+        assertThat(postBody).hasContent("data: 2\n\n");
       }
       assertThat(one).hasContent("data: 2\n\n");
       assertThat(other).hasContent("data: 2\n\n");
@@ -254,12 +254,15 @@ abstract class StreamsContract {
   @Test
   @Order(Integer.MAX_VALUE)
   void sigtermLetsARunningRequestFinish() {
-    CompletableFuture<Answer> running =
+    CompletableFuture<Answer> response =
         api.post(path(), "{}").key(id).header("X-Do", "wait " + id).sendAsync();
     await().until(() -> service.requests(id).size() == 1);
 
     CompletableFuture<Void> stopped = CompletableFuture.runAsync(site.server()::stop);
-    await().during(Duration.ofSeconds(8)).failFast(running::isDone).until(() -> !running.isDone());
+    await()
+        .during(Duration.ofSeconds(8))
+        .failFast(response::isDone)
+        .until(() -> !response.isDone());
     assertThat(
             api.post("/gateway/shop/late", "{}")
                 .sendAsync()
@@ -268,7 +271,7 @@ abstract class StreamsContract {
         .doesNotContain("overloaded", "201");
     service.release(id);
 
-    assertThat(running.join().status()).isEqualTo(201);
+    assertThat(response.join().status()).isEqualTo(201);
     stopped.join();
     assertThat(
             site.rows().run("SELECT status FROM idempotency_record WHERE idempotency_key = ?", id))

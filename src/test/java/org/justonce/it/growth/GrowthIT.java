@@ -59,13 +59,13 @@ class GrowthIT {
   private static final int YOUNG_AGE_DAYS = 100;
 
   /** A cost may double and grow by this much more, for deeper indexes and very small tables. */
-  private static final int SPARE_PAGES = 100;
+  private static final int PAGE_TOLERANCE = 100;
 
-  private static final int SPARE_CALLS = 200;
+  private static final int CALL_TOLERANCE = 200;
 
   /**
-   * A known limit: most payments have no tenant, so these requests scan all payments with the
-   * status until they have a page for the tenant, which has no such payments in this shop.
+   * A known limitation: most payments have no tenant column to filter by, so these requests scan
+   * all payments with the status when the tenant has none.
    */
   private static final Pattern UNINDEXED_REQUEST =
       Pattern.compile("GET /api/v1/admin/payments\\?status=(REFUNDED|UNAPPLIED) +by acme-viewer");
@@ -81,26 +81,28 @@ class GrowthIT {
   private static final Pattern DAY_STATEMENT =
       Pattern.compile("SELECT m\\..* p\\.recorded_at >= .*");
 
-  private static final int PAGES_OF_A_DAY = 10 * YOUNG_ORDERS / YOUNG_AGE_DAYS;
+  private static final int MAX_PAGES_PER_DAY = 10 * YOUNG_ORDERS / YOUNG_AGE_DAYS;
 
   /**
-   * The refunds of the tenant with one order in 11 have a fixed limit too: each of 26 listed rows
-   * looks up 11 orders, at up to 6 pages each.
+   * Lists the refunds of a tenant that owns one order in 11. The limit is fixed: each of the 26
+   * listed rows looks up 11 orders, at up to 6 database pages each.
    */
   private static final Pattern SMALL_TENANT_REQUEST =
       Pattern.compile("GET /admin/refunds.xhtml\\?tenant=initech .*");
 
-  private static final int PAGES_OF_A_SMALL_TENANT = 26 * 11 * 6;
+  private static final int MAX_SMALL_TENANT_PAGES = 26 * 11 * 6;
 
-  private static final String JOBS = "all periodic jobs";
+  private static final String JOBS_LABEL = "all periodic jobs";
+
+  /** Matches a substring search, which scans only the newest rows of the captured table. */
   private static final Pattern PARTIAL_SEARCH = Pattern.compile(".*? FROM (\\w+) .*\\) newest .*");
 
   private final Postgres postgres;
   private final Rows rows;
   private final GrownShop shop;
   private final Site site;
-  private final PagesRead pages;
-  private final Tour tour;
+  private final PagesRead pageCounter;
+  private final Tour crawler;
 
   GrowthIT(TestBed bed) {
     postgres = bed.keep(Postgres.startCountingPages());
@@ -115,8 +117,8 @@ class GrowthIT {
     site = new Site(bed.start(setup), rows);
     shop = new GrownShop(database, YOUNG_ORDERS / YOUNG_AGE_DAYS);
     growTo(YOUNG_ORDERS);
-    pages = new PagesRead(rows);
-    tour = new Tour(site, pages);
+    pageCounter = new PagesRead(rows);
+    crawler = new Tour(site, pageCounter);
   }
 
   /**
@@ -142,38 +144,39 @@ class GrowthIT {
   @Test
   @Order(1)
   void eachRequestPageAndJobReadsAsMuchInAnOldShopAsInAYoungOne() throws IOException {
-    Map<String, Map<String, Cost>> young = measureAll();
-    List<String> belowTheSearchLimit =
+    Map<String, Map<String, Cost>> youngCosts = measureAll();
+    List<String> smallTables =
         rows.run(
             "SELECT relname FROM pg_class WHERE relkind = 'r' AND reltuples < "
                 + Search.NEWEST_ROWS);
     growTo(OLD_ORDERS);
-    Map<String, Map<String, Cost>> old = measureAll();
+    Map<String, Map<String, Cost>> oldCosts = measureAll();
 
-    List<String> steady = new ArrayList<>();
-    List<String> grown = new ArrayList<>();
-    Map<String, Cost> highestCosts = highestCosts(young);
-    for (String request : young.keySet()) {
-      for (var statement : old.getOrDefault(request, Map.of()).entrySet()) {
+    List<String> steadyCosts = new ArrayList<>();
+    List<String> grownCosts = new ArrayList<>();
+    Map<String, Cost> highestCosts = highestCosts(youngCosts);
+    for (String request : youngCosts.keySet()) {
+      for (var statement : oldCosts.getOrDefault(request, Map.of()).entrySet()) {
         String id = statement.getKey();
         Cost after = statement.getValue();
         // A background statement coincides with a different request in each run.
-        Cost before = young.get(JOBS).containsKey(id) ? null : young.get(request).get(id);
+        Cost before =
+            youngCosts.get(JOBS_LABEL).containsKey(id) ? null : youngCosts.get(request).get(id);
         before = before == null ? highestCosts.getOrDefault(id, new Cost("", 0, 0)) : before;
         Matcher search = PARTIAL_SEARCH.matcher(after.sql());
         boolean isExempt =
             UNINDEXED_REQUEST.matcher(request).matches()
                 || ALL_TIME_REQUEST.matcher(request).matches()
                 || (DAY_STATEMENT.matcher(after.sql()).matches()
-                    && after.perCall() <= PAGES_OF_A_DAY)
+                    && after.perCall() <= MAX_PAGES_PER_DAY)
                 || (SMALL_TENANT_REQUEST.matcher(request).matches()
-                    && after.perCall() <= PAGES_OF_A_SMALL_TENANT)
-                || (search.matches() && belowTheSearchLimit.contains(search.group(1)));
+                    && after.perCall() <= MAX_SMALL_TENANT_PAGES)
+                || (search.matches() && smallTables.contains(search.group(1)));
         boolean hasGrown =
-            after.perCall() > 2 * before.perCall() + SPARE_PAGES
-                || (!young.get(JOBS).containsKey(id)
-                    && after.calls() > 2 * before.calls() + SPARE_CALLS);
-        (hasGrown && !isExempt ? grown : steady)
+            after.perCall() > 2 * before.perCall() + PAGE_TOLERANCE
+                || (!youngCosts.get(JOBS_LABEL).containsKey(id)
+                    && after.calls() > 2 * before.calls() + CALL_TOLERANCE);
+        (hasGrown && !isExempt ? grownCosts : steadyCosts)
             .add(
                 "%d x %d -> %d x %d pages: %s: %s"
                     .formatted(
@@ -187,10 +190,10 @@ class GrowthIT {
     }
     Files.write(
         Path.of("target/growth.txt"),
-        Stream.of(tour.failures(), grown, List.of("--- steady ---"), steady)
+        Stream.of(crawler.failures(), grownCosts, List.of("--- steady ---"), steadyCosts)
             .flatMap(Collection::stream)
             .toList());
-    assertThat(Stream.concat(tour.failures().stream(), grown.stream()))
+    assertThat(Stream.concat(crawler.failures().stream(), grownCosts.stream()))
         .as("what %s does not cover, and what has grown", Script.FILE)
         .isEmpty();
   }
@@ -206,9 +209,9 @@ class GrowthIT {
   }
 
   private Map<String, Map<String, Cost>> measureAll() {
-    Map<String, Map<String, Cost>> costs = tour.run();
-    costs.put("messages", pages.during(this::orderAndPayByMessage));
-    costs.put(JOBS, pages.during(this::runJobs));
+    Map<String, Map<String, Cost>> costs = crawler.run();
+    costs.put("messages", pageCounter.during(this::orderAndPayByMessage));
+    costs.put(JOBS_LABEL, pageCounter.during(this::runJobs));
     return costs;
   }
 
@@ -250,16 +253,16 @@ class GrowthIT {
         INSERT INTO reply (id, consumer, message_id, status, body, trace_context, topic, asked, asked_at)
         SELECT id, 'orders', id, 201, body, '', 0, 0, now() FROM other;
         ANALYZE idempotency_record, reply""");
-    String responses =
+    String responseCountSql =
         "SELECT count(*) FROM idempotency_record WHERE position('\"c3\"' IN body) > 0";
-    assertThat(rows.count(responses)).isOne();
+    assertThat(rows.count(responseCountSql)).isOne();
     Runnable erase =
         site.as(Api.OPERATOR)
                 .post(Api.ADMIN_ORDERS + "/" + order + "/erasure", "{\"reason\":\"asked for\"}")
             ::send;
 
-    assertThat(pagesOf(erase, "SELECT body")).isLessThan(SPARE_PAGES);
-    assertThat(rows.count(responses)).isZero();
+    assertThat(maxPagesPerCall(erase, "SELECT body")).isLessThan(PAGE_TOLERANCE);
+    assertThat(rows.count(responseCountSql)).isZero();
   }
 
   @Test
@@ -297,12 +300,13 @@ class GrowthIT {
         .ignoreException(NoSuchElementException.class)
         .atMost(Duration.ofMinutes(3))
         .pollInterval(Duration.ofSeconds(1))
-        .until(() -> pagesOf(this::runJobs, "held_until"), found -> found > 0 && found < 20);
+        .until(
+            () -> maxPagesPerCall(this::runJobs, "held_until"), found -> found > 0 && found < 20);
   }
 
   /** The most pages per call among the action's statements that contain the text. */
-  private long pagesOf(Runnable action, String text) {
-    return pages.during(action).values().stream()
+  private long maxPagesPerCall(Runnable action, String text) {
+    return pageCounter.during(action).values().stream()
         .filter(cost -> cost.sql().contains(text))
         .mapToLong(Cost::perCall)
         .max()

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.Rows;
 
-/** Counts the pages that the server's statements read, from memory or disk. */
+/** Counts the PostgreSQL pages that the server's SQL statements read, from memory or disk. */
 final class PagesRead {
 
   private final Rows rows;

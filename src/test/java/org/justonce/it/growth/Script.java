@@ -2,8 +2,6 @@ package org.justonce.it.growth;
 
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.it.rig.Rows;
+import org.justonce.it.rig.UncheckedIo;
 
 /** The requests of the growth test, read from {@code growth.txt}, which explains its own format. */
 final class Script {
@@ -32,7 +31,7 @@ final class Script {
   /**
    * A request, with its variables not yet replaced.
    *
-   * @param status null for any success
+   * @param status the expected HTTP status, or null for any success
    */
   record Request(String status, String method, String address, String body) {
 
@@ -53,21 +52,20 @@ final class Script {
 
   Script(Rows rows) {
     this.rows = rows;
-    try {
-      Files.readAllLines(FILE).stream().filter(line -> line.matches("[^#].*")).forEach(this::add);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.get(() -> Files.readAllLines(FILE)).stream()
+        .filter(line -> line.matches("[^#].*"))
+        .forEach(this::parseLine);
   }
 
-  private void add(String line) {
+  private void parseLine(String line) {
     Matcher request = REQUEST.matcher(line);
     if (request.matches()) {
       requests.add(
           new Request(request.group(1), request.group(2), request.group(3), request.group(4)));
     } else {
-      String[] sides = line.split(" += ", 2);
-      List.of(sides[0].split(" ", -1)).forEach(name -> definitions.put(name, sides[1]));
+      String[] namesAndValue = line.split(" += ", 2);
+      List.of(namesAndValue[0].split(" ", -1))
+          .forEach(name -> definitions.put(name, namesAndValue[1]));
     }
   }
 

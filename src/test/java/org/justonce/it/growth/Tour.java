@@ -30,23 +30,24 @@ import org.justonce.it.rig.OpenApiDocument;
 import org.justonce.it.rig.Site;
 
 /**
- * Calls each operation of the OpenAPI document and opens each page of the console, and measures
- * them. A read is repeated with each value of each of its filters, on its second page, and by
- * callers who are bound to a large tenant and to one without orders.
+ * Measures the database pages read by each API operation and console page. Each GET is repeated
+ * with every filter value, for its second result page, and with the API keys of a large tenant and
+ * of a tenant without orders.
  */
 final class Tour {
 
   static final String SHOP_KEY = "acme-shop";
 
-  private static final String CONSOLE = "/admin/";
-  private static final Pattern FILTER = Pattern.compile("(?s)<form[^>]* method=\"get\".*?</form>");
+  private static final String CONSOLE_PATH = "/admin/";
+  private static final Pattern FILTER_FORM =
+      Pattern.compile("(?s)<form[^>]* method=\"get\".*?</form>");
   private static final Pattern FIELD =
       Pattern.compile("(?s)<(?:input|(select))[^>]* name=\"(\\w+)\"(?:[^>]*/>|.*?</select>)");
   private static final Pattern OPTION = Pattern.compile("<option value=\"([^\"]+)\"");
-  private static final Pattern NEXT = Pattern.compile("[?&;](after=[^&\">]+)");
+  private static final Pattern NEXT_CURSOR = Pattern.compile("[?&;](after=[^&\">]+)");
 
   private final Site site;
-  private final PagesRead pages;
+  private final PagesRead pageCounter;
   private final Script script;
   private final JsonObject document;
   private final List<Request> requests;
@@ -55,9 +56,9 @@ final class Tour {
   private final Map<String, Map<String, Cost>> costs = new LinkedHashMap<>();
   private final Set<String> failures = new LinkedHashSet<>();
 
-  Tour(Site site, PagesRead pages) {
+  Tour(Site site, PagesRead pageCounter) {
     this.site = site;
-    this.pages = pages;
+    this.pageCounter = pageCounter;
     this.script = new Script(site.rows());
     this.document = OpenApiDocument.of(site).withoutReferences();
     this.requests = new ArrayList<>(script.requests());
@@ -65,16 +66,18 @@ final class Tour {
       ApiKeys.add(site.rows(), tenant + "-shop", tenant, "orders,payments,catalogue");
       ApiKeys.add(site.rows(), tenant + "-viewer", tenant, "viewer");
     }
-    document.getJsonObject("paths").forEach((path, item) -> cover(path, item.asJsonObject()));
+    document
+        .getJsonObject("paths")
+        .forEach((path, pathItem) -> registerRequests(path, pathItem.asJsonObject()));
     for (String page : new File("src/main/webapp/admin").list()) {
-      cover("GET", CONSOLE + page);
+      registerRequests("GET", CONSOLE_PATH + page);
     }
   }
 
-  private void cover(String path, JsonObject item) {
-    for (String method : item.keySet()) {
-      if (item.get(method) instanceof JsonObject operation && !path.contains("/test/")) {
-        List<Request> found = cover(method.toUpperCase(Locale.ROOT), path);
+  private void registerRequests(String path, JsonObject pathItem) {
+    for (String method : pathItem.keySet()) {
+      if (pathItem.get(method) instanceof JsonObject operation && !path.contains("/test/")) {
+        List<Request> found = registerRequests(method.toUpperCase(Locale.ROOT), path);
         if (method.equals("get")) {
           found.forEach(request -> filters.putIfAbsent(request, filtersOf(operation)));
         }
@@ -83,7 +86,7 @@ final class Tour {
   }
 
   /** Returns the script's requests for an operation. Adds one for a GET without path parameters. */
-  private List<Request> cover(String method, String path) {
+  private List<Request> registerRequests(String method, String path) {
     if (method.equals("GET")
         && !path.contains("{")
         && requests.stream().noneMatch(entry -> entry.isFor(method, path))) {
@@ -102,13 +105,13 @@ final class Tour {
         .filter(parameter -> parameter.getString("in").equals("query"))
         .flatMap(
             entry ->
-                queryParameters(entry.getString("name"), choices(entry.getJsonObject("schema"))))
+                queryParameters(entry.getString("name"), enumValues(entry.getJsonObject("schema"))))
         .toList();
   }
 
-  private List<String> choices(JsonObject schema) {
+  private List<String> enumValues(JsonObject schema) {
     if (schema.containsKey("$ref")) {
-      return choices(document.getValue(schema.getString("$ref").substring(1)).asJsonObject());
+      return enumValues(document.getValue(schema.getString("$ref").substring(1)).asJsonObject());
     }
     return schema.containsKey("enum")
         ? schema.getJsonArray("enum").getValuesAs(JsonString::getString)
@@ -116,7 +119,7 @@ final class Tour {
   }
 
   private List<String> filtersOf(String page) {
-    return FILTER
+    return FILTER_FORM
         .matcher(page.substring(Math.max(0, page.indexOf("<main"))))
         .results()
         .flatMap(form -> FIELD.matcher(form.group()).results())
@@ -144,7 +147,7 @@ final class Tour {
       visit(isAdmin ? Api.OPERATOR : SHOP_KEY, request, true);
       if (request.method().equals("GET")) {
         (isAdmin ? List.of("acme-viewer", "newcomer-viewer") : List.of("newcomer-shop"))
-            .forEach(caller -> visit(caller, request, false));
+            .forEach(apiKey -> visit(apiKey, request, false));
       }
     }
     return new LinkedHashMap<>(costs);
@@ -157,24 +160,24 @@ final class Tour {
     return failures;
   }
 
-  private void visit(String caller, Request request, boolean mustSucceed) {
-    Answer response = measure(caller, request, "", mustSucceed);
+  private void visit(String apiKey, Request request, boolean mustSucceed) {
+    Answer response = measure(apiKey, request, "", mustSucceed);
     if (response.status() != 200 || !request.method().equals("GET")) {
       return;
     }
-    boolean isPage = request.address().startsWith(CONSOLE);
+    boolean isPage = request.address().startsWith(CONSOLE_PATH);
     for (String filter : filters.computeIfAbsent(request, page -> filtersOf(response.text()))) {
       if (!request.address().contains(filter.substring(0, filter.indexOf('=') + 1))) {
-        measure(caller, request.with(filter), "", mustSucceed);
+        measure(apiKey, request.with(filter), "", mustSucceed);
       }
     }
-    groups(NEXT, isPage ? response.text() : response.header("Link").orElse("")).stream()
+    groups(NEXT_CURSOR, isPage ? response.text() : response.header("Link").orElse("")).stream()
         .findFirst()
-        .ifPresent(next -> measure(caller, request, next, mustSucceed));
+        .ifPresent(next -> measure(apiKey, request, next, mustSucceed));
   }
 
-  private Answer measure(String caller, Request request, String cursor, boolean mustSucceed) {
-    Supplier<Answer> call = prepare(caller, cursor.isEmpty() ? request : request.with(cursor));
+  private Answer measure(String apiKey, Request request, String cursor, boolean mustSucceed) {
+    Supplier<Answer> call = prepare(apiKey, cursor.isEmpty() ? request : request.with(cursor));
     AtomicReference<Answer> result = new AtomicReference<>();
     String name =
         "%s %s %s by %s%s"
@@ -182,9 +185,9 @@ final class Tour {
                 request.method(),
                 request.address(),
                 request.body(),
-                caller,
+                apiKey,
                 cursor.isEmpty() ? "" : ", second page");
-    costs.put(name, pages.during(() -> result.set(call.get())));
+    costs.put(name, pageCounter.during(() -> result.set(call.get())));
     Answer response = result.get();
     String expectedStatus = request.status() == null ? "[23].." : request.status();
     if (!String.valueOf(response.status()).matches(mustSucceed ? expectedStatus : "[234]..")
@@ -194,20 +197,20 @@ final class Tour {
     return response;
   }
 
-  private Supplier<Answer> prepare(String caller, Request request) {
+  private Supplier<Answer> prepare(String apiKey, Request request) {
     String address = script.resolve(request.address());
     String body = script.resolve(request.body());
     String key = UUID.randomUUID().toString();
-    if (address.startsWith(CONSOLE)) {
-      ConsolePages session = sessions.computeIfAbsent(caller, any -> ConsolePages.of(site, caller));
-      return () -> session.open(address.substring(CONSOLE.length()));
+    if (address.startsWith(CONSOLE_PATH)) {
+      ConsolePages session = sessions.computeIfAbsent(apiKey, any -> ConsolePages.of(site, apiKey));
+      return () -> session.open(address.substring(CONSOLE_PATH.length()));
     }
     if (address.startsWith("/api/v1/webhooks/")) {
       return site.webhooks().as(address.substring(address.lastIndexOf('/') + 1)).deliver(key, body)
           ::send;
     }
     byte[] bytes = body.isEmpty() ? null : body.replace("\\n", "\n").getBytes(UTF_8);
-    Call call = site.as(caller).call(request.method(), address, bytes).key(key);
+    Call call = site.as(apiKey).call(request.method(), address, bytes).key(key);
     if (bytes != null) {
       call.header("Content-Type", body.startsWith("{") ? "application/json" : "text/csv");
     }

@@ -61,10 +61,10 @@ class FailedRequestsIT {
   void aPaymentThatTheDatabaseRejectsHasNoEffectAndIsRetryable(String sqlState, String summary) {
     String order = site.acme().newOrder();
     Settlement payment = Settlement.of(order).withReference(id);
-    try (FullDisk disk = FullDisk.forPayment(site.rows(), id, sqlState)) {
+    try (FullDisk fault = FullDisk.forPayment(site.rows(), id, sqlState)) {
       paymentCalls(payment).forEach(call -> assertRetryable(call.send(), summary));
       paymentCalls(payment).forEach(call -> assertRetryable(call.key(id).send(), summary));
-      assertThat(disk.attempts()).isEqualTo(2L * paymentCalls(payment).size());
+      assertThat(fault.attempts()).isEqualTo(2L * paymentCalls(payment).size());
     }
     assertThat(site.rows().payments(order)).isZero();
     assertThat(site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id = ?", id)).isZero();
@@ -80,14 +80,14 @@ class FailedRequestsIT {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void anOrderThatFailsReservesNothing(boolean keyed) {
-    long before = available();
+    long before = availableStock();
     String condition = "NEW.quantity = " + RARE_QUANTITY;
-    try (FullDisk disk = FullDisk.forRows(site.rows(), "order_line", condition, "53100")) {
+    try (FullDisk fault = FullDisk.forRows(site.rows(), "order_line", condition, "53100")) {
       Call order = site.acme().order(SKU, RARE_QUANTITY);
       assertRetryable((keyed ? order.key(id) : order).send(), "503 store-unavailable");
-      assertThat(disk.attempts()).isEqualTo(1);
+      assertThat(fault.attempts()).isEqualTo(1);
     }
-    assertThat(available()).isEqualTo(before);
+    assertThat(availableStock()).isEqualTo(before);
   }
 
   /**
@@ -97,26 +97,26 @@ class FailedRequestsIT {
   @ParameterizedTest
   @CsvSource({"57014, 503 store-unavailable", "55P03, 503 busy", "22012, 500 internal-error"})
   void anOrderThatTheDatabaseHasRejectedLeavesItsKeyFree(String sqlState, String summary) {
-    long before = available();
+    long before = availableStock();
     Call order = site.acme().order(SKU, RARE_QUANTITY).key(id);
     String condition = "NEW.quantity = " + RARE_QUANTITY;
-    try (FullDisk disk = FullDisk.forRows(site.rows(), "order_line", condition, sqlState)) {
+    try (FullDisk fault = FullDisk.forRows(site.rows(), "order_line", condition, sqlState)) {
       Answer failed = order.send();
       assertRetryable(failed, summary);
       assertThat(failed.header("Location")).isEmpty();
       assertThat(failed.header("ETag")).isEmpty();
-      assertThat(disk.attempts()).isEqualTo(1);
+      assertThat(fault.attempts()).isEqualTo(1);
     }
-    assertThat(available()).isEqualTo(before);
+    assertThat(availableStock()).isEqualTo(before);
 
     Answer retry = order.send();
     assertThat(retry.status()).isEqualTo(201);
     assertThat(retry.isReplay()).isFalse();
-    assertThat(available()).isEqualTo(before - RARE_QUANTITY);
+    assertThat(availableStock()).isEqualTo(before - RARE_QUANTITY);
     assertThat(site.acme().cancel(retry.orderId()).send().status()).isEqualTo(200);
   }
 
-  private long available() {
+  private long availableStock() {
     return site.rows().stock(SKU);
   }
 
@@ -125,14 +125,14 @@ class FailedRequestsIT {
   @ValueSource(strings = {"bad-view", "no-writer"})
   void aFailureToWriteTheResponseIsRetryableOnlyWithAKey(String operation) {
     String path = "/api/v1/test/failures/" + operation + "?sku=" + SKU;
-    long before = available();
+    long before = availableStock();
     Answer unkeyed = site.acme().post(path).send();
-    assertThat(available()).isEqualTo(before - 1);
+    assertThat(availableStock()).isEqualTo(before - 1);
     assertThat(unkeyed.summary()).isEqualTo("503 effect-unknown");
     assertThat(unkeyed.json().getBoolean("retryable")).isFalse();
 
     Answer keyed = site.acme().post(path).key(id).send();
-    assertThat(available()).isEqualTo(before - 1);
+    assertThat(availableStock()).isEqualTo(before - 1);
     assertRetryable(keyed, "500 internal-error");
   }
 }

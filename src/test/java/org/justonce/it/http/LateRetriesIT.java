@@ -41,6 +41,10 @@ class LateRetriesIT {
     return site.rows().count("SELECT COUNT(*) FROM customer_order");
   }
 
+  private void awaitPurged(String tableAndCondition, String value) {
+    await().until(() -> site.rows().count("SELECT COUNT(*) FROM " + tableAndCondition, value) == 0);
+  }
+
   private void expireKey() {
     site.rows()
         .run("UPDATE idempotency_record SET expires_at = created_at WHERE idempotency_key = ?", id);
@@ -58,13 +62,7 @@ class LateRetriesIT {
     long orders = orderCount();
     expireKey();
     assertExpired(placeOrder());
-    await()
-        .until(
-            () ->
-                site.rows()
-                        .count(
-                            "SELECT COUNT(*) FROM idempotency_record WHERE idempotency_key = ?", id)
-                    == 0);
+    awaitPurged("idempotency_record WHERE idempotency_key = ?", id);
     assertExpired(placeOrder());
     assertThat(orderCount()).isEqualTo(orders);
 
@@ -73,22 +71,14 @@ class LateRetriesIT {
         .run(
             "UPDATE idempotency_tombstone SET expires_at = CURRENT_TIMESTAMP WHERE key_hash = ?",
             hash);
-    await()
-        .until(
-            () ->
-                site.rows()
-                        .count(
-                            "SELECT COUNT(*) FROM idempotency_tombstone WHERE key_hash = ?", hash)
-                    == 0);
+    awaitPurged("idempotency_tombstone WHERE key_hash = ?", hash);
     assertThat(placeOrder().status()).isEqualTo(201);
     assertThat(orderCount()).isEqualTo(orders + 1);
   }
 
   @Test
   void aRequestThatFailedLeavesNoTombstone() {
-    assertThat(
-            site.acme().post("/api/v1/test/failures/bad-view?sku=sku-000").key(id).send().status())
-        .isEqualTo(500);
+    site.acme().post("/api/v1/test/failures/bad-view?sku=sku-000").key(id).send().assertStatus(500);
     assertThat(placeOrder().status()).isEqualTo(201);
   }
 

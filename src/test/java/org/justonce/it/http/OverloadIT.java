@@ -47,7 +47,7 @@ class OverloadIT {
     callers.shutdownNow();
   }
 
-  private static Call order(Api api, int product) {
+  private static Call orderCall(Api api, int product) {
     return api.order(TestArchive.sku(product), 1).key(UUID.randomUUID().toString());
   }
 
@@ -74,28 +74,26 @@ class OverloadIT {
         Connection lockHolder = database.dataSource().getConnection();
         Statement statement = lockHolder.createStatement()) {
       database.rows().run(TestArchive.products());
-      // otherwise the server computes the opening stock itself, and also waits for the test's
-      // locks
+      // Otherwise the server computes the opening stock, and waits for the test's locks.
       database.rows().run("UPDATE product SET opening = available");
       Site site = new Site(server, database.rows());
-      // warm up: a cold server's first order may outlast the socket timeout of the blocked
-      // requests
-      assertThat(order(site.acme(), 2).send().status()).isEqualTo(201);
+      // Warm up, because a first order may outlast the blocked requests' socket timeout.
+      assertThat(orderCall(site.acme(), 2).send().status()).isEqualTo(201);
 
       lockHolder.setAutoCommit(false);
       statement.execute(
           "SELECT 1 FROM product WHERE sku IN ('%s', '%s') FOR UPDATE"
               .formatted(TestArchive.sku(0), TestArchive.sku(1)));
 
-      IntStream.range(0, 5).forEach(i -> sendAsync(order(site.acme(), 0)));
+      IntStream.range(0, 5).forEach(i -> sendAsync(orderCall(site.acme(), 0)));
       awaitShed(1);
-      Call shedCall = flood(() -> order(site.acme(), 0));
+      Call shedCall = flood(() -> orderCall(site.acme(), 0));
       assertThat(shedCall.send().text()).contains("overloaded", "of your requests", "reuse");
-      assertThat(order(site.acme(), 2).send().status()).as("another product").isEqualTo(201);
+      assertThat(orderCall(site.acme(), 2).send().status()).as("another product").isEqualTo(201);
 
-      sendAsync(order(site.acme(), 1));
+      sendAsync(orderCall(site.acme(), 1));
       await().until(() -> site.waitingForLocks() == 3);
-      Future<Answer> otherTenant = callers.submit(() -> order(site.globex(), 2).send());
+      Future<Answer> otherTenant = callers.submit(() -> orderCall(site.globex(), 2).send());
       awaitShed(2);
       lockHolder.rollback();
       assertThat(otherTenant.get().status()).isEqualTo(201);
@@ -150,7 +148,7 @@ class OverloadIT {
     flood(read);
 
     assertThat(site.globex().get("/api/v1/orders").send().status()).isEqualTo(200);
-    assertThat(order(site.acme(), 2).send().status()).isEqualTo(201);
+    assertThat(orderCall(site.acme(), 2).send().status()).isEqualTo(201);
   }
 
   @Test
@@ -166,14 +164,13 @@ class OverloadIT {
         Statement statement = lockHolder.createStatement()) {
       database.rows().run(TestArchive.products());
       Site site = new Site(server, database.rows());
-      assertThat(order(site.acme(), 0).send().status()).isEqualTo(201);
+      assertThat(orderCall(site.acme(), 0).send().status()).isEqualTo(201);
       lockHolder.setAutoCommit(false);
       statement.execute("SELECT 1 FROM product FOR UPDATE");
 
-      IntStream.range(0, 52).forEach(i -> sendAsync(order(site.acme(), 0)));
+      IntStream.range(0, 52).forEach(i -> sendAsync(orderCall(site.acme(), 0)));
       await().until(() -> pendingResponses.stream().anyMatch(Future::isDone));
-      // each probe waits two seconds for a connection, as does the fail-fast check in the
-      // meantime
+      // Each probe waits two seconds for a connection, as does the database outage check.
       for (int i = 0; i < 3; i++) {
         assertThat(site.as(null).get("/health/ready").send().status()).isEqualTo(200);
       }
@@ -187,19 +184,19 @@ class OverloadIT {
   }
 
   private static void assertRateLimitLeavesKeyFree(Site site) {
-    Map.Entry<Call, Answer> limited =
-        Stream.generate(() -> order(site.globex(), 2))
+    Map.Entry<Call, Answer> rejection =
+        Stream.generate(() -> orderCall(site.globex(), 2))
             .limit(50)
             .map(call -> Map.entry(call, call.send()))
             .filter(sent -> sent.getValue().status() != 201)
             .findFirst()
             .orElseThrow();
 
-    assertThat(limited.getValue().summary()).isEqualTo("429 rate-limited");
-    assertThat(limited.getValue().header("Retry-After")).contains("1");
+    assertThat(rejection.getValue().summary()).isEqualTo("429 rate-limited");
+    assertThat(rejection.getValue().header("Retry-After")).contains("1");
     assertThat(
             await()
-                .until(() -> limited.getKey().send(), response -> response.status() == 201)
+                .until(() -> rejection.getKey().send(), response -> response.status() == 201)
                 .isReplay())
         .isFalse();
   }

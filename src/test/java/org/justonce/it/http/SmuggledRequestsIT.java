@@ -52,8 +52,9 @@ class SmuggledRequestsIT {
   private String smuggle(String path, String apiKey, String length) {
     String order = orderRequest();
     int bytes = order.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8).length;
-    try (Wire wire = Wire.to(site.server())) {
-      return wire.send(request(path, apiKey, String.format(Locale.ROOT, length, bytes)) + order)
+    try (Wire socket = Wire.to(site.server())) {
+      return socket
+          .send(request(path, apiKey, String.format(Locale.ROOT, length, bytes)) + order)
           .finish()
           .answer();
     }
@@ -97,12 +98,15 @@ class SmuggledRequestsIT {
   void withoutKeepAliveAGetCannotSmuggleARequest() {
     site.server().configure("<httpOptions id='defaultHttpOptions' keepAliveEnabled='false'/>");
     site.server().awaitReady();
-    try (Wire wire = Wire.to(site.server())) {
-      String read = "GET /problems/ HTTP/1.1\nHost: x\n";
-      String hidden = read + "\n";
-      int bytes = hidden.replace("\n", "\r\n").length();
+    try (Wire socket = Wire.to(site.server())) {
+      String getHeaders = "GET /problems/ HTTP/1.1\nHost: x\n";
+      String smuggledRequest = getHeaders + "\n";
+      int bytes = smuggledRequest.replace("\n", "\r\n").length();
       String response =
-          wire.send(read + "Content-Length: +" + bytes + "\n\n" + hidden).finish().answer();
+          socket
+              .send(getHeaders + "Content-Length: +" + bytes + "\n\n" + smuggledRequest)
+              .finish()
+              .answer();
       assertOneResponseAndNoOrder(response);
     } finally {
       site.server().configure("");

@@ -13,7 +13,10 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Gzip;
 import org.justonce.it.rig.Rows;
 
-/** Uses the application {@code bank}, and describes what its callers get and what it stores. */
+/**
+ * A test client for the example application {@code bank}. It runs named cases, and describes their
+ * responses and stored rows as strings that can be compared between releases.
+ */
 record Bank(AppServer server, Rows rows) {
 
   static final String OWN_TABLES =
@@ -22,7 +25,7 @@ record Bank(AppServer server, Rows rows) {
         label VARCHAR(64), partner VARCHAR(64));
       CREATE TABLE booking (id VARCHAR(36) PRIMARY KEY, customer VARCHAR(64), text VARCHAR(64))""";
 
-  /** The cases with a filter: the form of the operation, its action, and the filter. */
+  /** The cases that enable a JAX-RS filter, each named "endpoint action filter". */
   static final List<String> FILTERED =
       List.of(
           "transactional BOOK login",
@@ -35,16 +38,16 @@ record Bank(AppServer server, Rows rows) {
           "transactional BOOK gzip",
           "transactional BOOK prefix");
 
-  /** Runs each case on empty tables. The name of a case is its customer too. */
+  /** Runs each case on empty tables, and returns the results by case name. */
   Map<String, String> results() {
     empty();
     Map<String, String> results = new TreeMap<>();
-    for (String form : List.of("optional", "required", "transactional", "ejb")) {
+    for (String endpoint : List.of("optional", "required", "transactional", "ejb")) {
       for (Teller.Action action : Teller.Action.values()) {
-        results.computeIfAbsent(form + " " + action, this::sendTwice);
+        results.computeIfAbsent(endpoint + " " + action, this::sendTwice);
       }
     }
-    FILTERED.forEach(name -> results.put(name, sendTwice(name)));
+    FILTERED.forEach(caseName -> results.put(caseName, sendTwice(caseName)));
     results.put(
         "Faces action", server.status("/bank/open.xhtml?customer=page") + " | " + stored("page"));
     deposit("twice");
@@ -59,29 +62,29 @@ record Bank(AppServer server, Rows rows) {
     }
   }
 
-  private String sendTwice(String name) {
-    String customer = customer(name);
+  private String sendTwice(String caseName) {
+    String customer = customer(caseName);
     rows.run(
         "INSERT INTO account VALUES (?, 1, 100, NULL, NULL), (?, 1, 100, NULL, ?)",
         customer + "-a",
         customer + "-b",
         customer + "-a");
-    String first = send(name);
-    String retry = send(name);
+    String first = send(caseName);
+    String retry = send(caseName);
     return String.join(
         " | ", first, retry.equals("replayed " + first) ? "replayed" : retry, stored(customer));
   }
 
-  static String customer(String name) {
-    return name.replace(' ', '.');
+  static String customer(String caseName) {
+    return caseName.replace(' ', '.');
   }
 
-  /** Sends the request of a case, with its key. */
-  String send(String name) {
-    String[] words = name.split(" ", -1);
+  /** Sends the case's request with an idempotency key, and describes the response. */
+  String send(String caseName) {
+    String[] words = caseName.split(" ", -1);
     Answer response =
-        call("POST", "/teller/%s?action=%s".formatted(words[0], words[1]), customer(name))
-            .key(customer(name))
+        call("POST", "/teller/%s?action=%s".formatted(words[0], words[1]), customer(caseName))
+            .key(customer(caseName))
             .header("Filter", words.length > 2 ? words[2] : "none")
             .send();
     String body =
@@ -112,11 +115,11 @@ record Bank(AppServer server, Rows rows) {
         .toString();
   }
 
-  /** Whether the archive of this name responds. */
-  boolean isServedBy(String archive) {
+  /** Returns whether the WAR with this name is deployed and responds. */
+  boolean isServedBy(String archiveName) {
     try {
-      return call("GET", "/teller", "").send().text().equals(archive);
-    } catch (UncheckedIOException notYet) {
+      return call("GET", "/teller", "").send().text().equals(archiveName);
+    } catch (UncheckedIOException notListening) {
       return false;
     }
   }

@@ -20,14 +20,14 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestedApplication;
 import org.justonce.it.rig.WildFlyHome;
 
-/** A server for the application {@code bank}, with the library of this build or of a release. */
+/** Deploys the example application {@code bank} with the current or a released library jar. */
 final class BankServer {
 
   private static final Path SOURCE = Path.of("src/test/resources/bank");
 
   private BankServer() {}
 
-  /** Starts it on the tables that the manual of 1.0.0 and 1.1.0 made, and waits until it serves. */
+  /** Starts a server on the tables of versions 1.0.0 and 1.1.0, and waits until it responds. */
   static Bank start(TestBed bed, ServerKind kind, WebArchive archive) throws IOException {
     PostgresDatabase database = bed.postgres().create(program(kind).replace('-', '_'));
     String tables = Files.readString(SOURCE.resolve("released-tables.sql")) + Bank.OWN_TABLES;
@@ -50,7 +50,6 @@ final class BankServer {
     return bank;
   }
 
-  /** Replaces the running application. */
   static void deploy(Bank bank, WebArchive archive) throws IOException {
     bank.server().deploy(StockArchive.export(archive, "bank.war"));
     awaitServing(bank, archive);

@@ -57,8 +57,8 @@ import org.justonce.it.rig.TestedApplication;
 class ClientIT {
 
   private static final String SKU = TestArchive.sku(0);
-  private static final String PLACED = "placed ";
-  private static final String UNKNOWN = "unknown ";
+  private static final String PLACED_PREFIX = "placed ";
+  private static final String UNKNOWN_PREFIX = "unknown ";
 
   /** A response that makes the client give up at once, because the wait exceeds its deadline. */
   private static final Step RETRY_IN_AN_HOUR = overloaded().with("Retry-After", "3600");
@@ -136,7 +136,7 @@ class ClientIT {
     return new Api(shop, null);
   }
 
-  private String place(String clientKind, String sku) {
+  private String placeOrder(String clientKind, String sku) {
     return shop().post("/shop/" + clientKind + "/" + sku).send().text();
   }
 
@@ -145,8 +145,8 @@ class ClientIT {
   }
 
   private void assertIsReserved(String result) {
-    assertThat(result).startsWith(PLACED);
-    assertThat(site.acme().statusOf(result.substring(PLACED.length())))
+    assertThat(result).startsWith(PLACED_PREFIX);
+    assertThat(site.acme().statusOf(result.substring(PLACED_PREFIX.length())))
         .isEqualTo("INVENTORY_RESERVED");
   }
 
@@ -155,19 +155,20 @@ class ClientIT {
   void theFilterRetriesAfterLostResponsesAndPlacesOneOrder(String clientKind) {
     long before = orderCount();
     proxy.play(forwardThen(hangUp()), forwardThen(page(502)), passThrough());
-    assertIsReserved(place(clientKind, SKU));
+    assertIsReserved(placeOrder(clientKind, SKU));
     assertThat(orderCount()).isEqualTo(before + 1);
     ReceivedRequest first = proxy.receivedRequests().get(0);
     assertThat(proxy.receivedRequests())
         .hasSize(3)
-        .allMatch(seen -> seen.key().equals(first.key()) && seen.body().equals(first.body()));
+        .allMatch(
+            request -> request.key().equals(first.key()) && request.body().equals(first.body()));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"rest", "microprofile", "async"})
   void aRejectionReachesTheCallerAsItsResponse(String clientKind) {
     proxy.play(forwardThen(hangUp()), passThrough());
-    assertThat(place(clientKind, "no-such-sku")).isEqualTo("refused unknown-sku");
+    assertThat(placeOrder(clientKind, "no-such-sku")).isEqualTo("refused unknown-sku");
     assertThat(proxy.receivedRequests()).hasSize(2);
   }
 
@@ -175,9 +176,10 @@ class ClientIT {
   @ValueSource(strings = {"rest", "microprofile", "async"})
   void theFilterTellsNotDoneFromUnknown(String clientKind) {
     proxy.play(RETRY_IN_AN_HOUR);
-    assertThat(place(clientKind, SKU)).isEqualTo("not placed");
+    assertThat(placeOrder(clientKind, SKU)).isEqualTo("not placed");
     proxy.play(hangUp(), RETRY_IN_AN_HOUR);
-    assertThat(place(clientKind, SKU)).isEqualTo(UNKNOWN + proxy.receivedRequests().get(0).key());
+    assertThat(placeOrder(clientKind, SKU))
+        .isEqualTo(UNKNOWN_PREFIX + proxy.receivedRequests().get(0).key());
   }
 
   @ParameterizedTest
@@ -185,10 +187,10 @@ class ClientIT {
   void theKeyOfAnUnknownOutcomeFindsTheOrder(String clientKind) {
     long before = orderCount();
     proxy.play(forwardThen(hangUp()), RETRY_IN_AN_HOUR);
-    String key = place(clientKind, SKU).substring(UNKNOWN.length());
-    assertThat(place(clientKind, SKU + "?key=" + key)).isEqualTo(UNKNOWN + key);
+    String key = placeOrder(clientKind, SKU).substring(UNKNOWN_PREFIX.length());
+    assertThat(placeOrder(clientKind, SKU + "?key=" + key)).isEqualTo(UNKNOWN_PREFIX + key);
     proxy.play(passThrough());
-    assertIsReserved(place(clientKind, SKU + "?key=" + key));
+    assertIsReserved(placeOrder(clientKind, SKU + "?key=" + key));
     assertThat(orderCount()).isEqualTo(before + 1);
   }
 
@@ -228,16 +230,17 @@ class ClientIT {
     long before = orderCount();
     String json = Api.orderBody(SKU, 1);
     proxy.play(forwardThen(hangUp()), RETRY_IN_AN_HOUR);
-    String key = new Checkout(proxy.uri(), Api.ACME).place(json).substring(UNKNOWN.length());
+    String key = new Checkout(proxy.uri(), Api.ACME).place(json).substring(UNKNOWN_PREFIX.length());
 
     Checkout restarted = new Checkout(site.server().uri("/"), Api.ACME);
     Outcome outcome = restarted.finish(key, json);
     assertThat(outcome.kind()).isEqualTo(Outcome.Kind.DONE);
     assertThat(outcome.replayed()).isTrue();
 
-    Outcome otherBytes = restarted.finish(key, json + " ");
-    assertThat(otherBytes.kind()).isEqualTo(Outcome.Kind.UNKNOWN);
-    assertThat(otherBytes.problem().orElseThrow().code()).isEqualTo("idempotency-key-reused");
+    Outcome changedBodyOutcome = restarted.finish(key, json + " ");
+    assertThat(changedBodyOutcome.kind()).isEqualTo(Outcome.Kind.UNKNOWN);
+    assertThat(changedBodyOutcome.problem().orElseThrow().code())
+        .isEqualTo("idempotency-key-reused");
     assertThat(orderCount()).isEqualTo(before + 1);
   }
 

@@ -21,8 +21,9 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Gzip;
 
 /**
- * A differential test of the idempotency layer: runs each {@link Script} once without and once with
- * an idempotency key, and compares status, headers, body and stored rows.
+ * A differential test of the idempotency layer: runs each {@link Script} (the steps that an example
+ * resource executes, and how it ends) once without and once with an idempotency key, and compares
+ * status, headers, body and stored rows.
  *
  * @param resource the path of the resource that runs the scripts
  * @param keyRequired whether the keyed request goes to an operation that requires a key
@@ -46,7 +47,7 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
           "Signature",
           "Access-Control-Allow-Origin",
           "Idempotent-Verbatim");
-  private static final String REJECTED = "500 idempotency-unsupported";
+  private static final String UNSUPPORTED_SUMMARY = "500 idempotency-unsupported";
 
   /** The observable result of a request, with generated ids replaced by item names. */
   private record Result(String summary, String response, List<String> rows) {}
@@ -107,7 +108,8 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
         endsWithException(script)
             ? new Result(unkeyed.summary, unkeyed.response, Stock.UNTOUCHED)
             : unkeyed;
-    boolean rejected = keyed.summary.equals(REJECTED) && keyed.rows.equals(Stock.UNTOUCHED);
+    boolean rejected =
+        keyed.summary.equals(UNSUPPORTED_SUMMARY) && keyed.rows.equals(Stock.UNTOUCHED);
     if (!unkeyed.summary.startsWith("5")
         && (keyed.equals(expected)
             || (rejected && mayBeRejected(script))

@@ -20,8 +20,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.WildFlyHome;
 
 /**
- * Extends {@link StockContract} with other EAR and WAR layouts, for servers that support EARs and
- * hot deployment.
+ * Tests the library in several EAR and WAR layouts of the stock-keeping example application, on
+ * servers that support EARs and hot deployment.
  */
 abstract class EarContract extends StockContract {
 
@@ -125,7 +125,7 @@ abstract class EarContract extends StockContract {
   /** Disables the startup check, to test the runtime guard for setups that the check misses. */
   @Test
   @Order(OTHER_LAYOUTS)
-  void anOperationThatTheFilterHasNotAdmittedDoesNotRun() throws IOException {
+  void anOperationThatBypassedTheIdempotencyFilterDoesNotRun() throws IOException {
     WebArchive war = StockArchive.war("deaf", "justonce.db.start.check=false");
     Stock stock = deploy(StockArchive.withApplication(DeafApplication.class, war));
     Stock.Shelf shelf = stock.shelf();

@@ -21,8 +21,8 @@ class EarOnLibertyIT extends EarContract {
   }
 
   /**
-   * Open Liberty applies no interceptor to such a bean. Its changes are saved, and the log warns
-   * that the library cannot see its calls.
+   * Open Liberty applies no interceptor to a bean declared only in XML. Its changes are saved, and
+   * the log warns that the library cannot see its calls.
    */
   @Override
   void assertDeclaredBeansWork(Stock stock) {
@@ -40,7 +40,7 @@ class EarOnLibertyIT extends EarContract {
    * filter is missing.
    */
   @Test
-  void aBodyThatWouldBeLostIsRejectedUntilTheListenerIsDeclared() {
+  void aFormPostIsRejectedIfTheServletListenerIsNotDeclared() {
     Stock.Shelf shelf = defaultDeployment.shelf();
 
     defaultDeployment.assertRejected(
@@ -80,7 +80,7 @@ class EarOnLibertyIT extends EarContract {
             INSERT INTO outbox (id, stream, sequence, type, payload, created_at)
             VALUES ('left', 'left', 1, 'item.stocked', '{}', now())""");
 
-    String unsent = "SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL";
-    await().atMost(AppServer.START).until(() -> database.rows().count(unsent) == 0);
+    String unsentCountSql = "SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL";
+    await().atMost(AppServer.START).until(() -> database.rows().count(unsentCountSql) == 0);
   }
 }

@@ -24,7 +24,7 @@ class EarOnWildFlyIT extends EarContract {
   }
 
   @Test
-  void theLibraryBringsItsServletFilterAndItsPages() {
+  void theLibraryRegistersItsServletFilterAndPolicyPage() {
     assertThat(defaultDeployment.shelf().postForm().send().text()).isEqualTo("tea");
     assertThat(server.status("/stock/policy/idempotency")).isEqualTo(200);
   }

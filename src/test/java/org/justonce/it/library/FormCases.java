@@ -29,7 +29,7 @@ interface FormCases {
         .replacing("Content-Type", "multipart/form-data; boundary=" + boundary);
   }
 
-  private static void assertProtected(Function<String, Call> call, String encodedText) {
+  private static void assertIdempotent(Function<String, Call> call, String encodedText) {
     String key = UUID.randomUUID().toString();
     Answer unkeyed = call.apply(encodedText).send();
     assertThat(unkeyed.text()).as(unkeyed.summary()).isEqualTo("K\u00f6ln & Bonn");
@@ -42,12 +42,12 @@ interface FormCases {
   @ParameterizedTest
   @ValueSource(strings = {"parameter", "entity", "request", "parameter?token=1", "entity?token=1"})
   default void aFormArrivesAndIsProtected(String operation) {
-    assertProtected(text -> form(operation, text), "K%C3%B6ln+%26+Bonn");
+    assertIdempotent(text -> form(operation, text), "K%C3%B6ln+%26+Bonn");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"parts", "part", "field", "request"})
   default void multipartArrivesAndItsRetryMayHaveAnotherBoundary(String operation) {
-    assertProtected(text -> upload(operation, text), "K\u00f6ln & Bonn");
+    assertIdempotent(text -> upload(operation, text), "K\u00f6ln & Bonn");
   }
 }

@@ -69,23 +69,14 @@ class GeneratedClientsIT {
             + File.pathSeparator
             + Path.of(Nonnull.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     compile(libraries);
+    String classPath = folder.resolve("classes") + File.pathSeparator + libraries;
     assertPlacesAnOrderOnce(
-        java(),
-        "-cp",
-        folder.resolve("classes") + File.pathSeparator + libraries,
-        EXAMPLES.resolve("PlaceAnOrder.java").toString());
+        java(), "-cp", classPath, EXAMPLES.resolve("PlaceAnOrder.java").toString());
 
     String sku = UUID.randomUUID() + "/../a\\b %2F;+#?";
     Path program = Files.writeString(folder.resolve("PutAndRead.java"), PUT_AND_READ);
-    assertThat(
-            run(
-                java(),
-                "-cp",
-                folder.resolve("classes") + File.pathSeparator + libraries,
-                program.toString(),
-                site.server().uri("").toString(),
-                Api.OPERATOR,
-                sku))
+    String url = site.server().uri("").toString();
+    assertThat(run(java(), "-cp", classPath, program.toString(), url, Api.OPERATOR, sku))
         .isEqualTo(sku);
   }
 

@@ -9,49 +9,50 @@ import org.example.stock.Mishaps.Mishap;
 import org.example.stock.web.Script;
 
 /**
- * Runs effects once in a plain transaction and once behind the inbox. The database is the oracle: a
- * message is acknowledged exactly if the plain transaction commits, and then has stored the same.
+ * A differential test of the inbox: runs the same steps in a plain transaction and as a message.
+ * The message must be acknowledged exactly if the transaction commits, and must store the same
+ * rows.
  *
- * @param channel {@code /listener} or {@code /inbox}
+ * @param channel the path that delivers the message: {@code /listener} or {@code /inbox}
  */
 record InboxDifferential(Stock stock, String channel) {
 
-  private record Result(String outcome, List<String> items, long inboxRows, long failures) {}
+  private record Result(String outcome, List<String> items, long inboxRows, long failureRows) {}
 
-  /** Tries each step and each mishap, and returns one text for each wrong result. */
+  /** Runs each script step and each injected fault, and describes every mismatch. */
   List<String> differences() {
     return Stream.concat(
             Stream.of(Script.Step.values())
                 .map(step -> difference("ADD " + step + " CREATED", Mishap.NONE)),
-            Stream.of(Mishap.values()).map(mishap -> difference("ADD RENAME CREATED", mishap)))
+            Stream.of(Mishap.values()).map(fault -> difference("ADD RENAME CREATED", fault)))
         .flatMap(Optional::stream)
         .toList();
   }
 
-  private Optional<String> difference(String script, Mishap mishap) {
-    Stock.Shelf plain = stock.shelf();
-    plain.postEffect("", script, mishap).send();
+  private Optional<String> difference(String script, Mishap fault) {
+    Stock.Shelf baseline = stock.shelf();
+    baseline.postEffect("", script, fault).send();
     if (script.contains("RENAME")) {
-      assertThat(plain.added() > 0)
-          .as("a transaction commits after %s", mishap)
-          .isEqualTo(mishap == Mishap.NONE);
+      assertThat(baseline.added() > 0)
+          .as("a transaction commits after %s", fault)
+          .isEqualTo(fault == Mishap.NONE);
     }
     Result expected =
-        plain.added() > 0
-            ? new Result("acknowledged", plain.items(), 1, 0)
+        baseline.added() > 0
+            ? new Result("acknowledged", baseline.items(), 1, 0)
             : new Result("failed", Stock.UNTOUCHED, 0, channel.equals("/listener") ? 1 : 0);
     Stock.Shelf shelf = stock.shelf();
-    String outcome = shelf.postEffect(channel, script, mishap).send().text();
-    Result found =
+    String outcome = shelf.postEffect(channel, script, fault).send().text();
+    Result actual =
         new Result(
-            outcome, shelf.items(), rowsIn("inbox", shelf), rowsIn("message_failure", shelf));
-    return found.equals(expected)
+            outcome, shelf.items(), countRows("inbox", shelf), countRows("message_failure", shelf));
+    return actual.equals(expected)
         ? Optional.empty()
         : Optional.of(
-            "%n%s, %s%n  expected: %s%n  found:    %s".formatted(script, mishap, expected, found));
+            "%n%s, %s%n  expected: %s%n  found:    %s".formatted(script, fault, expected, actual));
   }
 
-  private long rowsIn(String table, Stock.Shelf shelf) {
+  private long countRows(String table, Stock.Shelf shelf) {
     return stock
         .rows()
         .count("SELECT COUNT(*) FROM " + table + " WHERE message_id LIKE ?", "%" + shelf.name());

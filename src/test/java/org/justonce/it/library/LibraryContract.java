@@ -43,8 +43,8 @@ abstract class LibraryContract implements FormCases {
   private static final String UNPROTECTED = NOTES + "/unprotected";
 
   private final ServerKind kind;
-  private final Rows notes;
-  private final Rows mail;
+  private final Rows notesRows;
+  private final Rows mailRows;
   private final AppServer server;
 
   LibraryContract(TestBed bed, ServerKind kind) throws IOException {
@@ -52,10 +52,11 @@ abstract class LibraryContract implements FormCases {
     String serverName = kind.name().toLowerCase(Locale.ROOT);
     String keysDdl = NotesArchive.ddl("keys") + NotesArchive.OWN_TABLE;
     PostgresDatabase notesDatabase = database(bed, "notes_" + serverName, keysDdl);
-    this.notes = notesDatabase.rows();
+    this.notesRows = notesDatabase.rows();
     // simulate a table that an earlier release created
-    notes.run("ALTER TABLE idempotency_record DROP COLUMN first_request");
-    this.mail = database(bed, "mail_" + serverName, NotesArchive.ddl("messages") + keysDdl).rows();
+    notesRows.run("ALTER TABLE idempotency_record DROP COLUMN first_request");
+    this.mailRows =
+        database(bed, "mail_" + serverName, NotesArchive.ddl("messages") + keysDdl).rows();
     database(bed, "empty_" + serverName, NotesArchive.OWN_TABLE);
     TestedApplication application =
         TestedApplication.configuredBy(
@@ -105,7 +106,7 @@ abstract class LibraryContract implements FormCases {
     return text.replace(' ', '-');
   }
 
-  private static String draft(String text) {
+  private static String noteJson(String text) {
     return "{\"text\":\"" + text + "\"}";
   }
 
@@ -120,25 +121,25 @@ abstract class LibraryContract implements FormCases {
     return call("POST", "/notes/api" + path, body);
   }
 
-  private Call write(String text) {
-    return call("POST", NOTES, draft(text)).key(keyOf(text));
+  private Call keyedNotePost(String text) {
+    return call("POST", NOTES, noteJson(text)).key(keyOf(text));
   }
 
   private long noteCount(String text) {
-    return notes.count("SELECT COUNT(*) FROM note WHERE text = ?", text);
+    return notesRows.count("SELECT COUNT(*) FROM note WHERE text = ?", text);
   }
 
   @Test
   void oneAnnotationProtectsAResourceWithoutLoginTenantOrEntities() {
     String text = unique("milk");
-    Answer first = write(text).send();
-    Answer second = write(text).send();
+    Answer first = keyedNotePost(text).send();
+    Answer second = keyedNotePost(text).send();
     assertThat(first.status()).as(first.text()).isEqualTo(201);
     assertThat(second.isReplay()).isTrue();
     assertThat(second.body()).isEqualTo(first.body());
     assertThat(noteCount(text)).isEqualTo(1);
 
-    Answer reused = call("POST", NOTES, draft("other")).key(keyOf(text)).send();
+    Answer reused = call("POST", NOTES, noteJson("other")).key(keyOf(text)).send();
     assertThat(reused.summary()).isEqualTo("409 idempotency-key-reused");
     assertThat(server.status(reused.json().getString("type"))).isEqualTo(200);
   }
@@ -159,7 +160,7 @@ abstract class LibraryContract implements FormCases {
     HttpRequest request =
         HttpRequest.newBuilder(server.uri(NOTES))
             .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(draft(text)))
+            .POST(HttpRequest.BodyPublishers.ofString(noteJson(text)))
             .build();
     JustonceClient client = JustonceClient.create();
     Outcome first = client.send(request);
@@ -172,10 +173,10 @@ abstract class LibraryContract implements FormCases {
   @Test
   void callersAuthenticatedByAFilterHaveSeparateKeys() {
     String text = unique("tea");
-    assertThat(write(text).header("Writer", "ann").send().isReplay()).isFalse();
-    assertThat(write(text).header("Writer", "bob").send().isReplay()).isFalse();
-    assertThat(write(text).send().isReplay()).isFalse();
-    assertThat(write(text).header("Writer", "ann").send().isReplay()).isTrue();
+    assertThat(keyedNotePost(text).header("Writer", "ann").send().isReplay()).isFalse();
+    assertThat(keyedNotePost(text).header("Writer", "bob").send().isReplay()).isFalse();
+    assertThat(keyedNotePost(text).send().isReplay()).isFalse();
+    assertThat(keyedNotePost(text).header("Writer", "ann").send().isReplay()).isTrue();
     assertThat(noteCount(text)).isEqualTo(3);
   }
 
@@ -191,33 +192,34 @@ abstract class LibraryContract implements FormCases {
   @Test
   void aProtectedOperationThatFailsIsUndoneAndSaysWhetherToRetry() {
     String text = unique("broken");
-    Answer keyed = write(text).send();
+    Answer keyed = keyedNotePost(text).send();
     assertThat(keyed.summary()).isEqualTo("500 internal-error");
     assertThat(keyed.json().getString("keyAction")).isEqualTo("reuse");
     assertThat(keyed.text()).doesNotContain("pen");
-    assertThat(write(text).send().isReplay()).isFalse();
-    assertThat(call("POST", NOTES, draft(text)).send().summary()).isEqualTo("503 effect-unknown");
+    assertThat(keyedNotePost(text).send().isReplay()).isFalse();
+    assertThat(call("POST", NOTES, noteJson(text)).send().summary())
+        .isEqualTo("503 effect-unknown");
     assertThat(noteCount(text)).isZero();
   }
 
   @Test
   void theApplicationsOwnErrorResponsesAreKeptAndReplayed() {
-    String rude = unique("rude");
-    assertThat(write(rude).send().text()).isEqualTo("Mind your words");
-    Answer replay = write(rude).send();
+    String rejectedText = unique("rude");
+    assertThat(keyedNotePost(rejectedText).send().text()).isEqualTo("Mind your words");
+    Answer replay = keyedNotePost(rejectedText).send();
     assertThat(replay.status()).isEqualTo(422);
     assertThat(replay.isReplay()).isTrue();
 
-    String lost = unique("lost");
-    assertNotAProblemResponse(write(lost).send(), 404);
-    assertThat(write(lost).send().isReplay()).isTrue();
-    assertThat(noteCount(rude) + noteCount(lost)).isZero();
+    String notFoundText = unique("lost");
+    assertNotAProblemResponse(keyedNotePost(notFoundText).send(), 404);
+    assertThat(keyedNotePost(notFoundText).send().isReplay()).isTrue();
+    assertThat(noteCount(rejectedText) + noteCount(notFoundText)).isZero();
   }
 
   @Test
   void errorsOfUnprotectedOperationsAreLeftAlone() {
-    assertNotAProblemResponse(call("POST", UNPROTECTED, draft("broken")).key("k").send(), 500);
-    assertNotAProblemResponse(call("POST", UNPROTECTED, draft("lost")).send(), 404);
+    assertNotAProblemResponse(call("POST", UNPROTECTED, noteJson("broken")).key("k").send(), 500);
+    assertNotAProblemResponse(call("POST", UNPROTECTED, noteJson("lost")).send(), 404);
     assertNotAProblemResponse(call("POST", "/notes/api/nothing", "").send(), 404);
     assertNotAProblemResponse(call("DELETE", NOTES, "").send(), 405);
     assertThat(call("POST", UNPROTECTED, "{").send().text()).doesNotContain("malformed-request");
@@ -231,23 +233,23 @@ abstract class LibraryContract implements FormCases {
   @Test
   void theApplicationsInstantConverterWorksAlongsideTheMessagingEntities() {
     String text = unique("stamp");
-    assertThat(call("POST", "/mail/api/notes", draft(text)).send().status()).isEqualTo(201);
-    assertThat(mail.count("SELECT COUNT(*) FROM note WHERE text = ? AND written > 0", text))
+    assertThat(call("POST", "/mail/api/notes", noteJson(text)).send().status()).isEqualTo(201);
+    assertThat(mailRows.count("SELECT COUNT(*) FROM note WHERE text = ? AND written > 0", text))
         .isEqualTo(1);
   }
 
   @Test
   void oneLineInThePersistenceUnitBringsInboxAndOutbox() {
     String id = UUID.randomUUID().toString();
-    String letter = "/mail/api/mail/" + id;
-    assertThat(call("POST", letter, "a letter").send().text()).isEqualTo("taken");
-    assertThat(call("POST", letter, "a letter").send().text()).isEqualTo("duplicate");
+    String messagePath = "/mail/api/mail/" + id;
+    assertThat(call("POST", messagePath, "a letter").send().text()).isEqualTo("taken");
+    assertThat(call("POST", messagePath, "a letter").send().text()).isEqualTo("duplicate");
     for (String reason : List.of("first", "second")) {
-      assertThat(call("POST", letter + "/failures", reason).send().status()).isEqualTo(204);
+      assertThat(call("POST", messagePath + "/failures", reason).send().status()).isEqualTo(204);
     }
-    assertThat(mail.run("SELECT reason FROM message_failure WHERE message_id = ?", id))
+    assertThat(mailRows.run("SELECT reason FROM message_failure WHERE message_id = ?", id))
         .containsExactly("second");
-    assertThat(call("GET", letter, "").send().text()).isEqualTo("1 taken, 1 failed, 1 told");
+    assertThat(call("GET", messagePath, "").send().text()).isEqualTo("1 taken, 1 failed, 1 told");
   }
 
   /**
@@ -258,8 +260,8 @@ abstract class LibraryContract implements FormCases {
   @Test
   @Order(1)
   void messagingTablesArePurgedOnlyInApplicationsThatUseThem() {
-    mail.run("INSERT INTO inbox VALUES ('old', 'old', '', now() - interval '1 year')");
-    await().until(() -> mail.count("SELECT COUNT(*) FROM inbox WHERE consumer = 'old'") == 0);
+    mailRows.run("INSERT INTO inbox VALUES ('old', 'old', '', now() - interval '1 year')");
+    await().until(() -> mailRows.count("SELECT COUNT(*) FROM inbox WHERE consumer = 'old'") == 0);
     assertThat(server.log()).doesNotContain("old messages failed", "failed messages failed");
   }
 

@@ -68,7 +68,7 @@ class LibraryJarsIT {
   }
 
   @Test
-  void theLayersHaveAllOfTheSdkButTheMapperForAllExceptions() throws IOException {
+  void theLayersJarEqualsTheSdkJarWithoutThrowableMapper() throws IOException {
     List<String> layers = entries(BuildOutput.ofLibraries("justonce-layers.jar"));
     assertThat(entries(BuildOutput.library()))
         .filteredOn(name -> !layers.contains(name) && !name.startsWith("META-INF/maven/"))

@@ -26,7 +26,9 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * An application that was written against a released library gets the same results from this one.
+ * Tests that a host application (the example {@code bank}) gets the same results from this build's
+ * library as from the released ones. The recordings "schema-39" and "schema-55" are those of
+ * versions 1.0.0 and 1.1.0.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -35,69 +37,71 @@ import org.justonce.it.rig.TestBedExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class ReleasedHostContract {
 
-  private static final String VERSION_100 = "justonce.idempotency.compatibility=1.0.0";
-  private static final String LOGIN = "transactional BOOK login";
-  private static final int WITH_OTHER_SETTINGS = Order.DEFAULT + 1;
+  private static final String COMPATIBILITY_1_0 = "justonce.idempotency.compatibility=1.0.0";
+  private static final String LOGIN_CASE = "transactional BOOK login";
+  private static final int REDEPLOYMENT_ORDER = Order.DEFAULT + 1;
 
   private final ServerKind kind;
   private final Bank bank;
-  private final Map<String, String> byDefault;
+  private final Map<String, String> defaultResults;
 
   ReleasedHostContract(TestBed bed, ServerKind kind) throws IOException {
     this.kind = kind;
-    // The tests replace records in the database, so no response may be repeated from memory.
+    // Disable the response cache, because the tests replace records in the database.
     bank =
         BankServer.start(
             bed,
             kind,
             BankServer.archive(NotesArchive.library(), "justonce.idempotency.cache-bytes=0"));
-    byDefault = bank.results();
+    defaultResults = bank.results();
   }
 
   @AfterAll
-  void end() {
+  void stopServer() {
     bank.server().close();
   }
 
   @Test
-  void byDefaultItGetsTheResultsOfVersion110() {
-    assertResultsOf("schema-55", byDefault);
+  void theDefaultResultsMatchVersion110() {
+    assertResultsOf("schema-55", defaultResults);
   }
 
   @Test
-  @Order(WITH_OTHER_SETTINGS)
-  void withTheSettingItGetsTheResultsOfVersion100() throws IOException {
-    BankServer.deploy(bank, BankServer.archive(NotesArchive.library(), VERSION_100));
+  @Order(REDEPLOYMENT_ORDER)
+  void compatibilityModeReproducesVersion100() throws IOException {
+    BankServer.deploy(bank, BankServer.archive(NotesArchive.library(), COMPATIBILITY_1_0));
 
     assertResultsOf("schema-39", bank.results());
     assertThat(bank.server().log()).contains("A filter sets the caller too late");
   }
 
-  /** Those include the changes that 1.1.0 dropped, but not its rejections or its stale count. */
+  /** The expected results include 1.1.0's lost updates, but not its errors or stale row count. */
   @Test
-  @Order(WITH_OTHER_SETTINGS)
-  void withTheSettingARequiredKeyGetsTheUncorrectedSuccessesOfVersion110() throws IOException {
+  @Order(REDEPLOYMENT_ORDER)
+  void compatibilityModeReproducesVersion110WhereAKeyIsRequired() throws IOException {
     Map<String, String> expected =
         RecordedResults.of("schema-55", BankServer.program(kind)).recorded();
     expected
         .entrySet()
         .removeIf(
-            one ->
-                !one.getKey().startsWith("required") || !one.getValue().matches("200 (?!count).*"));
+            result ->
+                !result.getKey().startsWith("required")
+                    || !result.getValue().matches("200 (?!count).*"));
     BankServer.deploy(
-        bank, BankServer.archive(NotesArchive.library(), VERSION_100.replace("1.0.0", "1.1.0")));
+        bank,
+        BankServer.archive(NotesArchive.library(), COMPATIBILITY_1_0.replace("1.0.0", "1.1.0")));
 
     assertThat(expected).containsKey("required DEBIT_THEN_SAVE");
     assertThat(bank.results()).containsAllEntriesOf(expected);
-    assertThat(logged("withRequiredKey changed Account.balance")).hasSize(1);
+    assertThat(logLinesWith("withRequiredKey changed Account.balance")).hasSize(1);
   }
 
   @Test
-  @Order(WITH_OTHER_SETTINGS + 1)
+  @Order(REDEPLOYMENT_ORDER + 1)
   @Tag("proof")
   void anUnknownVersionStopsTheStart() throws IOException {
     WebArchive war =
-        BankServer.archive(NotesArchive.library(), VERSION_100.replace("1.0.0", "old"));
+        BankServer.archive(NotesArchive.library(), COMPATIBILITY_1_0.replace("1.0.0", "old"));
 
     bank.server().deploy(StockArchive.export(war, "bank.war"));
 
@@ -117,31 +121,31 @@ abstract class ReleasedHostContract {
         "Callers may be identified later",
         "BankFilters$Late runs for replays too"
       })
-  void theLogNamesTheSettingOnceWhereItMatters(String text) {
-    assertThat(logged(text)).singleElement().asString().contains(VERSION_100);
+  void eachWarningIsLoggedOnceAndNamesTheCompatibilitySetting(String text) {
+    assertThat(logLinesWith(text)).singleElement().asString().contains(COMPATIBILITY_1_0);
   }
 
   @Test
   void theLogNamesABeanThatNoLongerGetsADetachedEntity() {
-    assertThat(logged("changes an entity and then calls a bean"))
+    assertThat(logLinesWith("changes an entity and then calls a bean"))
         .singleElement()
         .asString()
         .contains("withRequiredKey", "compatibility=1.1.0");
   }
 
   @Test
-  void theLogNamesNoChangeThatWasNotMadeOrWasSaved() {
-    assertThat(logged(" changed Account.")).hasSize(2);
-    assertThat(logged("runs for replays too")).hasSize(1);
+  void theLogWarnsOnlyOfEntityChangesThatWereLost() {
+    assertThat(logLinesWith(" changed Account.")).hasSize(2);
+    assertThat(logLinesWith("runs for replays too")).hasSize(1);
   }
 
   @Test
-  void theStartNamesOperationsWithoutATransactionAndNeedlessAnnotations() {
-    assertThat(logged("is @Idempotent without a transaction"))
+  void startupWarnsOfMissingTransactionsAndNeedlessAnnotations() {
+    assertThat(logLinesWith("is @Idempotent without a transaction"))
         .satisfiesExactlyInAnyOrder(
             line -> assertThat(line).contains("TellerResource.withOptionalKey"),
             line -> assertThat(line).contains("TellerResource.withRequiredKey"));
-    assertThat(logged("NeedlesslyAnnotated.open would protect nothing")).hasSize(1);
+    assertThat(logLinesWith("NeedlesslyAnnotated.open would protect nothing")).hasSize(1);
   }
 
   @ParameterizedTest
@@ -169,19 +173,19 @@ abstract class ReleasedHostContract {
         "schema-55 | state = state | replayed 200 done | []"
       })
   void aRetryBehindALoginFilterDoesNotRunAgainAfterTheUpgrade(
-      String release, String change, String response, String stored) {
+      String release, String sqlAssignment, String response, String expectedRows) {
     restoreRecordsOf(release);
-    bank.rows().run("UPDATE idempotency_record SET " + change);
+    bank.rows().run("UPDATE idempotency_record SET " + sqlAssignment);
 
-    assertThat(bank.send(LOGIN)).isEqualTo(response);
-    assertThat(bank.stored(Bank.customer(LOGIN))).isEqualTo(stored);
+    assertThat(bank.send(LOGIN_CASE)).isEqualTo(response);
+    assertThat(bank.stored(Bank.customer(LOGIN_CASE))).isEqualTo(expectedRows);
   }
 
   @Test
-  void aCallersOwnRecordIsReplayedBesideOneOfTheSharedScope() {
+  void aCallersOwnRecordTakesPrecedenceOverAnAnonymousRecord() {
     restoreRecordsOf("schema-39", "schema-55");
 
-    assertThat(bank.send(LOGIN)).isEqualTo("replayed 200 done");
+    assertThat(bank.send(LOGIN_CASE)).isEqualTo("replayed 200 done");
   }
 
   private void restoreRecordsOf(String... releases) {
@@ -217,7 +221,7 @@ abstract class ReleasedHostContract {
     return RecordedResults.of(release, BankServer.program(kind)).expected();
   }
 
-  private List<String> logged(String text) {
+  private List<String> logLinesWith(String text) {
     return bank.server().log().lines().filter(line -> line.contains(text)).toList();
   }
 }

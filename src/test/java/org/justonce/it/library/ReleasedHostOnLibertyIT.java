@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.TestBed;
 
-/** With EclipseLink. */
+/** Runs the library's backward compatibility tests on Open Liberty, with EclipseLink. */
 @Tag("landing")
 class ReleasedHostOnLibertyIT extends ReleasedHostContract {
 

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.TestBed;
 
-/** With Hibernate. */
+/** Runs the library's backward compatibility tests on WildFly, with Hibernate. */
 @Tag("proof")
 class ReleasedHostOnWildFlyIT extends ReleasedHostContract {
 

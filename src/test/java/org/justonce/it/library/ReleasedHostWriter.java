@@ -15,7 +15,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * Records what the library of a release does for the application {@code bank}. Run by hand, once.
+ * Records the results of the example application {@code bank} with a released library, as the
+ * baseline of {@link ReleasedHostContract}. Run this class by hand, once per release.
  */
 @ExtendWith(TestBedExtension.class)
 class ReleasedHostWriter {
@@ -39,7 +40,7 @@ class ReleasedHostWriter {
     bank.server().close();
   }
 
-  /** The rows that retries find after an upgrade. */
+  /** Returns the stored idempotency records as JSON, for tests of retries after an upgrade. */
   private static Map<String, String> idempotencyRecords(Bank bank) {
     Map<String, String> records = new TreeMap<>();
     for (String name : Bank.FILTERED) {

@@ -33,7 +33,7 @@ import org.justonce.it.rig.TicketsArchive;
 
 /**
  * Tests the error responses of an application that uses the SDK, when an operation fails after it
- * has written a ticket sale.
+ * has written a ticket sale. A {@link Till} selects the transaction mode of the sale.
  */
 @OwnServers
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -64,14 +64,14 @@ class SdkFailuresIT {
                 .without("justonce.broker.acceptor"));
   }
 
-  private Answer sell(Till till, Failure failure, String holder, boolean keyed) {
+  private Answer sell(Till mode, Failure failure, String holder, boolean keyed) {
     String login =
         Base64.getEncoder()
             .encodeToString(("alice:" + Users.PASSWORD).getBytes(StandardCharsets.UTF_8));
     Call call =
         new Call(
                 server.http(),
-                server.uri("/tickets/box-office/failing/" + till + "/" + failure),
+                server.uri("/tickets/box-office/failing/" + mode + "/" + failure),
                 "POST",
                 HttpRequest.BodyPublishers.ofString(holder))
             .header("Authorization", "Basic " + login)
@@ -85,15 +85,15 @@ class SdkFailuresIT {
 
   static Stream<Arguments> failedSales() {
     return Stream.of(Till.values())
-        .flatMap(till -> Stream.of(Failure.values()).map(failure -> Arguments.of(till, failure)));
+        .flatMap(mode -> Stream.of(Failure.values()).map(failure -> Arguments.of(mode, failure)));
   }
 
   /** Without a key, the sale has committed before the failure, in every transaction mode. */
   @ParameterizedTest
   @MethodSource("failedSales")
-  void withoutAKeyAFailureAfterTheSaleIsNotRetryable(Till till, Failure failure) {
+  void withoutAKeyAFailureAfterTheSaleIsNotRetryable(Till mode, Failure failure) {
     String holder = UUID.randomUUID().toString();
-    Answer response = sell(till, failure, holder, false);
+    Answer response = sell(mode, failure, holder, false);
     assertThat(ticketCount(holder)).isEqualTo(1);
     assertEffectUnknown(response);
   }
@@ -107,10 +107,10 @@ class SdkFailuresIT {
   /** With a key, the sale is rolled back only if it joined the idempotency filter's transaction. */
   @ParameterizedTest
   @MethodSource("failedSales")
-  void withAKeyAFailureIsRetryableOnlyIfTheSaleWasRolledBack(Till till, Failure failure) {
+  void withAKeyAFailureIsRetryableOnlyIfTheSaleWasRolledBack(Till mode, Failure failure) {
     String holder = UUID.randomUUID().toString();
-    Answer response = sell(till, failure, holder, true);
-    if (till == Till.JOINED) {
+    Answer response = sell(mode, failure, holder, true);
+    if (mode == Till.JOINED) {
       assertThat(ticketCount(holder)).isZero();
       assertThat(response.json().getBoolean("retryable")).isTrue();
       assertThat(response.json().getString("keyAction")).isEqualTo("reuse");

@@ -39,15 +39,8 @@ abstract class SecondResourceContract implements FormCases {
 
   SecondResourceContract(TestBed bed, ServerKind kind) throws IOException {
     database = bed.postgres().create("second_" + kind.name().toLowerCase(Locale.ROOT));
-    database
-        .rows()
-        .run(
-            "SET ROLE "
-                + PostgresDatabase.USER
-                + ";"
-                + NotesArchive.ddl("keys")
-                + NotesArchive.ddl("messages")
-                + NotesArchive.OWN_TABLE);
+    String ddl = NotesArchive.ddl("keys") + NotesArchive.ddl("messages") + NotesArchive.OWN_TABLE;
+    database.rows().run("SET ROLE " + PostgresDatabase.USER + ";" + ddl);
   }
 
   static Path archive(ServerKind kind, String name) throws IOException {

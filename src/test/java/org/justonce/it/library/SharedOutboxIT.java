@@ -28,13 +28,13 @@ import org.justonce.it.rig.TestedApplication;
 import org.justonce.it.rig.WildFlyHome;
 import org.justonce.platform.Sha256;
 
-/** Two WARs on one schema, with EclipseLink on Open Liberty and with Hibernate on WildFly. */
+/** Tests that two WARs that share one outbox table each publish only their own events. */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
 @ExtendWith(TestBedExtension.class)
 class SharedOutboxIT {
-  private static final List<String> NAMES = List.of("sport", "weather");
+  private static final List<String> APPLICATIONS = List.of("sport", "weather");
   private static final int REQUESTS = 50;
 
   @ParameterizedTest
@@ -52,11 +52,11 @@ class SharedOutboxIT {
                 + NotesArchive.ddl("messages"));
     try (AppServer server = bed.keep(launch(kind, database))) {
       Api api = new Api(server, null);
-      for (String name : NAMES) {
+      for (String name : APPLICATIONS) {
         await(name).atMost(AppServer.START).until(() -> server.status(path(name)) == 200);
       }
       for (int i = 0; i < REQUESTS; i++) {
-        NAMES.forEach(
+        APPLICATIONS.forEach(
             name -> assertThat(api.post(path(name), "{}").send().status()).isEqualTo(204));
       }
       await()
@@ -64,7 +64,7 @@ class SharedOutboxIT {
               () ->
                   database.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
 
-      for (String name : NAMES) {
+      for (String name : APPLICATIONS) {
         List<String> stored =
             database.rows().run("SELECT payload FROM outbox WHERE type = ?", name);
         List<String> received = new ArrayList<>();
@@ -78,16 +78,16 @@ class SharedOutboxIT {
       }
       assertThat(server.log()).doesNotContain("justonce.outbox.owner");
 
-      leave(database, "00-renamed", "sport");
-      leave(database, "00-stranded", "gone");
+      insertUnsentEvent(database, "00-renamed", "sport");
+      insertUnsentEvent(database, "00-stranded", "gone");
       await().until(() -> api.get(path("sport")).send().text().contains("00-renamed"));
       await().atMost(AppServer.START).until(() -> server.log().contains("Event 00-stranded waits"));
       assertThat(server.log()).contains("give each its own justonce.outbox.owner");
     }
   }
 
-  /** Stores an event as the application of this name did while it had another topic. */
-  private static void leave(PostgresDatabase database, String id, String application) {
+  /** Inserts an event as if the application had stored it before its topic was renamed. */
+  private static void insertUnsentEvent(PostgresDatabase database, String id, String application) {
     database
         .rows()
         .run(
@@ -106,18 +106,18 @@ class SharedOutboxIT {
 
   private static AppServer launch(ServerKind kind, PostgresDatabase database) throws IOException {
     String folder = kind.name().toLowerCase(Locale.ROOT);
-    Path first = war("sport", kind);
+    Path sportWar = war("sport", kind);
     ServerSetup setup =
-        ServerSetup.postgres("news-" + folder, first, database)
+        ServerSetup.postgres("news-" + folder, sportWar, database)
             .running(
                 TestedApplication.configuredBy(
-                    StockArchive.SOURCE.resolve(folder), first, "sport.war", path("sport")));
+                    StockArchive.SOURCE.resolve(folder), sportWar, "sport.war", path("sport")));
     AppServer server =
         AppServer.launch(
             setup,
             kind == ServerKind.WILDFLY ? WildFlyHome.withMessaging(setup) : kind.layDown(setup));
     if (kind == ServerKind.LIBERTY) {
-      server.deploy(first);
+      server.deploy(sportWar);
     }
     server.deploy(war("weather", kind));
     return server;

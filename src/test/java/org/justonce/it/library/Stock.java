@@ -16,17 +16,13 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Rows;
 
 /**
- * A test client for one deployment of the stock example.
+ * A test client for one deployment of the stock-keeping example application.
  *
  * @param root the deployment's context root
  */
 record Stock(AppServer server, Rows rows, String root) {
 
-  /**
-   * The items of one test. A new shelf holds two items, named "first" and "taken".
-   *
-   * @param first the id of the item named "first"
-   */
+  /** The item rows of one test, which share a shelf name and start as "first" and "taken". */
   record Shelf(Stock stock, String name, String first) {
 
     /** Returns a POST for this shelf, for example to resource "items" and operation "/new". */
@@ -34,10 +30,10 @@ record Stock(AppServer server, Rows rows, String root) {
       return stock.post("/%s/%s%s?first=%s".formatted(resource, name, operation, first), body);
     }
 
-    /** Returns a POST to {@code EffectResource}. An empty channel selects its REST operation. */
-    Call postEffect(String channel, String script, Mishap mishap) {
+    /** Returns a POST that runs the script via "/listener", "/inbox" or, for "", plain REST. */
+    Call postEffect(String channel, String script, Mishap fault) {
       return stock.post(
-          "/effects/%s%s?first=%s&mishap=%s".formatted(name, channel, first, mishap), script);
+          "/effects/%s%s?first=%s&mishap=%s".formatted(name, channel, first, fault), script);
     }
 
     /** Returns a POST to the operation that reads a form from the servlet request. */

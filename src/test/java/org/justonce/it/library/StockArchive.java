@@ -35,8 +35,8 @@ final class StockArchive {
       CREATE TABLE sign (shelf VARCHAR(36) PRIMARY KEY, title TEXT, story TEXT, colour TEXT);
       CREATE TABLE sign_text (shelf VARCHAR(36), locale TEXT, text TEXT)""";
 
-  private static final String SETTINGS = "META-INF/microprofile-config.properties";
-  private static final String TOPIC = "justonce.outbox.topic=events";
+  private static final String SETTINGS_FILE = "META-INF/microprofile-config.properties";
+  private static final String TOPIC_SETTING = "justonce.outbox.topic=events";
 
   /** The layout of an EAR. */
   enum Ear {
@@ -69,7 +69,8 @@ final class StockArchive {
     JavaArchive settings =
         ShrinkWrap.create(JavaArchive.class, "stock-settings.jar")
             .add(
-                settings(layout.name(), TOPIC, twoUnits ? "justonce.db.unit=stock" : ""), SETTINGS);
+                settings(layout.name(), TOPIC_SETTING, twoUnits ? "justonce.db.unit=stock" : ""),
+                SETTINGS_FILE);
     EnterpriseArchive ear =
         ShrinkWrap.create(EnterpriseArchive.class)
             .addAsLibraries(LibraryPom.of("justonce-layers").dependencies().toArray(File[]::new));
@@ -113,7 +114,7 @@ final class StockArchive {
         .addPackages(false, Item.class.getPackage(), Clerk.class.getPackage())
         .addClasses(WriterFilter.Writer.class, Mail.class)
         .addAsResource(new StringAsset(text("persistence.xml")), "META-INF/persistence.xml")
-        .addAsResource(settings(name, settings), SETTINGS);
+        .addAsResource(settings(name, settings), SETTINGS_FILE);
   }
 
   /** Replaces {@link StockApplication} with another JAX-RS application class. */
@@ -138,12 +139,12 @@ final class StockArchive {
     return withApplication(ListingApplication.class, war).setWebXML(webXml(true, servlet + extras));
   }
 
-  static StringAsset webXml(boolean complete, String elements) {
+  static StringAsset webXml(boolean metadataComplete, String elements) {
     return new StringAsset(
         """
         <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0" metadata-complete="%s">
         %s</web-app>"""
-            .formatted(complete, elements));
+            .formatted(metadataComplete, elements));
   }
 
   private static StringAsset settings(String layout, String... extras) {

@@ -34,8 +34,9 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestedApplication;
 
 /**
- * Tests on one server that the library protects the stock example without changing its behaviour.
- * The tests of the default deployment run first, because other layouts replace that deployment.
+ * Tests that the library makes the stock-keeping example idempotent without changing its behaviour.
+ * A script lists the steps that an operation executes, and a shelf holds one test's item rows. The
+ * tests of the default deployment run first, because other archive layouts replace it.
  */
 @OwnServers
 @Tag("not-per-server")
@@ -46,7 +47,7 @@ abstract class StockContract {
   static final int OTHER_LAYOUTS = Order.DEFAULT + 1;
   static final String UNSUPPORTED = "500 idempotency-unsupported";
 
-  private static final int PERMITS = 8;
+  private static final int MAX_CONCURRENT_REQUESTS = 8;
 
   final PostgresDatabase database;
   AppServer server;
@@ -68,7 +69,7 @@ abstract class StockContract {
             TestedApplication.configuredBy(
                 StockArchive.SOURCE.resolve(folder), archive, fileName, "/stock/api/front"))
         .with("justonce.idempotency.admission-wait", "PT1M")
-        .with("justonce.idempotency.max-concurrent", String.valueOf(PERMITS));
+        .with("justonce.idempotency.max-concurrent", String.valueOf(MAX_CONCURRENT_REQUESTS));
   }
 
   final Stock awaitServing(String root, String layout) {
@@ -118,8 +119,8 @@ abstract class StockContract {
   }
 
   /**
-   * Each script starts with a bean call, because before its first bean call such an operation may
-   * rely on the idempotency filter's transaction.
+   * Each script starts with a bean call, because before its first bean call an operation that
+   * requires a key may rely on the idempotency filter's transaction.
    */
   @Test
   @Tag("proof")
@@ -160,18 +161,13 @@ abstract class StockContract {
   })
   void lazyAndConvertedAttributesDoNotKeepAChangeFromBeingSaved(String steps, String expectedRow) {
     Stock.Shelf shelf = defaultDeployment.shelf();
-    defaultDeployment
-        .rows()
-        .run("INSERT INTO sign VALUES (?, 'title', 'story', 'red')", shelf.name());
-    defaultDeployment.rows().run("INSERT INTO sign_text VALUES (?, 'en', 'tea')", shelf.name());
+    database.rows().run("INSERT INTO sign VALUES (?, 'title', 'story', 'red')", shelf.name());
+    database.rows().run("INSERT INTO sign_text VALUES (?, 'en', 'tea')", shelf.name());
 
     shelf.post("signs", "", steps).key(shelf.name()).send().assertStatus(204);
-    assertThat(
-            defaultDeployment
-                .rows()
-                .run(
-                    "SELECT concat_ws(' ', title, story, colour, text) FROM sign JOIN sign_text USING (shelf) WHERE shelf = ?",
-                    shelf.name()))
+    String signQuery =
+        "SELECT concat_ws(' ', title, story, colour, text) FROM sign JOIN sign_text USING (shelf) WHERE shelf = ?";
+    assertThat(database.rows().run(signQuery, shelf.name()))
         .containsExactly(expectedRow + " red tea");
     assertThat(server.log()).doesNotContain("changed Sign.");
   }
@@ -187,19 +183,19 @@ abstract class StockContract {
 
   @ParameterizedTest
   @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-  void aRolledBackOperationReportsFailureEvenIfAnInterceptorWritesEarly(Mishap mishap) {
+  void aRolledBackOperationReportsFailureEvenIfAnInterceptorWritesEarly(Mishap fault) {
     Stock.Shelf shelf = defaultDeployment.shelf();
 
     Answer response =
         shelf
-            .postEffect("", "ADD CREATED", mishap)
+            .postEffect("", "ADD CREATED", fault)
             .key(shelf.name())
             .header("Rewrite", "Outermost.PREFIX")
             .send();
 
     assertThat(response.status()).isIn(500, 503);
     assertThat(response.text()).contains("keyAction");
-    if (mishap == Mishap.CATCH_FAILED_BEAN) {
+    if (fault == Mishap.CATCH_FAILED_BEAN) {
       await().until(() -> server.log().contains("EffectResource.operation reported success, but"));
     }
     assertThat(shelf.items()).isEqualTo(Stock.UNTOUCHED);
@@ -345,10 +341,10 @@ abstract class StockContract {
   }
 
   @Test
-  void requestsWithoutAKeyGiveTheirPermitsBack() {
+  void requestsWithoutAKeyReleaseTheirConcurrencyPermits() {
     Stock.Shelf shelf = defaultDeployment.shelf();
 
-    for (int i = 0; i <= PERMITS; i++) {
+    for (int i = 0; i <= MAX_CONCURRENT_REQUESTS; i++) {
       assertThat(shelf.post("items", "/new", "").send().status()).isEqualTo(200);
     }
   }

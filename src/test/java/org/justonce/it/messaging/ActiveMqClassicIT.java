@@ -43,19 +43,19 @@ import org.justonce.messaging.PausedRedrive;
 @Tag("proof")
 @Tag("not-per-server")
 class ActiveMqClassicIT implements RequestReplyContract {
-  private static final String ORDERS = "justonce.orders";
-  private static final String ORDER =
+  private static final String ORDER_QUEUE = "justonce.orders";
+  private static final String ORDER_TEMPLATE =
       Api.orderBody(TestArchive.sku(5), 1)
           .replaceFirst("\\{", "{\"tenant\":\"acme\",\"reference\":\"%s\",");
 
   private final BrokerProcess broker;
-  private final ConnectionFactory client;
+  private final ConnectionFactory connectionFactory;
   private final Site site;
   private final Set<String> seenEventIds = new HashSet<>();
 
   ActiveMqClassicIT(TestBed bed) throws IOException, ReflectiveOperationException {
     broker = bed.keep(BrokerProcess.startClassic());
-    client = ClassicClient.of(broker);
+    connectionFactory = ClassicClient.of(broker);
     PostgresDatabase database = bed.postgres().create("classic");
     site =
         new Site(
@@ -88,12 +88,8 @@ class ActiveMqClassicIT implements RequestReplyContract {
 
       assertThat(nextEvent(events, order)).contains("\"order.placed\"");
       assertThat(nextEvent(events, order)).contains("\"order.paid\"");
-      await()
-          .until(
-              () ->
-                  Metrics.of(site)
-                      .outcomesSince(before)
-                      .containsKey(Metrics.outcome("message", "duplicate")));
+      String duplicateOutcome = Metrics.outcome("message", "duplicate");
+      await().until(() -> Metrics.of(site).outcomesSince(before).containsKey(duplicateOutcome));
       assertThat(site.rows().payments(order)).isOne();
     }
   }
@@ -105,7 +101,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
 
   @Override
   public ConnectionFactory broker(String user) {
-    return OtherClients.loggedIn(client, user);
+    return OtherClients.loggedIn(connectionFactory, user);
   }
 
   @Test
@@ -140,8 +136,9 @@ class ActiveMqClassicIT implements RequestReplyContract {
     try (JMSContext jms = connectAs("partner")) {
       String id = sendOrder(jms, jms.createQueue(name));
 
-      await().until(() -> deadLetters(id, ORDERS).size() == 1);
-      assertThat(deadLetters(id, ORDERS).toString()).contains("JMSReplyTo must name one queue");
+      await().until(() -> deadLetters(id, ORDER_QUEUE).size() == 1);
+      assertThat(deadLetters(id, ORDER_QUEUE).toString())
+          .contains("JMSReplyTo must name one queue");
     }
   }
 
@@ -157,7 +154,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
     awaitPaidOnce(good);
     for (String id : failing) {
       await("dead " + id).until(() -> deadLetters(id, PaymentQueue.RESULTS).size() == 1);
-      assertThat(deadLetters(id, ORDERS)).isEmpty();
+      assertThat(deadLetters(id, ORDER_QUEUE)).isEmpty();
       assertThat(
               site.rows()
                   .run("SELECT delivery_count FROM message_failure WHERE message_id = ?", id))
@@ -228,13 +225,9 @@ class ActiveMqClassicIT implements RequestReplyContract {
         .run(
             "CREATE TRIGGER slowly AFTER INSERT ON payment FOR EACH ROW EXECUTE FUNCTION slowly()");
     orders.forEach(order -> sendPayment(order, Settlement.of(order).asEvent()));
-    await()
-        .until(
-            () ->
-                site.rows()
-                        .count(
-                            "SELECT COUNT(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'PgSleep'")
-                    > 0);
+    String sleepingSessionsSql =
+        "SELECT COUNT(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'PgSleep'";
+    await().until(() -> site.rows().count(sleepingSessionsSql) > 0);
 
     site.server().kill();
     site.rows().run("DROP TRIGGER slowly ON payment");
@@ -244,7 +237,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
   }
 
   private JMSContext connectAs(String user) {
-    return client.createContext(user, ServerSetup.BROKER_PASSWORD);
+    return connectionFactory.createContext(user, ServerSetup.BROKER_PASSWORD);
   }
 
   private void sendPayment(String messageId, String text) {
@@ -260,7 +253,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
     jms.createProducer()
         .setProperty("messageId", id)
         .setJMSReplyTo(replyQueue)
-        .send(jms.createQueue(ORDERS), ORDER.formatted(id));
+        .send(jms.createQueue(ORDER_QUEUE), ORDER_TEMPLATE.formatted(id));
     return id;
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import jakarta.json.Json;
-import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +56,7 @@ class AnotherProviderIT {
     site.server().close();
   }
 
-  private static String message(String messageId, String text) {
+  private static String messageJson(String messageId, String text) {
     return Json.createObjectBuilder()
         .add("messageId", messageId)
         .add("text", text)
@@ -65,7 +64,7 @@ class AnotherProviderIT {
         .toString();
   }
 
-  private static String order(String reference, int quantity) {
+  private static String orderJson(String reference, int quantity) {
     return Api.orderBody(TestArchive.sku(5), quantity)
         .replaceFirst("\\{", "{\"tenant\":\"acme\",\"reference\":\"" + reference + "\",");
   }
@@ -74,7 +73,7 @@ class AnotherProviderIT {
     return operator()
         .post(
             "/api/v1/test/requests/justonce." + queue + "?" + replyOptions,
-            message(messageId, text))
+            messageJson(messageId, text))
         .send()
         .assertStatus(200)
         .json();
@@ -82,7 +81,7 @@ class AnotherProviderIT {
 
   private void send(String messageId, String text) {
     operator()
-        .post("/api/v1/test/queues/justonce.payment-results", message(messageId, text))
+        .post("/api/v1/test/queues/justonce.payment-results", messageJson(messageId, text))
         .send()
         .assertStatus(204);
   }
@@ -159,23 +158,22 @@ class AnotherProviderIT {
   @ValueSource(strings = {"JMSMessageID", "messageId", "text", "bytes"})
   void anOrderThatIsResentGetsTheSameReplyOnATemporaryAndOnAFixedQueue(String correlation) {
     String id = UUID.randomUUID().toString();
-    JsonObject first = request("orders", "by=" + correlation, id, order(id, 1));
+    JsonObject first = request("orders", "by=" + correlation, id, orderJson(id, 1));
     assertThat(first.getInt("status")).isEqualTo(201);
-    assertThat(request("orders", FIXED_REPLY_QUEUE_QUERY + correlation, id, order(id, 1)))
+    assertThat(request("orders", FIXED_REPLY_QUEUE_QUERY + correlation, id, orderJson(id, 1)))
         .isEqualTo(first);
     assertThat(
-            request("orders", FIXED_REPLY_QUEUE_QUERY + correlation, id, order(id, 2))
+            request("orders", FIXED_REPLY_QUEUE_QUERY + correlation, id, orderJson(id, 2))
                 .getInt("status"))
         .isEqualTo(409);
-    assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
-        .isOne();
+    assertThat(orderCount(id)).isOne();
   }
 
   @Test
   void aRedrivenOrderIsPlacedWhenItsStockHasCome() {
     String id = UUID.randomUUID().toString();
-    String order = order(id, 1).replace(TestArchive.sku(5), id);
-    operator().post("/api/v1/test/queues/justonce.orders", message(id, order)).send();
+    String order = orderJson(id, 1).replace(TestArchive.sku(5), id);
+    operator().post("/api/v1/test/queues/justonce.orders", messageJson(id, order)).send();
     await("the dead letter").until(() -> deadLetterCount(id, "justonce.orders") == 1);
     operator()
         .call(
@@ -187,18 +185,14 @@ class AnotherProviderIT {
         .send();
     String movement = "{\"sku\":\"%s\",\"quantity\":1,\"reference\":\"1\"}".formatted(id);
     assertThat(request("stock-movements", "by=text", id, movement).getInt("status")).isEqualTo(201);
-    String deadLetterId = deadLetters(id, "justonce.orders").getJsonObject(0).getString("id");
+    String deadLetterId = deadLetters(id, "justonce.orders").get(0).getString("id");
     assertThat(
             operator()
                 .post(Api.DEAD_LETTERS + "/" + deadLetterId + "/redrive?queue=justonce.orders")
                 .send()
                 .text())
         .contains("REDRIVEN");
-    await("the order")
-        .until(
-            () ->
-                site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id)
-                    == 1);
+    await("the order").until(() -> orderCount(id) == 1);
     assertThat(deadLetterCount(id, "justonce.orders")).isZero();
   }
 
@@ -220,15 +214,18 @@ class AnotherProviderIT {
     }
   }
 
+  private long orderCount(String reference) {
+    return site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", reference);
+  }
+
   private int deadLetterCount(String messageId, String queue) {
     return deadLetters(messageId, queue).size();
   }
 
-  private JsonArray deadLetters(String messageId, String queue) {
+  private List<JsonObject> deadLetters(String messageId, String queue) {
     return operator()
         .get(Api.DEAD_LETTERS + "?messageId=" + messageId + "&queue=" + queue)
         .send()
-        .json()
-        .getJsonArray("items");
+        .items();
   }
 }

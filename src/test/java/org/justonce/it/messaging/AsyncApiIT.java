@@ -60,14 +60,17 @@ class AsyncApiIT {
             SpecificationVersion.DRAFT_7, builder -> builder.schemas(Map.of(LOCATION, document)));
   }
 
-  private List<?> validationErrors(String message, String json) {
+  private List<?> validationErrors(String messageName, String json) {
     return schemas
-        .getSchema(SchemaLocation.of(LOCATION + "#/components/messages/" + message + "/payload"))
+        .getSchema(
+            SchemaLocation.of(LOCATION + "#/components/messages/" + messageName + "/payload"))
         .validate(json, InputFormat.JSON);
   }
 
-  private String assertValid(String message, Object json) {
-    assertThat(validationErrors(message, json.toString())).as("%s %s", message, json).isEmpty();
+  private String assertValid(String messageName, Object json) {
+    assertThat(validationErrors(messageName, json.toString()))
+        .as("%s %s", messageName, json)
+        .isEmpty();
     return json.toString();
   }
 
@@ -112,10 +115,10 @@ class AsyncApiIT {
       site.acme().newOrder();
       causeEachTypeOfEvent();
 
-      Set<String> missing = new HashSet<>(EventAudience.TYPES);
-      while (!missing.isEmpty()) {
+      Set<String> missingTypes = new HashSet<>(EventAudience.TYPES);
+      while (!missingTypes.isEmpty()) {
         Message event = events.poll(1, TimeUnit.MINUTES);
-        assertThat(event).as("one of %s", missing).isNotNull();
+        assertThat(event).as("one of %s", missingTypes).isNotNull();
         String type = event.getStringProperty("type");
         String name =
             Pattern.compile("(?:^|[.-])(.)")
@@ -123,7 +126,7 @@ class AsyncApiIT {
                 .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
         assertThat(assertValid(name, event.getBody(String.class)))
             .contains("\"tenant\":\"globex\"");
-        missing.remove(type);
+        missingTypes.remove(type);
       }
     }
   }
@@ -139,16 +142,16 @@ class AsyncApiIT {
     site.rows()
         .run("UPDATE customer_order SET expires_at = created_at WHERE id = ?", shop.newOrder());
     bed.provider();
-    PayLaterOrders billed = new PayLaterOrders(site, shop);
-    billed.overdue();
-    String authorizedOrder = billed.held();
+    PayLaterOrders payLaterOrders = new PayLaterOrders(site, shop);
+    payLaterOrders.overdue();
+    String authorizedOrder = payLaterOrders.held();
     String command =
         "{\"type\":\"%s\",\"tenant\":\"globex\",\"orderId\":\"" + authorizedOrder + "\"%s}";
     try (MessagePartner partner = MessagePartner.of(site)) {
       String capture =
           assertValid("CaptureOrder", command.formatted("capture", ",\"amountMinor\":1"));
       assertValid("OrderReply", partner.ask("justonce.orders", id + "-capture", capture).body());
-      billed.awaitAuthorization(authorizedOrder, "HELD");
+      payLaterOrders.awaitAuthorization(authorizedOrder, "HELD");
       partner.ask(
           "justonce.orders",
           id + "-cancel",

@@ -88,12 +88,12 @@ class BrokerChaosIT {
   }
 
   private void runRound(int round, Site second) throws IOException {
-    AtomicBoolean isOver = new AtomicBoolean();
+    AtomicBoolean stopTraffic = new AtomicBoolean();
     long before = paidOrderCount();
     CompletableFuture<Void> traffic =
         CompletableFuture.runAsync(
             () -> {
-              while (!isOver.get()) {
+              while (!stopTraffic.get()) {
                 pay(IntStream.range(0, 5).mapToObj(i -> site.acme().newOrder()).toList());
               }
             });
@@ -105,7 +105,7 @@ class BrokerChaosIT {
         killWhileStalled(second);
       }
     } finally {
-      isOver.set(true);
+      stopTraffic.set(true);
     }
     traffic.join();
     awaitAllDone();
@@ -138,7 +138,7 @@ class BrokerChaosIT {
     pay(List.of(order));
   }
 
-  /** Sends payment messages as a gateway would: retries until the broker confirms, then stops. */
+  /** Sends payment messages as a payment gateway would, retrying until the broker confirms. */
   private void pay(List<String> orderIds) {
     orders.addAll(orderIds);
     Map<String, String> messages =

@@ -84,6 +84,7 @@ abstract class BrokerFaultsContract extends RealClientsContract {
       awaitPageText("queues.xhtml", "drops messages to justonce.order-events");
       awaitDegraded(true);
     } finally {
+      // Restore the address settings of broker.xml.
       console.giveUpAsConfigured("justonce.order-events");
     }
     awaitDegraded(false);
@@ -136,12 +137,10 @@ abstract class BrokerFaultsContract extends RealClientsContract {
 
       String deadLetterId = deadLetter("acme/" + id).getString("id");
       assertThat(site.as(Api.OPERATOR).get(Api.DEAD_LETTERS).send().text()).doesNotContain(id);
-      assertThat(
-              site.as(Api.OPERATOR)
-                  .post(Api.DEAD_LETTERS + "/" + deadLetterId + "/redrive?queue=" + ORDERS)
-                  .send()
-                  .status())
-          .isEqualTo(200);
+      site.as(Api.OPERATOR)
+          .post(Api.DEAD_LETTERS + "/" + deadLetterId + "/redrive?queue=" + ORDERS)
+          .send()
+          .assertStatus(200);
       assertThat(acme.receive().status()).isEqualTo(201);
     }
   }

@@ -29,7 +29,7 @@ import org.justonce.it.rig.TestBed;
 @Tag("proof")
 @Tag("not-per-server")
 class BrokerPairIT {
-  private static final String RESULTS = "test.PAYMENTS";
+  private static final String PAYMENT_QUEUE = "test.PAYMENTS";
 
   @ParameterizedTest
   @EnumSource
@@ -53,21 +53,22 @@ class BrokerPairIT {
         assertMessagingWorks(site, pair);
         pair.killPrimary();
         assertMessagingWorks(site, pair);
-        // WildFly's own adapter may try the addresses that the brokers announce, until its
-        // consumers are replaced
+        // WildFly's adapter may log TLS errors, because it tries the addresses that the brokers
+        // announce until its consumers are replaced.
         if (kind != ServerKind.WILDFLY) {
           assertThat(server.log().lines().filter(line -> line.contains("PKIX path"))).isEmpty();
         }
-        console.delete(RESULTS);
+        console.delete(PAYMENT_QUEUE);
         await("no consumers")
             .until(
                 server::readiness,
                 health -> health.replace("\"", "").contains("payment-results-consumers:0"));
-        console.create(RESULTS);
+        console.create(PAYMENT_QUEUE);
         assertMessagingWorks(site, pair);
 
-        console.giveUpSoon(RESULTS);
-        try (PaymentQueue queue = PaymentQueue.at(pair.url(), RESULTS)) {
+        // Dead-letter a message after two deliveries.
+        console.giveUpSoon(PAYMENT_QUEUE);
+        try (PaymentQueue queue = PaymentQueue.at(pair.url(), PAYMENT_QUEUE)) {
           queue.send("poison", "no JSON");
         }
         await("the dead letter")
@@ -75,20 +76,20 @@ class BrokerPairIT {
                 () -> site.as(Api.OPERATOR).get("/api/v1/admin/dead-letters").send().text(),
                 list -> list.contains("poison"));
         assertThat(site.as(null).get("/asyncapi").send().text())
-            .contains(RESULTS, "test.justonce.order-events");
+            .contains(PAYMENT_QUEUE, "test.justonce.order-events");
       }
     }
   }
 
   private static String withCustomNames(String configuration) {
     return configuration
-        .replace("justonce.payment-results", RESULTS)
+        .replace("justonce.payment-results", PAYMENT_QUEUE)
         .replaceAll("DLQ|justonce\\.(order|stock)", "test.$0");
   }
 
   private static void assertMessagingWorks(Site site, BrokerPair pair) {
     String order = site.acme().newOrder();
-    try (PaymentQueue queue = PaymentQueue.at(pair.url(), RESULTS)) {
+    try (PaymentQueue queue = PaymentQueue.at(pair.url(), PAYMENT_QUEUE)) {
       queue.send(order, Settlement.of(order).asEvent());
     }
     await("the payment").until(() -> site.acme().statusOf(order), "PAID"::equals);

@@ -51,13 +51,13 @@ class BrokerRestoreIT {
       send("before the backup", 1);
       runUntilInSync(scripts.get(0));
       send("after the backup", 2);
-      assertThat(messagesAt(primaryPort)).isEqualTo(3);
+      assertThat(messageCountAt(primaryPort)).isEqualTo(3);
 
       runUntilInSync(scripts.get(1));
 
-      assertThat(messagesAt(primaryPort)).isOne();
+      assertThat(messageCountAt(primaryPort)).isOne();
       process("mq1").orElseThrow().destroyForcibly();
-      assertThat(messagesAt(backupPort)).isOne();
+      assertThat(messageCountAt(backupPort)).isOne();
     } finally {
       for (String host : brokerFolders.keySet()) {
         process(host).ifPresent(ProcessHandle::destroyForcibly);
@@ -82,7 +82,7 @@ class BrokerRestoreIT {
   }
 
   private void runUntilInSync(String script) throws IOException, InterruptedException {
-    long before = backupAnnouncementCount();
+    long before = replicaReadyLogCount();
     ProcessBuilder shell =
         new ProcessBuilder("bash", "-ec", script.replaceAll("# on (mq.)", "BROKER=\\$$1"))
             .directory(backups.toFile())
@@ -92,12 +92,10 @@ class BrokerRestoreIT {
     Process process = shell.start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
-    await("a replica")
-        .atMost(Duration.ofMinutes(3))
-        .until(() -> backupAnnouncementCount() > before);
+    await("a replica").atMost(Duration.ofMinutes(3)).until(() -> replicaReadyLogCount() > before);
   }
 
-  private long backupAnnouncementCount() throws IOException {
+  private long replicaReadyLogCount() throws IOException {
     Path log = brokerFolders.get("mq2").resolve("log/artemis.log");
     return Files.exists(log)
         ? Files.readString(log).lines().filter(line -> line.contains(BrokerPair.ANNOUNCED)).count()
@@ -119,7 +117,7 @@ class BrokerRestoreIT {
     }
   }
 
-  private static long messagesAt(int port) {
+  private static long messageCountAt(int port) {
     try (BrokerWatch broker = BrokerWatch.at(awaitActive(port))) {
       return broker.messages(PaymentQueue.RESULTS);
     }

@@ -46,7 +46,7 @@ class BrokerSplitIT {
 
   @ParameterizedTest
   @EnumSource
-  void theBackupIsUsedAndTheBrokerThatStaysGetsAllEvents(ServerKind kind, TestBed bed)
+  void theBackupTakesOverAndTheSurvivingBrokerGetsAllEvents(ServerKind kind, TestBed bed)
       throws IOException {
     String name = "split_" + kind.name().toLowerCase(Locale.ROOT);
     PostgresDatabase database = bed.postgres().create(name);
@@ -65,7 +65,7 @@ class BrokerSplitIT {
       assertBackupTakesOver(kind);
       assertSplitIsDetectedAndBothBrokersAreConsumed();
 
-      // stop the broker that has all events since the freeze, which is the worse choice
+      // Test the worst case: stop the broker that has all events since the freeze.
       pair.backup.kill();
       Set<String> eventIds = new HashSet<>();
       await("all events")
@@ -116,12 +116,9 @@ class BrokerSplitIT {
   private void assertSplitIsDetectedAndBothBrokersAreConsumed() {
     // probing the frozen primary is slow; if it resumed during the probe, the server would
     // miss the takeover
+    List<String> backupAddress = List.of("127.0.0.1:" + pair.backup.port());
     await("the takeover is noted")
-        .until(
-            () ->
-                site.rows()
-                    .run("SELECT address FROM broker_term")
-                    .equals(List.of("127.0.0.1:" + pair.backup.port())));
+        .until(() -> site.rows().run("SELECT address FROM broker_term").equals(backupAddress));
     pair.primary.resume();
     awaitHealth("split:true");
     awaitHealth("degraded:true");
@@ -129,9 +126,9 @@ class BrokerSplitIT {
     assertThat(site.server().log().lines().filter(line -> line.contains("Both brokers are active")))
         .singleElement(STRING)
         .contains("Stop 127.0.0.1:" + pair.primary.port());
-    String one = payAt(pair.primary);
-    String other = payAt(pair.backup);
-    await("both payments").until(() -> isPaid(one) && isPaid(other));
+    String primaryOrder = payAt(pair.primary);
+    String backupOrder = payAt(pair.backup);
+    await("both payments").until(() -> isPaid(primaryOrder) && isPaid(backupOrder));
     await("their events").until(this::hasSentEvents);
   }
 
