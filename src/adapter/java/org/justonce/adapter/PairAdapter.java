@@ -23,8 +23,8 @@ import org.apache.activemq.artemis.ra.ConnectionFactoryProperties;
 public class PairAdapter extends ActiveMQResourceAdapter {
 
   private static final long serialVersionUID = 1L;
-  private static final Pattern HOSTS = Pattern.compile("host=([^;=]+);(.*)", Pattern.DOTALL);
-  private static final Pattern WITH_PORT = Pattern.compile("(\\[.+]|[^:]+):([0-9]+)");
+  private static final Pattern HOST_LIST = Pattern.compile("host=([^;=]+);(.*)", Pattern.DOTALL);
+  private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.+]|[^:]+):([0-9]+)");
 
   @Override
   public void setConnectionParameters(String parameters) {
@@ -73,7 +73,7 @@ public class PairAdapter extends ActiveMQResourceAdapter {
 
   /** A host's own port goes last, because Artemis uses the last value of a repeated parameter. */
   private static String expandHostList(String parameters) {
-    Matcher hostList = HOSTS.matcher(parameters);
+    Matcher hostList = HOST_LIST.matcher(parameters);
     if (!hostList.matches()) {
       return parameters;
     }
@@ -82,7 +82,7 @@ public class PairAdapter extends ActiveMQResourceAdapter {
       if (host.isBlank()) {
         throw new IllegalArgumentException("justonce.broker.host has an empty entry");
       }
-      Matcher hostAndPort = WITH_PORT.matcher(host.strip());
+      Matcher hostAndPort = HOST_AND_PORT.matcher(host.strip());
       // The timeout lets a client go on to the other broker when a machine is down.
       connectors.add(
           "connect-timeout-millis=3000;"

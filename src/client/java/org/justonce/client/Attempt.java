@@ -27,7 +27,7 @@ record Attempt(
     return withoutResponse(Verdict.ofFailure(failure), failure);
   }
 
-  /** The call ended before anything was sent. */
+  /** Creates the result of a call that ended before anything was sent. */
   static Attempt unsent(Throwable failure) {
     return withoutResponse(new Verdict(Verdict.Evidence.NO_EFFECT, true), failure);
   }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.justonce.client.Outcome.Kind;
 import org.justonce.client.Verdict.Evidence;
 
-/** Sends one request with retries, and combines the attempts into an outcome. For a single use. */
+/** A single-use call: sends one request with retries, and derives its outcome. */
 final class Call {
 
   private final HttpClient http;
@@ -28,7 +28,7 @@ final class Call {
   private boolean upstreamMayHaveActed;
 
   /**
-   * Starts the deadline.
+   * Creates a call whose deadline counts from now.
    *
    * @param key the idempotency key; empty for a safe method
    * @param sentBefore whether an earlier call may have sent this key
@@ -56,7 +56,7 @@ final class Call {
     } catch (TimeoutException e) {
       return outcomeAfter(Attempt.unsent(e));
     }
-    if (!hasTime()) {
+    if (!hasTimeLeft()) {
       return outcomeAfter(
           Attempt.unsent(new TimeoutException("Reading the body took all the time")));
     }
@@ -103,7 +103,7 @@ final class Call {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return hasTime() && !Thread.currentThread().isInterrupted();
+    return hasTimeLeft() && !Thread.currentThread().isInterrupted();
   }
 
   private Outcome outcomeAfter(Attempt lastAttempt) {
@@ -129,7 +129,7 @@ final class Call {
         && lastAttempt.response().map(response -> response.statusCode() < 500).orElse(false);
   }
 
-  private boolean hasTime() {
+  private boolean hasTimeLeft() {
     return timeLeft().compareTo(Duration.ZERO) > 0;
   }
 

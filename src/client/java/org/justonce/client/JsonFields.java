@@ -30,9 +30,7 @@ final class JsonFields {
     }
   }
 
-  /**
-   * Returns the fields of each element of an array value from {@link #of}; empty for other values.
-   */
+  /** Returns the fields of each object in a field's array value; empty if it is no array. */
   static List<Map<String, Object>> ofElements(Object value) {
     try {
       return value instanceof RawJson raw ? new JsonFields(raw.json()).readArray() : List.of();
@@ -46,7 +44,7 @@ final class JsonFields {
     expect('[');
     do {
       elements.add(readValue() instanceof RawJson element ? of(element.json()) : Map.of());
-    } while (accept(','));
+    } while (tryConsume(','));
     expect(']');
     return elements;
   }
@@ -58,7 +56,7 @@ final class JsonFields {
       String name = readString();
       expect(':');
       fields.put(name, readValue());
-    } while (accept(','));
+    } while (tryConsume(','));
     expect('}');
     require(json.substring(position).isBlank());
     return fields;
@@ -111,10 +109,10 @@ final class JsonFields {
   }
 
   private void expect(char c) {
-    require(accept(c));
+    require(tryConsume(c));
   }
 
-  private boolean accept(char c) {
+  private boolean tryConsume(char c) {
     boolean found = peek() == c;
     if (found) {
       position++;

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 public final class JustonceClient {
 
   private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
-  private static final Pattern KEY = Pattern.compile("[\\x21-\\x7E&&[^\",;]]{1,255}");
+  private static final Pattern VALID_KEY = Pattern.compile("[\\x21-\\x7E&&[^\",;]]{1,255}");
 
   private final HttpClient http;
   private final RetrySchedule schedule;
@@ -116,7 +116,7 @@ public final class JustonceClient {
 
   private String requireValidKey(String key, HttpRequest request) {
     require(
-        KEY.matcher(key).matches(),
+        VALID_KEY.matcher(key).matches(),
         "A key has 1 to 255 visible ASCII characters, and none of '\"', ',' and ';'");
     require(keyOf(request).orElse(key).equals(key), "The request has another key already");
     return key;

@@ -67,23 +67,23 @@ public class JustonceFilter implements ClientRequestFilter {
    */
   @Override
   public void filter(ClientRequestContext context) throws IOException {
-    Outcome outcome = client.send(request(context));
+    Outcome outcome = client.send(toHttpRequest(context));
     context.abortWith(
         switch (outcome.kind()) {
-          case DONE, REFUSED -> response(outcome.response().orElseThrow());
+          case DONE, REFUSED -> toRestResponse(outcome.response().orElseThrow());
           case NOT_DONE -> throw new NotDoneException(outcome);
           case UNKNOWN -> throw new OutcomeUnknownException(outcome);
         });
   }
 
-  private HttpRequest request(ClientRequestContext context) throws IOException {
+  private HttpRequest toHttpRequest(ClientRequestContext context) throws IOException {
     // Write the entity first, since its writer may add headers.
     HttpRequest.Builder request =
         HttpRequest.newBuilder(context.getUri())
             .method(
                 context.getMethod(),
                 context.hasEntity()
-                    ? HttpRequest.BodyPublishers.ofByteArray(entity(context))
+                    ? HttpRequest.BodyPublishers.ofByteArray(serializeEntity(context))
                     : HttpRequest.BodyPublishers.noBody());
     context
         .getStringHeaders()
@@ -98,7 +98,7 @@ public class JustonceFilter implements ClientRequestFilter {
 
   // The cast is safe, because the writer is looked up by the entity's own class.
   @SuppressWarnings("unchecked")
-  private byte[] entity(ClientRequestContext context) throws IOException {
+  private byte[] serializeEntity(ClientRequestContext context) throws IOException {
     if (providers == null) {
       throw new ProcessingException(
           "Register " + getClass().getName() + " by its class, not as an instance");
@@ -124,7 +124,7 @@ public class JustonceFilter implements ClientRequestFilter {
     return bytes.toByteArray();
   }
 
-  private static Response response(HttpResponse<byte[]> response) {
+  private static Response toRestResponse(HttpResponse<byte[]> response) {
     Response.ResponseBuilder builder = Response.status(response.statusCode());
     if (response.body().length > 0) {
       builder.entity(new ByteArrayInputStream(response.body()));

@@ -70,9 +70,7 @@ public final class Outcome {
     return response().map(response -> new String(response.body(), UTF_8)).orElse("");
   }
 
-  /**
-   * {@return whether the last response is the stored response to an earlier request with this key}
-   */
+  /** {@return whether the server replayed the response that it had stored for this key} */
   public boolean replayed() {
     return response().map(response -> Verdict.isReplay(response.headers())).orElse(false);
   }

@@ -47,9 +47,7 @@ public record Problem(
   public enum KeyAction {
     /** Send the same request with the same key again. */
     REUSE,
-    /**
-     * The key is used up. Another request needs a new key, which the client never makes by itself.
-     */
+    /** The key is used up. The caller must choose a new key for another request. */
     ROTATE,
     /** Correct the request. This attempt did not use up the key. */
     FIX
@@ -75,7 +73,11 @@ public record Problem(
               .toList();
       return Optional.of(
           new Problem(
-              code, text(fields, "detail"), retryable, action(fields.get("keyAction")), errors));
+              code,
+              text(fields, "detail"),
+              retryable,
+              parseKeyAction(fields.get("keyAction")),
+              errors));
     }
     return Optional.empty();
   }
@@ -95,7 +97,7 @@ public record Problem(
     return keyAction.equals(Optional.of(KeyAction.ROTATE));
   }
 
-  private static Optional<KeyAction> action(Object wireName) {
+  private static Optional<KeyAction> parseKeyAction(Object wireName) {
     for (KeyAction action : KeyAction.values()) {
       if (action.name().toLowerCase(Locale.ROOT).equals(wireName)) {
         return Optional.of(action);

@@ -24,12 +24,12 @@ final class RetryAfter {
       return Optional.of(
           Duration.ofSeconds(value.length() > MAX_DIGITS ? Long.MAX_VALUE : Long.parseLong(value)));
     }
-    Instant from = headers.firstValue("Date").flatMap(RetryAfter::date).orElse(now);
-    return date(value)
+    Instant from = headers.firstValue("Date").flatMap(RetryAfter::parseDate).orElse(now);
+    return parseDate(value)
         .map(until -> until.isAfter(from) ? Duration.between(from, until) : Duration.ZERO);
   }
 
-  private static Optional<Instant> date(String text) {
+  private static Optional<Instant> parseDate(String text) {
     try {
       return Optional.of(DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from));
     } catch (DateTimeParseException unreadable) {

@@ -14,9 +14,7 @@ record Verdict(Evidence evidence, boolean retry) {
   enum Evidence {
     /** The request succeeded. */
     SUCCESS,
-    /**
-     * The response stored for the key is a rejection, so no earlier attempt had an effect either.
-     */
+    /** The key's stored response is a rejection, so no earlier attempt had an effect. */
     STORED_REJECTION,
     /** This attempt had no effect. It says nothing about the earlier ones. */
     NO_EFFECT,
@@ -27,9 +25,9 @@ record Verdict(Evidence evidence, boolean retry) {
   }
 
   /**
-   * After any other 5xx code, even one that a later release adds, an effect is possible. That
-   * includes {@code busy} and {@code idempotency-unavailable}, since a leased operation may already
-   * have called another system.
+   * Any 5xx problem code not listed here may have had an effect, including future codes, {@code
+   * busy} and {@code idempotency-unavailable}, since a leased operation may already have called
+   * another system.
    */
   private static final Set<String> SERVER_ERRORS_WITHOUT_EFFECT =
       Set.of("overloaded", "service-unreachable", "login-check-failed");
@@ -73,7 +71,7 @@ record Verdict(Evidence evidence, boolean retry) {
       return new Verdict(
           status < 500 ? Evidence.STORED_REJECTION : Evidence.POSSIBLE_EFFECT, false);
     }
-    // The response is from a proxy or an upstream service. A retry gets the latter's as a replay.
+    // The sender is a proxy, or an upstream service whose response a retry would get replayed.
     boolean mayBeInProgress = status == 409 && headers.firstValue("Retry-After").isPresent();
     if (status >= 500 || (hasKey && (redirectsToResult || mayBeInProgress))) {
       return new Verdict(Evidence.POSSIBLE_EFFECT, true);

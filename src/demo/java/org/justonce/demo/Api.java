@@ -49,7 +49,7 @@ final class Api {
 
   /** Sends a command of the shop under an idempotency key. */
   Response post(String path, String key, String body) {
-    return response(client.send(request(SHOP_API_KEY, "POST", path, body), key), path);
+    return requireSuccess(client.send(request(SHOP_API_KEY, "POST", path, body), key), path);
   }
 
   /** Sends a command of the shop under a new idempotency key. */
@@ -58,10 +58,10 @@ final class Api {
   }
 
   Response sendAsOperator(String method, String path, String body) {
-    return response(client.send(request(OPERATOR_API_KEY, method, path, body)), path);
+    return requireSuccess(client.send(request(OPERATOR_API_KEY, method, path, body)), path);
   }
 
-  /** Reads as an operator. */
+  /** Sends a GET request with the operator's API key. */
   JsonObject get(String path) {
     return sendAsOperator("GET", path, "").json();
   }
@@ -72,7 +72,7 @@ final class Api {
     Optional<String> page = Optional.of(path);
     while (page.isPresent()) {
       Outcome outcome = client.send(request(OPERATOR_API_KEY, "GET", page.get(), ""));
-      items.addAll(response(outcome, path).items());
+      items.addAll(requireSuccess(outcome, path).items());
       page =
           outcome
               .response()
@@ -92,7 +92,7 @@ final class Api {
         .build();
   }
 
-  private Response response(Outcome outcome, String path) {
+  private Response requireSuccess(Outcome outcome, String path) {
     int status = outcome.response().map(HttpResponse::statusCode).orElse(0);
     if (status == 401) {
       throw new DemoException(

@@ -16,12 +16,12 @@ final class Books {
 
   private final Api api;
   private final CardProvider cardProvider;
-  private final List<String> references = new ArrayList<>();
-  private final List<String> cardPayments = new ArrayList<>();
-  private long availableBefore;
+  private final List<String> orderReferences = new ArrayList<>();
+  private final List<String> cardPaymentIds = new ArrayList<>();
+  private long initialStockUnits;
   private long soldUnits;
-  private long byCardMinor;
-  private long byTransferMinor;
+  private long paidByCardMinor;
+  private long paidByTransferMinor;
   private long refundedMinor;
   private long unappliedMinor;
 
@@ -30,7 +30,7 @@ final class Books {
     this.cardProvider = cardProvider;
   }
 
-  /** A total, as expected and as found. */
+  /** A total as the shop expects it, and as the server or provider reports it. */
   record Figure(String name, String expected, String found) {
 
     static Figure count(String name, long expected, long found) {
@@ -51,20 +51,20 @@ final class Books {
 
   /** Must be called before the first order. */
   void recordInitialStock() {
-    availableBefore = availableUnits();
+    initialStockUnits = availableUnits();
   }
 
   void expectOrder(String reference) {
-    references.add(reference);
+    orderReferences.add(reference);
   }
 
   void expectCardPayment(String paymentId, long amountMinor) {
-    cardPayments.add(paymentId);
-    byCardMinor += amountMinor;
+    cardPaymentIds.add(paymentId);
+    paidByCardMinor += amountMinor;
   }
 
   void expectTransfer(long amountMinor) {
-    byTransferMinor += amountMinor;
+    paidByTransferMinor += amountMinor;
   }
 
   void expectUnapplied(long amountMinor) {
@@ -83,7 +83,7 @@ final class Books {
   /** Reads the totals. Finds orders by reference, so that an order placed twice counts twice. */
   List<Figure> read() {
     List<JsonObject> orders =
-        references.stream()
+        orderReferences.stream()
             .flatMap(
                 reference ->
                     api.list("admin/orders?tenant=" + TENANT + "&reference=" + reference).stream())
@@ -93,21 +93,22 @@ final class Books {
     Stream<JsonObject> unapplied =
         api.list("admin/payments?status=UNAPPLIED").stream()
             .filter(payment -> ids.contains(payment.getString("claimedOrderId", "")));
-    long keptByProviderMinor =
-        cardPayments.stream()
+    long providerBalanceMinor =
+        cardPaymentIds.stream()
             .mapToLong(
                 id ->
                     cardProvider.chargedMinor(id)
                         - sum(cardProvider.refunds(id).stream(), "amountMinor"))
             .sum();
     return List.of(
-        Figure.count("orders", references.size(), orders.size()),
-        Figure.count("units taken from stock", soldUnits, availableBefore - availableUnits()),
-        Figure.euros("paid", byCardMinor + byTransferMinor, sum(orders.stream(), "paidMinor")),
+        Figure.count("orders", orderReferences.size(), orders.size()),
+        Figure.count("units taken from stock", soldUnits, initialStockUnits - availableUnits()),
+        Figure.euros(
+            "paid", paidByCardMinor + paidByTransferMinor, sum(orders.stream(), "paidMinor")),
         Figure.euros("refunded", refundedMinor, sum(orders.stream(), "refundedMinor")),
         Figure.euros("waiting for an operator", unappliedMinor, sum(unapplied, "amountMinor")),
         Figure.euros(
-            "balance at the card provider", byCardMinor - refundedMinor, keptByProviderMinor));
+            "balance at the card provider", paidByCardMinor - refundedMinor, providerBalanceMinor));
   }
 
   private long availableUnits() {

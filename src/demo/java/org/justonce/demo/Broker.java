@@ -12,7 +12,7 @@ import javax.naming.Context;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
-/** The JMS connection of the shop's partners: a wholesale customer, and the bank. */
+/** The JMS client with which the demo sends wholesale orders and bank payment results. */
 final class Broker implements AutoCloseable {
 
   private final JMSContext jms;

@@ -12,7 +12,7 @@ public final class Demo {
 
   private Demo() {}
 
-  /** Exits with 0 only if the books agree with what was sent. */
+  /** Exits with 0 only if all steps and totals are as expected. */
   public static void main(String[] arguments) {
     System.exit(run(System.getenv(), System.out));
   }

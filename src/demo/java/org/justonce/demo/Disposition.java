@@ -1,6 +1,6 @@
 package org.justonce.demo;
 
-/** What became of a request or message: it took effect, or a layer stopped it as a duplicate. */
+/** Whether a request or message took effect, or which layer stopped it as a duplicate. */
 enum Disposition {
   EFFECT("took effect"),
   API("API"),

@@ -1,6 +1,6 @@
 package org.justonce.demo;
 
-/** What the shop, a coffee roaster, sells. */
+/** The products of the demo's shop, a coffee roaster. */
 enum Product {
   YIRGACHEFFE("yirgacheffe-250g", "Ethiopia Yirgacheffe, 250 g", 1450),
   ESPRESSO("house-espresso-1kg", "House espresso, 1 kg", 3200),
@@ -21,7 +21,7 @@ enum Product {
     return "products/" + sku;
   }
 
-  /** A line of an order, or of a return. */
+  /** Returns the JSON of an order line or return line for this product. */
   String line(int quantity) {
     return "{\"sku\":\"%s\",\"quantity\":%s}".formatted(sku, quantity);
   }

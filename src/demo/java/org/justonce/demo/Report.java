@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 final class Report {
 
   private static final String STEP_FORMAT = "%-10s %-44s %4s %7s  %s%n";
-  private static final String FIGURE_FORMAT = "%-36s %9s %9s%s%n";
+  private static final String TOTAL_FORMAT = "%-36s %9s %9s%s%n";
 
   private final PrintStream out;
   private final List<Disposition> allDispositions = new ArrayList<>();
@@ -26,13 +26,13 @@ final class Report {
   }
 
   /**
-   * Prints what became of the copies of one request or message.
+   * Prints how many copies of a request took effect, and which layers stopped the others.
    *
-   * @param expected in any order, since copies may be sent concurrently
+   * @param expected the expected dispositions in any order, since copies may be sent concurrently
    */
   void printStep(
-      String reference, String description, List<Disposition> found, Disposition... expected) {
-    List<Disposition> dispositions = found.stream().sorted().toList();
+      String reference, String description, List<Disposition> actual, Disposition... expected) {
+    List<Disposition> dispositions = actual.stream().sorted().toList();
     List<Disposition> sortedExpected = Stream.of(expected).sorted().toList();
     String layers =
         labels(dispositions.stream().filter(disposition -> disposition != Disposition.EFFECT));
@@ -56,18 +56,18 @@ final class Report {
     return labels.isEmpty() ? "-" : labels;
   }
 
-  /** Prints the books and the verdict. Returns whether every step and every figure is right. */
-  boolean printSummary(List<Books.Figure> figures) {
+  /** Prints the totals and the result. Returns whether all steps and totals are correct. */
+  boolean printSummary(List<Books.Figure> totals) {
     out.println();
-    out.printf(FIGURE_FORMAT, "the books, read back", "expected", "found", "");
-    for (Books.Figure figure : figures) {
-      allCorrect &= figure.agrees();
+    out.printf(TOTAL_FORMAT, "the books, read back", "expected", "found", "");
+    for (Books.Figure total : totals) {
+      allCorrect &= total.agrees();
       out.printf(
-          FIGURE_FORMAT,
-          figure.name(),
-          figure.expected(),
-          figure.found(),
-          figure.agrees() ? "" : "  WRONG");
+          TOTAL_FORMAT,
+          total.name(),
+          total.expected(),
+          total.found(),
+          total.agrees() ? "" : "  WRONG");
     }
     out.println();
     out.printf(

@@ -6,11 +6,7 @@ import jakarta.json.spi.JsonProvider;
 import java.io.StringReader;
 import java.util.List;
 
-/**
- * A successful HTTP response, or JMS reply.
- *
- * @param isReplay whether it has the header {@code Idempotent-Replayed}
- */
+/** A successful HTTP response or JMS reply. A replay has {@code Idempotent-Replayed} set. */
 record Response(int status, boolean isReplay, String text) {
 
   private static final JsonProvider JSON = JsonProvider.provider();

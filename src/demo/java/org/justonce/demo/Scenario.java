@@ -40,20 +40,18 @@ final class Scenario {
   }
 
   void play() {
-    int number = 10_390 + 10 * restock();
+    int firstNumber = 10_390 + 10 * restock();
     books.recordInitialStock();
     report.printHeader();
-    retriedOrderAndRepeatedWebhook("W-" + (number + 1));
-    doubleClickAndTwoChannels("W-" + (number + 2));
-    wholesaleOrderByJms("PO-" + (number + 3));
-    underpaidInvoice("INV-" + (number + 4));
+    retriedOrderAndRepeatedWebhook("W-" + (firstNumber + 1));
+    doubleClickAndTwoChannels("W-" + (firstNumber + 2));
+    wholesaleOrderByJms("PO-" + (firstNumber + 3));
+    underpaidInvoice("INV-" + (firstNumber + 4));
     // Otherwise the server would keep polling the provider, which stops with the demo.
     cardOrderIds.forEach(this::awaitReconciliation);
   }
 
-  /**
-   * Adds stock under the first unused delivery note, and returns the number of this run, from 1.
-   */
+  /** Restocks the products, and returns how often the demo has now run on this server. */
   private int restock() {
     for (Product product : Product.values()) {
       api.sendAsOperator(
@@ -64,16 +62,16 @@ final class Scenario {
               .formatted(product.title, product.priceMinor));
     }
     int run = 1;
-    while (deliver(ESPRESSO, run) != EFFECT) {
+    while (addStock(ESPRESSO, run) != EFFECT) {
       run++;
     }
     for (Product product : List.of(YIRGACHEFFE, GRINDER, KETTLE)) {
-      deliver(product, run);
+      addStock(product, run);
     }
     return run;
   }
 
-  private Disposition deliver(Product product, int run) {
+  private Disposition addStock(Product product, int run) {
     String body = "{\"quantity\":24,\"reference\":\"DN-%s\"}".formatted(2200 + run);
     return api.sendAsOperator("POST", product.path() + "/stock-movements", body).disposition();
   }
@@ -190,7 +188,7 @@ final class Scenario {
     books.expectSold(12);
   }
 
-  /** A payment below the order's total is kept for an operator, once despite the duplicate. */
+  /** An underpayment is stored once as an unapplied payment, despite the duplicate. */
   private void underpaidInvoice(String reference) {
     Response invoice =
         api.post(
@@ -252,7 +250,7 @@ final class Scenario {
         .toList();
   }
 
-  /** A payment that is kept for an operator has had its effect, although it paid no order. */
+  /** Storing an unapplied payment counts as an effect, although no order was paid. */
   private static Disposition disposition(JsonObject historyEntry) {
     if (historyEntry.getString("reason", "").equals("amount-mismatch")
         && historyEntry.getString("outcome").equals("UNAPPLIED")) {

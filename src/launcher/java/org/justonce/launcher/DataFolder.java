@@ -28,9 +28,7 @@ final class DataFolder implements AutoCloseable {
   static final String SERVER_NAME = "justonce";
   static final String LIBERTY_FOLDER = "wlp";
 
-  /**
-   * Marks {@code wlp} as the launcher's own. Holds the jar's checksum once unpacking is complete.
-   */
+  /** Shows that the launcher created {@code wlp}; holds the jar's checksum once unpacked. */
   static final String STAMP_FILE = "unpacked-from";
 
   private final Path root;
@@ -44,11 +42,7 @@ final class DataFolder implements AutoCloseable {
         FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
   }
 
-  /**
-   * Locks the folder. If it is missing, creates it with access for its owner only.
-   *
-   * @throws StartFailure if another node holds the lock
-   */
+  /** Locks the folder, which is created owner-only if missing. Fails if another node has it. */
   static DataFolder open(Settings settings) throws IOException, StartFailure {
     Path root = settings.dataFolder();
     if (!Files.isDirectory(root)) {

@@ -50,7 +50,7 @@ final class DataFolderCheck {
     }
   }
 
-  /** A start or a restore by another user can leave such files behind. */
+  /** A start or a restore by another user can leave unwritable files behind. */
   private static Optional<Path> firstUnwritablePath(Path root, Predicate<Path> isWritable)
       throws IOException {
     for (Path entry : WRITTEN_ENTRIES.stream().map(root::resolve).filter(Files::exists).toList()) {

@@ -22,14 +22,12 @@ public final class Launcher {
         JUSTONCE_DB_HOST            PostgreSQL in place of the embedded database,
         JUSTONCE_DB_PASSWORD        with the database and the user justonce""";
 
-  private static final String NAME =
+  private static final String NAME_AND_VERSION =
       "Justonce " + Launcher.class.getPackage().getImplementationVersion();
 
   private Launcher() {}
 
-  /**
-   * Exits with 78 for wrong settings, 1 for another failure to start, or the server's exit status.
-   */
+  /** Exits with 78 for wrong settings, 1 for other start failures, else as the server did. */
   public static void main(String[] arguments) throws InterruptedException, URISyntaxException {
     String command = String.join(" ", arguments);
     Path jar = Path.of(Launcher.class.getProtectionDomain().getCodeSource().getLocation().toURI());
@@ -47,7 +45,7 @@ public final class Launcher {
           }
           System.exit(0);
         }
-        case "--version" -> System.out.println(NAME);
+        case "--version" -> System.out.println(NAME_AND_VERSION);
         case "--help", "-h" -> System.out.println(USAGE);
         default -> {
           System.err.println("Justonce does not know the command " + command);
@@ -68,7 +66,7 @@ public final class Launcher {
     try (DataFolder folder = DataFolder.open(settings)) {
       String readyMessage = readyMessage(settings, folder);
       folder.unpack(jar);
-      System.err.println(NAME + " is starting");
+      System.err.println(NAME_AND_VERSION + " is starting");
       ServerProcess server = ServerProcess.start(jar, folder, settings, System.out);
       if (server.awaitStart()) {
         folder.recordDatabaseKind();

@@ -11,9 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Runs the application's {@code MigrateCommand} out of the jar, without a server or a data folder.
- */
+/** Runs the jar's {@code MigrateCommand} without a server or a data folder. */
 final class Migration {
 
   private static final String SERVER_JAR_ENTRIES =

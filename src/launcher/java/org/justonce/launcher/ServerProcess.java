@@ -148,9 +148,7 @@ final class ServerProcess {
     terminate();
   }
 
-  /**
-   * Uses the process handle, because {@link Process#destroy} would cut off the remaining output.
-   */
+  /** Stops the process by its handle, as {@link Process#destroy} would cut off its output. */
   private void terminate() {
     process.toHandle().destroy();
     try {

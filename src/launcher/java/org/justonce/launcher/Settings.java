@@ -71,9 +71,7 @@ final class Settings {
     return errors;
   }
 
-  /**
-   * How long a node keeps serving after a stop request. With Derby, no other node can take over.
-   */
+  /** How long a stopping node keeps serving. With Derby, no other node can take over. */
   Duration drainTime() {
     return Duration.parse(
         get("http.drain").orElse(databaseKind().equals("derby") ? "PT0S" : "PT5S"));
@@ -141,7 +139,7 @@ final class Settings {
     return get("http.port").orElse(hasTls() ? "9443" : "9080");
   }
 
-  /** Where a browser finds the server. */
+  /** The server's base URL. */
   String address() {
     return "%s://%s:%s"
         .formatted(

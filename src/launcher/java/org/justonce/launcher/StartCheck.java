@@ -32,11 +32,7 @@ final class StartCheck {
     this.errors = new ArrayList<>(SettingRules.errors(settings));
   }
 
-  /**
-   * Checks the settings, the files that they name, the data folder, and the ports.
-   *
-   * @throws StartFailure with all errors found
-   */
+  /** Checks settings, their files, the data folder and ports, and throws all errors at once. */
   static void require(Settings settings) throws StartFailure {
     StartCheck check = new StartCheck(settings);
     check.checkCredentials();
@@ -91,13 +87,13 @@ final class StartCheck {
         .forEach(
             (variable, value) -> {
               Matcher provider = secretsVariable.matcher(variable);
-              if (provider.matches() && isGeneric(provider.group(1))) {
+              if (provider.matches() && usesGenericProtocol(provider.group(1))) {
                 rule.validate(variable, value).ifPresent(errors::add);
               }
             });
   }
 
-  private boolean isGeneric(String provider) {
+  private boolean usesGenericProtocol(String provider) {
     boolean hasApiKeyButNoUrl =
         settings.get(provider + ".url").isEmpty()
             && settings.get(provider + ".api-key").isPresent();
@@ -115,16 +111,17 @@ final class StartCheck {
     if (file.isEmpty() || password.isEmpty()) {
       return;
     }
-    String wrongFile = "JUSTONCE_HTTP_KEYSTORE is '" + file.get() + "', but must be " + requirement;
+    String wrongFileError =
+        "JUSTONCE_HTTP_KEYSTORE is '" + file.get() + "', but must be " + requirement;
     try {
       if (!hasKey(Path.of(file.get()), password.get())) {
-        errors.add(wrongFile);
+        errors.add(wrongFileError);
       }
     } catch (IOException | GeneralSecurityException e) {
       errors.add(
           e.getCause() instanceof UnrecoverableKeyException
               ? "JUSTONCE_HTTP_KEYSTORE_PASSWORD does not open '" + file.get() + "'"
-              : wrongFile);
+              : wrongFileError);
     }
   }
 

@@ -21,7 +21,7 @@ final class StartFailure extends Exception {
     this(reason, 1);
   }
 
-  /** Creates a failure that lists all errors in the settings. */
+  /** Creates a failure that lists all errors in the settings, with exit status 78. */
   static StartFailure ofSettings(List<String> errors) {
     return new StartFailure(String.join("; ", errors), WRONG_SETTINGS);
   }

@@ -9,14 +9,10 @@ import java.util.regex.Pattern;
  */
 final class StartLog {
 
-  /**
-   * Captures the text up to the end of the line, an escaped newline, or the end of a JSON string.
-   */
+  /** Captures text up to a line end, an escaped newline, or the end of a JSON string. */
   private static final String MESSAGE_TEXT = "((?:(?!\\\\n|\",\").)++)";
 
-  /**
-   * The application explains a failure in these exceptions. The last one in a line is the cause.
-   */
+  /** Captures the message of the last application exception in a line: the root cause. */
   private static final Pattern APPLICATION_ERROR =
       Pattern.compile(".*Illegal(?:Argument|State)Exception: " + MESSAGE_TEXT);
 

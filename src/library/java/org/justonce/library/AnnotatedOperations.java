@@ -17,9 +17,7 @@ import org.justonce.idempotency.ProtectedOperationCheck;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.SetupException;
 
-/**
- * Finds the methods of a class that {@link Idempotent} protects, and reports misplaced annotations.
- */
+/** Finds the methods that {@link Idempotent} protects, and reports misplaced annotations. */
 final class AnnotatedOperations {
 
   /** Matches the supertypes and annotations of classes that receive requests or messages. */
@@ -54,13 +52,13 @@ final class AnnotatedOperations {
     }
     List<String> unprotectedMethods = ProtectedOperationCheck.unprotectedIn(type);
     if (!unprotectedMethods.isEmpty()) {
-      report(String.join(". ", unprotectedMethods) + ".", true);
+      failOrWarn(String.join(". ", unprotectedMethods) + ".", true);
     }
     boolean isResource =
         Stream.of(type.getMethods()).anyMatch(method -> httpMethod(type, method).isPresent());
     for (Method method : type.getDeclaredMethods()) {
       if (isAnnotated(method) && httpMethod(type, method).isEmpty()) {
-        report(
+        failOrWarn(
             misplacedMessage(type.getName() + "." + method.getName()),
             isSubResourceLocator(type, method) || (!isResource && isEndpoint(type)));
       }
@@ -68,7 +66,7 @@ final class AnnotatedOperations {
     if (isAnnotated(type)
         && typeHierarchy(type).noneMatch(one -> one.getName().startsWith("jakarta.ws.rs."))
         && !isResource) {
-      report(misplacedMessage(type.getName()), isEndpoint(type));
+      failOrWarn(misplacedMessage(type.getName()), isEndpoint(type));
     }
   }
 
@@ -81,7 +79,7 @@ final class AnnotatedOperations {
         .anyMatch(one -> ENDPOINT_TYPE_PREFIX.matcher(one.getName()).lookingAt());
   }
 
-  private static void report(String fault, boolean takesRequests) {
+  private static void failOrWarn(String fault, boolean takesRequests) {
     if (takesRequests && !Compatibility.readVersion100()) {
       throw new SetupException("Justonce cannot start. " + fault + Compatibility.HINT);
     }

@@ -37,7 +37,7 @@ final class BorrowedUnit {
 
   static final String SETTING = "justonce.db.unit";
 
-  private static final Pattern UNIT = Pattern.compile("<(\\w+:)?persistence-unit\\s");
+  private static final Pattern UNIT_ELEMENT = Pattern.compile("<(\\w+:)?persistence-unit\\s");
 
   private static final class Literal extends AnnotationLiteral<LayersUnit> implements LayersUnit {
     private static final long serialVersionUID = 1L;
@@ -66,9 +66,7 @@ final class BorrowedUnit {
 
   private record Candidate(Class<?> bean, Field field, String unitName) {}
 
-  /**
-   * Replaces the library's entity manager in an EAR on Open Liberty, if the unit is unambiguous.
-   */
+  /** In an EAR on Open Liberty, adds the entity manager bean if the unit is unambiguous. */
   void registerEntityManager(AfterBeanDiscovery event, BeanManager beans) {
     if (!HostApplication.isOnLiberty() || HostApplication.isInAWar()) {
       return;
@@ -82,7 +80,8 @@ final class BorrowedUnit {
                     .qualifiers(new Literal())
                     .alternative(true)
                     .priority(Interceptor.Priority.LIBRARY_BEFORE)
-                    .createWith(context -> borrow(chosen.bean(), chosen.field(), beans)));
+                    .createWith(
+                        context -> readEntityManager(chosen.bean(), chosen.field(), beans)));
   }
 
   private Optional<Candidate> chooseCandidate() {
@@ -100,11 +99,14 @@ final class BorrowedUnit {
   }
 
   private static boolean isTheOnlyUnit(Candidate candidate) {
-    return Descriptors.find(candidate.bean().getClassLoader(), "persistence.xml", UNIT).size() == 1;
+    return Descriptors.find(candidate.bean().getClassLoader(), "persistence.xml", UNIT_ELEMENT)
+            .size()
+        == 1;
   }
 
   /** Removes the bean's annotations first, so that CDI injects no beans and runs no callbacks. */
-  private static <T> EntityManager borrow(Class<T> bean, Field field, BeanManager beans) {
+  private static <T> EntityManager readEntityManager(
+      Class<T> bean, Field field, BeanManager beans) {
     InjectionTargetFactory<T> factory =
         beans.getInjectionTargetFactory(beans.createAnnotatedType(bean));
     AnnotatedTypeConfigurator<T> plainType = factory.configure().removeAll();

@@ -9,8 +9,8 @@ import java.io.Serializable;
 import java.util.Optional;
 
 /**
- * Passes to {@link KeyedWork} each bean call that would begin a transaction if the request had no
- * idempotency key. Runs inside the container's transaction interceptor.
+ * Intercepts the application's transactional beans, so that {@link KeyedWork} can track their calls
+ * in a request with an idempotency key. Runs inside the container's transaction interceptor.
  */
 @Interceptor
 @RequiresTransaction
@@ -19,11 +19,11 @@ class BoundaryInterceptor implements Serializable {
 
   private static final long serialVersionUID = 1L;
 
-  @Inject private KeyedTransactions transactions;
+  @Inject private KeyedTransactions trackers;
 
   @AroundInvoke
   Object intercept(InvocationContext call) throws Exception {
-    Optional<KeyedWork> work = transactions.current();
-    return work.isPresent() ? work.get().call(call) : call.proceed();
+    Optional<KeyedWork> tracker = trackers.current();
+    return tracker.isPresent() ? tracker.get().call(call) : call.proceed();
   }
 }

@@ -9,9 +9,9 @@ import org.justonce.platform.CallerTenant;
 import org.justonce.platform.ProblemException;
 
 /**
- * The identity of a request's sender, as the filters have set it so far.
+ * The identity of a request's sender, at one point in the filter chain.
  *
- * @param security the security context, which only a filter replaces; a login or logout keeps it
+ * @param security the security context; a filter may replace it, a login or logout does not
  * @param name the principal's name, or null
  * @param keyScope the {@link CallerTenant#keyScope} of the caller's idempotency keys, or null
  */
@@ -26,14 +26,12 @@ record Caller(SecurityContext security, String name, String keyScope) {
   private static String keyScope(HttpServletRequest request) {
     try {
       return CallerTenant.keyScope(request);
-    } catch (ProblemException none) {
+    } catch (ProblemException noTenant) {
       return null;
     }
   }
 
-  /**
-   * Whether the request got another principal or tenant between this snapshot and the later one.
-   */
+  /** Whether the later snapshot of the request has another principal or tenant. */
   boolean wasReplacedBy(Caller later) {
     return Objects.equals(name, later.name)
         ? !Objects.equals(keyScope, later.keyScope)

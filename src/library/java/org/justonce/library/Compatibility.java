@@ -25,18 +25,12 @@ class Compatibility {
     return version.equals("1.0.0");
   }
 
-  /**
-   * Whether the application has chosen 1.1.0, which detaches entities even if a key is required.
-   */
+  /** Whether 1.1.0 is chosen, which detaches entities even for operations requiring a key. */
   boolean isVersion110() {
     return version.equals("1.1.0");
   }
 
-  /**
-   * Like {@link #isVersion100}, for code that runs before beans exist.
-   *
-   * @throws SetupException for an unknown version
-   */
+  /** Like {@link #isVersion100}, but usable before beans exist. Throws for an unknown version. */
   static boolean readVersion100() {
     return new Compatibility().isVersion100();
   }

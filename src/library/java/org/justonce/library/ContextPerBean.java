@@ -12,7 +12,7 @@ import java.util.Optional;
  * the transaction in which the idempotency key is claimed. The context is flushed and cleared when
  * such a bean returns, as its commit would do without a key.
  *
- * <p>A transactional operation is its own outermost bean, so that is all that happens to it. The
+ * <p>An operation is an idempotent resource method. A transactional one needs nothing more. The
  * rest of this class serves applications written for earlier releases, whose operations have no
  * transaction:
  *
@@ -41,10 +41,10 @@ final class ContextPerBean {
 
   private final Method operation;
   private final EntityManager entityManager;
-  private final ManagedEntities managed;
-  private final DetachedEntities detached;
-  private final UninterceptedBeans unintercepted;
-  private final FlushModeType flushMode;
+  private final ManagedEntities managedEntities;
+  private final DetachedEntities detachedEntities;
+  private final UninterceptedBeans uninterceptedBeans;
+  private final FlushModeType originalFlushMode;
   private final boolean keyRequired;
 
   private Mode mode;
@@ -53,33 +53,33 @@ final class ContextPerBean {
   private boolean sharesContext;
 
   /** Whether the operation persisted or removed an entity before it called its first bean. */
-  private boolean ownsTransaction;
+  private boolean wroteBeforeBeans;
 
   private boolean beanCalled;
   private boolean insideBean;
-  private boolean ended;
+  private boolean operationEnded;
   private boolean wroteOutsideBeans;
   private boolean wroteInsideBean;
 
   ContextPerBean(
       Method operation,
       EntityManager entityManager,
-      UninterceptedBeans unintercepted,
+      UninterceptedBeans uninterceptedBeans,
       boolean keyRequired,
       Compatibility compatibility) {
     this.operation = operation;
     this.entityManager = entityManager;
-    this.managed = new ManagedEntities(entityManager);
-    this.detached = new DetachedEntities(managed);
-    this.unintercepted = unintercepted;
-    this.flushMode = entityManager.getFlushMode();
+    this.managedEntities = new ManagedEntities(entityManager);
+    this.detachedEntities = new DetachedEntities(managedEntities);
+    this.uninterceptedBeans = uninterceptedBeans;
+    this.originalFlushMode = entityManager.getFlushMode();
     this.keyRequired = keyRequired;
     this.sharesContext = keyRequired && !compatibility.isVersion110();
-    if (unintercepted.hasUninterceptedEjb() || !managed.isProviderSupported()) {
+    if (uninterceptedBeans.hasUninterceptedEjb() || !managedEntities.isProviderSupported()) {
       mode = Mode.UNTOUCHED;
     } else {
       mode =
-          keyRequired || unintercepted.hasBeforeCompletionObserver()
+          keyRequired || uninterceptedBeans.hasBeforeCompletionObserver()
               ? Mode.KEEP_MANAGED
               : Mode.DETACH;
       if (!keyRequired) {
@@ -91,7 +91,7 @@ final class ContextPerBean {
   /** Starts to observe the queries of an operation that has no transaction of its own. */
   void watchQueries() {
     if (mode != Mode.UNTOUCHED && !sharesContext) {
-      managed.beforeEachQuery(this::beforeQuery);
+      managedEntities.beforeEachQuery(this::beforeQuery);
     }
   }
 
@@ -100,62 +100,63 @@ final class ContextPerBean {
    * are saved is decided when the operation ends, so the query does not see them.
    */
   private void beforeQuery() {
-    if (ended || (keyRequired && !beanCalled)) {
+    if (operationEnded || (keyRequired && !beanCalled)) {
       return;
     }
     if (!insideBean) {
-      detached.recordMergesByOperation();
+      detachedEntities.recordMergesByOperation();
     }
-    detached.recordQuery();
+    detachedEntities.recordQuery();
     if (insideBean || sharesContext || mode == Mode.UNTOUCHED) {
       return;
     }
     if (hasInsertsOrDeletes()) {
       wroteOutsideBeans = true;
       sharesContext = true;
-      ownsTransaction = !beanCalled;
-      mode = ownsTransaction ? Mode.UNTOUCHED : Mode.KEEP_MANAGED;
-      entityManager.setFlushMode(flushMode);
+      wroteBeforeBeans = !beanCalled;
+      mode = wroteBeforeBeans ? Mode.UNTOUCHED : Mode.KEEP_MANAGED;
+      entityManager.setFlushMode(originalFlushMode);
       entityManager.flush();
     } else {
-      detached.recordStaleReads(managed.changed());
+      detachedEntities.recordStaleReads(managedEntities.changed());
     }
   }
 
-  void beforeBean(InvocationContext bean) {
+  void beforeBean(InvocationContext beanCall) {
     if (mode != Mode.UNTOUCHED) {
-      entityManager.setFlushMode(flushMode);
-      detached.recordMergesByOperation();
-      prepareFor(bean);
+      entityManager.setFlushMode(originalFlushMode);
+      detachedEntities.recordMergesByOperation();
+      prepareFor(beanCall);
     }
     beanCalled = true;
     insideBean = true;
   }
 
-  private void prepareFor(InvocationContext bean) {
+  private void prepareFor(InvocationContext beanCall) {
     boolean hasInterceptors =
-        unintercepted.hasEjbInterceptors(bean.getTarget().getClass(), bean.getMethod());
+        uninterceptedBeans.hasEjbInterceptors(
+            beanCall.getTarget().getClass(), beanCall.getMethod());
     boolean hasPendingWrites = hasInsertsOrDeletes();
     if ((hasPendingWrites && !beanCalled && !hasInterceptors)
-        || unintercepted.reportIfInsideNonCdiBean()) {
-      ownsTransaction = hasPendingWrites && !beanCalled;
+        || uninterceptedBeans.reportIfInsideNonCdiBean()) {
+      wroteBeforeBeans = hasPendingWrites && !beanCalled;
       mode = Mode.UNTOUCHED;
       return;
     }
     if (!sharesContext) {
-      List<Object> changed = managed.changed();
+      List<Object> changed = managedEntities.changed();
       if (hasPendingWrites) {
         wroteOutsideBeans = !changed.isEmpty() || (mode == Mode.DETACH && !hasInterceptors);
       }
-      sharesContext = wroteOutsideBeans || unintercepted.hasCallerWithUserTransaction();
+      sharesContext = wroteOutsideBeans || uninterceptedBeans.hasCallerWithUserTransaction();
       if (!sharesContext && !hasPendingWrites && (mode == Mode.DETACH || !changed.isEmpty())) {
-        detached.detachAll(changed);
+        detachedEntities.detachAll(changed);
       }
     }
     if (hasInterceptors || sharesContext) {
       mode = Mode.KEEP_MANAGED;
     }
-    if (keyRequired && sharesContext && !managed.changed().isEmpty()) {
+    if (keyRequired && sharesContext && !managedEntities.changed().isEmpty()) {
       Warnings.logOnce(
           operation,
           "changes an entity and then calls a bean. The entity stays managed, so beans see the change,"
@@ -165,28 +166,28 @@ final class ContextPerBean {
   }
 
   /**
-   * Whether the operation has inserted or deleted rows outside its beans. Hibernate's entities do
-   * not show who wrote them, so they count only if no bean's entities can be among them.
+   * Whether the operation has inserted or deleted rows outside its beans. Entities that Hibernate
+   * has already written count only if no bean can have written them.
    */
   private boolean hasInsertsOrDeletes() {
-    return managed.hasInsertsOrDeletes()
-        || ((mode == Mode.DETACH || !beanCalled) && managed.hasEntityWrittenByHibernate());
+    return managedEntities.hasInsertsOrDeletes()
+        || ((mode == Mode.DETACH || !beanCalled) && managedEntities.hasEntityWrittenByHibernate());
   }
 
   /** Flushes the bean's changes. An exception from the flush reaches the caller. */
-  void afterBean(InvocationContext bean) {
+  void afterBean(InvocationContext beanCall) {
     insideBean = false;
     if (mode == Mode.UNTOUCHED) {
       return;
     }
-    detached.recordMerges();
-    wroteInsideBean = wroteInsideBean || managed.hasInsertsOrDeletes();
+    detachedEntities.recordMerges();
+    wroteInsideBean = wroteInsideBean || managedEntities.hasInsertsOrDeletes();
     entityManager.flush();
-    wroteInsideBean = wroteInsideBean || managed.hasFlushedWrites();
-    if (mode == Mode.DETACH && bean.getMethod().equals(operation)) {
+    wroteInsideBean = wroteInsideBean || managedEntities.hasFlushedWrites();
+    if (mode == Mode.DETACH && beanCall.getMethod().equals(operation)) {
       entityManager.clear();
     } else if (mode == Mode.DETACH) {
-      detached.detachAll(List.of());
+      detachedEntities.detachAll(List.of());
     }
     keepQueriesFromFlushing();
   }
@@ -201,31 +202,31 @@ final class ContextPerBean {
   /** Whether the operation or its beans have written through the entity manager. */
   boolean hasWritten() {
     return wroteInsideBean
-        || (managed.isProviderSupported()
-            && (managed.hasFlushedWrites()
-                || managed.hasInsertsOrDeletes()
-                || (mode != Mode.DETACH && !managed.changed().isEmpty())));
+        || (managedEntities.isProviderSupported()
+            && (managedEntities.hasFlushedWrites()
+                || managedEntities.hasInsertsOrDeletes()
+                || (mode != Mode.DETACH && !managedEntities.changed().isEmpty())));
   }
 
   /**
-   * Saves or drops what the operation has changed outside its beans, and logs which it was.
+   * Saves or drops what the operation has changed outside its beans, and logs a warning.
    *
    * @return the reason to reject the request, if a change should be saved and cannot be
    */
   Optional<RejectionReason> end(boolean succeeded) {
-    ended = true;
+    operationEnded = true;
     if (mode != Mode.UNTOUCHED) {
-      entityManager.setFlushMode(flushMode);
+      entityManager.setFlushMode(originalFlushMode);
     }
-    ownsTransaction |= mode != Mode.UNTOUCHED && !beanCalled && hasInsertsOrDeletes();
-    detached.recordMergesByOperation();
+    wroteBeforeBeans |= mode != Mode.UNTOUCHED && !beanCalled && hasInsertsOrDeletes();
+    detachedEntities.recordMergesByOperation();
     boolean shouldSave = reliesOnKeyTransaction(succeeded);
     if (!shouldSave && mode == Mode.DETACH) {
-      detached.detachAll(managed.changed());
+      detachedEntities.detachAll(managedEntities.changed());
     }
     mode = Mode.UNTOUCHED;
 
-    if (shouldSave && !ownsTransaction && !detached.trySaveChanges()) {
+    if (shouldSave && !wroteBeforeBeans && !detachedEntities.trySaveChanges()) {
       return Optional.of(RejectionReason.UNSAVED_CHANGE);
     }
     if (shouldSave && keyRequired) {
@@ -238,7 +239,7 @@ final class ContextPerBean {
               + Compatibility.HINT);
       return Optional.empty();
     }
-    for (String attribute : detached.changedAttributes()) {
+    for (String attribute : detachedEntities.changedAttributes()) {
       Warnings.logOnce(
           operation,
           "changed "
@@ -251,16 +252,16 @@ final class ContextPerBean {
   }
 
   private boolean reliesOnKeyTransaction(boolean succeeded) {
-    return ownsTransaction
+    return wroteBeforeBeans
         || wroteOutsideBeans
         || switch (mode) {
           case DETACH -> hasInsertsOrDeletes() || (succeeded && hasChangedAManagedEntity());
           case KEEP_MANAGED -> hasChangedAManagedEntity();
-          case UNTOUCHED -> detached.hasUnmergedChange();
+          case UNTOUCHED -> detachedEntities.hasUnmergedChange();
         };
   }
 
   private boolean hasChangedAManagedEntity() {
-    return detached.hasUnmergedChange() || !managed.changed().isEmpty();
+    return detachedEntities.hasUnmergedChange() || !managedEntities.changed().isEmpty();
   }
 }

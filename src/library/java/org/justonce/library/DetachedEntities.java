@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class DetachedEntities {
 
   /** One detached instance of a row. */
-  private static final class Copy {
+  private static final class DetachedCopy {
     final Object entity;
 
     /** The values that need no saving, because the row has them or a bean has merged them. */
@@ -26,18 +26,18 @@ final class DetachedEntities {
     /** Whether the entity was changed while it was managed, and no bean has merged the change. */
     boolean unmerged;
 
-    Copy(Object entity, EntityState savedState, boolean unmerged) {
+    DetachedCopy(Object entity, EntityState savedState, boolean unmerged) {
       this.entity = entity;
       this.savedState = savedState;
       this.unmerged = unmerged;
     }
   }
 
-  private record Row(Class<?> type, Object id) {}
+  private record RowId(Class<?> type, Object id) {}
 
   private final ManagedEntities managed;
   private final EntityManager entityManager;
-  private final Map<Row, List<Copy>> copies = new LinkedHashMap<>();
+  private final Map<RowId, List<DetachedCopy>> copies = new LinkedHashMap<>();
 
   /** The changed entities whose old values a query or a bean may have read. */
   private final Set<Object> staleReads = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -47,25 +47,21 @@ final class DetachedEntities {
     this.entityManager = managed.entityManager();
   }
 
-  /**
-   * Clears the persistence context.
-   *
-   * @param changed the entities that differ from their rows
-   */
+  /** Clears the persistence context. {@code changed} are the entities with unflushed changes. */
   void detachAll(List<Object> changed) {
     recordReloadedRows();
     Set<Object> unchanged = Collections.newSetFromMap(new IdentityHashMap<>());
     unchanged.addAll(managed.all());
     changed.forEach(unchanged::remove);
-    unchanged.forEach(entity -> add(new Copy(entity, stateOf(entity), false)));
+    unchanged.forEach(entity -> add(new DetachedCopy(entity, stateOf(entity), false)));
     entityManager.clear();
     for (Object entity : changed) {
-      add(new Copy(entity, stateOf(find(entity).orElse(entity)), true));
+      add(new DetachedCopy(entity, stateOf(find(entity).orElse(entity)), true));
       entityManager.clear();
     }
   }
 
-  private void add(Copy copy) {
+  private void add(DetachedCopy copy) {
     copies.computeIfAbsent(rowOf(copy.entity), row -> new ArrayList<>()).add(copy);
   }
 
@@ -79,7 +75,7 @@ final class DetachedEntities {
     recordMerges(copy -> !copy.unmerged);
   }
 
-  private void recordMerges(Predicate<Copy> candidates) {
+  private void recordMerges(Predicate<DetachedCopy> candidates) {
     if (copies.isEmpty()) {
       return;
     }
@@ -87,7 +83,7 @@ final class DetachedEntities {
       if (!entityManager.contains(entity)) {
         copies.remove(rowOf(entity));
       }
-      for (Copy copy : copies.getOrDefault(rowOf(entity), List.of())) {
+      for (DetachedCopy copy : copies.getOrDefault(rowOf(entity), List.of())) {
         if (candidates.test(copy)) {
           recordMerge(copy, stateOf(entity));
         }
@@ -95,7 +91,7 @@ final class DetachedEntities {
     }
   }
 
-  private void recordMerge(Copy copy, EntityState managedState) {
+  private void recordMerge(DetachedCopy copy, EntityState managedState) {
     EntityState current = stateOf(copy.entity);
     List<Attribute<?, ?>> changes = current.differencesFrom(copy.savedState);
     copy.unmerged &=
@@ -112,9 +108,7 @@ final class DetachedEntities {
     }
   }
 
-  /**
-   * Records a stale read for each row that was loaded again while its detached copy has changes.
-   */
+  /** Records a stale read for each row reloaded while its detached copy has changes. */
   private void recordReloadedRows() {
     if (copies.isEmpty()) {
       return;
@@ -127,7 +121,7 @@ final class DetachedEntities {
 
   /** Records a query, which does not see the changes to detached entities. */
   void recordQuery() {
-    all().filter(this::isChanged).forEach(copy -> staleReads.add(copy.entity));
+    allCopies().filter(this::isChanged).forEach(copy -> staleReads.add(copy.entity));
   }
 
   /** Records managed entities whose changes were not flushed before a query. */
@@ -135,19 +129,19 @@ final class DetachedEntities {
     staleReads.addAll(changed);
   }
 
-  private boolean isChanged(Copy copy) {
+  private boolean isChanged(DetachedCopy copy) {
     return stateOf(copy.entity).differencesFrom(copy.savedState).stream()
         .anyMatch(copy.savedState::has);
   }
 
   /** Whether the operation has changed an entity before it was detached, and no bean merged it. */
   boolean hasUnmergedChange() {
-    return all().anyMatch(copy -> copy.unmerged);
+    return allCopies().anyMatch(copy -> copy.unmerged);
   }
 
   /** The changes that are not saved, each as a name like {@code Account.balance}. */
   List<String> changedAttributes() {
-    return all()
+    return allCopies()
         .flatMap(
             copy ->
                 changesOf(copy).stream()
@@ -169,7 +163,7 @@ final class DetachedEntities {
     if (!staleReads.isEmpty()) {
       return false;
     }
-    for (Copy copy : all().toList()) {
+    for (DetachedCopy copy : allCopies().toList()) {
       List<Attribute<?, ?>> changes = changesOf(copy);
       if (changes.isEmpty() ? copy.unmerged : !trySave(copy, changes)) {
         return false;
@@ -178,7 +172,7 @@ final class DetachedEntities {
     return true;
   }
 
-  private boolean trySave(Copy copy, List<Attribute<?, ?>> changes) {
+  private boolean trySave(DetachedCopy copy, List<Attribute<?, ?>> changes) {
     entityManager.flush();
     entityManager.clear();
     Optional<Object> row = find(copy.entity);
@@ -201,7 +195,7 @@ final class DetachedEntities {
     return true;
   }
 
-  private List<Attribute<?, ?>> changesOf(Copy copy) {
+  private List<Attribute<?, ?>> changesOf(DetachedCopy copy) {
     EntityState current = stateOf(copy.entity);
     // A lazy attribute that has a value by now was either loaded or set. Only the row tells which.
     for (Attribute<?, ?> attribute : current.differencesFrom(copy.savedState)) {
@@ -212,7 +206,7 @@ final class DetachedEntities {
     return current.differencesFrom(copy.savedState);
   }
 
-  private Stream<Copy> all() {
+  private Stream<DetachedCopy> allCopies() {
     return copies.values().stream().flatMap(List::stream);
   }
 
@@ -221,8 +215,8 @@ final class DetachedEntities {
         .map(ManagedEntities::withoutProxy);
   }
 
-  private Row rowOf(Object entity) {
-    return new Row(entity.getClass(), managed.idOf(entity));
+  private RowId rowOf(Object entity) {
+    return new RowId(entity.getClass(), managed.idOf(entity));
   }
 
   private EntityState stateOf(Object entity) {

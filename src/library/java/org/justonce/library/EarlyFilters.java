@@ -18,7 +18,7 @@ public final class EarlyFilters {
 
   private EarlyFilters() {}
 
-  /** Records the caller before the application's filters of default priority run, as 1.0.0 did. */
+  /** Records the caller's identity before the application's default-priority filters run. */
   @Idempotent
   @Provider
   @ApplicationScoped

@@ -123,11 +123,11 @@ final class EntityState {
           .forEach(part -> parts.put(part.getName(), comparableValue(part, value)));
       return parts;
     }
-    return contentOf(value, MAX_DEPTH);
+    return deepSnapshot(value, MAX_DEPTH);
   }
 
   /** Copies a value field by field, since the application's types may be mutable or lack equals. */
-  private static Object contentOf(Object value, int levels) {
+  private static Object deepSnapshot(Object value, int levels) {
     if (value == null || levels == 0) {
       return null;
     }
@@ -135,7 +135,7 @@ final class EntityState {
       return number.stripTrailingZeros();
     }
     if (value instanceof List<?> list) {
-      return list.stream().map(element -> contentOf(element, levels - 1)).toList();
+      return list.stream().map(element -> deepSnapshot(element, levels - 1)).toList();
     }
     Class<?> type = value.getClass();
     if (!type.getModule().isNamed() && !type.isArray() && type.getSuperclass() == Object.class) {
@@ -144,7 +144,7 @@ final class EntityState {
               field ->
                   !Modifier.isStatic(field.getModifiers())
                       && !Modifier.isTransient(field.getModifiers()))
-          .map(field -> contentOf(read(field, value), levels - 1))
+          .map(field -> deepSnapshot(read(field, value), levels - 1))
           .toList();
     }
     // The hash code shows a change inside a mutable value, such as a date or an array.

@@ -49,7 +49,7 @@ public class HostApplication implements Extension {
   private final LibraryEjbs libraryEjbs = new LibraryEjbs();
   private final TransactionBoundaries boundaries = new TransactionBoundaries();
   private final UninterceptedBeans uninterceptedBeans = new UninterceptedBeans();
-  private final BorrowedUnit unit = new BorrowedUnit();
+  private final BorrowedUnit persistenceUnit = new BorrowedUnit();
 
   void recordContainer(@Observes BeforeBeanDiscovery event) {
     ContainerCheck.recordContainerFound();
@@ -143,7 +143,7 @@ public class HostApplication implements Extension {
 
   void recordPersistenceContexts(
       @Observes @WithAnnotations(PersistenceContext.class) ProcessAnnotatedType<?> event) {
-    unit.addCandidates(event.getAnnotatedType().getJavaClass());
+    persistenceUnit.addCandidates(event.getAnnotatedType().getJavaClass());
   }
 
   void recordReferences(
@@ -175,7 +175,7 @@ public class HostApplication implements Extension {
 
   void addBeans(@Observes AfterBeanDiscovery event, BeanManager beans) {
     uninterceptedBeans.checkReferences();
-    unit.registerEntityManager(event, beans);
+    persistenceUnit.registerEntityManager(event, beans);
     libraryEjbs.addMissingBeans(event, beans);
     event.addBean().types(Guest.class).createWith(context -> new Guest() {});
   }

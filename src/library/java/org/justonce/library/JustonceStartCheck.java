@@ -20,9 +20,9 @@ import org.justonce.platform.SetupException;
 import org.justonce.platform.StoreFailure;
 
 /**
- * Fails the start of an application that lacks tables, entities or providers of the layers that it
- * uses. One message lists everything that is missing, and how to add it. If the database is down,
- * the check is skipped.
+ * Fails the start of an application that lacks tables, entities or providers that Justonce needs.
+ * One message lists everything that is missing, and how to add it. If the database is down, the
+ * check is skipped.
  */
 @ApplicationScoped
 @Singleton
@@ -81,11 +81,11 @@ public class JustonceStartCheck {
   }
 
   private StartReport buildReport() {
-    List<String> users = new ArrayList<>(host.usersOfMessages());
-    topic.ifPresent(any -> users.add("justonce.outbox.topic"));
+    List<String> messagingUsers = new ArrayList<>(host.usersOfMessages());
+    topic.ifPresent(any -> messagingUsers.add("justonce.outbox.topic"));
     List<String> tables = new ArrayList<>(IDEMPOTENCY_TABLES);
     tombstones.ifPresent(any -> tables.add("idempotency_tombstone"));
-    if (!users.isEmpty() || entities.areInUse()) {
+    if (!messagingUsers.isEmpty() || entities.areInUse()) {
       tables.addAll(MESSAGE_TABLES);
     }
     TableCheck check = new TableCheck(inspector);
@@ -100,7 +100,7 @@ public class JustonceStartCheck {
     return new StartReport(
         defects,
         tables.containsAll(MESSAGE_TABLES) ? entities.missing() : List.of(),
-        users,
+        messagingUsers,
         ListedClasses.missingIn(host.applications()));
   }
 }

@@ -10,7 +10,7 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import org.justonce.platform.LayersUnit;
 
-/** Stores each {@link KeyedWork} in its JTA transaction, where other transactions do not see it. */
+/** Keeps the {@link KeyedWork} of each idempotent request in its JTA transaction. */
 @ApplicationScoped
 class KeyedTransactions {
 
@@ -37,12 +37,12 @@ class KeyedTransactions {
     if (!host.isTransactional(operation)) {
       context.watchQueries();
     }
-    KeyedWork work = new KeyedWork(transactions, operation, context, unintercepted);
-    transactions.putResource(KeyedWork.class, work);
-    return Optional.of(work);
+    KeyedWork tracker = new KeyedWork(transactions, operation, context, unintercepted);
+    transactions.putResource(KeyedWork.class, tracker);
+    return Optional.of(tracker);
   }
 
-  /** The work of the calling thread's transaction, if any. */
+  /** Returns the tracker of the calling thread's transaction, if any. */
   Optional<KeyedWork> current() {
     try {
       return transactions.getTransactionKey() == null

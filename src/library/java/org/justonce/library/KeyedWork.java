@@ -13,17 +13,17 @@ import java.util.Optional;
 import org.justonce.idempotency.HostRequest;
 
 /**
- * Tracks the calls of transactional beans in the transaction of an idempotency key, and decides
- * from their exceptions whether that transaction commits. {@link ContextPerBean} handles their
- * entities.
+ * Tracks the calls of transactional beans in the transaction that claimed an idempotency key, and
+ * decides from their exceptions whether that transaction commits. {@link ContextPerBean} handles
+ * their entities.
  */
 final class KeyedWork {
 
   private final TransactionSynchronizationRegistry transactions;
-  private final Object transaction;
+  private final Object transactionKey;
   private final Method operation;
   private final ContextPerBean context;
-  private final UninterceptedBeans unintercepted;
+  private final UninterceptedBeans uninterceptedBeans;
 
   private boolean insideBean;
   private boolean beanCalledAfterRollbackMark;
@@ -38,53 +38,53 @@ final class KeyedWork {
       TransactionSynchronizationRegistry transactions,
       Method operation,
       ContextPerBean context,
-      UninterceptedBeans unintercepted) {
+      UninterceptedBeans uninterceptedBeans) {
     this.transactions = transactions;
-    this.transaction = transactions.getTransactionKey();
+    this.transactionKey = transactions.getTransactionKey();
     this.operation = operation;
     this.context = context;
-    this.unintercepted = unintercepted;
+    this.uninterceptedBeans = uninterceptedBeans;
   }
 
   /** Calls a bean that would begin a transaction if there were none. */
-  Object call(InvocationContext bean) throws Exception {
+  Object call(InvocationContext beanCall) throws Exception {
     if (insideBean) {
-      return proceed(bean);
+      return proceed(beanCall);
     }
     if (!isActive()) {
       beanCalledAfterRollbackMark = true;
-      return bean.proceed();
+      return beanCall.proceed();
     }
-    context.beforeBean(bean);
+    context.beforeBean(beanCall);
     beanCalledSinceException = true;
     failure = null;
     insideBean = true;
     Object result;
     try {
-      result = proceed(bean);
+      result = proceed(beanCall);
     } catch (Exception e) {
       // The container decides later whether to roll back; a checked exception does not cause that.
       failure = e;
-      leaveBean(bean).ifPresent(e::addSuppressed);
+      leaveBean(beanCall).ifPresent(e::addSuppressed);
       throw e;
     }
-    Optional<RuntimeException> flushFailure = leaveBean(bean);
+    Optional<RuntimeException> flushFailure = leaveBean(beanCall);
     if (flushFailure.isPresent()) {
       failure = flushFailure.get();
-      throw unintercepted.sessionBeanOf(bean.getTarget().getClass()).isPresent()
+      throw uninterceptedBeans.sessionBeanOf(beanCall.getTarget().getClass()).isPresent()
           ? failure
           : failedCommit(failure);
     }
     return result;
   }
 
-  private Object proceed(InvocationContext bean) throws Exception {
+  private Object proceed(InvocationContext beanCall) throws Exception {
     try {
-      return bean.proceed();
+      return beanCall.proceed();
     } catch (Exception e) {
       // For an unchecked exception without a declaration, the container itself marks the rollback.
       if (e instanceof RuntimeException
-          || TransactionBoundaries.isInDontRollbackOn(bean, e)
+          || TransactionBoundaries.isInDontRollbackOn(beanCall, e)
           || TransactionBoundaries.isApplicationExceptionWithoutRollback(e)) {
         noRollbackException = e;
         beanCalledSinceException = false;
@@ -93,11 +93,11 @@ final class KeyedWork {
     }
   }
 
-  private Optional<RuntimeException> leaveBean(InvocationContext bean) {
+  private Optional<RuntimeException> leaveBean(InvocationContext beanCall) {
     insideBean = false;
     try {
       if (isActive()) {
-        context.afterBean(bean);
+        context.afterBean(beanCall);
       }
       return Optional.empty();
     } catch (RuntimeException e) {
@@ -114,7 +114,7 @@ final class KeyedWork {
 
   /** Whether the operation has committed or rolled back the transaction of the key. */
   boolean wasEndedByTheOperation() {
-    return !Objects.equals(transaction, transactions.getTransactionKey());
+    return !Objects.equals(transactionKey, transactions.getTransactionKey());
   }
 
   /** The exception of the last bean call, if the transaction can no longer commit. */
@@ -159,7 +159,7 @@ final class KeyedWork {
     return context.end(status < 400);
   }
 
-  /** Also true if the operation has caught such an exception and returned an error of its own. */
+  /** Also true if the operation caught a no-rollback exception and returned an error. */
   private boolean endedWithNoRollbackException(List<Throwable> causes) {
     return (noRollbackException != null
             && (!beanCalledSinceException || causes.contains(noRollbackException)))

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.platform.NodeSingleton;
 
-/** Warns about the application's request filters that run for replays, unlike in version 1.0.0. */
+/** Warns of application filters that run for replayed requests too, unlike in 1.0.0. */
 @NodeSingleton
 class LateFilters {
 

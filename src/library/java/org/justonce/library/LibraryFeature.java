@@ -13,9 +13,9 @@ import org.justonce.idempotency.PreferenceAppliedFilter;
 import org.justonce.platform.ProblemBodyWriter;
 
 /**
- * Registers the providers of the layers with a Jakarta REST application. The server loads it as a
- * service, so it also reaches applications that list their classes, and modules of an EAR. Register
- * it yourself only if you set {@code jakarta.ws.rs.loadServices} to false.
+ * Registers Justonce's filters and other providers with a Jakarta REST application. The server
+ * loads it as a service, so it also reaches applications that list their classes, and modules of an
+ * EAR. Register it yourself only if you set {@code jakarta.ws.rs.loadServices} to false.
  */
 public class LibraryFeature implements Feature {
 

@@ -30,7 +30,7 @@ final class ListedClasses {
   }
 
   private static List<String> missingIn(Class<?> application) {
-    return read(
+    return inspect(
             application,
             "getProperties",
             one ->
@@ -58,15 +58,13 @@ final class ListedClasses {
   /** Whether the application lists the idempotency filter, or the feature that registers it. */
   static boolean listsIdempotencyFilter(Class<?> application) {
     Set<Class<?>> listedClasses =
-        read(application, "getClasses", ListedClasses::listedClassesOf).orElse(Set.of());
+        inspect(application, "getClasses", ListedClasses::listedClassesOf).orElse(Set.of());
     return listedClasses.contains(LibraryFeature.class)
         || listedClasses.contains(IdempotencyFilter.class);
   }
 
-  /**
-   * Applies the reader to a new instance; empty if the application does not override the method.
-   */
-  private static <T> Optional<T> read(
+  /** Reads from a new instance of the application; empty unless it overrides the method. */
+  private static <T> Optional<T> inspect(
       Class<?> application, String method, Function<Application, T> reader) {
     try {
       if (Modifier.isAbstract(application.getModifiers())

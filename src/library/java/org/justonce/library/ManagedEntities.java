@@ -24,12 +24,12 @@ record ManagedEntities(EntityManager entityManager) {
 
   /** Whether the JPA provider is Hibernate or EclipseLink, which the other methods require. */
   boolean isProviderSupported() {
-    return isProviderIn("org.hibernate.") || isProviderIn("org.eclipse.persistence.");
+    return isProviderPackage("org.hibernate.") || isProviderPackage("org.eclipse.persistence.");
   }
 
   /** Whether {@code persist} or {@code remove} was called since the last flush. */
   boolean hasInsertsOrDeletes() {
-    if (isProviderIn("org.hibernate.")) {
+    if (isProviderPackage("org.hibernate.")) {
       return invokeBoolean(invoke(provider(), "getActionQueue"), "areInsertionsOrDeletionsQueued");
     }
     Object unitOfWork = invoke(provider(), "getUnitOfWork");
@@ -39,7 +39,7 @@ record ManagedEntities(EntityManager entityManager) {
 
   /** Whether Hibernate has already written a managed entity, as it does to generate an id. */
   boolean hasEntityWrittenByHibernate() {
-    return isProviderIn("org.hibernate.")
+    return isProviderPackage("org.hibernate.")
         && hibernateEntries()
             .anyMatch(one -> invoke(one.getValue(), "getLockMode").toString().equals("WRITE"));
   }
@@ -51,7 +51,7 @@ record ManagedEntities(EntityManager entityManager) {
 
   /** The entities whose existing rows the next flush would update. */
   List<Object> changed() {
-    if (isProviderIn("org.hibernate.")) {
+    if (isProviderPackage("org.hibernate.")) {
       return hibernateEntries()
           .filter(entry -> isChangedForHibernate(entry.getKey(), entry.getValue()))
           .<Object>map(Map.Entry::getKey)
@@ -88,7 +88,7 @@ record ManagedEntities(EntityManager entityManager) {
 
   /** Whether a flush, or a query that updates or deletes, has written since the last clear. */
   boolean hasFlushedWrites() {
-    if (isProviderIn("org.hibernate.")) {
+    if (isProviderPackage("org.hibernate.")) {
       return hasEntityWrittenByHibernate()
           || invokeBoolean(invoke(provider(), "getActionQueue"), "hasAfterTransactionActions");
     }
@@ -101,7 +101,7 @@ record ManagedEntities(EntityManager entityManager) {
   /** All managed entities, including those removed since the last flush. */
   List<Object> all() {
     Collection<?> all =
-        isProviderIn("org.hibernate.")
+        isProviderPackage("org.hibernate.")
             ? ((Map<?, ?>) invoke(invoke(provider(), "getPersistenceContext"), "getEntitiesByKey"))
                 .values()
             : ((Map<?, ?>) invoke(invoke(provider(), "getUnitOfWork"), "getCloneMapping")).keySet();
@@ -124,7 +124,7 @@ record ManagedEntities(EntityManager entityManager) {
 
   /** Runs the action before each query of the application, but not before a find or a lazy load. */
   void beforeEachQuery(Runnable action) {
-    if (isProviderIn("org.hibernate.")) {
+    if (isProviderPackage("org.hibernate.")) {
       Object listener = listener("org.hibernate.SessionEventListener", "partialFlushStart", action);
       Object listeners = Array.newInstance(listener.getClass().getInterfaces()[0], 1);
       Array.set(listeners, 0, listener);
@@ -191,7 +191,7 @@ record ManagedEntities(EntityManager entityManager) {
     return entityManager.getDelegate();
   }
 
-  private boolean isProviderIn(String packageName) {
+  private boolean isProviderPackage(String packageName) {
     return provider().getClass().getName().startsWith(packageName);
   }
 

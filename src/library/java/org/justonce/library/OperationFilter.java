@@ -16,8 +16,8 @@ import org.justonce.idempotency.Idempotent;
 import org.justonce.platform.KeyHeader;
 
 /**
- * Tells {@link RoutedOperation} when a protected operation begins and ends. It is the last request
- * filter and the first response filter.
+ * Tells {@link RoutedOperation} when an idempotent resource method begins and ends. It is the last
+ * request filter and the first response filter.
  */
 @Idempotent
 @Provider

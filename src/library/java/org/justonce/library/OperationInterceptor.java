@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Keeps a protected operation from running unless the idempotency filter has admitted its request,
- * and turns the operation's exception into a problem response. An exception mapper would also catch
- * the exceptions of unprotected operations. Runs outside the operation's transaction interceptor.
+ * Keeps an idempotent resource method from running unless the idempotency filter has admitted its
+ * request, and maps its exception to a problem response. An exception mapper would also catch the
+ * exceptions of unprotected operations. Runs outside the operation's transaction interceptor.
  */
 @Interceptor
 @GuardedOperation
@@ -61,7 +61,7 @@ class OperationInterceptor implements Serializable {
     }
   }
 
-  /** Other callers, such as a Faces page or a timer, may call the method without protection. */
+  /** Callers other than Jakarta REST, such as a timer, need no idempotency filter. */
   private static boolean isCalledByJakartaRest(InvocationContext call) {
     List<StackFrame> frames = STACK.walk(Stream::toList);
     for (int i = frames.size() - 2; i >= 0; i--) {

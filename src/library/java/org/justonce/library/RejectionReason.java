@@ -6,7 +6,7 @@ import org.justonce.platform.AnswerException;
 import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 
-/** Why a request to a protected operation is rejected, and what its developer has to change. */
+/** Why a request to an idempotent operation is rejected, and what its developer must fix. */
 enum RejectionReason {
   NO_FILTER(
       "the idempotency filter has not admitted the request. Let Jakarta REST load services"

@@ -7,7 +7,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The binding of {@link BoundaryInterceptor}. {@link HostApplication} adds it at deployment. */
+/** Binds {@link BoundaryInterceptor} to transactional methods; added at deployment. */
 @InterceptorBinding
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})

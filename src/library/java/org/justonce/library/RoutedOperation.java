@@ -31,8 +31,8 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoreFailure;
 
 /**
- * The state of the protected operation that the current request was routed to. Decides whether an
- * error response replaces the operation's result.
+ * The state of the idempotent resource method that the current request was routed to. Decides
+ * whether an error response replaces the operation's result.
  */
 @RequestScoped
 class RoutedOperation {
@@ -48,9 +48,9 @@ class RoutedOperation {
           "org.glassfish.jersey.server.DefaultExceptionMapper");
 
   @Inject private Database database;
-  @Inject private EffectCheck effect;
+  @Inject private EffectCheck effectCheck;
 
-  @Inject private KeyedTransactions transactions;
+  @Inject private KeyedTransactions trackers;
 
   @Inject
   @ConfigProperty(name = "justonce.idempotency.key-required", defaultValue = "false")
@@ -60,7 +60,7 @@ class RoutedOperation {
   private HttpServletRequest request;
   private Method method;
   private Providers providers;
-  private Optional<KeyedWork> work = Optional.empty();
+  private Optional<KeyedWork> tracker = Optional.empty();
   private boolean hasKey;
   private Thread admittedThread;
   private Exception failure;
@@ -71,19 +71,17 @@ class RoutedOperation {
     this.caller = caller;
   }
 
-  /**
-   * Called when the idempotency filter has admitted the request, just before the operation runs.
-   */
+  /** Called after the idempotency filter admits the request, before the operation runs. */
   void begin(
       HttpServletRequest request, ResourceInfo resource, Providers providers, boolean hasKey) {
     this.request = request;
     this.method = resource.getResourceMethod();
     this.providers = providers;
     this.hasKey = hasKey;
-    effect.operationBegins(request);
+    effectCheck.operationBegins(request);
     if (caller != null) {
       admittedThread = Thread.currentThread();
-      work = hasKey ? transactions.begin(method, requiresKey(resource)) : Optional.empty();
+      tracker = hasKey ? trackers.begin(method, requiresKey(resource)) : Optional.empty();
     }
   }
 
@@ -117,9 +115,9 @@ class RoutedOperation {
       return thrown;
     }
     // Payara's mappers fail on both kinds of exception. end() chooses the final response.
-    if (work.isPresent()
+    if (tracker.isPresent()
         && (failedBecauseTransactionExists()
-            || (thrown instanceof EJBException && hasCaughtRollbackCause(work.get())))) {
+            || (thrown instanceof EJBException && hasCaughtRollbackCause(tracker.get())))) {
       failureUnmapped = true;
       return new AnswerException(LibraryProblem.unsupported().toResponse());
     }
@@ -129,7 +127,7 @@ class RoutedOperation {
     failureUnmapped =
         causes()
             .noneMatch(t -> t instanceof ProblemException || t instanceof WebApplicationException);
-    return new AnswerException(new FailureAnswer(request, database, effect, LOG).to(thrown));
+    return new AnswerException(new FailureAnswer(request, database, effectCheck, LOG).to(thrown));
   }
 
   /**
@@ -139,24 +137,24 @@ class RoutedOperation {
    * @return the problem to send instead; it is not stored, and the transaction is rolled back
    */
   Optional<Problem> end(Supplier<Caller> currentCaller, int status, BooleanSupplier mapped) {
-    if (work.isEmpty()) {
+    if (tracker.isEmpty()) {
       return Optional.empty();
     }
-    KeyedWork endedWork = work.get();
-    work = Optional.empty();
-    if (endedWork.wasEndedByTheOperation()) {
+    KeyedWork endedTracker = tracker.get();
+    tracker = Optional.empty();
+    if (endedTracker.wasEndedByTheOperation()) {
       return Optional.of(reject(RejectionReason.OWN_TRANSACTION, false));
     }
     boolean continuedAfterFailure =
-        hasCaughtRollbackCause(endedWork)
-            && (status < 400 || failureUnmapped || endedWork.wasBeanCalledAfterRollbackMark());
+        hasCaughtRollbackCause(endedTracker)
+            && (status < 400 || failureUnmapped || endedTracker.wasBeanCalledAfterRollbackMark());
     boolean thrown = status >= 400 && (failure != null || mapped.getAsBoolean());
     Optional<RejectionReason> reason;
     try {
-      reason = endedWork.end(request, status, thrown, causes().toList());
+      reason = endedTracker.end(request, status, thrown, causes().toList());
     } catch (PersistenceException e) {
       return Optional.of(
-          (Problem) new FailureAnswer(request, database, effect, LOG).to(e).getEntity());
+          (Problem) new FailureAnswer(request, database, effectCheck, LOG).to(e).getEntity());
     }
     if (caller.wasReplacedBy(currentCaller.get())) {
       reason = Optional.of(RejectionReason.LATE_LOGIN);
@@ -165,7 +163,7 @@ class RoutedOperation {
     } else if (continuedAfterFailure) {
       reason = Optional.of(RejectionReason.CAUGHT_FAILURE);
     }
-    return reason.map(found -> reject(found, effect.isRepeatable(request)));
+    return reason.map(found -> reject(found, effectCheck.isRepeatable(request)));
   }
 
   /** What the operation has thrown, and its causes. */
@@ -181,8 +179,8 @@ class RoutedOperation {
   }
 
   /** Ignores temporary database failures, because a retry may succeed. */
-  private boolean hasCaughtRollbackCause(KeyedWork keyedWork) {
-    return keyedWork
+  private boolean hasCaughtRollbackCause(KeyedWork calls) {
+    return calls
         .rollbackCause()
         .filter(cause -> database.classify(cause) == StoreFailure.OTHER)
         .filter(cause -> causes().noneMatch(cause::equals))

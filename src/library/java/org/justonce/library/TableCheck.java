@@ -47,11 +47,7 @@ final class TableCheck {
     this.database = database;
   }
 
-  /**
-   * Returns the defects of the table; empty if it is complete.
-   *
-   * @throws RuntimeException when the database fails for another reason
-   */
+  /** Returns the table's defects, if any. Other database failures are thrown. */
   List<Defect> defects(String name) {
     TableDefinition table = TableDefinition.of(database.kind(), name);
     Optional<String> sqlState =

@@ -21,9 +21,7 @@ record TableDefinition(String name, List<String> statements) {
   private static final Pattern KEY =
       Pattern.compile("(?m)(?:PRIMARY KEY|UNIQUE) \\((.*)\\)|^ +([a-z_]+) .*PRIMARY KEY,");
 
-  /**
-   * Only {@code justonce.idempotency.keep-requests} needs this column, and older tables lack it.
-   */
+  /** Only {@code justonce.idempotency.keep-requests} needs this column; old tables lack it. */
   private static final String OPTIONAL_COLUMN = "first_request";
 
   /** Reads the definition for a kind of database, such as {@code postgresql}. */

@@ -38,7 +38,7 @@ final class TransactionBoundaries {
     return HostApplication.isSessionBean(type)
         || (type.getClassLoader() != null
             && declaredBeans
-                .computeIfAbsent(type.getClassLoader(), TransactionBoundaries::declaredIn)
+                .computeIfAbsent(type.getClassLoader(), TransactionBoundaries::ejbClassNamesIn)
                 .contains(type.getName())
             && Stream.of(type.getInterfaces()).noneMatch(TransactionBoundaries::isMessageListener));
   }
@@ -47,13 +47,13 @@ final class TransactionBoundaries {
     return interfaceType.getName().endsWith("MessageListener");
   }
 
-  private static Set<String> declaredIn(ClassLoader module) {
+  private static Set<String> ejbClassNamesIn(ClassLoader module) {
     return Descriptors.find(module, "ejb-jar.xml", BEAN_CLASS).stream()
         .map(found -> found.group(1))
         .collect(Collectors.toSet());
   }
 
-  /** Decides by the annotations that CDI sees, which other extensions may have changed. */
+  /** Uses the annotations that CDI sees, which other extensions may have changed. */
   boolean requiresTransaction(AnnotatedType<?> bean, AnnotatedMethod<?> method) {
     return requiresTransaction(
         bean.getJavaClass(),
@@ -62,7 +62,7 @@ final class TransactionBoundaries {
         method.getAnnotations());
   }
 
-  /** Decides by the annotations in the class file. */
+  /** Uses the annotations in the class file. */
   boolean requiresTransaction(Class<?> bean, Method method) {
     return requiresTransaction(
         bean, List.of(bean.getAnnotations()), method, List.of(method.getAnnotations()));

@@ -35,14 +35,13 @@ final class UninterceptedBeans {
   /**
    * Records a session bean that CDI knows. Open Liberty applies no CDI interceptors to the beans of
    * a {@code metadata-complete} descriptor.
-   *
-   * @param bound whether the bean's methods were bound to the interceptor
    */
-  void recordSessionBean(Class<?> bean, boolean bound) {
+  void recordSessionBean(Class<?> bean, boolean isIntercepted) {
     sessionBeans.add(bean);
-    if (!bound || (HostApplication.isOnLiberty() && descriptorHas(bean, METADATA_COMPLETE))) {
+    if (!isIntercepted
+        || (HostApplication.isOnLiberty() && descriptorHas(bean, METADATA_COMPLETE))) {
       hasUninterceptedEjb = true;
-      report(bean);
+      warnOnce(bean);
     } else if (descriptorHas(bean, INTERCEPTOR_BINDING)) {
       beansWithXmlInterceptors.add(bean);
     }
@@ -64,7 +63,7 @@ final class UninterceptedBeans {
     for (Class<?> view : referencedViews) {
       if (sessionBeans.stream().noneMatch(view::isAssignableFrom)) {
         hasUninterceptedEjb = true;
-        report(view);
+        warnOnce(view);
       }
     }
   }
@@ -73,7 +72,7 @@ final class UninterceptedBeans {
     userTransactionHolders.add(holder);
   }
 
-  /** Such a caller may use the key's transaction in place of one that it would begin itself. */
+  /** Whether a calling class has a UserTransaction, and so may rely on the open transaction. */
   boolean hasCallerWithUserTransaction() {
     return !userTransactionHolders.isEmpty()
         && STACK.walk(
@@ -114,7 +113,7 @@ final class UninterceptedBeans {
         .findFirst();
   }
 
-  /** Whether the call stack has an enterprise bean unknown to CDI, as after a JNDI lookup. */
+  /** Warns and returns true if an EJB unknown to CDI is calling, as after a JNDI lookup. */
   boolean reportIfInsideNonCdiBean() {
     Optional<Class<?>> found =
         STACK.walk(
@@ -124,19 +123,17 @@ final class UninterceptedBeans {
                     .filter(HostApplication::isSessionBean)
                     .filter(type -> !isKnownBean(type))
                     .findFirst());
-    found.ifPresent(this::report);
+    found.ifPresent(this::warnOnce);
     return found.isPresent();
   }
 
-  /**
-   * Also matches superclasses and proxies; WildFly's proxies have the annotations of their bean.
-   */
+  /** Also matches superclasses, and proxies, which on WildFly have the bean's annotations. */
   private boolean isKnownBean(Class<?> type) {
     return sessionBeans.stream()
         .anyMatch(bean -> type.isAssignableFrom(bean) || bean.isAssignableFrom(type));
   }
 
-  private void report(Class<?> bean) {
+  private void warnOnce(Class<?> bean) {
     if (reportedBeans.add(bean)) {
       LOG.warn(
           "Justonce cannot see the calls of "

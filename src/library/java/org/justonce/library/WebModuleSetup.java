@@ -63,16 +63,15 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
 
   private static void setUp(ServletContext module) {
     if (!hasGuard(module)) {
-      FilterRegistration.Dynamic guard =
+      FilterRegistration.Dynamic filter =
           module.addFilter(ProtectedCallGuard.class.getName(), ProtectedCallGuard.class);
-      guard.setAsyncSupported(true);
-      guard.addMappingForUrlPatterns(null, true, "/*");
+      filter.setAsyncSupported(true);
+      filter.addMappingForUrlPatterns(null, true, "/*");
     }
     addPage(module, ProblemPage.class);
     addPage(module, PolicyPage.class);
   }
 
-  /** Whether the module has the servlet filter {@link ProtectedCallGuard}. */
   static boolean hasGuard(ServletContext module) {
     return isRegistered(module.getFilterRegistrations(), ProtectedCallGuard.class);
   }

@@ -24,11 +24,11 @@ public class AuditedEndpoints {
 
   @Inject private EndpointService endpoints;
   @Inject private Resends resends;
-  @Inject private AuditLog log;
+  @Inject private AuditLog auditLog;
 
   public Endpoint setEnabled(String id, boolean enabled, String reason, String operator) {
     Endpoint endpoint = endpoints.change(TenantScope.ALL, id, EndpointChange.enabledOnly(enabled));
-    log.record(
+    auditLog.record(
         operator,
         enabled ? AuditAction.ENDPOINT_ENABLED : AuditAction.ENDPOINT_DISABLED,
         endpoint.id(),
@@ -41,7 +41,7 @@ public class AuditedEndpoints {
         command.endpointId() == null
             ? resends.toTopic(command.choice())
             : resends.toEndpoint(TenantScope.ALL, command.endpointId(), command.choice());
-    log.record(
+    auditLog.record(
         operator,
         AuditAction.EVENTS_RESENT,
         Objects.requireNonNullElse(resend.endpointId(), resend.id()),

@@ -22,7 +22,7 @@ public class BacklogMetrics {
 
   private volatile Backlog approvals = new Backlog(0, null);
 
-  private volatile long lapsingCount;
+  private volatile long expiringHolds;
 
   void schedule(@Observes JobSchedule jobs) {
     metrics.gauge(
@@ -38,11 +38,11 @@ public class BacklogMetrics {
         metadata(
             "justonce_authorizations_lapsing",
             "Holds that are not captured, and lapse within a day."),
-        () -> (double) lapsingCount);
+        () -> (double) expiringHolds);
     jobs.every(
         INTERVAL,
         "Count of lapsing holds",
-        () -> lapsingCount = backlogs.lapsingAuthorizations().count());
+        () -> expiringHolds = backlogs.lapsingAuthorizations().count());
   }
 
   private static double ageSeconds(Backlog backlog) {

@@ -16,9 +16,7 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 import org.justonce.security.AuditAction;
 
-/**
- * Stores and audits the dead letters that operators discarded and the failures they acknowledged.
- */
+/** Stores and audits operators' discarded dead letters and acknowledged message failures. */
 @ApplicationScoped
 public class ClosedMessages {
 

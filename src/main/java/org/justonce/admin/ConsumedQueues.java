@@ -11,7 +11,7 @@ import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.provider.inbound.PaymentResultsListener;
 
-/** The queues that this application takes its messages from. */
+/** The JMS queues that this application consumes. */
 public final class ConsumedQueues {
 
   private ConsumedQueues() {}

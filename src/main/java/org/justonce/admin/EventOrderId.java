@@ -32,7 +32,7 @@ public final class EventOrderId {
 
   private static Optional<String> find(JsonParser json) {
     int depth = 0;
-    boolean isData = false;
+    boolean isInDataField = false;
     while (json.hasNext()) {
       switch (json.next()) {
         case START_OBJECT, START_ARRAY -> depth++;
@@ -40,8 +40,8 @@ public final class EventOrderId {
         case KEY_NAME -> {
           String name = json.getString();
           if (depth == EVENT_DEPTH) {
-            isData = name.equals("data");
-          } else if (isData && depth == DATA_DEPTH && name.equals("orderId")) {
+            isInDataField = name.equals("data");
+          } else if (isInDataField && depth == DATA_DEPTH && name.equals("orderId")) {
             return json.next() == Event.VALUE_STRING
                 ? Optional.of(json.getString())
                 : Optional.empty();

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.justonce.admin.KeyRejectionStore.RejectionCount;
 import org.justonce.idempotency.KeyRefused;
 import org.justonce.platform.StoredInstant;
 
@@ -19,25 +20,23 @@ class KeyRejectionBuffer {
 
   private static final int MAX_ENTRIES = 1000;
 
-  private final Map<List<Object>, KeyRejectionStore.RejectionCount> counts = new HashMap<>();
+  private final Map<List<Object>, RejectionCount> counts = new HashMap<>();
 
   void onRejection(@Observes KeyRefused rejection) {
     Instant now = StoredInstant.now();
-    count(
-        new KeyRejectionStore.RejectionCount(
-            rejection.id(), rejection.code(), 1, rejection.request(), now, now));
+    count(new RejectionCount(rejection.id(), rejection.code(), 1, rejection.request(), now, now));
   }
 
-  private synchronized void count(KeyRejectionStore.RejectionCount increment) {
+  private synchronized void count(RejectionCount increment) {
     List<Object> keyAndCode = List.of(increment.id(), increment.code());
     if (counts.size() < MAX_ENTRIES || counts.containsKey(keyAndCode)) {
-      counts.merge(keyAndCode, increment, KeyRejectionStore.RejectionCount::plus);
+      counts.merge(keyAndCode, increment, RejectionCount::plus);
     }
   }
 
   /** Passes any buffered counts to the store. If the store throws, they stay in the buffer. */
-  void flushTo(Consumer<List<KeyRejectionStore.RejectionCount>> store) {
-    List<KeyRejectionStore.RejectionCount> batch = drain();
+  void flushTo(Consumer<List<RejectionCount>> store) {
+    List<RejectionCount> batch = drain();
     try {
       if (!batch.isEmpty()) {
         store.accept(batch);
@@ -48,8 +47,8 @@ class KeyRejectionBuffer {
     }
   }
 
-  private synchronized List<KeyRejectionStore.RejectionCount> drain() {
-    List<KeyRejectionStore.RejectionCount> batch = List.copyOf(counts.values());
+  private synchronized List<RejectionCount> drain() {
+    List<RejectionCount> batch = List.copyOf(counts.values());
     counts.clear();
     return batch;
   }

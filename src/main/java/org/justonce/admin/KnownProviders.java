@@ -19,10 +19,10 @@ import org.justonce.platform.Database;
 @ApplicationScoped
 public class KnownProviders {
 
-  private static final Pattern PROPERTY =
+  private static final Pattern PROVIDER_PROPERTY =
       Pattern.compile("justonce\\.payment\\.providers\\.([a-z0-9-]{1,32})\\..+");
 
-  private static final Pattern VARIABLE =
+  private static final Pattern PROVIDER_VARIABLE =
       Pattern.compile(
           "JUSTONCE_PAYMENT_PROVIDERS_([A-Z0-9_]{1,32})_(?:URL|API_KEY|WEBHOOK_SECRETS)");
 
@@ -39,10 +39,10 @@ public class KnownProviders {
   public List<String> names() {
     Set<String> names = configuredNames(config.getPropertyNames());
     database.connect();
-    String last = nextStoredName("");
-    for (int i = 0; i < MAX_STORED_NAMES && last != null; i++) {
-      names.add(last);
-      last = nextStoredName(last);
+    String lastName = nextStoredName("");
+    for (int i = 0; i < MAX_STORED_NAMES && lastName != null; i++) {
+      names.add(lastName);
+      lastName = nextStoredName(lastName);
     }
     return new ArrayList<>(names);
   }
@@ -59,8 +59,8 @@ public class KnownProviders {
   private static Set<String> configuredNames(Iterable<String> settings) {
     Set<String> names = new TreeSet<>();
     for (String setting : settings) {
-      Matcher property = PROPERTY.matcher(setting);
-      Matcher variable = VARIABLE.matcher(setting);
+      Matcher property = PROVIDER_PROPERTY.matcher(setting);
+      Matcher variable = PROVIDER_VARIABLE.matcher(setting);
       if (property.matches()) {
         names.add(property.group(1));
       } else if (variable.matches()) {

@@ -48,7 +48,7 @@ public class MoneyFiles {
           "currency",
           "amount");
 
-  @Inject private MoneyByDay money;
+  @Inject private MoneyByDay report;
   @Inject private OrderList orders;
 
   /** An xlsx file has readable titles. CSV keeps the API's field names, because scripts read it. */
@@ -83,7 +83,7 @@ public class MoneyFiles {
    */
   public Path exportDailyTotals(MoneyDays days, TableFormat format, Locale language)
       throws IOException {
-    List<MoneyOfDay> dailyTotals = days.list(money);
+    List<MoneyOfDay> dailyTotals = days.list(report);
     return format.write(
         "Days",
         language,
@@ -125,7 +125,7 @@ public class MoneyFiles {
   /**
    * Exports the selected movements, oldest first.
    *
-   * <p>Transaction: none; each page of movements is read in its own.
+   * <p>Transaction: none; each page of movements is read in a separate transaction.
    *
    * @return a temporary file, to be deleted by the caller
    */
@@ -153,7 +153,7 @@ public class MoneyFiles {
       throws IOException {
     Function<ListCursor, List<MoneyMovement>> pageAfter =
         cursor ->
-            money.ofDay(
+            report.ofDay(
                 selection.days().tenant(),
                 day,
                 selection.provider(),

@@ -19,7 +19,7 @@ import org.justonce.platform.Database;
 @ApplicationScoped
 public class OpenMoney {
 
-  private static final String UNAPPLIED =
+  private static final String TOTALS_SQL =
       """
       SELECT p.currency, COUNT(p.id), SUM(CAST(p.amount_minor AS DECIMAL(31)))
       FROM payment p WHERE p.status = 'UNAPPLIED' AND p.reason <> 'other-application'
@@ -44,21 +44,18 @@ public class OpenMoney {
   @Transactional
   public List<Unapplied> unapplied() {
     database.connect();
-    Query query = entityManager.createNativeQuery(UNAPPLIED + database.withoutWaiting());
-    List<Unapplied> found = new ArrayList<>();
+    Query query = entityManager.createNativeQuery(TOTALS_SQL + database.withoutWaiting());
+    List<Unapplied> totals = new ArrayList<>();
     for (Object row : query.getResultList()) {
       Object[] cells = (Object[]) row;
       String currency = (String) cells[0];
       BigInteger sum = currency == null ? null : ((BigDecimal) cells[2]).toBigInteger();
-      found.add(new Unapplied(currency, ((Number) cells[1]).longValue(), sum));
+      totals.add(new Unapplied(currency, ((Number) cells[1]).longValue(), sum));
     }
-    return found;
+    return totals;
   }
 
-  /**
-   * Returns the request times of the refunds that an operator must resolve, oldest first.
-   * Transaction: required.
-   */
+  /** When each refund needing an operator was requested, oldest first. Transaction: required. */
   @Transactional
   public List<Instant> unresolvedRefundTimes() {
     database.connect();

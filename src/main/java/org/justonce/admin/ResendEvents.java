@@ -7,8 +7,8 @@ import org.justonce.platform.ProblemException;
 /**
  * An operator's command to send events again.
  *
- * @param endpointId null for the topic
- * @param reason in the operator's words, 1 to 1024 characters
+ * @param endpointId the webhook endpoint to send to; null for the JMS topic
+ * @param reason the operator's reason, 1 to 1024 characters
  */
 public record ResendEvents(String endpointId, EventChoice choice, String reason) {
 

@@ -9,7 +9,7 @@ import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Purge;
 import org.justonce.platform.PurgeRule;
 
-/** Periodically stores this node's key rejections, and purges old ones and old closed messages. */
+/** Jobs that save idempotency key rejections, and purge old ones and discarded messages. */
 @ApplicationScoped
 public class SupportDataJobs {
 

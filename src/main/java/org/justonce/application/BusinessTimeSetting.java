@@ -8,7 +8,7 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
 import org.justonce.setting.Setting;
 
-/** Sets the {@link BusinessTime} before the first request; a wrong zone stops the start. */
+/** Sets the {@link BusinessTime} zone at startup; an invalid zone fails the start. */
 @Singleton
 @Startup
 @TransactionManagement(TransactionManagementType.BEAN)

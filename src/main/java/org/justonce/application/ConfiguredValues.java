@@ -20,7 +20,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.setting.Setting;
 
 /**
- * Produces the values for {@link Configured}. When a startup bean first uses it, it validates all
+ * Produces the values for {@link Configured}. On first use, at startup, this bean validates all
  * injected settings and reports every invalid one. That includes the libraries' numbers and
  * durations, for which Payara would silently inject the default.
  */

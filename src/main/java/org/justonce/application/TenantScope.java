@@ -2,11 +2,7 @@ package org.justonce.application;
 
 import java.util.Optional;
 
-/**
- * The tenants whose rows a call may see: one tenant, or all.
- *
- * @param only the single tenant; empty for all tenants
- */
+/** The tenants whose rows a call may see: a single tenant, or all tenants if that is empty. */
 public record TenantScope(Optional<String> only) {
 
   /** The scope of operators, providers and background jobs. */

@@ -6,7 +6,7 @@ import jakarta.enterprise.inject.Produces;
 import javax.sql.DataSource;
 import org.justonce.platform.LayersUnit;
 
-/** Produces the data source on which stored responses are read without a transaction. */
+/** Produces the data source on which the idempotency filter reads outside a transaction. */
 @Dependent
 class UnitDataSource {
 

@@ -19,12 +19,12 @@ public class Version {
   /** The version in pom.xml; a test checks that they are equal. */
   public static final String NUMBER = "1.2.0";
 
-  @Inject private Figures figures;
+  @Inject private Figures gauges;
 
   @PostConstruct
   void publish() {
     Log.of(Version.class).info("Justonce " + NUMBER);
-    figures.show(
+    gauges.show(
         "justonce_version",
         "Always 1; the label has the version.",
         () -> 1,

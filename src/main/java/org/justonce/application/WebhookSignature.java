@@ -13,7 +13,6 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class WebhookSignature {
 
-  /** The prefix of a signature of this scheme. */
   public static final String VERSION = "v1,";
 
   /** The prefix of a base64-encoded secret. */
@@ -23,16 +22,12 @@ public final class WebhookSignature {
 
   private WebhookSignature() {}
 
-  /**
-   * Returns the signature with its version prefix.
-   *
-   * @param timestamp the exact value of the timestamp header
-   */
-  public static String of(byte[] key, String id, String timestamp, byte[] body) {
+  /** Returns the signature with its version prefix. Pass the header values unchanged. */
+  public static String of(byte[] secret, String idHeader, String timestampHeader, byte[] body) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(key, ALGORITHM));
-      mac.update((id + "." + timestamp + ".").getBytes(StandardCharsets.US_ASCII));
+      mac.init(new SecretKeySpec(secret, ALGORITHM));
+      mac.update((idHeader + "." + timestampHeader + ".").getBytes(StandardCharsets.US_ASCII));
       return VERSION + Base64.getEncoder().encodeToString(mac.doFinal(body));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java platform has HMAC-SHA256", e);

@@ -26,9 +26,7 @@ final class ActiveBroker {
     return broker.address().equals(currentAddress);
   }
 
-  /**
-   * Probes a broker, and switches to it if needed. Use a thread per broker, as a probe may hang.
-   */
+  /** Probes a broker and switches to it if needed. May hang, so use one thread per broker. */
   void check(BrokerProbe broker) {
     if (isUsed(broker) || !currentResponds) {
       recordPing(broker, broker.ping());

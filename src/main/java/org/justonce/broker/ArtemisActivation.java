@@ -54,16 +54,12 @@ record ArtemisActivation(String queue, Object activation) {
     return open;
   }
 
-  /**
-   * A consumer that fails over while starting stays stopped, and holds its messages until closed.
-   */
+  /** A consumer that fails over while starting stays stopped, yet holds on to its messages. */
   private static boolean takesMessages(Object consumer) throws ReflectiveOperationException {
     return !(Boolean) call(consumer, "isClosed") && !(Boolean) field(consumer, "stopped");
   }
 
-  /**
-   * Makes the adapter replace the consumers in the background, unless it is still creating some.
-   */
+  /** Makes the adapter replace the consumers asynchronously, unless it is creating some. */
   void restart() throws ReflectiveOperationException {
     if (progress().createdConsumers() >= configuredConsumers()) {
       reconnect();

@@ -127,9 +127,7 @@ final class ArtemisPair {
     }
   }
 
-  /**
-   * The factories of listeners and pools. Avoids the adapter's lock, which a hung call may hold.
-   */
+  /** The listeners' and pools' factories. Takes no adapter lock, which a hung call may hold. */
   private List<Object> factories() throws ReflectiveOperationException {
     List<Object> all = new ArrayList<>();
     for (Object activation : ((Map<?, ?>) call(adapter, "getActivations")).values().toArray()) {

@@ -32,7 +32,7 @@ final class BrokerProbe implements AutoCloseable {
     return address;
   }
 
-  /** A connection for other work, which the caller closes. */
+  /** Opens a separate connection to this broker, which the caller must close. */
   Connection connect() throws JMSException {
     return connector.connect();
   }

@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * A split brain: both brokers of a primary/backup pair are active.
  *
- * @param older the address of the broker that has been active for longer, and should stay
+ * @param older the address of the broker that has been active for longer, and should keep running
  * @param newer the address of the other broker
  */
 public record BrokerSplit(String older, String newer, Instant since) {

@@ -65,8 +65,8 @@ public class BrokerTerms {
 
   /** Records that a broker has responded, which may begin its term. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void recordSeen(String address, Instant after) {
-    Timestamp time = Timestamp.from(after);
+  void recordSeen(String address, Instant seenAt) {
+    Timestamp time = Timestamp.from(seenAt);
     String update = "UPDATE broker_term SET seen_at = ? WHERE address = ? AND seen_at < ?";
     if (database.execute(update, time, address, time) == 0) {
       database.insertIfAbsent(
@@ -89,29 +89,27 @@ public class BrokerTerms {
 
   /**
    * Ends the term of a broker that is gone, unless another node has updated or ended the term.
-   * After a split, all events sent in that term are in doubt, because it is unknown when the
-   * brokers were last in sync. Transaction: a new one.
-   *
-   * @param remaining the address of the surviving broker
+   * After a split, all events sent in that term may be lost, because it is unknown when the brokers
+   * were last in sync. Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void end(Term term, String remaining) {
+  void end(Term term, String survivorAddress) {
     boolean wasSplit = term.splitAt() != null;
-    int ended =
+    int deletedRows =
         database.execute(
             "DELETE FROM broker_term WHERE address = ? AND seen_at <= ? AND split_at IS "
                 + (wasSplit ? "NOT NULL" : "NULL"),
             term.address(),
             Timestamp.from(term.seenAt()));
-    if (ended == 1 && wasSplit) {
+    if (deletedRows == 1 && wasSplit) {
       oldestSentSince(term.activeSince().minus(RESEND_MARGIN))
           .map(EventsInDoubt::new)
           .ifPresent(inDoubtEvents);
-      database.execute("UPDATE broker_term SET split_at = NULL WHERE address = ?", remaining);
+      database.execute("UPDATE broker_term SET split_at = NULL WHERE address = ?", survivorAddress);
     }
   }
 
-  /** The earliest creation time of the events sent since then, which may have waited for long. */
+  /** The earliest creation time of the outbox events that were sent since the given time. */
   private Optional<Instant> oldestSentSince(Instant time) {
     return database
         .readWithoutWaiting(

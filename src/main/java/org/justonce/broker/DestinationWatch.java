@@ -41,12 +41,12 @@ public class DestinationWatch {
   @Inject private PulledQueues pulledQueues;
   @Inject @Any private Instance<QueueReader> readers;
   @Inject private ConsumerActivity activity;
-  @Inject private Figures figures;
+  @Inject private Figures gauges;
   @Inject private UnreadableDeadLetters unreadableLetters;
 
   @Inject
   @ConfigProperty(name = "justonce.broker.kind", defaultValue = "remote")
-  private String kind;
+  private String brokerKind;
 
   private final List<Supplier<QueueState>> states = new CopyOnWriteArrayList<>();
   private volatile List<String> dropping = List.of();
@@ -62,7 +62,7 @@ public class DestinationWatch {
             .toList();
     for (WatchedQueue queue : queues) {
       String name = queue.state().queue().queue();
-      figures.show(
+      gauges.show(
           "justonce_queue_consumers",
           "Open consumers of a queue on this node.",
           () ->
@@ -73,11 +73,11 @@ public class DestinationWatch {
       jobs.every(INTERVAL, "Watch of " + name, () -> checkConsumers(queue));
       watchProgress(jobs, queue, name);
     }
-    figures.show(
+    gauges.show(
         "justonce_destinations_dropping",
         "Destinations for which the broker says that it drops messages when they are full.",
         () -> dropping.size());
-    if (kind.equals("remote")) {
+    if (brokerKind.equals("remote")) {
       jobs.every(QUERY_INTERVAL, "Questions to the broker", this::queryBroker);
     }
   }
@@ -87,7 +87,7 @@ public class DestinationWatch {
         new QueueProgress(queue.state().queue(), activity, InstantSource.system());
     Supplier<QueueState> state = () -> progress.addTo(queue.state());
     states.add(state);
-    figures.show(
+    gauges.show(
         "justonce_queue_stalled",
         "1 while this node does not consume a queue.",
         () -> state.get().fault() == null ? 0 : 1,
@@ -114,10 +114,10 @@ public class DestinationWatch {
   }
 
   private void checkConsumers(WatchedQueue queue) {
-    OptionalInt pullers = pulledQueues.consumers(queue.state().queue());
+    OptionalInt pollers = pulledQueues.consumers(queue.state().queue());
     try {
-      if (pullers.isPresent()) {
-        queue.checkPullers(pullers.getAsInt());
+      if (pollers.isPresent()) {
+        queue.checkPullers(pollers.getAsInt());
       } else {
         queue.checkListener(BrokerQueries.ofApplication());
       }

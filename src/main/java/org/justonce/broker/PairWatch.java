@@ -38,15 +38,15 @@ public class PairWatch {
   @Inject @Any private Instance<QueueReader> readers;
   @Inject private BrokerTerms terms;
   @Inject private Database database;
-  @Inject private Figures figures;
+  @Inject private Figures gauges;
 
   @Inject
   @ConfigProperty(name = "justonce.broker.kind", defaultValue = "remote")
-  private String kind;
+  private String brokerKind;
 
   @Inject
   @ConfigProperty(name = "justonce.outbox.transacted-factory")
-  private Optional<String> sendersFactory;
+  private Optional<String> outboxFactoryName;
 
   private final List<BrokerProbe> probes = new ArrayList<>();
   private ActiveBroker activeBroker;
@@ -56,7 +56,7 @@ public class PairWatch {
     jobs.onStop(this::stop);
     try {
       Optional<ArtemisPair> pair =
-          kind.equals("remote")
+          brokerKind.equals("remote")
               ? ArtemisPair.of(BrokerQueries.ofApplication().factory())
               : Optional.empty();
       if (pair.isPresent()) {
@@ -66,7 +66,7 @@ public class PairWatch {
       LOG.warn(
           "Cannot read the brokers of the resource adapter, so a pair would not be watched", e);
     }
-    figures.show(
+    gauges.show(
         "justonce_broker_split",
         "1 while both brokers of a pair are active.",
         () -> split().isPresent() ? 1 : 0);
@@ -85,8 +85,8 @@ public class PairWatch {
     // Failover has its own probes, because the detector's probes wait for the database.
     activeBroker =
         new ActiveBroker(
-            sendersFactory.isPresent()
-                ? pair.withAdapterOf(InitialContext.doLookup(sendersFactory.get()))
+            outboxFactoryName.isPresent()
+                ? pair.withAdapterOf(InitialContext.doLookup(outboxFactoryName.get()))
                 : List.of(pair));
     probes.addAll(pair.probes());
     for (BrokerProbe broker : probes) {
@@ -102,7 +102,7 @@ public class PairWatch {
     return Optional.ofNullable(detector).flatMap(SplitDetector::split);
   }
 
-  /** Drains the broker that the listeners do not use: senders may use it, and it may be wiped. */
+  /** Consumes from the second active broker, whose messages may be wiped after the split. */
   private void readDuringSplit(BrokerProbe broker) {
     if (split().isEmpty() || activeBroker.isUsed(broker)) {
       return;

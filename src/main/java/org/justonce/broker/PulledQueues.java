@@ -45,22 +45,22 @@ public class PulledQueues {
 
   @Inject
   @ConfigProperty(name = "justonce.messages.pull-factory")
-  private Optional<String> factory;
+  private Optional<String> factoryName;
 
   @Inject
   @Configured(Setting.MESSAGES_SESSIONS)
-  private int sessions;
+  private int sessionsPerQueue;
 
   private final Map<ConsumedQueue, Integer> openConsumers = new ConcurrentHashMap<>();
   private volatile boolean isStopping;
 
   void schedule(@Observes JobSchedule jobs) {
-    if (factory.isEmpty()) {
+    if (factoryName.isEmpty()) {
       return;
     }
     jobs.onStop(() -> isStopping = true);
     for (QueueReader reader : readers) {
-      for (int i = 0; i < sessions; i++) {
+      for (int i = 0; i < sessionsPerQueue; i++) {
         AtomicBoolean hasFailed = new AtomicBoolean();
         jobs.every(
             RECONNECT_DELAY, "Reading " + reader.queue().queue(), () -> pull(reader, hasFailed));
@@ -70,7 +70,7 @@ public class PulledQueues {
 
   /** The number of consumers that pull from the queue; empty if message-driven beans consume it. */
   public OptionalInt consumers(ConsumedQueue queue) {
-    return factory.isEmpty()
+    return factoryName.isEmpty()
         ? OptionalInt.empty()
         : OptionalInt.of(openConsumers.getOrDefault(queue, 0));
   }
@@ -81,7 +81,7 @@ public class PulledQueues {
    */
   private void pull(QueueReader reader, AtomicBoolean hasFailed) {
     try (Connection connection =
-        InitialContext.<ConnectionFactory>doLookup(factory.orElseThrow()).createConnection()) {
+        InitialContext.<ConnectionFactory>doLookup(factoryName.orElseThrow()).createConnection()) {
       Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
       if (!session.getTransacted()) {
         throw new IllegalStateException(

@@ -25,7 +25,7 @@ final class QueueProgress {
   private final ConsumerActivity activity;
   private final InstantSource clock;
   private Snapshot lastSnapshot;
-  private Instant since;
+  private Instant unchangedSince;
   private volatile Stall stall;
 
   /**
@@ -46,10 +46,12 @@ final class QueueProgress {
 
   /** Returns the state with the current stall as its fault, unless it already has a fault. */
   QueueState addTo(QueueState state) {
-    Stall now = stall;
-    return state.fault() != null || now == null || now.snapshot().ended() != count().ended()
+    Stall current = stall;
+    return state.fault() != null
+            || current == null
+            || current.snapshot().ended() != deliveryCounts().ended()
         ? state
-        : new QueueState(queue, state.consumers(), now.snapshot().fault(), now.since());
+        : new QueueState(queue, state.consumers(), current.snapshot().fault(), current.since());
   }
 
   /** Checks for progress. Ignores a queue without consumers, which {@link WatchedQueue} reports. */
@@ -57,18 +59,18 @@ final class QueueProgress {
     Instant now = clock.instant();
     Snapshot snapshot = Integer.valueOf(0).equals(state.consumers()) ? null : takeSnapshot(broker);
     if (snapshot == null || !snapshot.equals(lastSnapshot)) {
-      since = now;
+      unchangedSince = now;
     }
     lastSnapshot = snapshot;
-    boolean isStalled = snapshot != null && !now.isBefore(since.plus(STALL_THRESHOLD));
+    boolean isStalled = snapshot != null && !now.isBefore(unchangedSince.plus(STALL_THRESHOLD));
     if (isStalled && stall == null) {
       LOG.warn("Queue " + queue.queue() + " is not consumed. " + snapshot.fault());
     }
-    stall = isStalled ? new Stall(snapshot, since) : null;
+    stall = isStalled ? new Stall(snapshot, unchangedSince) : null;
   }
 
   private Snapshot takeSnapshot(BrokerQueries broker) {
-    ConsumerActivity.Count count = count();
+    ConsumerActivity.Count count = deliveryCounts();
     if (count.running() > 0) {
       return new Snapshot(
           "Its consumers do not finish their messages. Check the database and its locks.",
@@ -89,7 +91,7 @@ final class QueueProgress {
     }
   }
 
-  private ConsumerActivity.Count count() {
+  private ConsumerActivity.Count deliveryCounts() {
     return activity.of(queue.consumer());
   }
 }

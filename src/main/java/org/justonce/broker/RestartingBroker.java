@@ -16,7 +16,7 @@ final class RestartingBroker {
 
   private static final Log LOG = Log.of(RestartingBroker.class);
 
-  /** The space that the journal needs next. With less, a new broker would soon stop too. */
+  /** The disk space that Artemis' journal needs. With less, a new broker would soon stop. */
   private static final long MIN_FREE_BYTES = 32L << 20;
 
   /** Repeated starts are spaced out, because Artemis logs many lines for each. */

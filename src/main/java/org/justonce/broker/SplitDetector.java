@@ -61,7 +61,7 @@ final class SplitDetector {
     return Optional.ofNullable(split);
   }
 
-  /** Transaction: none may be active. */
+  /** Pings the brokers and updates their terms (periods of activity). Transaction: none. */
   void check() {
     Instant now = databaseClock.instant().truncatedTo(ChronoUnit.MICROS);
     if (lastCheckAt.plus(GONE_AFTER).isBefore(now)) {
@@ -72,13 +72,13 @@ final class SplitDetector {
     respondingBrokers.forEach(address -> respondingSince.putIfAbsent(address, now));
     List<Term> openTerms =
         terms.findOpen().stream().filter(t -> addresses.contains(t.address())).toList();
-    report(openTerms);
+    updateSplit(openTerms);
     addresses.forEach(this::ping);
     for (String address : respondingBrokers) {
       terms.recordSeen(address, now);
       openTerms.stream()
           .filter(other -> !other.address().equals(address))
-          .forEach(other -> compare(address, other, now));
+          .forEach(other -> detectSplitOrEndTerm(address, other, now));
     }
   }
 
@@ -92,11 +92,11 @@ final class SplitDetector {
     }
   }
 
-  private void compare(String address, Term other, Instant now) {
+  private void detectSplitOrEndTerm(String address, Term other, Instant now) {
     Instant since = respondingSince.getOrDefault(address, Instant.MAX);
-    Instant longAgo = now.minus(GONE_AFTER);
+    Instant goneCutoff = now.minus(GONE_AFTER);
     boolean isFailover = lostBrokers.remove(other.address()) && other.splitAt() == null;
-    if (other.seenAt().isBefore(longAgo) && since.isBefore(longAgo)) {
+    if (other.seenAt().isBefore(goneCutoff) && since.isBefore(goneCutoff)) {
       terms.end(other, address);
     } else if (!other.seenAt().isBefore(since)) {
       terms.recordSplit(address, other.address(), now);
@@ -106,7 +106,7 @@ final class SplitDetector {
     }
   }
 
-  private void report(List<Term> openTerms) {
+  private void updateSplit(List<Term> openTerms) {
     List<Term> splitTerms = openTerms.stream().filter(term -> term.splitAt() != null).toList();
     BrokerSplit found =
         splitTerms.size() < 2

@@ -42,7 +42,7 @@ public class UnreadableDeadLetters {
             || letters.count(queue, MAX_CHECKED).orElse(0) >= Math.min(total.get(), MAX_CHECKED))) {
       return true;
     }
-    Map<Long, String> before = idsByQueue.getOrDefault(queue, Map.of());
+    Map<Long, String> previousIds = idsByQueue.getOrDefault(queue, Map.of());
     Set<Long> unreadableIds =
         broker.deadLetters(queue).keySet().stream()
             .limit(MAX_CHECKED)
@@ -53,7 +53,7 @@ public class UnreadableDeadLetters {
     found.keySet().retainAll(unreadableIds);
     letters.stepOver(queue, found.keySet());
     idsByQueue.put(queue, found);
-    if (!before.keySet().containsAll(found.keySet())) {
+    if (!previousIds.keySet().containsAll(found.keySet())) {
       LOG.warn(
           "Only the broker can show these dead letters of "
               + queue.queue()

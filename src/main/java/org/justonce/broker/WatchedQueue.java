@@ -9,9 +9,7 @@ import java.util.Optional;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.platform.Log;
 
-/**
- * Tracks this node's consumers of one queue, and replaces missing ones. One thread runs the checks.
- */
+/** Tracks this node's consumers of a queue and replaces lost ones. Check from one thread. */
 final class WatchedQueue {
 
   private static final Log LOG = Log.of(WatchedQueue.class);
@@ -21,7 +19,7 @@ final class WatchedQueue {
 
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
-  /** A shorter lack of consumers is no fault: they may be starting, or failing over. */
+  /** How long consumers may be missing, as during a failover, before that is reported. */
   private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
 
   /** A server activates its listeners last, on a busy machine long after the watch has begun. */

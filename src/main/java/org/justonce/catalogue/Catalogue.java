@@ -68,13 +68,7 @@ public class Catalogue {
     return new ProductResult.Changed(ProductView.of(product, levelBefore));
   }
 
-  /**
-   * Creates the product, unless its SKU exists.
-   *
-   * <p>Transaction: required.
-   *
-   * @return whether this call created the product
-   */
+  /** Creates the product; returns false if its SKU exists. Transaction: required. */
   public boolean createIfAbsent(PutProduct command) {
     return database.insertIfAbsent(
         """
@@ -89,8 +83,7 @@ public class Catalogue {
 
   /**
    * Takes a product off sale. It stays in the product list, and existing orders are not affected.
-   *
-   * <p>Transaction: required.
+   * Transaction: required.
    */
   public ProductResult withdraw(String sku) {
     database.connect();

@@ -27,11 +27,7 @@ public record MoveStock(
 
   static final int MAX_QUANTITY = 1_000_000_000;
 
-  /**
-   * Parses and validates the command for the product with the given SKU.
-   *
-   * @throws ProblemException 422 {@code validation-failed}
-   */
+  /** Parses the command, or throws a 422 {@link ProblemException} if it is invalid. */
   public static MoveStock read(String sku, RequestDocument document) {
     MoveStock command =
         new MoveStock(

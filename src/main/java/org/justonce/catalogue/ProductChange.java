@@ -25,7 +25,7 @@ public record ProductChange(
    * @param delta the counted units minus the units in stock at that time
    * @param reportedQuantity the quantity in the file, or its bitwise complement if it includes
    *     reserved units; null if an earlier release read the file
-   * @param countedBefore {@link Product#counted} at that time
+   * @param countedBefore the sum of the product's earlier stock count corrections at that time
    */
   public record Count(int delta, Integer reportedQuantity, long countedBefore) {}
 

@@ -36,7 +36,7 @@ public class ProductQueries {
     this.levels = levels;
   }
 
-  /** The product with this sku, if there is one. Transaction: required. */
+  /** Finds a product with its stock level. Transaction: required. */
   public Optional<ProductView> find(String sku) {
     database.connect();
     return Optional.of(sku)
@@ -66,7 +66,7 @@ public class ProductQueries {
    * <p>Transaction: required.
    *
    * @param after the last SKU of the previous page; null for the first page
-   * @param limit at least 1
+   * @param limit the page size, at least 1
    */
   public List<ProductView> list(ProductFilter filter, String after, int limit) {
     database.connect();
@@ -96,7 +96,7 @@ public class ProductQueries {
    * <p>Transaction: required.
    *
    * @param after the id of the last movement of the previous page; null for the first page
-   * @param limit at least 1
+   * @param limit the page size, at least 1
    */
   public Optional<List<StockMovement>> movements(String sku, String after, int limit) {
     database.connect();
@@ -127,7 +127,7 @@ public class ProductQueries {
     return levels.of(skus);
   }
 
-  /** Returns the SKUs that follow {@code after}, or the first for "". Transaction: required. */
+  /** Returns a page of SKUs; {@code after} is "" for the first page. Transaction: required. */
   public List<String> skus(String after, int limit) {
     database.connect();
     return entityManager

@@ -52,7 +52,7 @@ public class ProductResource {
   @Context private HttpServletRequest request;
   @Context private UriInfo uri;
 
-  /** 200 with a page of products by sku; the Link header leads to the next page; 400. */
+  /** Responds 200 with a page of products, ordered by SKU. Errors: 400. */
   @GET
   @RolesAllowed({Roles.CATALOGUE, Roles.OPS, Roles.ORDERS, Roles.PAYMENTS, Roles.PAYMENTS_IN})
   public Response list(
@@ -69,7 +69,7 @@ public class ProductResource {
         uri, found, size, ProductView::json, last -> TextCursor.encode(last.sku()));
   }
 
-  /** 200 with the product; 404. */
+  /** Responds 200 with the product. Errors: 404. */
   @GET
   @Path(SKU_TEMPLATE)
   @RolesAllowed({Roles.CATALOGUE, Roles.OPS, Roles.ORDERS, Roles.PAYMENTS, Roles.PAYMENTS_IN})
@@ -80,7 +80,7 @@ public class ProductResource {
         .orElseGet(() -> CatalogueProblem.notFound(sku).toResponse());
   }
 
-  /** 201 with Location for a new product, 200 for an updated product; 409, 422. */
+  /** Responds 201 for a new product, or 200 for an updated product. Errors: 409, 422. */
   @PUT
   @Path(SKU_TEMPLATE)
   @Idempotent
@@ -89,7 +89,7 @@ public class ProductResource {
     return toResponse(catalogue.put(PutProduct.read(requireUntruncated(sku), body)));
   }
 
-  /** 200 with the product, also when it was withdrawn before; 404. */
+  /** Takes the product off sale. Responds 200, even for a repeat. Errors: 404. */
   @DELETE
   @Path(SKU_TEMPLATE)
   @Idempotent
@@ -100,7 +100,7 @@ public class ProductResource {
   private Response toResponse(ProductResult result) {
     if (result instanceof ProductResult.Created created) {
       return Response.status(Response.Status.CREATED)
-          .header(HttpHeaders.LOCATION, path(created.product().sku()))
+          .header(HttpHeaders.LOCATION, locationOf(created.product().sku()))
           .entity(created.product().json())
           .build();
     }
@@ -110,7 +110,7 @@ public class ProductResource {
     return ((ProductResult.Rejected) result).problem().toResponse();
   }
 
-  /** 200 with a page of movements, newest first; 400, 404. */
+  /** Responds 200 with a page of stock movements, newest first. Errors: 400, 404. */
   @GET
   @Path(SKU_TEMPLATE + "/stock-movements")
   public Response movements(
@@ -128,7 +128,7 @@ public class ProductResource {
         uri, found.get(), size, StockMovement::json, last -> TextCursor.encode(last.id()));
   }
 
-  /** 201 with the movement, or 200 if it was already recorded; 404, 409, 422. */
+  /** Responds 201 with the stock movement, or 200 for a repeat. Errors: 404, 409, 422. */
   @POST
   @Path(SKU_TEMPLATE + "/stock-movements")
   @Idempotent
@@ -160,12 +160,8 @@ public class ProductResource {
     return sku;
   }
 
-  private String path() {
-    return request.getContextPath() + "/api/v1/products";
-  }
-
-  private String path(String sku) {
-    return UriBuilder.fromPath(path())
+  private String locationOf(String sku) {
+    return UriBuilder.fromPath(request.getContextPath() + "/api/v1/products")
         .path("{sku}")
         .build(new Object[] {sku}, AMBIGUOUS_SKU.matcher(sku).find())
         .toString()

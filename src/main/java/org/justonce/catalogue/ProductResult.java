@@ -5,7 +5,6 @@ import org.justonce.platform.Problem;
 /** The result of creating, updating or withdrawing a product. */
 public sealed interface ProductResult {
 
-  /** The product was created. */
   record Created(ProductView product) implements ProductResult {}
 
   /** The existing product has the requested state, possibly without any change. */

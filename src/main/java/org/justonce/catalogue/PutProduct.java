@@ -39,11 +39,7 @@ public record PutProduct(
     return sku != null && RESERVED_SKU.matcher(sku).matches();
   }
 
-  /**
-   * Parses and validates the command for the product with the given SKU.
-   *
-   * @throws ProblemException 422 {@code validation-failed}
-   */
+  /** Parses the command, or throws a 422 {@link ProblemException} if it is invalid. */
   public static PutProduct read(String sku, RequestDocument document) {
     if (isReserved(sku)) {
       document.note(

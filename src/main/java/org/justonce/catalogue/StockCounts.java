@@ -13,10 +13,10 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 
-/** Applies imported stock counts as movements, once each. The caller must lock the products. */
+/** Applies each imported stocktake count once, as a movement. The caller locks the products. */
 record StockCounts(Database database) {
   private record StockRow(
-      String sku, int available, long counted, Integer lastCount, Instant countedAt) {
+      String sku, int available, long correctionSum, Integer lastCount, Instant countedAt) {
     StockRow(ResultSet row) throws SQLException {
       this(
           row.getString(1),
@@ -36,7 +36,7 @@ record StockCounts(Database database) {
       return isRepeated
           ? 0
           : Math.toIntExact(
-              Math.max(-available, count.delta() - (counted - count.countedBefore())));
+              Math.max(-available, count.delta() - (correctionSum - count.countedBefore())));
     }
   }
 

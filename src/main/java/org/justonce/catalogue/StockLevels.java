@@ -3,7 +3,7 @@ package org.justonce.catalogue;
 import java.util.Collection;
 import java.util.Map;
 
-/** Provides stock levels. The order side implements it, as it knows the reserved and sold units. */
+/** Provides stock levels. Implemented by the order code, which knows reserved and sold units. */
 public interface StockLevels {
 
   /**

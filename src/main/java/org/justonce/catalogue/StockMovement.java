@@ -52,7 +52,6 @@ public class StockMovement {
     this.occurredAt = occurredAt;
   }
 
-  /** The API representation. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("sku", sku)

@@ -43,8 +43,8 @@ public class StockMovementsListener implements MessageListener {
     if (result instanceof MovementResult.Moved moved) {
       return new CommandResult.Done(CREATED, moved.movement().json());
     }
-    if (result instanceof MovementResult.AlreadyMoved before) {
-      return new CommandResult.Done(OK, before.movement().json());
+    if (result instanceof MovementResult.AlreadyMoved duplicate) {
+      return new CommandResult.Done(OK, duplicate.movement().json());
     }
     return new CommandResult.Rejected(((MovementResult.Rejected) result).problem());
   }

@@ -80,7 +80,7 @@ public class AdminApprovalResource {
                     .toResponse());
   }
 
-  /** Responds 200, even if the request was already approved. Errors: 403, 404, 409. */
+  /** Approves the request. Responds 200, even for a repeat. Errors: 403, 404, 409. */
   @POST
   @Path("{id}/approval")
   @Idempotent
@@ -89,7 +89,7 @@ public class AdminApprovalResource {
     return toResponse(approvals.approve(id), Approval.Status.APPROVED);
   }
 
-  /** Responds 200, even if the request was already rejected. Errors: 403, 404, 409, 422. */
+  /** Rejects the request. Responds 200, even for a repeat. Errors: 403, 404, 409, 422. */
   @POST
   @Path("{id}/rejection")
   @Idempotent

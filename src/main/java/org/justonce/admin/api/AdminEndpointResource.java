@@ -35,7 +35,7 @@ public class AdminEndpointResource {
 
   @Inject private EndpointQueries queries;
   @Inject private EndpointLists lists;
-  @Inject private AuditedEndpoints changes;
+  @Inject private AuditedEndpoints endpoints;
 
   @Context private HttpServletRequest request;
 
@@ -43,10 +43,10 @@ public class AdminEndpointResource {
   @GET
   public Response list(
       @QueryParam("tenant") String tenant,
-      @QueryParam("troubled") String troubled,
+      @QueryParam("troubled") String failingOnly,
       @BeanParam PageQuery page) {
     return lists.endpoints(
-        TenantScope.ofFilter(QueryParameter.text("tenant", tenant)), troubled, page);
+        TenantScope.ofFilter(QueryParameter.text("tenant", tenant)), failingOnly, page);
   }
 
   /** Responds 200 with the endpoint. Errors: 404. */
@@ -65,7 +65,7 @@ public class AdminEndpointResource {
     boolean enabled = body.truth("enabled");
     String reason = Reason.read(body).reason();
     return Response.ok(
-            changes.setEnabled(id, enabled, reason, request.getUserPrincipal().getName()).json())
+            endpoints.setEnabled(id, enabled, reason, request.getUserPrincipal().getName()).json())
         .build();
   }
 

@@ -50,8 +50,8 @@ public class AdminMoneyResource {
   /** The lower quality factor makes JSON the default for clients that accept any media type. */
   private static final String CSV = "text/csv;qs=0.5";
 
-  @Inject private MoneyByDay money;
-  @Inject private MoneyFiles files;
+  @Inject private MoneyByDay report;
+  @Inject private MoneyFiles exporter;
 
   @Context private UriInfo uri;
 
@@ -63,7 +63,7 @@ public class AdminMoneyResource {
       @QueryParam("to") String to,
       @QueryParam("tenant") String tenant) {
     MoneyDays days = MoneyDays.read(from, to, scope(tenant));
-    return response(days, days.list(money).stream().map(MoneyOfDay::json).toList());
+    return response(days, days.list(report).stream().map(MoneyOfDay::json).toList());
   }
 
   private static Response response(MoneyDays days, List<JsonObject> items) {
@@ -89,7 +89,7 @@ public class AdminMoneyResource {
       throws IOException {
     MoneyDays days = MoneyDays.read(from, to, scope(tenant));
     return FileResponse.of(
-        files.exportDailyTotals(days, TableFormat.CSV, PreferredLanguage.of(languages)),
+        exporter.exportDailyTotals(days, TableFormat.CSV, PreferredLanguage.of(languages)),
         TableFormat.CSV.mediaType(),
         TableFormat.CSV.fileName(MoneyFiles.nameOf(days)));
   }
@@ -110,11 +110,11 @@ public class AdminMoneyResource {
     }
     if (from == null && to == null) {
       JsonArrayBuilder items = JSON.createArrayBuilder();
-      money.checkAllTime().forEach(check -> items.add(check.json()));
+      report.checkAllTime().forEach(check -> items.add(check.json()));
       return Response.ok(JSON.createObjectBuilder().add("items", items).build()).build();
     }
     MoneyDays days = MoneyDays.read(from, to, TenantScope.ALL);
-    return response(days, days.check(money).stream().map(MoneyCheck::json).toList());
+    return response(days, days.check(report).stream().map(MoneyCheck::json).toList());
   }
 
   /** Responds 200 with a page of a day's money movements, oldest first. Errors: 400. */
@@ -132,7 +132,7 @@ public class AdminMoneyResource {
     int size = PageLimit.read(limit);
     return PageResponse.of(
         uri,
-        money.ofDay(
+        report.ofDay(
             scope(tenant),
             date,
             QueryParameter.text("provider", provider),
@@ -158,7 +158,7 @@ public class AdminMoneyResource {
       throws IOException {
     LocalDate date = QueryParameter.day("day", day);
     return FileResponse.of(
-        files.exportMovements(
+        exporter.exportMovements(
             new MoneyFiles.MovementSelection(
                 new MoneyDays(date, date, scope(tenant)),
                 QueryParameter.text("provider", provider),

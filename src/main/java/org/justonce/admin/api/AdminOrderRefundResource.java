@@ -35,9 +35,9 @@ import org.justonce.security.Roles;
 @OfOwnTenant(TenantTable.CUSTOMER_ORDER)
 public class AdminOrderRefundResource {
 
-  @Inject private DualControl money;
+  @Inject private DualControl dualControl;
   @Inject private RefundService refunds;
-  @Inject private KeyHeader keys;
+  @Inject private KeyHeader keyHeader;
 
   @Context private HttpServletRequest request;
 
@@ -48,8 +48,8 @@ public class AdminOrderRefundResource {
   @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response ask(@PathParam("id") String orderId, RequestDocument body) {
     body.text("reason");
-    AskRefund command = AskRefund.read(body).withKey(keys.fields(request));
-    return money
+    AskRefund command = AskRefund.read(body).withKey(keyHeader.fields(request));
+    return dualControl
         .refund(orderId, command)
         .map(
             result ->

@@ -64,7 +64,7 @@ public class AdminOrderResource {
   @Inject private MetadataErasure erasure;
   @Inject private AuditTrail audit;
   @Inject private OrderQueries orders;
-  @Inject private DualControl money;
+  @Inject private DualControl dualControl;
   @Inject private PaymentAttempts attempts;
 
   @Context private HttpServletRequest request;
@@ -77,7 +77,7 @@ public class AdminOrderResource {
     OrderSearch.Page page = search.read(CurrentCaller::tenantFilter);
     List<OrderView> found = orders.list(page.filter(), page.after(), page.limit() + 1);
     return PageResponse.of(
-        uri, found, page.limit(), AdminOrderResource::withTenant, last -> last.cursor().encode());
+        uri, found, page.limit(), AdminOrderResource::adminJson, last -> last.cursor().encode());
   }
 
   /** Responds 200 with the order and its tenant. Errors: 404. */
@@ -87,7 +87,7 @@ public class AdminOrderResource {
   public Response read(@PathParam("id") String id) {
     return orders
         .find(TenantScope.ALL, id)
-        .map(order -> Response.ok(withTenant(order)).build())
+        .map(order -> Response.ok(adminJson(order)).build())
         .orElseGet(() -> Refusals.orderNotFound(id));
   }
 
@@ -130,7 +130,7 @@ public class AdminOrderResource {
   public Response endAttempt(
       @PathParam("id") String id, @PathParam("provider") String provider, RequestDocument body) {
     EndAttempt command = EndAttempt.read(body);
-    Decision decision = new Decision(request.getUserPrincipal().getName(), command.reason());
+    Decision decision = decision(command.reason());
     Optional<OrderView> order = orders.find(TenantScope.ALL, id);
     if (order.isEmpty()) {
       return Refusals.orderNotFound(id);
@@ -147,7 +147,7 @@ public class AdminOrderResource {
     return Response.ok(JSON.createObjectBuilder().add("ended", isEnded).build()).build();
   }
 
-  /** Responds 201 for a new payment, 200 for a repeat, 202 for approval. Errors: 404, 409, 422. */
+  /** Responds 201 if paid now, 200 for a repeat, 202 if approval is needed; 404, 409, 422. */
   @POST
   @Path("{id}/payments")
   @Idempotent
@@ -156,10 +156,10 @@ public class AdminOrderResource {
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response pay(@PathParam("id") String id, RequestDocument body) {
     MarkOrderPaid command = MarkOrderPaid.read(body, id, request.getUserPrincipal().getName());
-    return money
+    return dualControl
         .markPaid(command)
         .map(
-            result -> PaidAnswer.of(result, AdminOrderResource::withTenant),
+            result -> PaidAnswer.of(result, AdminOrderResource::adminJson),
             AdminApprovalResource::accepted);
   }
 
@@ -170,9 +170,7 @@ public class AdminOrderResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response cancel(@PathParam("id") String id, RequestDocument body) {
-    Decision decision =
-        new Decision(request.getUserPrincipal().getName(), Reason.read(body).reason());
-    return toResponse(money.cancel(id, decision));
+    return toResponse(dualControl.cancel(id, decision(Reason.read(body).reason())));
   }
 
   /** Responds 200 with the order, or 202 if approval is needed. Errors: 404, 409, 422. */
@@ -185,14 +183,12 @@ public class AdminOrderResource {
     Reason reason = new Reason(body.text("reason"));
     body.check(reason);
     CapturePayment command = CapturePayment.read(body);
-    return toResponse(
-        money.capture(
-            id, command, new Decision(request.getUserPrincipal().getName(), reason.reason())));
+    return toResponse(dualControl.capture(id, command, decision(reason.reason())));
   }
 
-  private static Response toResponse(Guarded<ChangeResult> guarded) {
-    return guarded.map(
-        result -> Changes.toResponse(result, Response.Status.OK, AdminOrderResource::withTenant),
+  private static Response toResponse(Guarded<ChangeResult> outcome) {
+    return outcome.map(
+        result -> Changes.toResponse(result, Response.Status.OK, AdminOrderResource::adminJson),
         AdminApprovalResource::accepted);
   }
 
@@ -212,7 +208,11 @@ public class AdminOrderResource {
     return read(id);
   }
 
-  private static JsonObject withTenant(OrderView order) {
+  private Decision decision(String reason) {
+    return new Decision(request.getUserPrincipal().getName(), reason);
+  }
+
+  private static JsonObject adminJson(OrderView order) {
     return JSON.createObjectBuilder(order.json()).add("tenant", order.tenant()).build();
   }
 }

@@ -32,7 +32,7 @@ import org.justonce.security.Roles;
 @RolesAllowed(Roles.OPS)
 public class AdminRecoveryResource {
   @Inject private Recoveries recoveries;
-  @Inject private AuditedRecoveries changes;
+  @Inject private AuditedRecoveries auditedRecoveries;
   @Context private HttpServletRequest request;
 
   /** Responds 200 with the unchecked recoveries first, followed by the newest checked ones. */
@@ -49,7 +49,7 @@ public class AdminRecoveryResource {
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response check(@PathParam("id") String id, RequestDocument body) {
-    return changes
+    return auditedRecoveries
         .markChecked(id, Reason.read(body), request.getUserPrincipal().getName())
         .map(recovery -> Response.ok(recovery.json()).build())
         .orElseGet(

@@ -40,7 +40,7 @@ import org.justonce.security.Roles;
 public class AdminRefundResource {
 
   @Inject private RefundService refunds;
-  @Inject private DualControl money;
+  @Inject private DualControl dualControl;
 
   @Context private HttpServletRequest request;
   @Context private UriInfo uri;
@@ -73,7 +73,7 @@ public class AdminRefundResource {
   public Response decide(@PathParam("id") String id, RequestDocument body) {
     DecideRefund command = DecideRefund.read(body);
     Decision decision = new Decision(request.getUserPrincipal().getName(), command.note());
-    return money
+    return dualControl
         .endRefund(id, command.isDone(), command.refundRef(), decision)
         .map(
             result ->

@@ -29,7 +29,7 @@ import org.justonce.security.Roles;
 public class AdminResendResource {
 
   @Inject private EndpointLists lists;
-  @Inject private AuditedEndpoints changes;
+  @Inject private AuditedEndpoints endpoints;
 
   @Context private HttpServletRequest request;
 
@@ -45,7 +45,7 @@ public class AdminResendResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response resend(RequestDocument body) {
     return Response.accepted(
-            changes.resend(ResendEvents.read(body), request.getUserPrincipal().getName()).json())
+            endpoints.resend(ResendEvents.read(body), request.getUserPrincipal().getName()).json())
         .build();
   }
 }

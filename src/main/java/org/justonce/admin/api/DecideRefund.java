@@ -18,11 +18,7 @@ record DecideRefund(
     @Size(min = 1, max = 255) @StoredText String refundRef,
     @NotNull @Size(min = 1, max = 1024) @StoredText String note) {
 
-  /**
-   * Reads the command.
-   *
-   * @throws ProblemException 422 {@code validation-failed}
-   */
+  /** Parses the command, or throws a 422 {@link ProblemException} if it is invalid. */
   static DecideRefund read(RequestDocument document) {
     DecideRefund command =
         new DecideRefund(

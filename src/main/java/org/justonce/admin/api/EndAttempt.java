@@ -15,11 +15,7 @@ import org.justonce.platform.StoredText;
 record EndAttempt(
     @Min(1) int attempt, @NotNull @Size(min = 1, max = 1024) @StoredText String reason) {
 
-  /**
-   * Reads the command.
-   *
-   * @throws ProblemException 422 {@code validation-failed}
-   */
+  /** Parses the command, or throws a 422 {@link ProblemException} if it is invalid. */
   static EndAttempt read(RequestDocument document) {
     EndAttempt command = new EndAttempt(document.int32("attempt"), document.text("reason"));
     document.check(command);

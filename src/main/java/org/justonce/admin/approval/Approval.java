@@ -11,7 +11,8 @@ import org.justonce.security.ApiClient;
 /**
  * An operator's request for a second person's approval, and the decision on it.
  *
- * @param requester the requester's identity, from {@link ApiClient#person}
+ * @param requester the person behind the login or API key name {@code requestedBy}; see {@link
+ *     ApiClient#person}
  * @param decidedBy null while the request is waiting, as is {@code decidedAt}
  * @param note why the request was rejected or has failed; otherwise null
  */
@@ -34,7 +35,7 @@ public record Approval(
     FAILED
   }
 
-  /** The amount to approve. Order and tenant are null for a payment that names no order. */
+  /** The amount at risk. Order and tenant are null for a payment that names no order. */
   public record Stake(String orderId, String tenant, long amountMinor, String currency) {}
 
   /** Whether the caller could be the person who made the request. */

@@ -60,8 +60,8 @@ public class ApprovalStore {
   }
 
   /** Returns the waiting requests for the order, payment or refund with this id. */
-  public List<Approval> waitingFor(String subject) {
-    return read("subject = ? AND status = 'WAITING' ORDER BY id", subject);
+  public List<Approval> waitingFor(String targetId) {
+    return read("subject = ? AND status = 'WAITING' ORDER BY id", targetId);
   }
 
   /** Returns all requests that concern an order's money, oldest first. */

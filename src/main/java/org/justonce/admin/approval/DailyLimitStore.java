@@ -12,7 +12,7 @@ import org.justonce.security.ApiClient;
 
 /**
  * Tracks, for the daily limit, the amounts that each person moved without approval in the last 24
- * hours. An amount is stored under each of the person's ids.
+ * hours. An amount is stored under each identity that the operator is known by.
  *
  * <p>Transaction: the caller's.
  */

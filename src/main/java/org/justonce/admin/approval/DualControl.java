@@ -28,8 +28,8 @@ import org.justonce.provider.reconcile.OperatorInquiries;
 import org.justonce.security.CurrentCaller;
 
 /**
- * The entry point for all operator commands that move money. Each becomes a {@link MoneyAction},
- * which the {@link MoneyGate} either executes or stores for a second person's approval.
+ * Applies the four-eyes rule to all operator commands that move money. Each is submitted to the
+ * {@link MoneyGate}, which executes it or stores it for a second person's approval.
  */
 @ApplicationScoped
 public class DualControl {
@@ -79,7 +79,7 @@ public class DualControl {
         .map(stake -> new Preview(stake.atRiskMinor(), gate.allowance(stake)));
   }
 
-  /** Guards {@link RefundService#request} for an order of any tenant. Transaction: required. */
+  /** Submits {@link RefundService#request} for an order of any tenant. Transaction: required. */
   public Guarded<RefundResult> refund(String orderId, AskRefund command) {
     return refund(orderId, command, false);
   }
@@ -93,7 +93,7 @@ public class DualControl {
         actions.refunding(orderId, command, CurrentCaller.get().name()), requestsApproval);
   }
 
-  /** Guards {@link OrderService#markPaid} for an order of any tenant. Transaction: required. */
+  /** Submits {@link OrderService#markPaid} for an order of any tenant. Transaction: required. */
   public Guarded<PaymentResult> markPaid(MarkOrderPaid command) {
     return markPaid(command, false);
   }
@@ -104,12 +104,12 @@ public class DualControl {
     return gate.submit(actions.paying(command), requestsApproval);
   }
 
-  /** Guards {@link UnappliedPayments#refund}. Transaction: required. */
+  /** Submits {@link UnappliedPayments#refund}. Transaction: required. */
   public Guarded<RefundResult> refundUnapplied(String paymentId, Decision decision) {
     return gate.submit(actions.refundingUnapplied(paymentId, decision));
   }
 
-  /** Guards the commands of {@link PaymentResolutionService}. Transaction: required. */
+  /** Submits the commands of {@link PaymentResolutionService}. Transaction: required. */
   @Transactional
   public Guarded<ResolutionResult> resolve(String paymentId, ResolvePayment command) {
     for (String order : command.orderIds()) {
@@ -126,7 +126,7 @@ public class DualControl {
   }
 
   /**
-   * Guards {@link RefundOutcomeService#decide}. Before marking a refund as failed, checks with the
+   * Submits {@link RefundOutcomeService#decide}. Before marking a refund as failed, checks with the
    * provider, where possible, that the refund is no longer pending.
    *
    * <p>Transaction: the caller holds no lock and no connection.
@@ -144,12 +144,12 @@ public class DualControl {
     return gate.submit(actions.endingRefund(refundId, succeeded, providerRefundRef, decision));
   }
 
-  /** Guards {@link OrderService#cancel} for an order of any tenant. Transaction: required. */
+  /** Submits {@link OrderService#cancel} for an order of any tenant. Transaction: required. */
   public Guarded<ChangeResult> cancel(String orderId, Decision decision) {
     return gate.submit(actions.cancelling(orderId, decision));
   }
 
-  /** Guards {@link CaptureService#capture} for an order of any tenant. Transaction: required. */
+  /** Submits {@link CaptureService#capture} for an order of any tenant. Transaction: required. */
   public Guarded<ChangeResult> capture(String orderId, CapturePayment command, Decision decision) {
     return gate.submit(actions.capturing(orderId, command, decision));
   }

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import org.justonce.order.value.Stake;
 
 /**
- * An operator's money command, ready for {@link MoneyGate} to check and execute.
+ * An operator's command that moves money, ready for {@link MoneyGate} to check and execute.
  *
  * @param operator the name of the operator who gave the command
  * @param stake takes the locks and computes the amount at risk; empty if nothing will change

@@ -37,7 +37,7 @@ class MoneyActions {
   private CaptureService captures;
   private RefundService refunds;
   private RefundOutcomeService refundOutcomes;
-  private UnappliedPayments unapplied;
+  private UnappliedPayments unappliedPayments;
   private PaymentResolutionService resolutions;
   private PaymentSplitService splits;
 
@@ -51,7 +51,7 @@ class MoneyActions {
       CaptureService captures,
       RefundService refunds,
       RefundOutcomeService refundOutcomes,
-      UnappliedPayments unapplied,
+      UnappliedPayments unappliedPayments,
       PaymentResolutionService resolutions,
       PaymentSplitService splits) {
     this.stakes = stakes;
@@ -59,7 +59,7 @@ class MoneyActions {
     this.captures = captures;
     this.refunds = refunds;
     this.refundOutcomes = refundOutcomes;
-    this.unapplied = unapplied;
+    this.unappliedPayments = unappliedPayments;
     this.resolutions = resolutions;
     this.splits = splits;
   }
@@ -67,27 +67,28 @@ class MoneyActions {
   /** Rebuilds the action of a stored request, attributed to the requester. */
   MoneyAction<?> actionOf(Approval approval) {
     MoneyRequest request = approval.request();
-    String subject = request.subject();
+    String targetId = request.subject();
     String operator = approval.requestedBy();
     Decision decision = new Decision(operator, request.reason());
     return switch (request.kind()) {
-      case REFUND -> refunding(subject, request.refund(approval.id()), operator);
+      case REFUND -> refunding(targetId, request.refund(approval.id()), operator);
       case MANUAL_PAYMENT -> paying(request.manualPayment(operator));
-      case REFUND_OF_UNAPPLIED_PAYMENT -> refundingUnapplied(subject, decision);
+      case REFUND_OF_UNAPPLIED_PAYMENT -> refundingUnapplied(targetId, decision);
       case APPLY_PAYMENT ->
-          resolving(subject, request.resolution(ResolutionAction.APPLY, operator));
+          resolving(targetId, request.resolution(ResolutionAction.APPLY, operator));
       case MARK_PAYMENT_REFUNDED ->
-          resolving(subject, request.resolution(ResolutionAction.REFUND, operator));
+          resolving(targetId, request.resolution(ResolutionAction.REFUND, operator));
       case DISMISS_PAYMENT ->
-          resolving(subject, request.resolution(ResolutionAction.DISMISS, operator));
+          resolving(targetId, request.resolution(ResolutionAction.DISMISS, operator));
       case SPLIT_PAYMENT ->
-          resolving(subject, request.resolution(ResolutionAction.SPLIT, operator));
-      case CANCEL_ORDER -> cancelling(subject, decision);
+          resolving(targetId, request.resolution(ResolutionAction.SPLIT, operator));
+      case CANCEL_ORDER -> cancelling(targetId, decision);
       case CAPTURE ->
-          capturing(subject, CapturePayment.read(new RequestDocument(request.details())), decision);
-      case MARK_REFUND_DONE -> endingRefund(subject, true, request.input().refundRef(), decision);
+          capturing(
+              targetId, CapturePayment.read(new RequestDocument(request.details())), decision);
+      case MARK_REFUND_DONE -> endingRefund(targetId, true, request.input().refundRef(), decision);
       case MARK_REFUND_FAILED ->
-          endingRefund(subject, false, request.input().refundRef(), decision);
+          endingRefund(targetId, false, request.input().refundRef(), decision);
     };
   }
 
@@ -122,7 +123,7 @@ class MoneyActions {
             decision.note()),
         decision.operator(),
         () -> stakes.ofUnappliedRefund(paymentId),
-        () -> unapplied.refund(paymentId, decision));
+        () -> unappliedPayments.refund(paymentId, decision));
   }
 
   MoneyAction<ResolutionResult> resolving(String paymentId, ResolvePayment command) {

@@ -66,13 +66,13 @@ class MoneyGate {
               .orElseGet(() -> requestApproval(action.request(), stake.get(), caller)));
     }
     T result = execute(action, stake);
-    if (hasChanged(result) && thresholds.hasDailyLimits()) {
+    if (tookEffect(result) && thresholds.hasDailyLimits()) {
       dailyTotals.add(caller, stake.orElseThrow());
     }
     return Guarded.done(result);
   }
 
-  /** An unreadable amount counts as above every threshold. */
+  /** A payment whose amount could not be parsed counts as above every threshold. */
   private boolean needsSecondPerson(ApiClient caller, Stake stake) {
     if (!stake.isKnown()) {
       return thresholds.isEnabled();
@@ -87,9 +87,9 @@ class MoneyGate {
 
   /** Returns the largest amount, in minor units, that the operator can move without approval. */
   long allowance(Stake stake) {
-    long today =
+    long dailyTotal =
         thresholds.hasDailyLimits() ? dailyTotals.sum(CurrentCaller.get(), stake.currency()) : 0;
-    return thresholds.allowance(stake.earlierMinor(), today, stake.currency());
+    return thresholds.allowance(stake.earlierMinor(), dailyTotal, stake.currency());
   }
 
   private Approval requestApproval(MoneyRequest request, Stake stake, ApiClient caller) {
@@ -116,7 +116,7 @@ class MoneyGate {
   Optional<String> grant(Approval approval, MoneyAction<?> action) {
     Optional<Stake> stake = action.stake().get();
     Optional<String> failure =
-        stake.filter(now -> now.atRiskMinor() > approval.stake().amountMinor()).isPresent()
+        stake.filter(current -> current.atRiskMinor() > approval.stake().amountMinor()).isPresent()
             ? Optional.of("More money is at stake than when it was requested.")
             : failureOf(execute(action, stake));
     auditApproval(
@@ -136,7 +136,7 @@ class MoneyGate {
 
   private <T> T execute(MoneyAction<T> action, Optional<Stake> stake) {
     T result = action.work().get();
-    if (hasChanged(result)) {
+    if (tookEffect(result)) {
       MoneyRequest request = action.request();
       Stake moved =
           stake.orElseThrow(() -> new IllegalStateException(request.kind() + " has no stake"));
@@ -145,7 +145,7 @@ class MoneyGate {
           request.kind().auditAction(),
           request.subject(),
           request.reason(),
-          money(moved.orderId(), moved.amountMinor(), moved.currency(), request.outcome()));
+          auditedAmount(moved.orderId(), moved.amountMinor(), moved.currency(), request.outcome()));
     }
     return result;
   }
@@ -158,17 +158,18 @@ class MoneyGate {
         action,
         approval.id(),
         reason,
-        money(stake.orderId(), stake.amountMinor(), stake.currency(), outcome));
+        auditedAmount(stake.orderId(), stake.amountMinor(), stake.currency(), outcome));
   }
 
-  private static AuditedMoney money(String orderId, long minor, String currency, Outcome outcome) {
+  private static AuditedMoney auditedAmount(
+      String orderId, long minor, String currency, Outcome outcome) {
     return currency.equals(Stake.UNKNOWN)
         ? new AuditedMoney(orderId, null, null, outcome)
         : new AuditedMoney(orderId, minor, currency, outcome);
   }
 
   /** An unknown result type counts as a change. */
-  private static boolean hasChanged(Object result) {
+  private static boolean tookEffect(Object result) {
     return failureOf(result).isEmpty()
         && !(result instanceof RefundResult.Repeated)
         && !(result instanceof PaymentResult.AlreadyPaid)

@@ -33,7 +33,7 @@ import org.justonce.security.AuditedMoney.Outcome;
  * @param details the command's other fields, named as in the API
  */
 public record MoneyRequest(Kind kind, String subject, JsonObject details, String reason) {
-  private static final String KEY = "idempotencyKey";
+  private static final String KEY_FIELD = "idempotencyKey";
 
   public enum Kind {
     REFUND(AuditAction.ORDER_REFUNDED),
@@ -50,15 +50,15 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
 
     private final AuditAction auditAction;
 
-    Kind(AuditAction audited) {
-      this.auditAction = audited;
+    Kind(AuditAction auditAction) {
+      this.auditAction = auditAction;
     }
 
     AuditAction auditAction() {
       return auditAction;
     }
 
-    /** Whether the command marks a refund as done or failed, so that its subject is a refund id. */
+    /** Whether the command marks a refund as done or failed, so that its target is a refund id. */
     public boolean endsRefund() {
       return auditAction == AuditAction.REFUND_RESOLVED;
     }
@@ -78,7 +78,7 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
             .add("reference", NullableText.of(command.reference()))
             .add("paymentId", NullableText.of(command.paymentId()))
             .add("returnLines", ReturnLines.json(command.returnLines()))
-            .add(KEY, NullableText.of(command.reference() == null ? command.key() : null))
+            .add(KEY_FIELD, NullableText.of(command.reference() == null ? command.key() : null))
             .build(),
         command.reason());
   }
@@ -86,7 +86,7 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
   static MoneyRequest of(MarkOrderPaid command) {
     PaymentFact fact = command.fact();
     JsonObjectBuilder details =
-        payment(fact.providerRef(), fact.amountMinor(), fact.currency())
+        paymentJson(fact.providerRef(), fact.amountMinor(), fact.currency())
             .add("provider", fact.provider());
     if (command.acceptDifference()) {
       details.add("acceptDifference", true);
@@ -126,7 +126,7 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
     JsonObjectBuilder details =
         found == null
             ? JSON.createObjectBuilder()
-            : payment(found.providerRef(), found.amountMinor(), found.currency());
+            : paymentJson(found.providerRef(), found.amountMinor(), found.currency());
     return new MoneyRequest(
         Kind.APPLY_PAYMENT,
         paymentId,
@@ -179,7 +179,8 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
     };
   }
 
-  private static JsonObjectBuilder payment(String providerRef, long amountMinor, String currency) {
+  private static JsonObjectBuilder paymentJson(
+      String providerRef, long amountMinor, String currency) {
     return JSON.createObjectBuilder()
         .add("providerRef", providerRef)
         .add("amountMinor", amountMinor)
@@ -188,15 +189,15 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
 
   /** Whether a reference, key or id distinguishes this command from another of the same amount. */
   boolean hasIdentifier() {
-    return kind != Kind.REFUND || !details.isNull("reference") || !details.isNull(KEY);
+    return kind != Kind.REFUND || !details.isNull("reference") || !details.isNull(KEY_FIELD);
   }
 
   /** The approval id is the default idempotency key, so that a restore cannot double the refund. */
   AskRefund refund(String approvalId) {
     return AskRefund.read(
             new RequestDocument(
-                JSON.createObjectBuilder(details).remove(KEY).add("reason", reason).build()))
-        .withKey(List.of(details.getString(KEY, approvalId)));
+                JSON.createObjectBuilder(details).remove(KEY_FIELD).add("reason", reason).build()))
+        .withKey(List.of(details.getString(KEY_FIELD, approvalId)));
   }
 
   MarkOrderPaid manualPayment(String operator) {

@@ -24,7 +24,6 @@ public class ErrorPage extends HttpServlet {
 
   private static final long serialVersionUID = 1L;
 
-  /** Only read-only pages produce a 405 without this header. */
   private static final String ALLOW = "Allow";
 
   private static final Pattern BACKSLASH = Pattern.compile("\\\\|%5[cC]");
@@ -33,7 +32,7 @@ public class ErrorPage extends HttpServlet {
 
   private static final Log LOG = Log.of(ErrorPage.class);
 
-  @Inject private transient EffectCheck effect;
+  @Inject private transient EffectCheck effectCheck;
   @Inject private transient KeyHeader keyHeader;
 
   /** Records that the path is valid, so that a later failure is not reported as a bad path. */
@@ -44,7 +43,7 @@ public class ErrorPage extends HttpServlet {
   @Override
   protected void service(HttpServletRequest request, HttpServletResponse response) {
     ProblemType type = CommonProblem.ofStatus(status(request));
-    if (type.retryable() && !effect.isRepeatable(request)) {
+    if (type.retryable() && !effectCheck.isRepeatable(request)) {
       type = CommonProblem.EFFECT_UNKNOWN;
     }
     Problem problem = Problem.of(type, type.description().explanation());
@@ -54,6 +53,7 @@ public class ErrorPage extends HttpServlet {
     }
     if (problem.status() == HttpServletResponse.SC_METHOD_NOT_ALLOWED
         && !response.containsHeader(ALLOW)) {
+      // Only read-only pages produce a 405 without an Allow header.
       response.setHeader(ALLOW, "GET, HEAD, OPTIONS");
     }
     if (problem.status() == HttpServletResponse.SC_FORBIDDEN && keyHeader.isPresent(request)) {

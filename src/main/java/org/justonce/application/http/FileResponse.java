@@ -11,12 +11,8 @@ public final class FileResponse {
 
   private FileResponse() {}
 
-  /**
-   * Returns a 200 response that streams the file and then deletes it.
-   *
-   * @param name the file name under which browsers save the download
-   */
-  public static Response of(Path file, String mediaType, String name) {
+  /** Returns a 200 response that streams the file and then deletes it. */
+  public static Response of(Path file, String mediaType, String downloadName) {
     StreamingOutput content =
         out -> {
           try {
@@ -26,7 +22,7 @@ public final class FileResponse {
           }
         };
     return Response.ok(content, mediaType)
-        .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "\"")
+        .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + downloadName + "\"")
         .build();
   }
 }

@@ -52,7 +52,7 @@ public final class FileUpload {
     body.readToFile(request, file, MAX_BYTES);
   }
 
-  /** Cleans up at the end of each request. */
+  /** Deletes the temporary file at the end of a request, unless {@link #take} was called. */
   public static void deleteUnlessTaken(HttpServletRequest servletRequest) throws IOException {
     if (servletRequest.getAttribute(FILE_ATTRIBUTE) != null) {
       Files.deleteIfExists(take(servletRequest));

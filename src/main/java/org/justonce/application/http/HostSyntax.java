@@ -14,8 +14,8 @@ import org.justonce.platform.AsciiClass;
  */
 public final class HostSyntax {
 
-  private static final AsciiClass NAME = new AsciiClass("[A-Za-z0-9._~!$&'()*+,;=%-]");
-  private static final AsciiClass PORT = new AsciiClass("[0-9]");
+  private static final AsciiClass HOST_CHARS = new AsciiClass("[A-Za-z0-9._~!$&'()*+,;=%-]");
+  private static final AsciiClass DIGITS = new AsciiClass("[0-9]");
   private static final String IPV6 = "\\[[0-9A-Fa-f:.]+]";
 
   private static final Pattern IPV6_HOST = Pattern.compile(IPV6 + "(:[0-9]*)?");
@@ -40,14 +40,14 @@ public final class HostSyntax {
   }
 
   private static boolean isHost(String host) {
-    int end = NAME.endOfRun(host, 0);
+    int end = HOST_CHARS.endOfRun(host, 0);
     if (host.startsWith(":", end)) {
-      end = PORT.endOfRun(host, end + 1);
+      end = DIGITS.endOfRun(host, end + 1);
     }
     return end == host.length() || IPV6_HOST.matcher(host).matches();
   }
 
   private static boolean isServerName(String name) {
-    return NAME.hasAll(name) || IPV6_SERVER.matcher(name).matches();
+    return HOST_CHARS.hasAll(name) || IPV6_SERVER.matcher(name).matches();
   }
 }

@@ -30,15 +30,15 @@ public class IgnoredParameters {
   /** Proxies reject responses with long headers. */
   private static final int MAX_LENGTH = 500;
 
-  private final Map<Method, Set<String>> declared = new ConcurrentHashMap<>();
+  private final Map<Method, Set<String>> namesByMethod = new ConcurrentHashMap<>();
 
   /** Sets the header if the method ignores any of the given URL-decoded parameter names. */
-  public void report(Method method, Set<String> given, HttpServletResponse response) {
-    Set<String> ignored = new TreeSet<>(given);
-    ignored.removeAll(declared.computeIfAbsent(method, IgnoredParameters::declaredBy));
+  public void report(Method method, Set<String> sentNames, HttpServletResponse response) {
+    Set<String> ignored = new TreeSet<>(sentNames);
+    ignored.removeAll(namesByMethod.computeIfAbsent(method, IgnoredParameters::declaredBy));
     ignored.remove("");
     if (!ignored.isEmpty()) {
-      response.setHeader(HEADER, list(ignored));
+      response.setHeader(HEADER, headerValue(ignored));
     }
   }
 
@@ -54,7 +54,7 @@ public class IgnoredParameters {
         : Stream.ofNullable(element.getAnnotation(QueryParam.class)).map(QueryParam::value);
   }
 
-  private static String list(Set<String> names) {
+  private static String headerValue(Set<String> names) {
     StringJoiner list = new StringJoiner(", ");
     boolean isTruncated = false;
     for (String name : names) {

@@ -1,2 +1,2 @@
-/** The REST application, its error pages, and the checks of HTTP itself. */
+/** The REST application, its error pages, file transfer and HTTP header validation. */
 package org.justonce.application.http;

@@ -17,23 +17,23 @@ public final class JobSchedule {
 
   private static final Log LOG = Log.of(JobSchedule.class);
 
-  private final PeriodicWork work;
+  private final PeriodicWork scheduler;
   private final ThreadFactory threads;
   private final Deque<Runnable> stopActions = new ConcurrentLinkedDeque<>();
 
-  JobSchedule(PeriodicWork work, ThreadFactory threads) {
-    this.work = work;
+  JobSchedule(PeriodicWork scheduler, ThreadFactory threads) {
+    this.scheduler = scheduler;
     this.threads = threads;
   }
 
   /** Declares a job. {@link PeriodicWork#every(Duration, String, Runnable)} has the contract. */
   public void every(Duration period, String name, Runnable job) {
-    work.every(period, name, job);
+    scheduler.every(period, name, job);
   }
 
-  /** Declares a job that a wake-up runs before its period is over. */
+  /** Declares a periodic job that also runs early whenever {@code wakeUp} is signalled. */
   public void every(Duration period, String name, Runnable job, WakeUp wakeUp) {
-    work.every(period, name, job, wakeUp);
+    scheduler.every(period, name, job, wakeUp);
   }
 
   /** The container's thread factory, for a job that has a thread pool of its own. */

@@ -15,8 +15,8 @@ import jakarta.inject.Inject;
 import org.justonce.platform.PeriodicWork;
 
 /**
- * The startup bean that fires the {@link JobSchedule}. It depends on the singleton EJBs that the
- * observers use; {@code ejb-jar.xml} puts schema and broker before {@link PeriodicWork}.
+ * Fires the {@link JobSchedule} at startup, after the singleton EJBs that its observers use. {@code
+ * ejb-jar.xml} starts the schema migration and broker before {@link PeriodicWork}.
  */
 @Singleton
 @Startup
@@ -24,7 +24,7 @@ import org.justonce.platform.PeriodicWork;
 @TransactionManagement(TransactionManagementType.BEAN)
 public class JobStarter {
 
-  @EJB private PeriodicWork work;
+  @EJB private PeriodicWork scheduler;
   @Resource private ManagedThreadFactory threads;
   @Inject private Event<JobSchedule> event;
 
@@ -32,7 +32,7 @@ public class JobStarter {
 
   @PostConstruct
   void start() {
-    jobs = new JobSchedule(work, threads);
+    jobs = new JobSchedule(scheduler, threads);
     try {
       event.fire(jobs);
     } catch (RuntimeException e) {

@@ -10,9 +10,7 @@ public final class TimestampField {
 
   private TimestampField() {}
 
-  /**
-   * Truncates to microseconds. Returns null if the field is absent, or after recording an error.
-   */
+  /** Reads the time to the microsecond; null if absent, or if invalid, which adds an error. */
   public static Instant optional(RequestDocument document, String name) {
     String text = document.optionalText(name);
     if (text == null) {

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.justonce.platform.StoredInstant;
 
-/** The order of a list. Amounts are compared in minor units, whatever their currency. */
+/** The sort order of a list. Amounts are compared in minor units, whatever the currency. */
 public enum Sort {
   NEWEST,
   OLDEST,
@@ -36,7 +36,7 @@ public enum Sort {
   /** A decoded cursor: the sort value and the id of the last row of a page. */
   record Cursor(Object value, String id) {}
 
-  /** Only a sort by time has an index. */
+  /** Whether rows are sorted by time, the only order that a database index supports. */
   public boolean isByTime() {
     return this == NEWEST || this == OLDEST;
   }

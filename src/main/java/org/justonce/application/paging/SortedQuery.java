@@ -20,19 +20,19 @@ import org.justonce.platform.SqlQuery;
 public final class SortedQuery {
 
   private final ListQuery query;
-  private final String time;
+  private final String timeColumn;
   private final String amount;
 
   /**
    * Starts a query without conditions.
    *
    * @param select the SQL before WHERE; the table must have the column {@code id}
-   * @param time the timestamp column to sort and filter by
+   * @param timeColumn the timestamp column to sort and filter by
    * @param amount SQL for the amount to sort by, never NULL
    */
-  public SortedQuery(String select, String time, String amount) {
+  public SortedQuery(String select, String timeColumn, String amount) {
     this.query = new ListQuery(select);
-    this.time = time;
+    this.timeColumn = timeColumn;
     this.amount = amount;
   }
 
@@ -56,21 +56,20 @@ public final class SortedQuery {
   /** Filters by an amount in major units, such as 12.90, in any currency; null for no filter. */
   public SortedQuery andAmount(BigDecimal majorUnits) {
     if (majorUnits != null) {
-      StringJoiner choices = new StringJoiner(" OR ", "(", ")").add("1 = 0");
+      StringJoiner conditions = new StringJoiner(" OR ", "(", ")").add("1 = 0");
       List<Long> values = new ArrayList<>();
       currenciesByDecimals()
           .forEach(
-              (decimals, codes) -> {
-                minorUnits(majorUnits, decimals)
-                    .ifPresent(
-                        minor -> {
-                          choices.add(
-                              "%s = ? AND currency IN ('%s')"
-                                  .formatted(amount, String.join("', '", codes)));
-                          values.add(minor);
-                        });
-              });
-      query.andAll(choices.toString(), values);
+              (decimals, codes) ->
+                  minorUnits(majorUnits, decimals)
+                      .ifPresent(
+                          minor -> {
+                            conditions.add(
+                                "%s = ? AND currency IN ('%s')"
+                                    .formatted(amount, String.join("', '", codes)));
+                            values.add(minor);
+                          }));
+      query.andAll(conditions.toString(), values);
     }
     return this;
   }
@@ -97,8 +96,8 @@ public final class SortedQuery {
     return query;
   }
 
-  public SortedQuery within(TimeRange span) {
-    return and(time + " > ?", span.after()).and(time + " < ?", span.before());
+  public SortedQuery within(TimeRange range) {
+    return and(timeColumn + " > ?", range.after()).and(timeColumn + " < ?", range.before());
   }
 
   /**
@@ -110,7 +109,7 @@ public final class SortedQuery {
     database.limitStatements();
     String direction = page.sort().isDescending() ? " DESC" : "";
     return query
-        .orderBy((page.sort().isByTime() ? time : amount) + direction, "id" + direction)
+        .orderBy((page.sort().isByTime() ? timeColumn : amount) + direction, "id" + direction)
         .after(
             QueryParameter.cursor(page.after(), page.sort()::parseCursor),
             last -> List.of(last.value(), last.id()))

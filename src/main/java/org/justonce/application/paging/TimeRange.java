@@ -18,7 +18,6 @@ public record TimeRange(Instant after, Instant before) {
         last == null ? null : startOfDay(last.plusDays(1)));
   }
 
-  /** Returns the intersection of the two ranges. */
   public TimeRange intersect(TimeRange other) {
     return new TimeRange(
         after == null || (other.after != null && other.after.isAfter(after)) ? other.after : after,

@@ -6,8 +6,8 @@ import org.justonce.platform.ListQuery;
 /**
  * The time range, direction and cursor of the next page of a list that is sorted by time.
  *
- * @param after exclusive; null for no beginning
- * @param before exclusive; null for no end
+ * @param after the exclusive lower bound; null for none
+ * @param before the exclusive upper bound; null for none
  * @param cursor the last entry of the page before; null for the first page
  */
 public record TimeSlice(Instant after, Instant before, boolean isNewestFirst, ListCursor cursor) {

@@ -12,11 +12,11 @@ import org.justonce.platform.SqlDialect;
  */
 final class DatabaseEncoding {
 
-  private static final String REQUIRED = "UTF8";
+  private static final String UTF8 = "UTF8";
 
   private DatabaseEncoding() {}
 
-  /** Throws {@link IllegalStateException} with instructions if the encoding is another. */
+  /** Throws {@link IllegalStateException} with instructions if the encoding is not UTF-8. */
   static void check(Connection connection) throws SQLException {
     if (!SqlDialect.of(connection).isRemote()) {
       return;
@@ -25,7 +25,7 @@ final class DatabaseEncoding {
         ResultSet row = statement.executeQuery("SHOW server_encoding")) {
       row.next();
       String encoding = row.getString(1);
-      if (!encoding.equals(REQUIRED)) {
+      if (!encoding.equals(UTF8)) {
         throw new IllegalStateException(
             "The database '%s' has the encoding %s. Create one with ENCODING 'UTF8' TEMPLATE template0, and set justonce.db.name to it"
                 .formatted(connection.getCatalog(), encoding));

@@ -20,7 +20,7 @@ final class DistributedEngine {
             statement.executeQuery(
                 "SELECT version(), EXISTS (SELECT 1 FROM pg_extension WHERE extname = 'citus')")) {
       row.next();
-      name(row.getString(1), row.getBoolean(2))
+      engineName(row.getString(1), row.getBoolean(2))
           .ifPresent(
               name ->
                   LOG.warn(
@@ -29,7 +29,7 @@ final class DistributedEngine {
     }
   }
 
-  private static Optional<String> name(String version, boolean hasCitus) {
+  private static Optional<String> engineName(String version, boolean hasCitus) {
     if (version.startsWith("CockroachDB")) {
       return Optional.of("CockroachDB");
     }

@@ -35,21 +35,21 @@ public final class MigrateCommand {
     DataSource dataSource = Flyway.configure().dataSource(url, user, password).getDataSource();
 
     SessionCheck.require(dataSource);
-    Flyway schema = SchemaMigration.schema(dataSource);
+    Flyway flyway = SchemaMigration.schema(dataSource);
     if (printsSql) {
-      return sql(schema);
+      return sql(flyway);
     }
-    SchemaUpgrade.apply(schema);
-    return "The schema has version " + schema.info().current().getVersion() + "\n";
+    SchemaUpgrade.apply(flyway);
+    return "The schema has version " + flyway.info().current().getVersion() + "\n";
   }
 
-  private static String sql(Flyway schema) {
-    MigrationInfo[] pending = schema.info().pending();
+  private static String sql(Flyway flyway) {
+    MigrationInfo[] pending = flyway.info().pending();
     if (pending.length == 0) {
       return "-- The schema is up to date.\n";
     }
     int rank =
-        Stream.of(schema.info().applied())
+        Stream.of(flyway.info().applied())
             .mapToInt(MigrationInfo::getInstalledRank)
             .max()
             .orElse(0);
@@ -61,16 +61,16 @@ public final class MigrateCommand {
                 + CREATE_HISTORY);
     for (MigrationInfo step : pending) {
       rank++;
-      String row =
+      String historyInsert =
           INSERT_HISTORY_ROW.formatted(
               rank, step.getVersion(), step.getDescription(), step.getScript(), step.getChecksum());
-      sql.append(sql(MigrationScript.read(step, schema.getConfiguration()), row));
+      sql.append(sql(MigrationScript.read(step, flyway.getConfiguration()), historyInsert));
     }
     return sql.toString();
   }
 
-  private static String sql(MigrationScript script, String row) {
-    StringBuilder sql = new StringBuilder("\nBEGIN;\n" + row + "\n");
+  private static String sql(MigrationScript script, String historyInsert) {
+    StringBuilder sql = new StringBuilder("\nBEGIN;\n" + historyInsert + "\n");
     if (script.concurrentIndexes().isEmpty()) {
       return sql + script.preamble(LOCK_WAIT_MS) + ";\n" + script.text() + "\nCOMMIT;\n";
     }
@@ -78,6 +78,6 @@ public final class MigrateCommand {
     for (MigrationScript.Index index : script.concurrentIndexes()) {
       sql.append(index.findLeftover() + " \\gexec\n" + index.create() + ";\n");
     }
-    return sql + row + "\n";
+    return sql + historyInsert + "\n";
   }
 }

@@ -28,7 +28,8 @@ final class MissingPrivilege {
         AND NOT (has_schema_privilege(n.oid, 'USAGE') AND has_schema_privilege(n.oid, 'CREATE'))
         AND NOT EXISTS (SELECT 1 FROM pg_class WHERE relnamespace = n.oid AND relname = 'schema_history' AND NOT pg_has_role(relowner, 'USAGE'))""";
 
-  private static final String MIGRATE = "'java -jar justonce-server.jar migrate' as their owner. ";
+  private static final String MIGRATE_ADVICE =
+      "'java -jar justonce-server.jar migrate' as their owner. ";
 
   private MissingPrivilege() {}
 
@@ -50,7 +51,7 @@ final class MissingPrivilege {
             grantAdvice(dataSource)
                     .map(grantAdvice -> grantAdvice + " If another user is to own the tables, run ")
                     .orElse("The tables need an upgrade that this database user may not make. Run ")
-                + MIGRATE
+                + MIGRATE_ADVICE
                 + Log.line(denied.getMessage()));
       }
     }

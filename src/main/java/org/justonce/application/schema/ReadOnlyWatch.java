@@ -38,21 +38,21 @@ public class ReadOnlyWatch {
 
   @Inject
   @ConfigProperty(name = "justonce.db.kind", defaultValue = "postgres")
-  private String kind;
+  private String databaseKind;
 
   @Inject
   @ConfigProperty(name = "justonce.data.dir", defaultValue = "data")
   private String dataFolder;
 
   void schedule(@Observes JobSchedule jobs) {
-    if (kind.equals("derby")) {
-      jobs.every(PERIOD, "Watch over the disk of the database", this::reopen);
+    if (databaseKind.equals("derby")) {
+      jobs.every(PERIOD, "Watch over the disk of the database", this::reopenIfReadOnly);
     }
   }
 
-  private void reopen() {
+  private void reopenIfReadOnly() {
     if (isReadOnly() && new File(dataFolder).getUsableSpace() >= MIN_FREE_BYTES) {
-      close();
+      shutDownDatabase();
       LOG.warn("The database was read-only, and its disk has room. It is opened again");
     }
   }
@@ -66,7 +66,7 @@ public class ReadOnlyWatch {
     }
   }
 
-  private static void close() {
+  private static void shutDownDatabase() {
     try {
       InitialContext.<DataSource>doLookup(SHUTDOWN_DATA_SOURCE).getConnection().close();
       throw new IllegalStateException("The database does not close");

@@ -6,9 +6,9 @@ import org.justonce.platform.SqlDialect;
 import org.justonce.platform.SqlQuery;
 
 /**
- * How a server replicates its commits, as far as a role without privileges can see. Such a role
- * sees the settings, the names of the connected standbys and its own sessions, but not the state or
- * lag of a standby.
+ * How a PostgreSQL server replicates its commits, as far as a role without privileges can see. Such
+ * a role sees the settings, the names of the connected standbys and its own sessions, but not the
+ * state or lag of a standby.
  *
  * @param isSynchronous whether a commit is confirmed only once a standby has it
  * @param isStreaming whether any client, even a backup, is receiving the write-ahead log
@@ -34,7 +34,7 @@ public record Replication(
                   row.getBoolean(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4)));
 
   /**
-   * Asks the server behind the connection. An embedded database replicates nothing.
+   * Queries the server's replication status. An embedded database replicates nothing.
    *
    * <p>Transaction: any or none; it writes nothing.
    *

@@ -18,15 +18,13 @@ import org.justonce.platform.Database;
 @ApplicationScoped
 class ReplicationProbe {
 
-  /** Our own SQLState, also in db-postgres.xml. Its class tells a pool that the server is gone. */
+  /** A custom SQLState, also in db-postgres.xml. Class 08 makes a pool drop the connection. */
   private static final String NO_STANDBY = "08J01";
 
   @Inject private Database database;
 
   /**
-   * Reads the replication state.
-   *
-   * <p>Transaction: a new one.
+   * Reads the replication state. Transaction: a new one.
    *
    * @throws RuntimeException when the database cannot be used; {@link #stateAfter} says why
    */

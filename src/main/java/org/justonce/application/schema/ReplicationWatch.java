@@ -17,7 +17,7 @@ public class ReplicationWatch {
   private static final Log LOG = Log.of(ReplicationWatch.class);
   private static final Duration PERIOD = Duration.ofSeconds(2);
 
-  @Inject private Figures figures;
+  @Inject private Figures gauges;
   @Inject private ReplicationProbe probe;
 
   private volatile ReplicationState state = ReplicationState.UNKNOWN;
@@ -37,17 +37,13 @@ public class ReplicationWatch {
   }
 
   private void registerGauge(String name, String description, ReplicationState reportedState) {
-    figures.show(
+    gauges.show(
         name,
         description,
         () -> state == ReplicationState.UNKNOWN ? Double.NaN : (state == reportedState ? 1 : 0));
   }
 
-  /**
-   * The health of the database. It is down while commits wait, since no order can succeed then.
-   *
-   * @param isReachable whether the database responds now
-   */
+  /** The database's health. It is down while commits wait, since no order can succeed then. */
   public HealthCheckResponse health(boolean isReachable) {
     ReplicationState current = state;
     HealthCheckResponseBuilder response =

@@ -28,9 +28,7 @@ final class SchemaUpgrade {
 
   private static final Log LOG = Log.of(SchemaUpgrade.class);
 
-  /**
-   * Muted during an upgrade, because Flyway logs every attempt, and failures that it also throws.
-   */
+  /** Muted during an upgrade: Flyway logs every attempt, and failures that it also throws. */
   private static final List<String> FLYWAY_LOGGERS =
       List.of(
           "org.flywaydb.core.FlywayExecutor",
