@@ -13,6 +13,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests how the launcher unpacks Open Liberty ({@code wlp}) into the data folder. */
 class DataFolderTest {
 
   @TempDir private Path root;

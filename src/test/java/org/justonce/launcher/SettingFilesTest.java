@@ -9,11 +9,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests settings whose values are read from files, such as mounted secrets. */
 class SettingFilesTest {
 
   @TempDir private Path folder;
 
-  private String file(String name, String content) throws IOException {
+  private String writeFile(String name, String content) throws IOException {
     return Files.writeString(folder.resolve(name), content).toString();
   }
 
@@ -22,9 +23,9 @@ class SettingFilesTest {
     Settings settings =
         StartCheckTest.settings(
             "db.password.file",
-            file("db", " pä$s \r\n"),
+            writeFile("db", " pä$s \r\n"),
             "payment.providers.stripe.api-key.file",
-            file("stripe", "sk_1"));
+            writeFile("stripe", "sk_1"));
 
     assertThat(settings.variables())
         .isEqualTo(
@@ -43,11 +44,11 @@ class SettingFilesTest {
             "db.password.file",
             folder.resolve("missing").toString(),
             "secrets.keys.file",
-            file("empty", "\n"),
+            writeFile("empty", "\n"),
             "broker.password",
             "hunter1",
             "broker.password.file",
-            file("broker", "hunter2"));
+            writeFile("broker", "hunter2"));
 
     assertThat(SettingRules.errors(settings))
         .hasSize(3)

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the launcher's validation of settings before the server starts. */
 class StartCheckTest {
 
   static Settings settings(String... namesAndValues) {
@@ -47,7 +48,7 @@ class StartCheckTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"outbox.async-factory", "outbox.transacted-factory"})
-  void anEmptyFactoryReachesTheServerUnlikeOtherEmptySettings(String name) {
+  void anEmptyConnectionFactorySettingIsPassedOnUnlikeOtherEmptySettings(String name) {
     Settings settings = settings(name, "", "outbox.topic", "");
 
     assertThat(SettingRules.errors(settings)).isEmpty();
@@ -72,7 +73,7 @@ class StartCheckTest {
   }
 
   @Test
-  void anOptionWinsOverTheEnvironment() {
+  void aSystemPropertyOverridesTheEnvironment() {
     Properties options = new Properties();
     options.setProperty("justonce.http.port", "2");
     assertThat(Settings.of(Map.of("JUSTONCE_HTTP_PORT", "1"), options).port()).isEqualTo("2");
@@ -181,7 +182,7 @@ class StartCheckTest {
   }
 
   @Test
-  void aPasswordForABrokerNeedsItsHostUnlessTheEmbeddedOneIsMeant() {
+  void aBrokerPasswordRequiresAHostUnlessTheBrokerIsEmbedded() {
     assertThatStartFailure("broker.password", "a")
         .hasMessageContaining("JUSTONCE_BROKER_HOST is not set");
     assertThatStartFailure("broker.password", "a", "broker.kind", "embedded")

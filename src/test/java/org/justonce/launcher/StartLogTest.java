@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests how the launcher finds the reason for a failed start in the server's log. */
 class StartLogTest {
 
   @ParameterizedTest

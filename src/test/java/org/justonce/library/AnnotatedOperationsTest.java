@@ -16,20 +16,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.idempotency.Idempotent;
 
+/** Tests which methods {@code @Idempotent} protects, and where it fails the startup. */
 class AnnotatedOperationsTest {
 
   interface Crud<T> {
     @POST
-    void create(T thing);
+    void create(T entity);
 
     @GET
     T read();
   }
 
   @Idempotent
-  static class Generic implements Crud<String> {
+  static class GenericResource implements Crud<String> {
     @Override
-    public void create(String thing) {}
+    public void create(String entity) {}
 
     @Override
     public String read() {
@@ -48,7 +49,7 @@ class AnnotatedOperationsTest {
   static class Locator {
     @Path("below")
     @Idempotent
-    public Object below() {
+    public Object subResource() {
       return this;
     }
   }
@@ -76,7 +77,7 @@ class AnnotatedOperationsTest {
   }
 
   @Test
-  void aClassProtectsTheUnsafeOperationsThatItInherits() throws NoSuchMethodException {
+  void aClassAnnotationCoversInheritedUnsafeHttpMethods() throws NoSuchMethodException {
     assertThat(isProtected("create", String.class)).isTrue();
     assertThat(isProtected("create", int.class)).isFalse();
     assertThat(isProtected("read")).isFalse();
@@ -85,11 +86,11 @@ class AnnotatedOperationsTest {
   private static boolean isProtected(String method, Class<?>... parameters)
       throws NoSuchMethodException {
     return AnnotatedOperations.isProtected(
-        Generic.class, Generic.class.getMethod(method, parameters));
+        GenericResource.class, GenericResource.class.getMethod(method, parameters));
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {Generic.class, BoundFilter.class, NoteResource.class})
+  @ValueSource(classes = {GenericResource.class, BoundFilter.class, NoteResource.class})
   void anAnnotationThatJakartaRestReadsIsAccepted(Class<?> type) {
     assertThatCode(() -> AnnotatedOperations.requireNoneMisplaced(type)).doesNotThrowAnyException();
   }

@@ -21,12 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.justonce.idempotency.AnswerRecorder;
 import org.justonce.platform.ThrowableMapper;
 
+/** Tests the check for library providers that a JAX-RS application fails to register. */
 class ListedClassesTest {
 
   private static final List<String> PROVIDERS =
       LibraryFeature.PROVIDERS.stream().map(Class::getName).toList();
 
-  abstract static class WithoutServices extends Application {
+  abstract static class WithoutServiceLoading extends Application {
     @Override
     public Map<String, Object> getProperties() {
       return Map.of(ListedClasses.LOAD_SERVICES, false);
@@ -34,7 +35,7 @@ class ListedClassesTest {
   }
 
   /** Registers all providers through the feature. */
-  public static class WithFeature extends WithoutServices {
+  public static class WithFeature extends WithoutServiceLoading {
     @Override
     public Set<Class<?>> getClasses() {
       return Set.of(NoteResource.class, LibraryFeature.class);
@@ -42,10 +43,10 @@ class ListedClassesTest {
   }
 
   /** Relies on class scanning, which does not find the library outside a WAR. */
-  public static class Scanning extends WithoutServices {}
+  public static class WithScanning extends WithoutServiceLoading {}
 
   /** Lists a resource whose sub-resource is protected. */
-  public static class WithLocator extends WithoutServices {
+  public static class WithLocator extends WithoutServiceLoading {
     @Override
     public Set<Class<?>> getClasses() {
       return Set.of(PlainResource.class);
@@ -53,15 +54,15 @@ class ListedClassesTest {
   }
 
   /** Lists no protected resource, but a provider that has {@code @Idempotent} as its binding. */
-  public static class Unprotected extends WithoutServices {
+  public static class Unprotected extends WithoutServiceLoading {
     @Override
     public Set<Class<?>> getClasses() {
       return Set.of(MailResource.class, AnswerRecorder.class);
     }
   }
 
-  /** Lists an instance. */
-  public static class WithSingleton extends WithoutServices {
+  /** Lists a protected resource as a singleton instance. */
+  public static class WithSingleton extends WithoutServiceLoading {
     @Override
     @SuppressWarnings("deprecation") // servers still support getSingletons
     public Set<Object> getSingletons() {
@@ -76,7 +77,7 @@ class ListedClassesTest {
 
   @Test
   void anApplicationWithUnlistedProtectedOperationsLacksAllProviders() {
-    assertThat(ListedClasses.missingIn(Set.of(Scanning.class))).isEqualTo(PROVIDERS);
+    assertThat(ListedClasses.missingIn(Set.of(WithScanning.class))).isEqualTo(PROVIDERS);
     assertThat(ListedClasses.missingIn(Set.of(WithLocator.class))).isEqualTo(PROVIDERS);
   }
 

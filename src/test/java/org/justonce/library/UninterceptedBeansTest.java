@@ -8,6 +8,7 @@ import org.example.notes.Counter;
 import org.example.notes.CounterBean;
 import org.junit.jupiter.api.Test;
 
+/** Tests the detection of EJBs that CDI does not know, and which the library cannot intercept. */
 class UninterceptedBeansTest {
 
   @Remote

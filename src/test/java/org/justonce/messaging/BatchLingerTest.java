@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+/** Tests how long the outbox relay waits for more events to join a batch. */
 class BatchLingerTest {
 
   private Duration totalSleep = Duration.ZERO;

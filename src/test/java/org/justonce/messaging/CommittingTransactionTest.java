@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.OneTransaction;
 
+/** Tests that running work in a transaction throws unless the transaction commits. */
 class CommittingTransactionTest {
 
   private final OneTransaction transaction = new OneTransaction();
@@ -19,7 +20,7 @@ class CommittingTransactionTest {
   void workThatCommitsReturns() {
     AtomicInteger runs = new AtomicInteger();
 
-    endingWith(Status.STATUS_COMMITTED).run(runs::incrementAndGet);
+    runnerEndingWith(Status.STATUS_COMMITTED).run(runs::incrementAndGet);
 
     assertThat(runs).hasValue(1);
   }
@@ -27,20 +28,20 @@ class CommittingTransactionTest {
   @ParameterizedTest
   @ValueSource(ints = {Status.STATUS_ROLLEDBACK, Status.STATUS_UNKNOWN})
   void aTransactionThatTheContainerEndsSilentlyWithoutACommitThrows(int outcome) {
-    assertThatThrownBy(() -> endingWith(outcome).run(() -> {}))
+    assertThatThrownBy(() -> runnerEndingWith(outcome).run(() -> {}))
         .isInstanceOf(RollbackException.class);
   }
 
   @Test
-  void workThatDoomsTheCallersTransactionThrows() {
-    CommittingTransaction joining =
+  void workThatMarksTheCallersTransactionForRollbackThrows() {
+    CommittingTransaction runner =
         new CommittingTransaction(transaction, new CommittingTransaction.Boundary());
 
-    assertThatThrownBy(() -> joining.run(transaction::setRollbackOnly))
+    assertThatThrownBy(() -> runner.run(transaction::setRollbackOnly))
         .isInstanceOf(RollbackException.class);
   }
 
-  private CommittingTransaction endingWith(int outcome) {
+  private CommittingTransaction runnerEndingWith(int outcome) {
     return new CommittingTransaction(
         transaction,
         new CommittingTransaction.Boundary() {

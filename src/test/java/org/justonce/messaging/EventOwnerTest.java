@@ -11,10 +11,10 @@ import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
-/** Applications that share the table of the outbox, on any database. */
+/** Tests that applications which share an outbox table each claim only their own events. */
 @OnEachDatabase
 class EventOwnerTest {
-  private static final String RELAY = "01a22e55-cd0a-7039-8cf9-e89c9c73454d";
+  private static final String RELAY_ID = "01a22e55-cd0a-7039-8cf9-e89c9c73454d";
 
   private final EventOwner shop = application("sales", "shop", null);
   private final EventOwner bank = application("transfers", "bank", null);
@@ -22,18 +22,18 @@ class EventOwnerTest {
   private OutboxRows outbox;
 
   @BeforeEach
-  void use(TestDatabase itsDatabase) {
-    database = itsDatabase;
+  void emptyOutbox(TestDatabase testDatabase) {
+    database = testDatabase;
     database.execute("DELETE FROM outbox");
     outbox = new OutboxRows(database);
   }
 
-  private static EventOwner application(String topic, String name, String setting) {
+  private static EventOwner application(String topic, String name, String ownerSetting) {
     return new EventOwner(
-        Optional.ofNullable(topic), Optional.of(name), Optional.ofNullable(setting));
+        Optional.ofNullable(topic), Optional.of(name), Optional.ofNullable(ownerSetting));
   }
 
-  private void append(EventOwner by, String id, String stream, int sequence) {
+  private void append(EventOwner owner, String id, String stream, int sequence) {
     database.run(
         em ->
             em.persist(
@@ -45,16 +45,16 @@ class EventOwnerTest {
                     "{}",
                     null,
                     StoredInstant.now(),
-                    by.reservation())));
+                    owner.reservation())));
   }
 
-  private List<WaitingEvent> assertClaims(EventOwner by, String... ids) {
+  private List<WaitingEvent> assertClaims(EventOwner owner, String... ids) {
     List<WaitingEvent> events =
         database
             .commit(
                 em ->
-                    new OutboxClaims(em, by)
-                        .claim(RELAY, Duration.ofMinutes(10), OutboxClaims.START, 3))
+                    new OutboxClaims(em, owner)
+                        .claim(RELAY_ID, Duration.ofMinutes(10), OutboxClaims.START, 3))
             .streams()
             .stream()
             .flatMap(List::stream)
@@ -86,10 +86,10 @@ class EventOwnerTest {
   @Test
   void anEventKeepsItsOwnerWhenAClaimIsReleasedOrRunsOut() {
     append(shop, "e1", "a", 1);
-    List<WaitingEvent> heads = assertClaims(shop, "e1");
-    outbox.release("another relay", heads);
+    List<WaitingEvent> claimedEvents = assertClaims(shop, "e1");
+    outbox.release("another relay", claimedEvents);
     assertClaims(shop);
-    outbox.release(RELAY, heads);
+    outbox.release(RELAY_ID, claimedEvents);
     assertClaims(bank);
     assertClaims(shop, "e1");
     outbox.endClaims();
@@ -100,10 +100,10 @@ class EventOwnerTest {
   @Test
   void aRejectedEventKeepsItsOwnerWhenItIsParkedAndRetried() {
     append(shop, "e1", "a", 1);
-    List<WaitingEvent> heads = assertClaims(shop, "e1");
+    List<WaitingEvent> claimedEvents = assertClaims(shop, "e1");
     assertThat(outbox.find("e1").state()).isEqualTo(StoredEvent.State.BEING_SENT);
     assertThat(outbox.park("e1")).isEqualTo(EventParking.Parking.CLAIMED);
-    outbox.rest(RELAY, heads);
+    outbox.rest(RELAY_ID, claimedEvents); // back off, as after a rejection by the broker
     assertThat(outbox.find("e1").state()).isEqualTo(StoredEvent.State.WAITING);
     assertThat(outbox.park("e1")).isEqualTo(EventParking.Parking.PARKED);
     outbox.retry("e1");
@@ -112,7 +112,7 @@ class EventOwnerTest {
   }
 
   @Test
-  void waitingEventsFollowANewTopicANewNameOrTheFirstSetting() {
+  void anApplicationKeepsItsEventsAfterChangingItsTopicOrNameOrAddingAnOwnerSetting() {
     append(shop, "e1", "a", 1);
     assertClaims(bank);
     for (EventOwner next :
@@ -120,7 +120,7 @@ class EventOwnerTest {
             application("sales.v2", "shop", null),
             application("sales", "shop-2.0", null),
             application("sales", "shop", "one"))) {
-      outbox.release(RELAY, assertClaims(next, "e1"));
+      outbox.release(RELAY_ID, assertClaims(next, "e1"));
     }
   }
 
@@ -128,12 +128,12 @@ class EventOwnerTest {
   void anyRelaySendsTheEventsOfAnEarlierReleaseOrOfAnApplicationWithoutATopic() {
     outbox.append("e1", "a", 1);
     append(application(null, "shop", null), "e2", "b", 1);
-    outbox.release(RELAY, assertClaims(bank, "e1", "e2"));
+    outbox.release(RELAY_ID, assertClaims(bank, "e1", "e2"));
     assertClaims(shop, "e1", "e2");
   }
 
   @Test
-  void theSettingSeparatesApplicationsWithTheSameNameAndTopicEvenBeforeTheyHaveOne() {
+  void theOwnerSettingSeparatesSameNamedApplicationsWithOrWithoutATopic() {
     append(application(null, "ROOT", "one"), "e1", "a", 1);
     append(application("events", "ROOT", "other"), "e2", "b", 1);
     assertClaims(application("events", "ROOT", "other"), "e2");

@@ -54,9 +54,9 @@ import org.justonce.platform.Proxies;
  */
 public final class IbmMq {
   private static final String PROVIDER = "com.ibm.msg.client.jakarta.wmq";
-  private static final int UTF_8 = 1208;
+  private static final int UTF_8_CCSID = 1208;
   private static final JmqiEnvironment ENVIRONMENT = environment();
-  private static final int COMPONENT =
+  private static final int COMPONENT_ID =
       ((JmqiSystemEnvironment) ENVIRONMENT)
           .registerComponent(
               stub(
@@ -86,15 +86,13 @@ public final class IbmMq {
     }
   }
 
-  /**
-   * Describes a persistent UTF-8 message without an RFH2 header, as C or COBOL programs send it.
-   */
+  /** Describes a persistent UTF-8 message with no RFH2 header, as C or COBOL programs send it. */
   public static MQMD descriptor(String messageId) {
     MQMD descriptor = ENVIRONMENT.newMQMD();
     descriptor.setMsgId(
         Arrays.copyOf(messageId.getBytes(StandardCharsets.UTF_8), CMQC.MQ_MSG_ID_LENGTH));
     descriptor.setFormat(CMQC.MQFMT_STRING);
-    descriptor.setCodedCharSetId(UTF_8);
+    descriptor.setCodedCharSetId(UTF_8_CCSID);
     descriptor.setPersistence(CMQC.MQPER_PERSISTENT);
     descriptor.setPriority(4);
     descriptor.setPutDate("20260101");
@@ -125,14 +123,16 @@ public final class IbmMq {
     return (Message) inbound.invoke(null, message, null, PROVIDER);
   }
 
-  /** Sends as the relays do, and returns what a queue manager would get. */
+  /** Sends through {@link TransactedSender}, and returns what a queue manager would receive. */
   public static List<Wire> send(List<OutgoingMessage> messages) {
     List<Wire> sent = new ArrayList<>();
     MessageProducer producer =
         stub(
             MessageProducer.class,
             (name, args) ->
-                name.equals("send") ? sent.add(wire((MQQueue) args[0], (Message) args[1])) : null);
+                name.equals("send")
+                    ? sent.add(toWireFormat((MQQueue) args[0], (Message) args[1]))
+                    : null);
     Session session =
         stub(
             Session.class,
@@ -166,7 +166,7 @@ public final class IbmMq {
     return message;
   }
 
-  private static Wire wire(MQQueue queue, Message message)
+  private static Wire toWireFormat(MQQueue queue, Message message)
       throws JMSException, ReflectiveOperationException {
     message.setJMSDestination(queue);
     message.setJMSDeliveryMode(DeliveryMode.PERSISTENT);
@@ -200,14 +200,14 @@ public final class IbmMq {
                   default -> null;
                 });
     JmqiSystemEnvironment system = (JmqiSystemEnvironment) ENVIRONMENT;
-    JmqiComponentTls storage = system.getComponentTls(COMPONENT);
+    JmqiComponentTls storage = system.getComponentTls(COMPONENT_ID);
     return stub(
         WMQConsumerOwner.class,
         (name, args) ->
             switch (name) {
               case "getConnection" -> connection;
-              case "getHconn" -> stub(Hconn.class, (call, none) -> UTF_8);
-              case "getJmqiMQ" -> stub(JmqiMQ.class, (call, none) -> COMPONENT);
+              case "getHconn" -> stub(Hconn.class, (call, none) -> UTF_8_CCSID);
+              case "getJmqiMQ" -> stub(JmqiMQ.class, (call, none) -> COMPONENT_ID);
               case "getJmqiEnvironment" -> ENVIRONMENT;
               case "getThreadLocalStorage" -> storage;
               default -> null;

@@ -22,22 +22,22 @@ import org.justonce.platform.StoreProbe;
 /** Tests the receiver with a database that is reachable but rejects statements. */
 class IdempotentReceiverTest {
   private static final Delivery DELIVERY = new Delivery("payments", "1", "{}");
-  private final RuntimeException inboxDenied = denied("inbox");
+  private final RuntimeException inboxPermissionError = permissionError("inbox");
 
   @AutoClose private final LoggedLines log = new LoggedLines(StoreOutage.class);
 
   /** One action for each coming attempt, which runs before the effect. */
-  private final Queue<Runnable> attempts = new ArrayDeque<>();
+  private final Queue<Runnable> attemptHooks = new ArrayDeque<>();
 
   private IdempotentReceiver receiver = receiver(Optional.empty());
-  private int effects;
+  private int effectCount;
 
-  private IdempotentReceiver receiver(Optional<Duration> longestWait) {
+  private IdempotentReceiver receiver(Optional<Duration> maxOutageWait) {
     return new IdempotentReceiver(
         new Inbox() {
           @Override
           public void once(Delivery delivery, Runnable effect, Runnable onDuplicate) {
-            Optional.ofNullable(attempts.poll()).ifPresent(Runnable::run);
+            Optional.ofNullable(attemptHooks.poll()).ifPresent(Runnable::run);
             effect.run();
           }
         },
@@ -54,19 +54,19 @@ class IdempotentReceiverTest {
                 return true;
               }
             },
-            longestWait,
+            maxOutageWait,
             System::nanoTime),
         new Database());
   }
 
-  private static RuntimeException denied(String table) {
+  private static RuntimeException permissionError(String table) {
     return new PersistenceException(
         new SQLException("ERROR: permission denied for table " + table, "42501"));
   }
 
-  private void inboxFails(RuntimeException... failures) {
+  private void queueInboxFailures(RuntimeException... failures) {
     for (RuntimeException failure : failures) {
-      attempts.add(
+      attemptHooks.add(
           () -> {
             throw failure;
           });
@@ -81,34 +81,37 @@ class IdempotentReceiverTest {
           if (!remainingFailures.isEmpty()) {
             throw remainingFailures.remove();
           }
-          effects++;
+          effectCount++;
         },
         duplicate -> {});
   }
 
   @Test
   void theCauseIsLoggedOnceForAllMessagesThatWaitAndAgainInTheNextOutage() {
-    inboxFails(inboxDenied, inboxDenied);
-    attempts.add(this::deliver);
-    inboxFails(inboxDenied, inboxDenied);
+    queueInboxFailures(inboxPermissionError, inboxPermissionError);
+    attemptHooks.add(this::deliver);
+    queueInboxFailures(inboxPermissionError, inboxPermissionError);
     deliver();
 
-    assertThat(effects).isEqualTo(2);
+    assertThat(effectCount).isEqualTo(2);
     assertThat(log.all())
         .singleElement()
         .asString()
         .contains("permission denied for table inbox", "42501")
         .doesNotContain("disk");
 
-    inboxFails(inboxDenied, inboxDenied);
+    queueInboxFailures(inboxPermissionError, inboxPermissionError);
     deliver();
     assertThat(log.all()).hasSize(2);
   }
 
   @Test
   void eachNewCauseIsLogged() {
-    inboxFails(
-        inboxDenied, inboxDenied, denied("payment"), new IllegalStateException("not set up"));
+    queueInboxFailures(
+        inboxPermissionError,
+        inboxPermissionError,
+        permissionError("payment"),
+        new IllegalStateException("not set up"));
     deliver();
 
     assertThat(log.all())
@@ -140,7 +143,7 @@ class IdempotentReceiverTest {
   void aMissingPrivilegeIsRetriedWithinTheSameDelivery(String sqlState, int code) {
     deliver(new PersistenceException(new SQLException("denied", sqlState, code)));
 
-    assertThat(effects).isEqualTo(1);
+    assertThat(effectCount).isEqualTo(1);
   }
 
   @ParameterizedTest

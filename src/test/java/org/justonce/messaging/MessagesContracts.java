@@ -2,7 +2,7 @@ package org.justonce.messaging;
 
 import org.junit.jupiter.api.Nested;
 
-/** Runs all inbox and outbox store tests on a database that only the library supports. */
+/** Runs the inbox and outbox tests on a database that the library supports but the WAR does not. */
 @SuppressWarnings("ClassCanBeStatic") // JUnit runs inner classes only
 abstract class MessagesContracts {
 

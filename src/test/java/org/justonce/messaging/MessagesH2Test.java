@@ -2,5 +2,6 @@ package org.justonce.messaging;
 
 import org.justonce.platform.OnH2;
 
+/** Runs the inbox and outbox store tests on H2. */
 @OnH2
 class MessagesH2Test extends MessagesContracts {}

@@ -2,5 +2,6 @@ package org.justonce.messaging;
 
 import org.justonce.platform.OnMariaDb;
 
+/** Runs the inbox and outbox store tests on MariaDB. */
 @OnMariaDb
 class MessagesMariaDbIT extends MessagesContracts {}

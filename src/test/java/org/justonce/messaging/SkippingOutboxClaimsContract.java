@@ -10,7 +10,7 @@ import org.justonce.platform.TestDatabase;
 /** Tests outbox claims on a database that can skip locked rows. */
 abstract class SkippingOutboxClaimsContract extends OutboxClaimsContract {
 
-  /** A relay leaves such a lock when its node pauses or dies during a claim. */
+  /** An event's row stays locked when a relay's node pauses or dies while claiming the event. */
   @Test
   void aLockedFirstEventDoesNotBlockClaimsOfOtherStreams(TestDatabase database) {
     OutboxRows outbox = new OutboxRows(database);
@@ -18,10 +18,10 @@ abstract class SkippingOutboxClaimsContract extends OutboxClaimsContract {
     outbox.append("e2", "b", 1);
     database.rollBack(
         em -> {
-          Duration claim = Duration.ofMinutes(10);
-          assertThat(new OutboxClaims(em).claim("paused", claim, OutboxClaims.START, 1).streams())
+          Duration lease = Duration.ofMinutes(10);
+          assertThat(new OutboxClaims(em).claim("paused", lease, OutboxClaims.START, 1).streams())
               .hasSize(1);
-          assertThat(outbox.claimed("other", claim, 100)).containsExactly(List.of("e2"));
+          assertThat(outbox.claimed("other", lease, 100)).containsExactly(List.of("e2"));
           return null;
         });
     assertThat(outbox.claimed("other", Duration.ofMinutes(10), 100)).containsExactly(List.of("e1"));

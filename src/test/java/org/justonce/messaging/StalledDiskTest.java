@@ -60,7 +60,7 @@ class StalledDiskTest {
   void aDuplicateOfAPlainSendCountsOnlyWhenTheJournalHasIt() throws Exception {
     broker.stallJournal();
     try (JMSContext jms = broker.longTimeoutFactory().createContext()) {
-      CompletableFuture<JMSProducer> plain =
+      CompletableFuture<JMSProducer> nonTransactedSend =
           CompletableFuture.supplyAsync(
               () ->
                   jms.createProducer()
@@ -78,7 +78,7 @@ class StalledDiskTest {
         assertNotConfirmed("a");
       } finally {
         broker.resumeJournal();
-        plain.join();
+        nonTransactedSend.join();
       }
     }
 
@@ -144,12 +144,12 @@ class StalledDiskTest {
   @Test
   void aNonTransactedFactoryFailsIfTransactionsAreRequiredAndOtherwiseSendsDuplicates()
       throws Exception {
-    try (Connection real = broker.longTimeoutFactory().createConnection()) {
+    try (Connection realConnection = broker.longTimeoutFactory().createConnection()) {
       Connection nonTransacted =
           Proxies.of(
               Connection.class,
               (self, method, arguments) ->
-                  method.getName().equals("createSession") ? real.createSession() : null);
+                  method.getName().equals("createSession") ? realConnection.createSession() : null);
       ConnectionFactory pool =
           Proxies.of(ConnectionFactory.class, (self, method, arguments) -> nonTransacted);
 

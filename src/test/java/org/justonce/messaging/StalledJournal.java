@@ -8,8 +8,8 @@ import org.apache.activemq.artemis.core.server.ActiveMQServer;
 /** Simulates a hanging disk: the broker accepts messages, but cannot write its journal. */
 public final class StalledJournal {
 
-  private final CompletableFuture<Void> begun = new CompletableFuture<>();
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final CompletableFuture<Void> stallStarted = new CompletableFuture<>();
+  private final CompletableFuture<Void> stallEnded = new CompletableFuture<>();
 
   /** Stalls the journal, and returns once it is blocked. */
   public void begin(ActiveMQServer broker) {
@@ -17,7 +17,7 @@ public final class StalledJournal {
     Thread holder = new Thread(() -> hold(buffer));
     holder.setDaemon(true);
     holder.start();
-    begun.join();
+    stallStarted.join();
   }
 
   private static Object bufferOf(ActiveMQServer broker) {
@@ -32,13 +32,13 @@ public final class StalledJournal {
 
   private void hold(Object buffer) {
     synchronized (buffer) {
-      begun.complete(null);
-      ended.join();
+      stallStarted.complete(null);
+      stallEnded.join();
     }
   }
 
   /** Lets the broker write its journal again. */
   public void end() {
-    ended.complete(null);
+    stallEnded.complete(null);
   }
 }

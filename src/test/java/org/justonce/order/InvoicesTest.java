@@ -33,17 +33,17 @@ import org.justonce.platform.Rivals;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
-/** Orders that reserve nothing: lines without a product, and products without stock tracking. */
+/** Tests orders that reserve no stock: lines without a product, and untracked products. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class InvoicesTest {
-  private static final String CONSULTING =
+  private static final String SERVICE_LINE =
       "{'name':'Consulting','quantity':3,'unitPriceMinor':5000}";
   private TestedOrders shop;
   private String id;
 
   @BeforeDatabase
-  void wire(TestDatabase database) {
+  void createServices(TestDatabase database) {
     shop = new TestedOrders(database);
   }
 
@@ -57,7 +57,7 @@ class InvoicesTest {
     return shop.orders.place(TENANT, PlaceOrder.read(new RequestDocument(TestedOrders.json(json))));
   }
 
-  private String placed(String... lines) {
+  private String placeAndGetId(String... lines) {
     return ((PlaceResult.Placed) place("", lines)).order().id();
   }
 
@@ -65,7 +65,7 @@ class InvoicesTest {
     return "{'sku':'%s','quantity':%d}".formatted(sku, quantity);
   }
 
-  private void track(String sku, Boolean isTracked) {
+  private void setStockTracking(String sku, Boolean isTracked) {
     shop.transactions.commit(
         () -> shop.stock.catalogue().put(new PutProduct(sku, "Download", "EUR", 100, isTracked)));
   }
@@ -73,8 +73,8 @@ class InvoicesTest {
   @Test
   void aMixedOrderIsPaidAndRefundedAndOnlyTrackedUnitsReturn() {
     String tea = shop.product(10);
-    track(id, false);
-    String order = placed(CONSULTING, line(tea, 2), line(id, 7), CONSULTING);
+    setStockTracking(id, false);
+    String order = placeAndGetId(SERVICE_LINE, line(tea, 2), line(id, 7), SERVICE_LINE);
 
     shop.orders.markPaid(
         TenantScope.ALL, new PaymentFact("bank", id, order, 30_900, "EUR"), Arrival.byApi());
@@ -88,7 +88,7 @@ class InvoicesTest {
 
     assertThat(refund).isInstanceOf(RefundResult.Accepted.class);
     assertThat(shop.events(order)).containsExactly("order.placed", "order.paid");
-    assertThat(shop.order(order).getValue("/lines/0")).hasToString(CONSULTING.replace('\'', '"'));
+    assertThat(shop.order(order).getValue("/lines/0")).hasToString(SERVICE_LINE.replace('\'', '"'));
     assertThat(shop.order(order).getValue("/lines/2/sku")).isEqualTo(Json.createValue(id));
     assertThat(List.of(shop.available(tea), shop.available(id))).containsExactly(9L, 0L);
   }
@@ -96,28 +96,28 @@ class InvoicesTest {
   @Test
   void aCancellationReleasesItsReservationEvenIfStockTrackingHasChanged() {
     String sku = shop.product(10);
-    String reservingOrder = placed(line(sku, 2), CONSULTING);
-    track(sku, false);
-    track(sku, null);
-    String untrackedOrder = placed(line(sku, 500));
+    String reservingOrder = placeAndGetId(line(sku, 2), SERVICE_LINE);
+    setStockTracking(sku, false);
+    setStockTracking(sku, null);
+    String untrackedOrder = placeAndGetId(line(sku, 500));
 
     shop.orders.cancel(TenantScope.of(TENANT), reservingOrder, Arrival.byApi());
-    track(sku, true);
+    setStockTracking(sku, true);
     shop.orders.cancel(TenantScope.of(TENANT), untrackedOrder, Arrival.byApi());
 
     assertThat(shop.available(sku)).isEqualTo(10);
   }
 
   @Test
-  void anOrderDoesNotHoldTheRowOfAnUntrackedProduct() {
-    track(id, false);
-    try (Rivals rivals = new Rivals()) {
+  void anOrderDoesNotLockAnUntrackedProduct() {
+    setStockTracking(id, false);
+    try (Rivals threads = new Rivals()) {
       Map<String, Product> locked =
           shop.transactions.commit(
               () -> {
-                placed(line(id, 1));
+                placeAndGetId(line(id, 1));
                 return Rivals.result(
-                    rivals.start(
+                    threads.start(
                         () ->
                             shop.transactions.commit(
                                 () -> shop.stock.inventory().lock(List.of(id)))));
@@ -129,30 +129,30 @@ class InvoicesTest {
   @RepeatedTest(5)
   void concurrentInvoicesWithOneReferenceCreateOneOrder() {
     String reference = "'reference':'" + id + "',";
-    try (Rivals rivals = new Rivals()) {
-      assertThat(rivals.race(6, () -> place(reference, CONSULTING).getClass().getSimpleName()))
+    try (Rivals threads = new Rivals()) {
+      assertThat(threads.race(6, () -> place(reference, SERVICE_LINE).getClass().getSimpleName()))
           .containsOnly("Placed", "PlacedBefore")
           .containsOnlyOnce("Placed");
     }
     assertThat(
             List.of(
-                place(reference, CONSULTING, CONSULTING),
-                place(reference, CONSULTING.replace("5000", "5001"))))
+                place(reference, SERVICE_LINE, SERVICE_LINE),
+                place(reference, SERVICE_LINE.replace("5000", "5001"))))
         .hasOnlyElementsOfType(PlaceResult.Refused.class);
   }
 
   @Test
   void onlyAnOrderThatReservesNoStockMayStayUnpaidForMonths() {
-    JsonObject invoice = shop.order(placed(CONSULTING));
+    JsonObject invoice = shop.order(placeAndGetId(SERVICE_LINE));
 
     assertThat(
             Duration.between(
                 Instant.parse(invoice.getString("createdAt")),
                 Instant.parse(invoice.getString("expiresAt"))))
         .hasDays(90);
-    assertThat(place(expiresIn(89), CONSULTING)).isInstanceOf(PlaceResult.Placed.class);
-    assertThat(place(expiresIn(91), CONSULTING)).isInstanceOf(PlaceResult.Invalid.class);
-    assertThat(place(expiresIn(15), CONSULTING, line(shop.product(1), 1)))
+    assertThat(place(expiresIn(89), SERVICE_LINE)).isInstanceOf(PlaceResult.Placed.class);
+    assertThat(place(expiresIn(91), SERVICE_LINE)).isInstanceOf(PlaceResult.Invalid.class);
+    assertThat(place(expiresIn(15), SERVICE_LINE, line(shop.product(1), 1)))
         .isInstanceOf(PlaceResult.Invalid.class);
   }
 

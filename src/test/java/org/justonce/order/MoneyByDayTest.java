@@ -31,7 +31,7 @@ import org.justonce.platform.TestDatabase;
 @OnEachDatabase
 class MoneyByDayTest {
 
-  private static final MoneyDays ALL =
+  private static final MoneyDays MARCH =
       new MoneyDays(LocalDate.parse("2026-03-01"), LocalDate.parse("2026-03-31"), TenantScope.ALL);
 
   private static final String MONDAY = "2026-03-02";
@@ -45,7 +45,7 @@ class MoneyByDayTest {
   private String order;
 
   @BeforeEach
-  void place(TestDatabase testDatabase) {
+  void insertOrder(TestDatabase testDatabase) {
     database = testDatabase;
     order = Identifiers.next();
     database.run(
@@ -64,11 +64,11 @@ class MoneyByDayTest {
   }
 
   /** Inserts a payment, at noon unless {@code day} includes a time, and returns its id. */
-  private String paid(String day, String status, String reference, Long amount) {
+  private String addPayment(String day, String status, String reference, Long amount) {
     String id = Identifiers.next();
     boolean isApplied = status.equals("APPLIED");
     boolean isResolved = status.equals("REFUNDED") || status.equals("DISMISSED");
-    insert(
+    execute(
         """
         INSERT INTO payment (id, provider, provider_ref, status, order_id, amount_minor, currency,
           reason, door, recorded_at, resolved_at, resolved_by)
@@ -91,16 +91,16 @@ class MoneyByDayTest {
     return day.length() > 10 ? day : day + " 12:00:00";
   }
 
-  private void settledAs(String payment, String settled) {
-    insert(
+  private void markRebookedAs(String payment, String replacement) {
+    execute(
         """
         UPDATE payment SET status = 'DISMISSED', order_id = NULL, reason = 'order-not-found',
           resolved_at = %s, resolved_by = 'demo-ops', settled_as = %s WHERE id = %s""",
-        time(FRIDAY), settled, payment);
+        time(FRIDAY), replacement, payment);
   }
 
-  private void reversal(String day, String kind, String state, String payment, long amount) {
-    insert(
+  private void addReversal(String day, String kind, String state, String payment, long amount) {
+    execute(
         """
         INSERT INTO money_back (id, order_id, kind, provider, back_ref, provider_ref, amount_minor,
           currency, state, told_at)
@@ -116,10 +116,10 @@ class MoneyByDayTest {
         time(day));
   }
 
-  private void insert(String sql, Object... values) {
+  private void execute(String sql, Object... values) {
     Object[] literals =
         Stream.of(values)
-            .map(one -> one == null ? "NULL" : one instanceof Long ? one : "'" + one + "'")
+            .map(item -> item == null ? "NULL" : item instanceof Long ? item : "'" + item + "'")
             .toArray();
     database.execute(sql.formatted(literals));
   }
@@ -129,35 +129,35 @@ class MoneyByDayTest {
   }
 
   /** The report's rows, such as {@code 2026-03-02 arrived 100 applied 100}, without zero sums. */
-  private List<String> list() {
-    return read(ALL::list).stream()
-        .filter(one -> one.provider().equals(provider))
+  private List<String> reportRows() {
+    return read(MARCH::list).stream()
+        .filter(item -> item.provider().equals(provider))
         .map(MoneyByDayTest::text)
         .toList();
   }
 
-  private static String text(MoneyOfDay one) {
-    return one.day()
+  private static String text(MoneyOfDay item) {
+    return item.day()
         + Stream.of(MoneyFigure.values())
-            .filter(figure -> one.sum(figure).signum() != 0)
-            .map(figure -> " " + figure.name().toLowerCase(Locale.ROOT) + " " + one.sum(figure))
+            .filter(figure -> item.sum(figure).signum() != 0)
+            .map(figure -> " " + figure.name().toLowerCase(Locale.ROOT) + " " + item.sum(figure))
             .collect(Collectors.joining())
-        + (one.unreadable() == 0 ? "" : " unreadable " + one.unreadable());
+        + (item.unreadable() == 0 ? "" : " unreadable " + item.unreadable());
   }
 
   private List<MoneyMovement> movements(String day) {
     return read(
-        money -> money.ofDay(TenantScope.ALL, LocalDate.parse(day), provider, null, null, 100));
+        report -> report.ofDay(TenantScope.ALL, LocalDate.parse(day), provider, null, null, 100));
   }
 
   @Test
   void aPaymentCountsOnItsArrivalDayWithItsCurrentStatus() {
-    paid(MONDAY + " 00:00:00", "APPLIED", "a", 1L);
-    paid(MONDAY + " 23:59:59.999999", "UNAPPLIED", "b", 20L);
-    paid(TUESDAY + " 00:00:00", "APPLIED", "c", 300L);
-    paid("2026-02-28 23:59:59.999999", "APPLIED", "d", 4000L);
-    paid("2026-04-01 00:00:00", "APPLIED", "e", 50000L);
-    assertThat(list())
+    addPayment(MONDAY + " 00:00:00", "APPLIED", "a", 1L);
+    addPayment(MONDAY + " 23:59:59.999999", "UNAPPLIED", "b", 20L);
+    addPayment(TUESDAY + " 00:00:00", "APPLIED", "c", 300L);
+    addPayment("2026-02-28 23:59:59.999999", "APPLIED", "d", 4000L);
+    addPayment("2026-04-01 00:00:00", "APPLIED", "e", 50000L);
+    assertThat(reportRows())
         .containsExactly(
             "2026-03-03 arrived 300 applied 300", "2026-03-02 arrived 21 applied 1 waiting 20");
     assertThat(movements(MONDAY)).extracting(MoneyMovement::providerRef).containsExactly("a", "b");
@@ -165,62 +165,64 @@ class MoneyByDayTest {
 
   @Test
   void anotherApplicationsMoneyCountsNowhere() {
-    paid(MONDAY, "UNAPPLIED", "ours", 20L);
-    insert(
+    addPayment(MONDAY, "UNAPPLIED", "ours", 20L);
+    execute(
         "UPDATE payment SET reason = 'other-application' WHERE id = %s",
-        paid(MONDAY, "UNAPPLIED", "theirs", 700L));
-    reversal(MONDAY, "REFUND", "DONE", "theirs", 100);
-    reversal(MONDAY, "DISPUTE", "OPEN", "theirs", 600);
-    assertThat(list()).containsExactly("2026-03-02 arrived 20 waiting 20");
+        addPayment(MONDAY, "UNAPPLIED", "theirs", 700L));
+    addReversal(MONDAY, "REFUND", "DONE", "theirs", 100);
+    addReversal(MONDAY, "DISPUTE", "OPEN", "theirs", 600);
+    assertThat(reportRows()).containsExactly("2026-03-02 arrived 20 waiting 20");
   }
 
   @Test
   void aRebookedPaymentCountsOnceOnItsArrivalDay() {
-    String first = paid(MONDAY, "UNAPPLIED", "tx-1", 70L);
-    settledAs(first, paid(TUESDAY, "APPLIED", provider + ":tx-1", 70L));
-    assertThat(list()).containsExactly("2026-03-02 arrived 70 applied 70");
+    String first = addPayment(MONDAY, "UNAPPLIED", "tx-1", 70L);
+    markRebookedAs(first, addPayment(TUESDAY, "APPLIED", provider + ":tx-1", 70L));
+    assertThat(reportRows()).containsExactly("2026-03-02 arrived 70 applied 70");
     assertThat(movements(MONDAY))
         .singleElement()
         .satisfies(
-            one -> {
-              assertThat(one.providerRef()).as("as the provider calls it").isEqualTo("tx-1");
-              assertThat(one.orderId()).isEqualTo(order);
-              assertThat(one.id()).isEqualTo(first);
+            item -> {
+              assertThat(item.providerRef()).as("as the provider calls it").isEqualTo("tx-1");
+              assertThat(item.orderId()).isEqualTo(order);
+              assertThat(item.id()).isEqualTo(first);
             });
     assertThat(movements(TUESDAY)).isEmpty();
   }
 
   @Test
   void anUnreadablePaymentIsCountedUntilItIsBookedOrDismissed() {
-    String event = paid(MONDAY, "UNAPPLIED", null, null);
-    String again = paid(MONDAY + " 13:00:00", "UNAPPLIED", null, null);
-    paid(MONDAY, "DISMISSED", null, null);
-    assertThat(list()).containsExactly("2026-03-02 unreadable 2");
-    String found = paid(TUESDAY, "APPLIED", "tx-1", 70L);
-    settledAs(event, found);
-    settledAs(again, found);
-    assertThat(list()).containsExactly("2026-03-02 arrived 70 applied 70");
-    settledAs(found, paid(FRIDAY, "UNAPPLIED", provider + ":tx-1", 70L));
-    assertThat(list()).as("booked once more").containsExactly("2026-03-02 arrived 70 waiting 70");
+    String event = addPayment(MONDAY, "UNAPPLIED", null, null);
+    String duplicateEvent = addPayment(MONDAY + " 13:00:00", "UNAPPLIED", null, null);
+    addPayment(MONDAY, "DISMISSED", null, null);
+    assertThat(reportRows()).containsExactly("2026-03-02 unreadable 2");
+    String correctedPayment = addPayment(TUESDAY, "APPLIED", "tx-1", 70L);
+    markRebookedAs(event, correctedPayment);
+    markRebookedAs(duplicateEvent, correctedPayment);
+    assertThat(reportRows()).containsExactly("2026-03-02 arrived 70 applied 70");
+    markRebookedAs(correctedPayment, addPayment(FRIDAY, "UNAPPLIED", provider + ":tx-1", 70L));
+    assertThat(reportRows())
+        .as("booked once more")
+        .containsExactly("2026-03-02 arrived 70 waiting 70");
     assertThat(movements(MONDAY)).extracting(MoneyMovement::providerRef).containsExactly("tx-1");
   }
 
   @Test
   void aPaymentThatWasReadableBeforeCountsOnItsOwnDay() {
-    String readable = paid(MONDAY, "APPLIED", "tx-1", 70L);
-    settledAs(paid(TUESDAY, "UNAPPLIED", null, null), readable);
-    assertThat(list()).containsExactly("2026-03-02 arrived 70 applied 70");
+    String readable = addPayment(MONDAY, "APPLIED", "tx-1", 70L);
+    markRebookedAs(addPayment(TUESDAY, "UNAPPLIED", null, null), readable);
+    assertThat(reportRows()).containsExactly("2026-03-02 arrived 70 applied 70");
   }
 
   @Test
   void refundsAndDisputesCountOnTheDayTheyAreReported() {
-    paid(MONDAY, "APPLIED", "tx-1", 100L);
-    reversal(TUESDAY, "REFUND", "DONE", "tx-1", 30);
-    reversal(TUESDAY, "REFUND", "FAILED", "tx-1", 5);
-    reversal(FRIDAY, "DISPUTE", "OPEN", "tx-1", 20);
-    reversal(FRIDAY, "DISPUTE", "LOST", "tx-1", 1);
-    reversal(FRIDAY, "DISPUTE", "WON", "tx-1", 7);
-    assertThat(list())
+    addPayment(MONDAY, "APPLIED", "tx-1", 100L);
+    addReversal(TUESDAY, "REFUND", "DONE", "tx-1", 30);
+    addReversal(TUESDAY, "REFUND", "FAILED", "tx-1", 5);
+    addReversal(FRIDAY, "DISPUTE", "OPEN", "tx-1", 20);
+    addReversal(FRIDAY, "DISPUTE", "LOST", "tx-1", 1);
+    addReversal(FRIDAY, "DISPUTE", "WON", "tx-1", 7);
+    assertThat(reportRows())
         .containsExactly(
             "2026-03-06 disputed 21",
             "2026-03-03 given_back 30",
@@ -232,36 +234,37 @@ class MoneyByDayTest {
 
   @Test
   void aManualRefundCountsOnceEvenIfTheProviderAlsoReportsIt() {
-    paid(MONDAY, "REFUNDED", "tx-1", 100L);
-    assertThat(list())
+    addPayment(MONDAY, "REFUNDED", "tx-1", 100L);
+    assertThat(reportRows())
         .containsExactly("2026-03-06 given_back 100", "2026-03-02 arrived 100 returned 100");
-    reversal(TUESDAY, "REFUND", "DONE", "tx-1", 30);
-    assertThat(list())
+    addReversal(TUESDAY, "REFUND", "DONE", "tx-1", 30);
+    assertThat(reportRows())
         .containsExactly(
             "2026-03-06 given_back 70",
             "2026-03-03 given_back 30",
             "2026-03-02 arrived 100 returned 100");
-    reversal(TUESDAY, "REFUND", "DONE", "tx-1", 70);
-    assertThat(list())
+    addReversal(TUESDAY, "REFUND", "DONE", "tx-1", 70);
+    assertThat(reportRows())
         .containsExactly("2026-03-03 given_back 100", "2026-03-02 arrived 100 returned 100");
   }
 
   @Test
   void aFailedProviderRefundDoesNotCountAsAManualRefund() {
-    String payment = paid(MONDAY, "REFUNDED", "tx-1", 100L);
-    reversal(FRIDAY, "REFUND", "FAILED", "tx-1", 100);
-    insert(
+    String payment = addPayment(MONDAY, "REFUNDED", "tx-1", 100L);
+    addReversal(FRIDAY, "REFUND", "FAILED", "tx-1", 100);
+    execute(
         "UPDATE payment SET resolved_by = %s WHERE id = %s",
         PaymentReversalStore.BY_PROVIDER + provider, payment);
-    assertThat(list()).containsExactly("2026-03-06", "2026-03-02 arrived 100 returned 100");
+    assertThat(reportRows()).containsExactly("2026-03-06", "2026-03-02 arrived 100 returned 100");
   }
 
   @Test
   void aRefundUnderTheOriginalReferenceIsMatchedToTheRebookedPayment() {
-    settledAs(
-        paid(MONDAY, "UNAPPLIED", "tx-1", 70L), paid(TUESDAY, "REFUNDED", provider + ":tx-1", 70L));
-    reversal(TUESDAY, "REFUND", "DONE", "tx-1", 60);
-    assertThat(list())
+    markRebookedAs(
+        addPayment(MONDAY, "UNAPPLIED", "tx-1", 70L),
+        addPayment(TUESDAY, "REFUNDED", provider + ":tx-1", 70L));
+    addReversal(TUESDAY, "REFUND", "DONE", "tx-1", 60);
+    assertThat(reportRows())
         .containsExactly(
             "2026-03-06 given_back 10",
             "2026-03-03 given_back 60",
@@ -271,9 +274,9 @@ class MoneyByDayTest {
   @Test
   void pagesOfAnySizeTogetherHaveEachMovementOnce() {
     for (int i = 0; i < 5; i++) {
-      paid(MONDAY + " 12:00:0" + i / 2, "APPLIED", "tx-" + i, 1L);
+      addPayment(MONDAY + " 12:00:0" + i / 2, "APPLIED", "tx-" + i, 1L);
     }
-    reversal(MONDAY, "REFUND", "DONE", "tx-1", 1);
+    addReversal(MONDAY, "REFUND", "DONE", "tx-1", 1);
     List<MoneyMovement> all = movements(MONDAY);
     assertThat(all).hasSize(6);
     for (int size = 1; size <= 6; size++) {
@@ -281,8 +284,8 @@ class MoneyByDayTest {
     }
     List<MoneyMovement> dollars =
         read(
-            money ->
-                money.ofDay(TenantScope.ALL, LocalDate.parse(MONDAY), provider, "USD", null, 100));
+            report ->
+                report.ofDay(TenantScope.ALL, LocalDate.parse(MONDAY), provider, "USD", null, 100));
     assertThat(dollars).isEmpty();
   }
 
@@ -293,8 +296,8 @@ class MoneyByDayTest {
       ListCursor after = seen.isEmpty() ? null : seen.get(seen.size() - 1).cursor();
       page =
           read(
-              money ->
-                  money.ofDay(
+              report ->
+                  report.ofDay(
                       TenantScope.ALL, LocalDate.parse(MONDAY), provider, "EUR", after, size));
       seen.addAll(page);
     } while (page.size() == size);
@@ -303,31 +306,32 @@ class MoneyByDayTest {
 
   @Test
   void sumsMayExceedTheRangeOfALong() {
-    paid(MONDAY, "UNAPPLIED", "tx-1", Long.MAX_VALUE);
-    paid(MONDAY, "UNAPPLIED", "tx-2", Long.MAX_VALUE);
-    assertThat(list())
+    addPayment(MONDAY, "UNAPPLIED", "tx-1", Long.MAX_VALUE);
+    addPayment(MONDAY, "UNAPPLIED", "tx-2", Long.MAX_VALUE);
+    assertThat(reportRows())
         .containsExactly("2026-03-02 arrived 18446744073709551614 waiting 18446744073709551614");
   }
 
   @Test
   void aDifferenceFromTheOrdersIsShown() {
-    assertThat(check("USD")).isEmpty();
+    assertThat(orderComparison("USD")).isEmpty();
     database.execute("UPDATE customer_order SET currency = 'CHF' WHERE id = '" + order + "'");
-    assertThat(check("CHF")).containsExactly("0 0 0 0", "0 0 0 0", "0 0 0 0");
-    paid(MONDAY, "APPLIED", "tx-1", 100L);
+    assertThat(orderComparison("CHF")).containsExactly("0 0 0 0", "0 0 0 0", "0 0 0 0");
+    addPayment(MONDAY, "APPLIED", "tx-1", 100L);
     database.execute("UPDATE payment SET currency = 'CHF' WHERE order_id = '" + order + "'");
-    assertThat(check("CHF")).containsExactly("100 0 0 100", "0 0 0 0", "0 0 0 0");
+    assertThat(orderComparison("CHF")).containsExactly("100 0 0 100", "0 0 0 0", "0 0 0 0");
     database.execute("UPDATE customer_order SET status = 'PAID' WHERE id = '" + order + "'");
-    assertThat(check("CHF")).containsExactly("100 0 100 0", "0 0 0 0", "0 0 0 0");
+    assertThat(orderComparison("CHF")).containsExactly("100 0 100 0", "0 0 0 0", "0 0 0 0");
   }
 
-  private List<String> check(String currency) {
-    return read(money -> money.check(LocalDate.EPOCH)).stream()
-        .filter(one -> one.currency().equals(currency))
+  private List<String> orderComparison(String currency) {
+    return read(report -> report.check(LocalDate.EPOCH)).stream()
+        .filter(item -> item.currency().equals(currency))
         .map(
-            one ->
+            item ->
                 "%d %d %d %d"
-                    .formatted(one.listed(), one.withoutOrder(), one.ofOrders(), one.difference()))
+                    .formatted(
+                        item.listed(), item.withoutOrder(), item.ofOrders(), item.difference()))
         .toList();
   }
 }

@@ -19,7 +19,7 @@ import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
-/** Checks that the JDBC shortcuts write and read an order as its JPA annotations do. */
+/** Tests that the hand-written JDBC code writes and reads an order as its JPA mapping does. */
 @OnEachDatabase
 class OrderMappingsTest {
 
@@ -83,10 +83,10 @@ class OrderMappingsTest {
 
     database.run(
         em -> {
-          Order mapped = em.find(Order.class, order.id());
+          Order jpaOrder = em.find(Order.class, order.id());
           List<OrderReader.Row> rows = new Database(em).read(OrderReader.WITH_LINES, order.id());
 
-          assertThat(mapped)
+          assertThat(jpaOrder)
               .usingRecursiveAssertion()
               .as("a new field needs a value in this test")
               .ignoringFields("lines")
@@ -97,11 +97,11 @@ class OrderMappingsTest {
               .usingRecursiveComparison()
               .ignoringFields("lines")
               .ignoringFields(UNREAD_FIELDS)
-              .isEqualTo(mapped);
+              .isEqualTo(jpaOrder);
           assertThat(rows)
               .map(OrderReader.Row::line)
               .usingRecursiveFieldByFieldElementComparatorIgnoringFields("order")
-              .containsExactlyInAnyOrderElementsOf(mapped.lines());
+              .containsExactlyInAnyOrderElementsOf(jpaOrder.lines());
         });
   }
 
@@ -114,10 +114,10 @@ class OrderMappingsTest {
           new PaymentFact("demo", id + amountMinor, id, amountMinor, "EUR"),
           Arrival.byApi());
     }
-    OrderView mapped = shop.queries.find(TenantScope.ALL, id).orElseThrow();
+    OrderView jpaOrder = shop.queries.find(TenantScope.ALL, id).orElseThrow();
 
-    assertThat(mapped.payments()).hasSize(2);
+    assertThat(jpaOrder.payments()).hasSize(2);
     assertThat(new OrderReader(database.dataSource()).read(TestedOrders.TENANT, id))
-        .contains(mapped);
+        .contains(jpaOrder);
   }
 }

@@ -24,21 +24,21 @@ import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
 
-/** Placing, paying, cancelling and expiring orders, on every database. */
+/** Tests placing, paying, cancelling and expiring orders, on every database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class OrderServiceTest {
 
   private static final int CALLERS = 6;
 
-  @AutoClose private final Rivals callers = new Rivals();
+  @AutoClose private final Rivals threads = new Rivals();
   private TestDatabase database;
   private TestedOrders shop;
   private String sku;
   private String order;
 
   @BeforeDatabase
-  void wire(TestDatabase testDatabase) {
+  void createServices(TestDatabase testDatabase) {
     database = testDatabase;
     shop = new TestedOrders(testDatabase);
   }
@@ -67,7 +67,7 @@ class OrderServiceTest {
         : result.getClass().getSimpleName();
   }
 
-  private List<String> payments() {
+  private List<String> paymentStatuses() {
     return shop.strings("SELECT status FROM payment WHERE provider_ref LIKE ?", sku + "%");
   }
 
@@ -78,7 +78,7 @@ class OrderServiceTest {
 
   @Test
   void concurrentOrdersTakeNoMoreThanIsInStock() {
-    assertThat(callers.race(CALLERS, () -> place(3, null)))
+    assertThat(threads.race(CALLERS, () -> place(3, null)))
         .containsOnly("Placed", "insufficient-inventory")
         .filteredOn("Placed"::equals)
         .hasSize(2);
@@ -87,7 +87,7 @@ class OrderServiceTest {
 
   @Test
   void anOrderWithAReferenceIsPlacedOnce() {
-    assertThat(callers.race(CALLERS, () -> place(1, sku)))
+    assertThat(threads.race(CALLERS, () -> place(1, sku)))
         .containsOnly("Placed", "PlacedBefore")
         .containsOnlyOnce("Placed");
     assertThat(place(2, sku)).isEqualTo("order-reference-used");
@@ -97,10 +97,10 @@ class OrderServiceTest {
   @ParameterizedTest
   @EnumSource(Door.class)
   void aPaymentThatIsReportedConcurrentlyIsAppliedOnce(Door channel) {
-    assertThat(callers.race(CALLERS, () -> pay(channel, order, "a", 200)))
+    assertThat(threads.race(CALLERS, () -> pay(channel, order, "a", 200)))
         .containsOnly("applied", "already-paid")
         .containsOnlyOnce("applied");
-    assertThat(payments()).containsExactly("APPLIED");
+    assertThat(paymentStatuses()).containsExactly("APPLIED");
     assertThat(shop.events(order)).containsExactly("order.placed", "order.paid");
   }
 
@@ -111,10 +111,10 @@ class OrderServiceTest {
         shop.transactions.commit(
             () -> {
               shop.orders.lockDue(TenantScope.of(TENANT), order);
-              Future<String> waiting = callers.start(() -> pay(channel, order, "a", 200));
-              await().until(() -> waiting.isDone() || database.someoneWaitsForALock());
+              Future<String> blockedPayment = threads.start(() -> pay(channel, order, "a", 200));
+              await().until(() -> blockedPayment.isDone() || database.someoneWaitsForALock());
               shop.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi());
-              return waiting;
+              return blockedPayment;
             });
 
     assertThat(Rivals.result(payment)).isEqualTo("order-state-conflict");
@@ -146,11 +146,11 @@ class OrderServiceTest {
 
   @ParameterizedTest
   @CsvSource({"API, 0", "OPERATOR, 0", "CALLBACK, 1", "QUEUE, 1"})
-  void aWrongAmountIsKeptOnceIfAProviderReportsIt(Door channel, int kept) {
+  void aWrongAmountIsStoredOnceAsUnappliedIfAProviderReportsIt(Door channel, int unappliedCount) {
     assertThat(pay(channel, order, "a", 199)).isEqualTo("amount-mismatch");
     pay(channel, order, "a", 199);
 
-    assertThat(payments()).isEqualTo(Collections.nCopies(kept, "UNAPPLIED"));
+    assertThat(paymentStatuses()).isEqualTo(Collections.nCopies(unappliedCount, "UNAPPLIED"));
     assertThat(shop.events(order)).containsExactly("order.placed");
   }
 
@@ -167,16 +167,16 @@ class OrderServiceTest {
   }
 
   @Test
-  void aCancellationRestocksOnceAndLeavesADepositToAnOperator() {
+  void aCancellationRestocksOnceAndMakesAPartialPaymentUnapplied() {
     order = shop.place(sku, 3, true);
     pay(Door.API, order, "a", 50);
 
     assertThat(
-            callers.race(
+            threads.race(
                 CALLERS, () -> shop.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi())))
         .hasOnlyElementsOfType(ChangeResult.Changed.class);
     assertThat(shop.available(sku)).isEqualTo(8);
-    assertThat(payments()).containsExactly("UNAPPLIED");
+    assertThat(paymentStatuses()).containsExactly("UNAPPLIED");
     assertThat(shop.events(order)).containsExactly("order.placed", "order.cancelled");
   }
 
@@ -185,10 +185,10 @@ class OrderServiceTest {
     assertThat(shop.orders.expire(order)).isFalse();
     backdateExpiry();
 
-    assertThat(callers.race(CALLERS, () -> shop.orders.expire(order))).containsOnlyOnce(true);
+    assertThat(threads.race(CALLERS, () -> shop.orders.expire(order))).containsOnlyOnce(true);
     assertThat(shop.available(sku)).isEqualTo(10);
     assertThat(pay(Door.CALLBACK, order, "a", 200)).isEqualTo("order-state-conflict");
-    assertThat(payments()).containsExactly("UNAPPLIED");
+    assertThat(paymentStatuses()).containsExactly("UNAPPLIED");
   }
 
   @Test
@@ -203,20 +203,20 @@ class OrderServiceTest {
   }
 
   @Test
-  void theProviderOfAnotherTenantPaysNoOrderAndItsMoneyIsKept() {
+  void aPaymentFromAnotherTenantsProviderStaysUnapplied() {
     shop.orders.markPaid(
         TenantScope.ALL,
         new PaymentFact("of-globex", sku, order, 200, "EUR"),
         new Arrival(Door.CALLBACK, "delivery", "{}"));
-    String kept =
+    String unappliedId =
         shop.strings(
                 "SELECT id FROM payment WHERE provider_ref = ? AND reason = 'provider-not-allowed'",
                 sku)
             .get(0);
 
-    assertThat(shop.resolutions.apply(kept, order, null, false, new Decision("ann", "fits")))
+    assertThat(shop.resolutions.apply(unappliedId, order, null, false, new Decision("ann", "fits")))
         .isInstanceOf(ResolutionResult.Refused.class);
-    assertThat(shop.strings("SELECT status FROM payment WHERE id = ?", kept))
+    assertThat(shop.strings("SELECT status FROM payment WHERE id = ?", unappliedId))
         .containsExactly("UNAPPLIED");
     shop.orders.recordUnreadable("of-globex", order, new Arrival(Door.CALLBACK, "other", "{}"));
     assertThat(shop.strings("SELECT id FROM payment WHERE claimed_order_id = ?", order))

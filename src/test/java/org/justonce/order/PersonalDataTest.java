@@ -40,13 +40,13 @@ import org.justonce.platform.TestDatabase;
 @OnEachDatabase
 class PersonalDataTest {
 
-  @AutoClose private final Rivals rivals = new Rivals();
+  @AutoClose private final Rivals threads = new Rivals();
   private TestedOrders shop;
   private Database database;
   private String email;
 
   @BeforeDatabase
-  void wire(TestDatabase testDatabase) {
+  void createServices(TestDatabase testDatabase) {
     shop = new TestedOrders(testDatabase);
     database = shop.transactions.database;
   }
@@ -76,7 +76,7 @@ class PersonalDataTest {
     return shop.transactions.commit(() -> query.rows(database, row -> row.getString(1), 1000));
   }
 
-  private List<String> indexed(String order) {
+  private List<String> indexedKeys(String order) {
     return shop.strings("SELECT metadata_key FROM order_metadata_index WHERE order_id = ?", order);
   }
 
@@ -86,8 +86,8 @@ class PersonalDataTest {
         shop.transactions.managed(MetadataBackfill.class, new MetadataBackfill(database)));
   }
 
-  private void run(String change, Object... values) {
-    shop.transactions.commit(() -> database.execute(change, values));
+  private void execute(String sql, Object... values) {
+    shop.transactions.commit(() -> database.execute(sql, values));
   }
 
   @Test
@@ -98,14 +98,14 @@ class PersonalDataTest {
     assertThat(find("email", "ZO\u00cb." + email.toUpperCase(Locale.ROOT))).containsExactly(order);
     assertThat(find("none", "zo\u00eb." + email)).isEmpty();
     assertThat(find("phone", "zo\u00eb." + email)).isEmpty();
-    assertThat(indexed(other)).isEmpty();
+    assertThat(indexedKeys(other)).isEmpty();
   }
 
   @Test
   void aKeyThatIsConfiguredLaterFindsAllEarlierOrders() {
     String key = UUID.randomUUID().toString();
     List<String> orders = IntStream.range(0, 503).mapToObj(i -> place(key)).toList();
-    run(
+    execute(
         "UPDATE customer_order SET created_at = ? WHERE metadata LIKE ?",
         Timestamp.from(Instant.parse("2020-01-01T00:00:00Z")),
         "%" + key + "%");
@@ -125,7 +125,7 @@ class PersonalDataTest {
     Instant now = StoredInstant.now();
     indexing.catchUp(now);
     String order = place(key);
-    run(
+    execute(
         "UPDATE customer_order SET created_at = ? WHERE id = ?",
         Timestamp.from(now.minusSeconds(30)),
         order);
@@ -137,14 +137,14 @@ class PersonalDataTest {
   }
 
   @Test
-  void erasureRemovesTheHashEvenWhileTheOrderIsBeingIndexed() {
+  void erasureRemovesTheIndexEntryEvenWhileTheOrderIsBeingIndexed() {
     MetadataBackfill backfill =
         shop.transactions.managed(MetadataBackfill.class, new MetadataBackfill(database));
     for (String key : List.of("email", "late", "late", "late", "late", "late", "late")) {
       String order = place(key);
       AtomicBoolean isFirst = new AtomicBoolean(true);
 
-      rivals.race(
+      threads.race(
           2,
           () -> {
             if (isFirst.getAndSet(false)) {
@@ -154,21 +154,21 @@ class PersonalDataTest {
             return true;
           });
 
-      assertThat(indexed(order)).isEmpty();
+      assertThat(indexedKeys(order)).isEmpty();
     }
   }
 
   @Test
   void metadataThatAnOlderReleaseErasedIsNotFound() {
-    run("UPDATE customer_order SET metadata = '{}' WHERE id = ?", place("email"));
+    execute("UPDATE customer_order SET metadata = '{}' WHERE id = ?", place("email"));
 
     assertThat(find("email", email)).isEmpty();
   }
 
-  private String event(String subject) {
+  private String event(String dataFields) {
     return """
         {"type":"payment.settled","payer":"%1$s","data":{%2$s,"amountMinor":99,"billing":{"id":"%1$s"},"to":["%1$s"]}}"""
-        .formatted(email, subject);
+        .formatted(email, dataFields);
   }
 
   private void receivePayment(String providerRef, String claimedOrder) {
@@ -180,12 +180,12 @@ class PersonalDataTest {
 
   private String storeEvent(String provider, String body) {
     String id = Identifiers.next();
-    run(
+    execute(
         "INSERT INTO provider_event (id, provider, reason, body, times, received_at, repeated_at) VALUES (?, ?, 'unknown-type', ?, 1, CURRENT_TIMESTAMP, CURRENT_TIMESTAMP)",
         id,
         provider,
         body);
-    run(
+    execute(
         "INSERT INTO closed_message (id, consumer, message_id, action, body, actor, reason, closed_at, confirmed) VALUES (?, ?, 'm', 'DEAD_LETTER_DISCARDED', ?, 'ann', 'r', CURRENT_TIMESTAMP, 1)",
         id,
         provider.equals("queue") ? "payment-results" : "webhook:" + provider,
@@ -206,27 +206,29 @@ class PersonalDataTest {
     receivePayment("pi_" + order.substring(9), order);
     receivePayment("by-" + reference, reference);
     receivePayment("of-" + other, other);
-    String ofPayment = event("\"providerRef\":\"pi_" + order.substring(9) + "\"");
+    String paymentEvent = event("\"providerRef\":\"pi_" + order.substring(9) + "\"");
     storeEvent("bank", event("\"orderId\":\"" + order.toUpperCase(Locale.ROOT) + "\""));
     storeEvent("bank", "order=" + order + "&payer=" + email);
-    storeEvent("bank", ofPayment);
+    storeEvent("bank", paymentEvent);
     storeEvent("cards", event("\"reference\":\"" + reference + "\""));
     storeEvent("bank", event("\"object\":{\"payment_intent\":\"pi_" + order.substring(9) + "\"}"));
-    storeEvent("queue", ofPayment.replace("\"amountMinor", "\"provider\":\"bank\",\"amountMinor"));
-    List<String> foreign =
+    storeEvent(
+        "queue", paymentEvent.replace("\"amountMinor", "\"provider\":\"bank\",\"amountMinor"));
+    List<String> unrelatedEvents =
         List.of(
-            storeEvent("cards", ofPayment),
-            storeEvent("bank", ofPayment.replace("providerRef", "comment")),
+            storeEvent("cards", paymentEvent),
+            storeEvent("bank", paymentEvent.replace("providerRef", "comment")),
             storeEvent(
                 "bank",
-                ofPayment.replace("\"amountMinor", "\"orderId\":\"" + other + "\",\"amountMinor")),
+                paymentEvent.replace(
+                    "\"amountMinor", "\"orderId\":\"" + other + "\",\"amountMinor")),
             storeEvent("bank", event("\"orderId\":\"" + other + "\"")));
 
     shop.erasure.erase(order);
 
     assertThat(rowsWithEmail("payment", "claimed_order_id", "raw_event")).containsExactly(other);
-    assertThat(rowsWithEmail("provider_event", "id", "body")).hasSameElementsAs(foreign);
-    assertThat(rowsWithEmail("closed_message", "id", "body")).hasSameElementsAs(foreign);
+    assertThat(rowsWithEmail("provider_event", "id", "body")).hasSameElementsAs(unrelatedEvents);
+    assertThat(rowsWithEmail("closed_message", "id", "body")).hasSameElementsAs(unrelatedEvents);
     assertThat(shop.strings("SELECT raw_event FROM payment WHERE claimed_order_id = ?", order))
         .containsExactly(
             """
@@ -241,10 +243,10 @@ class PersonalDataTest {
         "bank", order, new Arrival(Door.CALLBACK, order, event("\"sum\":\"1,00\"")));
 
     shop.erasure.erase(order);
-    List<String> kept = rowsWithEmail("payment", "id", "raw_event");
-    assertThat(kept).hasSize(1);
+    List<String> unerasedPayments = rowsWithEmail("payment", "id", "raw_event");
+    assertThat(unerasedPayments).hasSize(1);
 
-    shop.resolutions.dismiss(kept.get(0), new Decision("ann", "no money"));
+    shop.resolutions.dismiss(unerasedPayments.get(0), new Decision("ann", "no money"));
     shop.erasure.erase(order);
     assertThat(rowsWithEmail("payment", "id", "raw_event")).isEmpty();
   }

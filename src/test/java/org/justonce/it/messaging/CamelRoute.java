@@ -31,7 +31,8 @@ import org.apache.camel.impl.DefaultCamelContext;
 
 /** Runs the Camel route from the manual, on a JMS connection that loses the first reply. */
 final class CamelRoute implements AutoCloseable {
-  private static final Pattern BLOCK = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
+  private static final Pattern JAVA_CODE_BLOCK =
+      Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
 
   private final CamelContext camel = new DefaultCamelContext();
   private final AtomicReference<Destination> pendingDiversion = new AtomicReference<>();
@@ -68,7 +69,7 @@ final class CamelRoute implements AutoCloseable {
   private static RouteBuilder compileRoute(Path folder)
       throws IOException, ReflectiveOperationException {
     String route =
-        BLOCK
+        JAVA_CODE_BLOCK
             .matcher(Files.readString(Path.of("src/docs/messaging.md")))
             .results()
             .findFirst()
@@ -118,7 +119,6 @@ final class CamelRoute implements AutoCloseable {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
-  /** Sends an order through the route, and returns the completed exchange. */
   Exchange order(String json) throws IOException {
     try (ProducerTemplate template = camel.createProducerTemplate()) {
       return template.request("direct:order", exchange -> exchange.getMessage().setBody(json));

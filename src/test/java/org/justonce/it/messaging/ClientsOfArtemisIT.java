@@ -39,31 +39,28 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
     return OtherClients.loggedIn(new ActiveMQConnectionFactory(broker.url()), user);
   }
 
-  /**
-   * The example broker configurations of earlier releases give the server only the right to send to
-   * a reply queue.
-   */
+  /** The example configurations of earlier releases let the server only send to reply queues. */
   @Test
   void aReplyStaysInAQueueThatTheServerMayNotReadAndTheLogNamesTheSetting() throws JMSException {
     Requester sender = partner();
     String queue = "answers." + sender.id();
-    String owner = "order-partners";
+    String partnerRole = "order-partners";
     console.call(
         "broker",
         "addSecuritySettings",
         queue,
         "justonce",
-        owner,
-        owner,
+        partnerRole,
+        partnerRole,
         "",
         "",
         "",
         "",
-        owner,
-        owner,
+        partnerRole,
+        partnerRole,
         "");
 
-    String request = sendExpiring(sender, id);
+    String jmsMessageId = sendExpiring(sender, id);
 
     await()
         .untilAsserted(
@@ -71,7 +68,7 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
                 assertThat(site.server().log())
                     .containsPattern(
                         queue + ".*browse and consume.*justonce.messages.correlate-by"));
-    assertThat(sender.next().getJMSCorrelationID()).isEqualTo(request);
+    assertThat(sender.next().getJMSCorrelationID()).isEqualTo(jmsMessageId);
     sender.assertThatNothingMoreCame();
   }
 
@@ -85,10 +82,11 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
     String replies = "answers." + id;
     await()
         .until(() -> site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
-    try (MessagePartner before = MessagePartner.at(broker.url(), BrokerUsers.PARTNER, replies);
-        StalledBroker stalled = new StalledBroker(broker)) {
-      before.send(ORDERS, id, order("nobody"));
-      stalled.awaitSends(2);
+    try (MessagePartner partnerBeforeCrash =
+            MessagePartner.at(broker.url(), BrokerUsers.PARTNER, replies);
+        StalledBroker stall = new StalledBroker(broker)) {
+      partnerBeforeCrash.send(ORDERS, id, order("nobody"));
+      stall.awaitSends(2);
       assertThat(site.rows().count("SELECT COUNT(due_at) FROM reply WHERE message_id = ?", id))
           .isOne();
       broker.kill();
@@ -97,8 +95,9 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
     }
 
     await().atMost(Duration.ofMinutes(4)).until(() -> console.messages(replies) > 0);
-    try (MessagePartner after = MessagePartner.at(broker.url(), BrokerUsers.PARTNER, replies)) {
-      assertThat(after.receive().subject()).isEqualTo(id);
+    try (MessagePartner partnerAfterCrash =
+        MessagePartner.at(broker.url(), BrokerUsers.PARTNER, replies)) {
+      assertThat(partnerAfterCrash.receive().subject()).isEqualTo(id);
     }
   }
 }

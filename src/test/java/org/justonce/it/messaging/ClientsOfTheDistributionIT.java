@@ -5,10 +5,7 @@ import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Runs the client and broker fault tests on the Artemis distribution, which is older than the
- * embedded broker.
- */
+/** Runs the client and fault tests on the Artemis distribution, an older broker version. */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")

@@ -17,7 +17,7 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Where the releases contradict each other, one setting gives all results of either. */
+/** Tests that {@code correlate-by} restores the reply correlation of each earlier release. */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
@@ -25,18 +25,18 @@ import org.justonce.it.rig.TestBedExtension;
 class CorrelationSettingIT {
   @ParameterizedTest
   @CsvSource({"schema-39, messageId", "schema-55, both"})
-  void theSettingGivesTheResultsOfAReleaseWithoutCorrections(
-      String release, String value, TestBed bed, @TempDir Path folder) throws Exception {
-    String program = ReleasedSendersIT.PROGRAM;
-    Path recording = Path.of(release, "programs", program + ".txt");
+  void theSettingReproducesTheRecordedResultsOfARelease(
+      String release, String correlateBy, TestBed bed, @TempDir Path folder) throws Exception {
+    String recordingName = ReleasedSendersIT.PROGRAM;
+    Path recording = Path.of(release, "programs", recordingName + ".txt");
     Files.createDirectories(folder.resolve(recording).getParent());
     Files.copy(
-        RecordedResults.of(release, program).folder().resolve(recording),
+        RecordedResults.of(release, recordingName).folder().resolve(recording),
         folder.resolve(recording));
-    Map<String, String> recorded = new RecordedResults(folder, release, program).expected();
+    Map<String, String> recorded = new RecordedResults(folder, release, recordingName).expected();
     String name = "senders_" + release.replace('-', '_');
     ServerSetup setup = ServerSetup.postgres(name, bed.testArchive(), bed.postgres().create(name));
-    try (AppServer server = bed.start(setup.with("justonce.messages.correlate-by", value))) {
+    try (AppServer server = bed.start(setup.with("justonce.messages.correlate-by", correlateBy))) {
       assertThat(ReleasedSendersIT.results(server, release, recorded)).isEqualTo(recorded);
     }
   }

@@ -46,7 +46,7 @@ abstract class EndpointsContract {
     receiver.close();
   }
 
-  private String paidOrder() {
+  private String placePaidOrder() {
     String order = shop.api.newOrder();
     assertThat(shop.api.pay(Settlement.of(order)).send().status()).isEqualTo(201);
     return order;
@@ -70,7 +70,7 @@ abstract class EndpointsContract {
     assertThat(shop.list("")).singleElement().asString().doesNotContain("whsec_");
 
     site.globex().newOrder();
-    String paid = paidOrder();
+    String paid = placePaidOrder();
     String cancelled = shop.api.newOrder();
     shop.api.cancel(cancelled).send();
     shop.awaitNothingWaits(id);
@@ -99,16 +99,16 @@ abstract class EndpointsContract {
   @Test
   void aFailedDeliveryIsListedAndRetriedWithoutBlockingOtherEndpointsOrOrders() {
     String id = shop.subscribe(receiver);
-    try (Receiver silent = new Receiver()) {
-      silent.setResponder(Receiver.silent());
-      shop.subscribe(silent);
+    try (Receiver silentReceiver = new Receiver()) {
+      silentReceiver.setResponder(Receiver.silent());
+      shop.subscribe(silentReceiver);
       receiver.setResponder(Receiver.responding(500, "the till is broken"));
-      String first = paidOrder();
+      String first = placePaidOrder();
       await().until(() -> !shop.list("/" + id + "/attempts").isEmpty());
       receiver.setResponder(
           (request, exchange) ->
               exchange.sendResponseHeaders(request.orderId().equals(first) ? 500 : 200, -1));
-      String second = paidOrder();
+      String second = placePaidOrder();
       await()
           .until(
               () ->
@@ -117,8 +117,8 @@ abstract class EndpointsContract {
       assertThat(receiver.steps(first)).containsOnly("1 order.placed");
       String event = receiver.requests().get(0).id();
       assertThat(receiver.requests())
-          .filteredOn(one -> one.orderId().equals(first))
-          .allMatch(one -> one.id().equals(event));
+          .filteredOn(item -> item.orderId().equals(first))
+          .allMatch(item -> item.id().equals(event));
       assertThat(
               operator
                   .get(Api.ADMIN + "/webhook-endpoints/" + id + "/attempts?eventId=" + event)
@@ -131,7 +131,7 @@ abstract class EndpointsContract {
       Subscriber.patch(shop.api, ENDPOINTS + "/" + id, "{\"enabled\":true}").send();
       shop.awaitNothingWaits(id);
       assertThat(receiver.steps(first)).endsWith("1 order.placed", "2 order.paid");
-      assertThat(silent.requests()).isNotEmpty();
+      assertThat(silentReceiver.requests()).isNotEmpty();
     }
   }
 
@@ -139,7 +139,7 @@ abstract class EndpointsContract {
   void anEndpointDisabledByA410CanBeFoundAndEnabledByAnOperator() {
     String id = shop.subscribe(receiver);
     receiver.setResponder(Receiver.responding(410, ""));
-    String order = paidOrder();
+    String order = placePaidOrder();
     await().until(() -> shop.read(id).getString("state").equals("GONE"));
     assertThat(shop.api.post(ENDPOINTS + "/" + id + "/test").send().summary())
         .isEqualTo("409 endpoint-off");
@@ -195,7 +195,7 @@ abstract class EndpointsContract {
 
   @Test
   void earlierEventsCanBeResentByTimeOrById() {
-    String order = paidOrder();
+    String order = placePaidOrder();
     site.globex().newOrder();
     String id = shop.subscribe(receiver);
     String resends = "/" + id + "/resends";
@@ -211,7 +211,7 @@ abstract class EndpointsContract {
     assertThat(resend.send().status()).isEqualTo(202);
     shop.awaitNothingWaits(id);
     assertThat(resend.send().isReplay()).isTrue();
-    assertThat(shop.list(resends)).extracting(one -> one.getInt("events")).containsExactly(1, 2);
+    assertThat(shop.list(resends)).extracting(item -> item.getInt("events")).containsExactly(1, 2);
     assertThat(receiver.steps(order))
         .containsExactly("1 order.placed", "2 order.paid", "2 order.paid");
   }
@@ -226,7 +226,7 @@ abstract class EndpointsContract {
     assertThat(delete.send().status()).isEqualTo(204);
     assertIsNotFound(shop.api, id);
     assertIsNotFound(shop.api, "no-id");
-    paidOrder();
+    placePaidOrder();
     assertThat(site.rows().count("SELECT COUNT(*) FROM webhook_delivery WHERE endpoint_id = ?", id))
         .isZero();
   }

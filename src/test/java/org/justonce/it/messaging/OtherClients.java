@@ -25,10 +25,7 @@ import org.justonce.it.rig.ServerSetup;
 import org.springframework.jms.connection.UserCredentialsConnectionFactoryAdapter;
 import org.springframework.jms.core.JmsTemplate;
 
-/**
- * Sends messages as one broker user through third-party clients: Spring's JmsTemplate, Qpid's AMQP
- * client and the Vert.x STOMP client.
- */
+/** Sends messages as one broker user through Spring JMS, Qpid (AMQP) or Vert.x (STOMP). */
 record OtherClients(BrokerProcess broker, String user) {
   private static final int TIMEOUT_SECONDS = 60;
 

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
-/** A sender in plain JMS. It places an order, orders an unknown product, and repeats the first. */
+/** A plain JMS client that sends an order, an order for an unknown product, and a duplicate. */
 record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expires) {
-  /** What it puts on a request. */
+  /** The id that a request carries, or the value of its {@code correlateBy} property. */
   enum Ids {
     NO_ID,
     MESSAGE_ID,
@@ -28,7 +28,10 @@ record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expire
     CORRELATE_BY_JMS_ID
   }
 
-  /** How it finds its reply. One that compares ids takes all replies, and drops the others. */
+  /**
+   * How the sender finds its reply: by taking the next message, by a selector, or by comparing
+   * correlation ids itself. OWN_ID is the {@code messageId} property, and JMS_ID the JMSMessageID.
+   */
   enum Reading {
     TAKES_NEXT,
     SELECTS_OWN_ID,
@@ -52,10 +55,7 @@ record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expire
         .replace('_', ' ');
   }
 
-  /**
-   * Version 1.0.0 has no correlateBy, and replies under the JMSMessageID only for want of another
-   * id.
-   */
+  /** Version 1.0.0 lacks correlateBy, and uses the JMSMessageID only if there is no other id. */
   boolean isOfFirstRelease() {
     return switch (ids) {
       case NO_ID, CORRELATION_ID -> true;
@@ -95,8 +95,8 @@ record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expire
         : summary(reply.getIntProperty("status"), reply.getBody(String.class));
   }
 
-  /** Returns what it took for the replies, up to the first that is missing or wrong. */
-  List<String> run(ConnectionFactory broker, Duration patience) throws JMSException {
+  /** Sends the requests, and returns reply summaries up to the first missing or wrong reply. */
+  List<String> run(ConnectionFactory broker, Duration timeout) throws JMSException {
     try (Connection connection = broker.createConnection()) {
       connection.start();
       Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
@@ -107,20 +107,24 @@ record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expire
       MessageProducer producer =
           session.createProducer(session.createQueue(RequestReplyContract.QUEUE));
       producer.setTimeToLive(expires ? Duration.ofHours(1).toMillis() : 0);
-      boolean selects = reading == Reading.SELECTS_OWN_ID || reading == Reading.SELECTS_JMS_ID;
+      boolean usesSelector = reading == Reading.SELECTS_OWN_ID || reading == Reading.SELECTS_JMS_ID;
       boolean byOwnId = reading == Reading.SELECTS_OWN_ID || reading == Reading.COMPARES_OWN_ID;
-      MessageConsumer all = session.createConsumer(replies, selects ? "FALSE" : null);
+      MessageConsumer sharedConsumer =
+          session.createConsumer(replies, usesSelector ? "FALSE" : null);
       List<String> results = new ArrayList<>();
       for (String id : requests()) {
-        Message request = withIds(session, id);
+        Message request = requestWithIds(session, id);
         request.setJMSReplyTo(replies);
         producer.send(request);
-        String awaited = byOwnId ? id : request.getJMSMessageID();
-        try (MessageConsumer selected =
-            selects
-                ? session.createConsumer(replies, "JMSCorrelationID = '" + awaited + "'")
+        String correlationId = byOwnId ? id : request.getJMSMessageID();
+        try (MessageConsumer selectingConsumer =
+            usesSelector
+                ? session.createConsumer(replies, "JMSCorrelationID = '" + correlationId + "'")
                 : null) {
-          results.add(summary(receive(selects ? selected : all, awaited, patience)));
+          results.add(
+              summary(
+                  receive(
+                      usesSelector ? selectingConsumer : sharedConsumer, correlationId, timeout)));
         }
         if (hasFailed(results)) {
           break;
@@ -130,12 +134,15 @@ record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expire
     }
   }
 
-  /** A sender stops then: after a misread reply its requests overlap, and their order is chance. */
+  /**
+   * Whether a reply was missing or wrong. The sender must then stop, because its further requests
+   * would overlap and be processed in random order.
+   */
   static boolean hasFailed(List<String> results) {
     return !results.equals(RIGHT_REPLIES.subList(0, results.size()));
   }
 
-  private Message withIds(Session session, String id) throws JMSException {
+  private Message requestWithIds(Session session, String id) throws JMSException {
     Message request = request(session, id);
     switch (ids) {
       case NO_ID -> request.clearProperties();
@@ -147,14 +154,14 @@ record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expire
     return request;
   }
 
-  private Message receive(MessageConsumer consumer, String awaited, Duration patience)
+  private Message receive(MessageConsumer consumer, String correlationId, Duration timeout)
       throws JMSException {
     Message reply;
     do {
-      reply = consumer.receive(patience.toMillis());
+      reply = consumer.receive(timeout.toMillis());
     } while (reply != null
         && reading != Reading.TAKES_NEXT
-        && !awaited.equals(reply.getJMSCorrelationID()));
+        && !correlationId.equals(reply.getJMSCorrelationID()));
     return reply;
   }
 }

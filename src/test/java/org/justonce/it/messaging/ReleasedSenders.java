@@ -22,21 +22,21 @@ import org.justonce.it.messaging.PlainSender.Reading;
 import org.springframework.jms.core.JmsTemplate;
 
 /**
- * Senders as the manuals of the releases allowed them. Their results are recorded: do not change
- * them.
+ * JMS clients for compatibility tests, one for each request style that an earlier release
+ * documented. Do not change their behaviour, because their results are recorded.
  */
 final class ReleasedSenders {
-  /** Sends {@link PlainSender#requests}, and returns what it took for their replies. */
+  /** A client that sends three order requests, and returns a summary of each reply. */
   interface Sender {
-    List<String> run(ConnectionFactory broker, Duration patience) throws Exception;
+    List<String> run(ConnectionFactory broker, Duration timeout) throws Exception;
   }
 
   private ReleasedSenders() {}
 
-  /** Those of a release, by the names of their cases. Version 1.1.0 has added to those of 1.0.0. */
+  /** Returns the release's senders by test case name. "schema-39" is version 1.0.0. */
   static Map<String, Sender> of(String release) {
-    boolean knowsJmsId = !release.equals("schema-39");
-    List<PlainSender> plain =
+    boolean supportsJmsMessageId = !release.equals("schema-39");
+    List<PlainSender> plainSenders =
         new ArrayList<>(
             List.of(
                 new PlainSender(Ids.NO_ID, Reading.COMPARES_JMS_ID, false, false),
@@ -47,27 +47,28 @@ final class ReleasedSenders {
                 new PlainSender(Ids.CORRELATE_BY_JMS_ID, Reading.COMPARES_JMS_ID, true, false)));
     for (Reading reading : Reading.values()) {
       for (boolean isTemporary : List.of(false, true)) {
-        plain.add(new PlainSender(Ids.MESSAGE_ID, reading, isTemporary, false));
-        plain.add(new PlainSender(Ids.MESSAGE_ID, reading, isTemporary, true));
+        plainSenders.add(new PlainSender(Ids.MESSAGE_ID, reading, isTemporary, false));
+        plainSenders.add(new PlainSender(Ids.MESSAGE_ID, reading, isTemporary, true));
       }
     }
-    Map<String, Sender> all = new TreeMap<>();
-    plain.stream()
-        .filter(sender -> knowsJmsId || sender.isOfFirstRelease())
-        .forEach(sender -> all.put(sender.name(), sender::run));
-    all.put("QueueRequestor", (broker, patience) -> queueRequestor(broker));
-    all.put("Spring sendAndReceive", ReleasedSenders::spring);
-    all.put("Camel", (broker, patience) -> camel(broker, patience, ""));
-    if (!knowsJmsId) {
-      return all;
+    Map<String, Sender> senders = new TreeMap<>();
+    plainSenders.stream()
+        .filter(sender -> supportsJmsMessageId || sender.isOfFirstRelease())
+        .forEach(sender -> senders.put(sender.name(), sender::run));
+    senders.put("QueueRequestor", (broker, timeout) -> queueRequestor(broker));
+    senders.put("Spring sendAndReceive", ReleasedSenders::sendWithSpring);
+    senders.put("Camel", (broker, timeout) -> sendWithCamel(broker, timeout, ""));
+    if (!supportsJmsMessageId) {
+      return senders;
     }
     for (String type : List.of("Temporary", "Shared", "Exclusive")) {
       String queue = type.equals("Temporary") ? "" : "&replyTo=answers." + UUID.randomUUID();
       String options = "&useMessageIDAsCorrelationID=true&replyToType=" + type + queue;
-      all.put(
-          "Camel by JMSMessageID, " + type, (broker, patience) -> camel(broker, patience, options));
+      senders.put(
+          "Camel by JMSMessageID, " + type,
+          (broker, timeout) -> sendWithCamel(broker, timeout, options));
     }
-    return all;
+    return senders;
   }
 
   static List<String> queueRequestor(ConnectionFactory broker) throws JMSException {
@@ -88,10 +89,10 @@ final class ReleasedSenders {
     }
   }
 
-  private static List<String> spring(ConnectionFactory broker, Duration patience)
+  private static List<String> sendWithSpring(ConnectionFactory broker, Duration timeout)
       throws JMSException {
     JmsTemplate jms = new JmsTemplate(broker);
-    jms.setReceiveTimeout(patience.toMillis());
+    jms.setReceiveTimeout(timeout.toMillis());
     List<String> results = new ArrayList<>();
     for (String id : PlainSender.requests()) {
       results.add(
@@ -102,11 +103,11 @@ final class ReleasedSenders {
     return results;
   }
 
-  private static List<String> camel(ConnectionFactory broker, Duration patience, String options)
-      throws Exception {
+  private static List<String> sendWithCamel(
+      ConnectionFactory broker, Duration timeout, String options) throws Exception {
     String uri =
         "jms:queue:justonce.orders?timeToLive=3600000&requestTimeout="
-            + patience.toMillis()
+            + timeout.toMillis()
             + options;
     try (DefaultCamelContext camel = new DefaultCamelContext()) {
       camel.addComponent("jms", JmsComponent.jmsComponentAutoAcknowledge(broker));
@@ -114,24 +115,24 @@ final class ReleasedSenders {
       List<String> results = new ArrayList<>();
       try (ProducerTemplate template = camel.createProducerTemplate()) {
         for (String id : PlainSender.requests()) {
-          Exchange done =
+          Exchange result =
               template.request(
                   uri,
                   exchange -> {
                     exchange.getMessage().setHeader("messageId", id);
                     exchange.getMessage().setBody(PlainSender.order(id));
                   });
-          if (done.getException() != null) {
+          if (result.getException() != null) {
             results.add(
-                done.getException() instanceof ExchangeTimedOutException
+                result.getException() instanceof ExchangeTimedOutException
                     ? PlainSender.NO_REPLY
-                    : done.getException().toString());
+                    : result.getException().toString());
             break;
           }
           results.add(
               PlainSender.summary(
-                  done.getMessage().getHeader("status", Integer.class),
-                  done.getMessage().getBody(String.class)));
+                  result.getMessage().getHeader("status", Integer.class),
+                  result.getMessage().getBody(String.class)));
         }
       }
       return results;

@@ -22,7 +22,7 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** JMS senders get from this build what they got from each release. */
+/** Tests that JMS senders get the same replies from this build as from each earlier release. */
 @Tag("landing")
 @ExtendWith(TestBedExtension.class)
 class ReleasedSendersIT {
@@ -55,7 +55,7 @@ class ReleasedSendersIT {
             "justonce.messages.correlate-by");
   }
 
-  /** Runs all senders at once. One that is expected to get no reply does not wait long. */
+  /** Runs all senders concurrently. A sender that expects no reply gets a short timeout. */
   static Map<String, String> results(AppServer server, String release, Map<String, String> expected)
       throws Exception {
     ExecutorService threads = Executors.newCachedThreadPool();
@@ -66,9 +66,9 @@ class ReleasedSendersIT {
       ReleasedSenders.of(release)
           .forEach(
               (name, sender) -> {
-                Duration patience =
+                Duration timeout =
                     Duration.ofSeconds(PlainSender.NO_REPLY.equals(expected.get(name)) ? 5 : 60);
-                runs.put(name, threads.submit(() -> sender.run(broker, patience)));
+                runs.put(name, threads.submit(() -> sender.run(broker, timeout)));
               });
       Map<String, String> results = new TreeMap<>();
       for (Map.Entry<String, Future<List<String>>> run : runs.entrySet()) {

@@ -240,13 +240,13 @@ interface RequestReplyContract {
   @Test
   default void bytesAreReadInTheirDeclaredEncodingAndNoneIsGuessed() throws JMSException {
     Requester partner = partner();
-    byte[] latin = partner.order(1).getBytes(StandardCharsets.ISO_8859_1);
-    Message rejection = partner.next(partner.send(latin, any -> {}).getJMSMessageID());
+    byte[] latin1Body = partner.order(1).getBytes(StandardCharsets.ISO_8859_1);
+    Message rejection = partner.next(partner.send(latin1Body, any -> {}).getJMSMessageID());
     assertThat(summary(rejection)).isEqualTo("400 malformed-request");
     assertThat(rejection.getBody(String.class)).contains("not UTF-8", "charset");
     Message request =
         partner.send(
-            latin,
+            latin1Body,
             outgoing ->
                 outgoing.setStringProperty("contentType", "application/json;charset=ISO-8859-1"));
     assertThat(partner.next(request.getJMSMessageID()).getBody(String.class)).contains("Müller");
@@ -265,22 +265,22 @@ interface RequestReplyContract {
       throws JMSException {
     String order = site().acme().newOrder();
     String payment = Settlement.of(order).asEvent();
-    Requester gateway = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
+    Requester paymentSender = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
     for (String copy : List.of("first", "second")) {
-      gateway.send(payment, outgoing -> outgoing.setJMSCorrelationID(copy));
-      Message reply = gateway.next(copy);
+      paymentSender.send(payment, outgoing -> outgoing.setJMSCorrelationID(copy));
+      Message reply = paymentSender.next(copy);
       assertThat(summary(reply)).isEqualTo("200");
       assertThat(reply.getBody(String.class)).contains("\"APPLIED\"");
     }
-    Requester secondGateway = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
+    Requester secondPaymentSender = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
     String other = site().acme().newOrder();
     String otherPayment = Settlement.of(other).asEvent();
-    Queue forbiddenQueue = secondGateway.jms().execute(session -> session.createQueue(QUEUE));
-    secondGateway.send(otherPayment, outgoing -> outgoing.setJMSReplyTo(forbiddenQueue));
+    Queue forbiddenQueue = secondPaymentSender.jms().execute(session -> session.createQueue(QUEUE));
+    secondPaymentSender.send(otherPayment, outgoing -> outgoing.setJMSReplyTo(forbiddenQueue));
     await("paid, whatever its reply address")
         .until(() -> site().acme().statusOf(other).equals("PAID"));
-    secondGateway.send(otherPayment, any -> {});
-    assertThat(secondGateway.next().getBody(String.class)).contains("\"DUPLICATE_DELIVERY\"");
+    secondPaymentSender.send(otherPayment, any -> {});
+    assertThat(secondPaymentSender.next().getBody(String.class)).contains("\"DUPLICATE_DELIVERY\"");
     assertThat(List.of(site().rows().payments(order), site().rows().payments(other)))
         .allSatisfy(payments -> assertThat(payments).isOne());
   }
@@ -288,42 +288,44 @@ interface RequestReplyContract {
   @Test
   default void aRejectedPaymentResultGetsAReplyAndKeepsItsIdsAndEncodingInARedrive()
       throws JMSException {
-    Requester gateway = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
+    Requester paymentSender = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
     Message request =
-        gateway.send(
+        paymentSender.send(
             "é".getBytes(StandardCharsets.ISO_8859_1),
             outgoing ->
                 outgoing.setStringProperty(
                     "JMS_AMQP_ContentType", "text/plain;charset=ISO-8859-1"));
-    Message reply = gateway.next(request.getJMSMessageID());
+    Message reply = paymentSender.next(request.getJMSMessageID());
     assertThat(summary(reply)).isEqualTo("400 malformed-request");
-    assertThat(site().as(Api.OPERATOR).redrive(awaitDeadLetters(gateway, 1)).send().status())
+    assertThat(site().as(Api.OPERATOR).redrive(awaitDeadLetters(paymentSender, 1)).send().status())
         .isEqualTo(200);
-    assertThat(json(gateway.next(request.getJMSMessageID())).getString("detail"))
+    assertThat(json(paymentSender.next(request.getJMSMessageID())).getString("detail"))
         .doesNotContain("UTF-8")
         .isEqualTo(json(reply).getString("detail"));
-    awaitDeadLetters(gateway, 1);
+    awaitDeadLetters(paymentSender, 1);
   }
 
   /** This check applies only to brokers that accept oversized messages. */
   default void assertOversizedMessagesAreRejected() throws JMSException {
     Requester partner = partner();
-    String longest = partner.order(1) + " ".repeat((1 << 20) - partner.order(1).length());
+    String largestAllowedBody =
+        partner.order(1) + " ".repeat((1 << 20) - partner.order(1).length());
     partner.send(
-        longest + " ", outgoing -> outgoing.setStringProperty("messageId", "long-" + partner.id()));
+        largestAllowedBody + " ",
+        outgoing -> outgoing.setStringProperty("messageId", "long-" + partner.id()));
     assertThat(summary(partner.next("long-" + partner.id()))).isEqualTo("413 payload-too-large");
     assertThat(orderCount(partner)).isZero();
-    partner.send(longest, any -> {});
+    partner.send(largestAllowedBody, any -> {});
     assertThat(summary(partner.next(partner.id()))).isEqualTo("201");
     String order = site().acme().newOrder();
-    Requester gateway = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
-    gateway.send(Settlement.of(order).asEvent() + " ".repeat(2_000_000), any -> {});
-    assertThat(summary(gateway.next())).isEqualTo("413 payload-too-large");
-    awaitDeadLetters(gateway, 1);
+    Requester paymentSender = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
+    paymentSender.send(Settlement.of(order).asEvent() + " ".repeat(2_000_000), any -> {});
+    assertThat(summary(paymentSender.next())).isEqualTo("413 payload-too-large");
+    awaitDeadLetters(paymentSender, 1);
     assertThat(
             site()
                 .rows()
-                .run("SELECT reason FROM message_failure WHERE message_id = ?", gateway.id()))
+                .run("SELECT reason FROM message_failure WHERE message_id = ?", paymentSender.id()))
         .containsExactly("The message has more than 1048576 characters.");
     assertThat(site().rows().payments(order)).isZero();
   }

@@ -58,10 +58,7 @@ record Requester(JmsTemplate jms, String queue, String id) {
         "no reply for " + correlationId);
   }
 
-  /**
-   * Sends a marker request and expects its reply next. Replies to one queue are sent in order, so
-   * any surplus reply would arrive first.
-   */
+  /** Sends a marker request. Replies are ordered, so any extra reply precedes the marker's. */
   void assertThatNothingMoreCame() throws JMSException {
     send(
         "{}",

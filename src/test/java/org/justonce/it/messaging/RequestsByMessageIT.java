@@ -54,7 +54,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
         new ActiveMQConnectionFactory(site.server().setup().brokerUrl()), ServerSetup.BROKER_USER);
   }
 
-  private String order(int quantity) {
+  private String orderJson(int quantity) {
     return """
         {"tenant":"acme","reference":"%s","currency":"EUR","lines":[{"sku":"%s","quantity":%d}]}"""
         .formatted(id, sku, quantity);
@@ -62,21 +62,21 @@ class RequestsByMessageIT implements UnreadRepliesContract {
 
   @Test
   void aRepeatedOrderIsPlacedOnceAndGetsAReplyEachTime() {
-    long units = site.rows().pieces(sku);
-    MessagePartner.Reply first = partner.ask(ORDERS, "1-" + id, order(1));
+    long totalUnits = site.rows().pieces(sku);
+    MessagePartner.Reply first = partner.ask(ORDERS, "1-" + id, orderJson(1));
     assertThat(first.status()).isEqualTo(201);
     assertThat(first.body())
         .isEqualTo(site.acme().get(Api.ORDERS + "/" + first.body().getString("id")).send().json());
-    assertThat(partner.ask(ORDERS, "1-" + id, order(1))).isEqualTo(first);
+    assertThat(partner.ask(ORDERS, "1-" + id, orderJson(1))).isEqualTo(first);
 
-    MessagePartner.Reply otherId = partner.ask(ORDERS, "2-" + id, order(1));
-    assertThat(otherId.status()).isEqualTo(200);
-    assertThat(otherId.body()).isEqualTo(first.body());
-    assertThat(partner.ask(ORDERS, "3-" + id, order(2)).summary())
+    MessagePartner.Reply replyToOtherId = partner.ask(ORDERS, "2-" + id, orderJson(1));
+    assertThat(replyToOtherId.status()).isEqualTo(200);
+    assertThat(replyToOtherId.body()).isEqualTo(first.body());
+    assertThat(partner.ask(ORDERS, "3-" + id, orderJson(2)).summary())
         .isEqualTo("409 order-reference-used");
     assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
         .isOne();
-    assertThat(site.rows().pieces(sku)).isEqualTo(units);
+    assertThat(site.rows().pieces(sku)).isEqualTo(totalUnits);
     await("no reply is to be sent again")
         .until(
             () ->
@@ -97,7 +97,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
       lockHolder.setAutoCommit(false);
       statement.execute("SELECT 1 FROM product WHERE sku = '%s' FOR UPDATE".formatted(sku));
       for (int i = 0; i < messages; i++) {
-        partner.send(ORDERS, "order-" + i + id, order(1).replace(id, i + id));
+        partner.send(ORDERS, "order-" + i + id, orderJson(1).replace(id, i + id));
         String movement = "{\"sku\":\"%s\",\"quantity\":1,\"reference\":\"%s\"}";
         partner.send(MOVEMENTS, "moved-" + i + id, movement.formatted(sku, i + id));
       }
@@ -121,7 +121,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   /** A repeated message gets the stored rejection, even though there is enough stock by then. */
   @Test
   void aRejectionIsReplayedForTheSameMessage() {
-    String largeOrder = order(1_000_000).replace(sku, "rare-" + id);
+    String largeOrder = orderJson(1_000_000).replace(sku, "rare-" + id);
     String product = "/api/v1/products/rare-" + id;
     String movement =
         "{\"sku\":\"rare-%s\",\"quantity\":1000000,\"reference\":\"1\"}".formatted(id);
@@ -147,13 +147,13 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   /** The overdue order is about to expire and free its reference, so the conflict is transient. */
   @Test
   void aTransientFailureIsRetriedInsteadOfSentAsAReply() {
-    String firstOrderId = partner.ask(ORDERS, "1-" + id, order(1)).body().getString("id");
+    String firstOrderId = partner.ask(ORDERS, "1-" + id, orderJson(1)).body().getString("id");
     site.rows()
         .run(
             "UPDATE customer_order SET expires_at = created_at - INTERVAL '1 hour' WHERE id = '"
                 + firstOrderId
                 + "'");
-    MessagePartner.Reply reply = partner.ask(ORDERS, "2-" + id, order(1));
+    MessagePartner.Reply reply = partner.ask(ORDERS, "2-" + id, orderJson(1));
     assertThat(reply.summary()).isEqualTo("201");
     assertThat(reply.body().getString("id")).isNotEqualTo(firstOrderId);
   }
@@ -167,7 +167,8 @@ class RequestsByMessageIT implements UnreadRepliesContract {
     assertThat(rejected.body().getJsonArray("errors").getValuesAs(JsonObject.class))
         .extracting(error -> error.getString("field") + " " + error.getString("code"))
         .containsExactly("tenant form", "lines size", "a unknown-member", "reference required");
-    assertThat(partner.ask(ORDERS, "y-" + id, order(1).replace("acme", "acmee")).body().toString())
+    assertThat(
+            partner.ask(ORDERS, "y-" + id, orderJson(1).replace("acme", "acmee")).body().toString())
         .contains("unknown-tenant");
     assertThat(partner.ask(ORDERS, "x-" + id, "no json").summary())
         .isEqualTo("400 malformed-request");
@@ -189,9 +190,8 @@ class RequestsByMessageIT implements UnreadRepliesContract {
         operator
             .get(Api.DEAD_LETTERS + "?queue=" + MOVEMENTS + "&messageId=" + id)
             .send()
-            .json()
-            .getJsonArray("items")
-            .getJsonObject(0);
+            .items()
+            .get(0);
     assertThat(deadLetter.getJsonObject("failure").getString("reason")).contains("gone-" + id);
 
     site.as(Api.OPERATOR)
@@ -214,20 +214,20 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   @Test
   void anUndeliverableReplyDoesNotBlockOtherReplies() {
     try (MessagePartner disconnectedPartner = MessagePartner.of(site)) {
-      disconnectedPartner.send(ORDERS, "0-" + id, order(1));
+      disconnectedPartner.send(ORDERS, "0-" + id, orderJson(1));
     }
     await("its message is the first")
         .until(
             () ->
                 site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id = ?", "0-" + id)
                     == 1);
-    assertThat(partner.ask(ORDERS, "1-" + id, order(1)).status()).isIn(200, 201);
-    assertThat(partner.ask(ORDERS, "0-" + id, order(1)).status()).isIn(200, 201);
+    assertThat(partner.ask(ORDERS, "1-" + id, orderJson(1)).status()).isIn(200, 201);
+    assertThat(partner.ask(ORDERS, "0-" + id, orderJson(1)).status()).isIn(200, 201);
   }
 
   @Test
   void noReplyIsSentToAQueueThatThisApplicationReads() {
-    partner.sendForAnother("justonce.payment-results", ORDERS, id, order(1));
+    partner.sendForAnother("justonce.payment-results", ORDERS, id, orderJson(1));
     try (PaymentQueue queue = site.queue()) {
       await("the dead letter").until(() -> queue.deadMessages().contains(id));
     }

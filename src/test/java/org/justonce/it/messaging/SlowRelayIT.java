@@ -23,10 +23,7 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Pace;
 
-/**
- * Tests an outbox relay that sends one event at a time. Its poll interval is an hour, so it runs
- * only when the node wakes it.
- */
+/** Tests an outbox relay with batch size 1 that polls hourly, so it runs only when woken. */
 @OwnServers
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
@@ -73,8 +70,8 @@ class SlowRelayIT {
             FROM (SELECT ? || lpad(to_hex(i), 12, '0') AS id FROM generate_series(1, %d) i) ids"""
                 .formatted(BACKLOG_SIZE),
             Identifiers.next().substring(0, 24));
-    try (CallerCrowd crowd = new CallerCrowd(UUID.randomUUID().toString(), site)) {
-      CompletableFuture<List<String>> orders = crowd.placeAndPay(BACKLOG_SIZE);
+    try (CallerCrowd concurrentClients = new CallerCrowd(UUID.randomUUID().toString(), site)) {
+      CompletableFuture<List<String>> orders = concurrentClients.placeAndPay(BACKLOG_SIZE);
       await("events are behind")
           .until(() -> Metrics.of(site).value("justonce_outbox_behind_seconds") > 0);
       await("an order waits").until(() -> site.server().threadsIn(Pace.class.getName()) > 0);

@@ -33,15 +33,7 @@ class TopicResendIT {
         operator.post(RESENDS, "{\"topic\":true,\"reason\":\"lost\"," + fields + "}").send();
     assertThat(response.status()).as(response.text()).isEqualTo(202);
     await()
-        .until(
-            () ->
-                !operator
-                    .get(RESENDS + "?limit=1")
-                    .send()
-                    .json()
-                    .getJsonArray("items")
-                    .getJsonObject(0)
-                    .isNull("endedAt"));
+        .until(() -> !operator.get(RESENDS + "?limit=1").send().items().get(0).isNull("endedAt"));
     assertThat(
             operator
                 .get(Api.ADMIN + "/audit?target=" + response.json().getString("id"))

@@ -20,14 +20,18 @@ import org.justonce.it.messaging.PlainSender.Ids;
 import org.justonce.it.messaging.PlainSender.Reading;
 import org.justonce.it.rig.BrokerUsers;
 
-/** On Artemis, a reply that nobody takes is offered under the other id of its request. */
+/**
+ * Tests unread replies on Artemis. A request has two ids: its JMSMessageID and its {@code
+ * messageId} property. If a reply correlated by one id stays unread, the server "offers" it, which
+ * means that it briefly requeues the reply under the other id.
+ */
 interface UnreadRepliesContract extends RequestReplyContract {
   @ParameterizedTest
   @CsvSource({"SELECTS_OWN_ID, false, true", "SELECTS_JMS_ID, true, false"})
   default void aSenderThatSelectsByTheOtherIdGetsItsReplies(
-      Reading reading, boolean isTemporary, boolean expires) throws JMSException {
+      Reading matching, boolean usesTemporaryQueue, boolean setsTimeToLive) throws JMSException {
     assertThat(
-            new PlainSender(Ids.MESSAGE_ID, reading, isTemporary, expires)
+            new PlainSender(Ids.MESSAGE_ID, matching, usesTemporaryQueue, setsTimeToLive)
                 .run(broker(BrokerUsers.PARTNER), Duration.ofMillis(PATIENCE_MS)))
         .isEqualTo(PlainSender.RIGHT_REPLIES);
   }
@@ -52,11 +56,11 @@ interface UnreadRepliesContract extends RequestReplyContract {
   /** A consumer that is opened during an offer would get the reply under the wrong id. */
   @Test
   default void aReplyIsNotTouchedWhileItsQueueHasNoConsumer() throws JMSException {
-    Requester late = partner();
-    String request = sendAndAwaitReply(late, late.id());
-    // These later replies need offers, so the first one's offer has been due by their end.
+    Requester lateReader = partner();
+    String request = sendAndAwaitReply(lateReader, lateReader.id());
+    // Once these later replies have been offered, the first reply was due for an offer too.
     aSenderThatSelectsByTheOtherIdGetsItsReplies(Reading.SELECTS_OWN_ID, false, true);
-    Message reply = late.next();
+    Message reply = lateReader.next();
     assertThat(reply.getJMSCorrelationID()).isEqualTo(request);
     assertThat(wasOffered(reply)).isFalse();
   }
@@ -65,17 +69,19 @@ interface UnreadRepliesContract extends RequestReplyContract {
   default void aSenderThatReadsLateFindsEachReplyOnceInOrderAndUnderItsFirstId()
       throws JMSException {
     Requester partner = partner();
-    List<String> sent = new ArrayList<>();
-    try (Connection another = broker(BrokerUsers.PARTNER).createConnection()) {
-      selectNothing(another, partner);
+    List<String> jmsMessageIds = new ArrayList<>();
+    try (Connection idleConnection = broker(BrokerUsers.PARTNER).createConnection()) {
+      openIdleConsumer(idleConnection, partner);
       for (String id : PlainSender.requests()) {
-        sent.add(sendExpiring(partner, id));
+        jmsMessageIds.add(sendExpiring(partner, id));
         await("the end of an offer")
             .pollInSameThread()
             .untilAsserted(
                 () -> {
-                  List<Message> unread = unread(partner);
-                  assertThat(unread).extracting(Message::getJMSCorrelationID).isEqualTo(sent);
+                  List<Message> unread = browseReplies(partner);
+                  assertThat(unread)
+                      .extracting(Message::getJMSCorrelationID)
+                      .isEqualTo(jmsMessageIds);
                   assertThat(unread)
                       .extracting(UnreadRepliesContract::wasOffered)
                       .containsOnly(true);
@@ -88,13 +94,14 @@ interface UnreadRepliesContract extends RequestReplyContract {
     partner.assertThatNothingMoreCame();
   }
 
-  /** Gives the partner's queue a consumer that waits for another reply. */
-  private static void selectNothing(Connection connection, Requester partner) throws JMSException {
+  /** Opens a consumer on the partner's reply queue with a selector that matches nothing. */
+  private static void openIdleConsumer(Connection connection, Requester partner)
+      throws JMSException {
     Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
     session.createConsumer(partner.replies(session), "FALSE");
   }
 
-  /** Only the original of a reply has a duplicate id. */
+  /** An offer requeues the reply without its duplicate detection id. */
   private static boolean wasOffered(Message reply) throws JMSException {
     return !reply.propertyExists("_AMQ_DUPL_ID");
   }
@@ -104,7 +111,7 @@ interface UnreadRepliesContract extends RequestReplyContract {
     await()
         .untilAsserted(
             () ->
-                assertThat(unread(partner))
+                assertThat(browseReplies(partner))
                     .extracting(Message::getJMSCorrelationID)
                     .contains(request));
     return request;
@@ -125,7 +132,7 @@ interface UnreadRepliesContract extends RequestReplyContract {
             });
   }
 
-  private static List<Message> unread(Requester partner) {
+  private static List<Message> browseReplies(Requester partner) {
     return partner
         .jms()
         .browse(

@@ -23,7 +23,7 @@ import org.justonce.security.Roles;
 /** Tests that each console page and form is open only to its roles in {@link RoleTable}. */
 @Tag("landing")
 class ConsoleRolesIT {
-  private static final Path WEB = Path.of("src/main/webapp");
+  private static final Path WEBAPP_FOLDER = Path.of("src/main/webapp");
   private static final Pattern INCLUDE = Pattern.compile("include src=\"/([^\"]+)\"");
   private static final Pattern FORM =
       Pattern.compile(
@@ -32,20 +32,20 @@ class ConsoleRolesIT {
   @ParameterizedTest
   @ValueSource(strings = {Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE})
   void aRoleMayUseExactlyThePagesAndFormsInTheTable(String role, TestBed bed) throws IOException {
-    String key = UUID.randomUUID().toString();
-    ApiKeys.add(bed.onPostgres().rows(), key, "acme", role);
-    ConsolePages operator = ConsolePages.of(bed.onPostgres(), key);
+    String apiKey = UUID.randomUUID().toString();
+    ApiKeys.add(bed.onPostgres().rows(), apiKey, "acme", role);
+    ConsolePages console = ConsolePages.of(bed.onPostgres(), apiKey);
     for (String page : pages()) {
       boolean mayOpen = RoleTable.of(page).contains(role);
-      assertThat(operator.open(page).status()).as(page).isEqualTo(mayOpen ? 200 : 403);
+      assertThat(console.open(page).status()).as(page).isEqualTo(mayOpen ? 200 : 403);
       for (MatchResult form :
           FORM.matcher(sourceWithIncludes("admin/" + page)).results().toList()) {
         // the request names no record, so even a permitted form changes nothing
         Answer response =
             mayOpen
-                ? operator.submit(
+                ? console.submit(
                     page, form.group(1), form.group(2).replace("#{place}", "0"), Map.of())
-                : operator.sending(page, form.group(1), null, Map.of()).send();
+                : console.sending(page, form.group(1), null, Map.of()).send();
         String operation = page + " " + form.group(1);
         assertThat(response.status())
             .as(operation)
@@ -55,7 +55,7 @@ class ConsoleRolesIT {
   }
 
   private static List<String> pages() throws IOException {
-    try (Stream<Path> files = Files.list(WEB.resolve("admin"))) {
+    try (Stream<Path> files = Files.list(WEBAPP_FOLDER.resolve("admin"))) {
       return files
           .map(file -> file.getFileName().toString())
           .filter(name -> !name.equals("login.xhtml"))
@@ -64,7 +64,7 @@ class ConsoleRolesIT {
   }
 
   private static String sourceWithIncludes(String file) throws IOException {
-    StringBuilder text = new StringBuilder(Files.readString(WEB.resolve(file)));
+    StringBuilder text = new StringBuilder(Files.readString(WEBAPP_FOLDER.resolve(file)));
     for (MatchResult included : INCLUDE.matcher(text.toString()).results().toList()) {
       text.append(sourceWithIncludes(included.group(1)));
     }

@@ -32,23 +32,24 @@ import org.justonce.it.rig.RunOrder;
 @Tag("not-per-server")
 class QuickStartIT {
 
-  @TempDir private Path copy;
+  @TempDir private Path projectCopy;
 
   @Test
   void libertyRunStartsTheServerAndTheDemoSucceeds() throws IOException {
-    Maven.copyProject(copy, "liberty", "sql", "src");
+    Maven.copyProject(projectCopy, "liberty", "sql", "src");
     // a full build leaves these packages in target/classes
     for (String name : ProductSources.OUTSIDE_WAR) {
-      Path folder = Files.createDirectories(copy.resolve("target/classes/org/justonce/" + name));
+      Path folder =
+          Files.createDirectories(projectCopy.resolve("target/classes/org/justonce/" + name));
       Files.createFile(folder.resolve("leftover"));
     }
     int port = Ports.free();
     int providerPort = Ports.free();
     String brokerUrl = "tcp://127.0.0.1:" + Ports.free();
-    Path log = copy.resolve("maven.log");
+    Path log = projectCopy.resolve("maven.log");
     ProcessBuilder command =
         Maven.command(
-            copy,
+            projectCopy,
             log,
             "liberty:run",
             "-Dliberty.bootstrap.justonce.broker.acceptor=" + brokerUrl,
@@ -87,7 +88,8 @@ class QuickStartIT {
   }
 
   private void assertDeploysOnlyThePackagesOfTheWar() throws IOException {
-    Path deployed = copy.resolve("target/liberty/wlp/usr/servers/justonce/apps/justonce.war");
+    Path deployed =
+        projectCopy.resolve("target/liberty/wlp/usr/servers/justonce/apps/justonce.war");
     try (ZipFile war = new ZipFile(deployed.toFile())) {
       assertThat(war.stream().map(ZipEntry::getName))
           .map(name -> name.replaceFirst("WEB-INF/classes/org/justonce/(\\w+)/.*", "$1"))
@@ -97,8 +99,8 @@ class QuickStartIT {
   }
 
   private void runDemo(int port, String brokerUrl, int providerPort) throws IOException {
-    Path log = copy.resolve("demo.log");
-    ProcessBuilder command = Maven.command(copy, log, "-q", "-Pdemo");
+    Path log = projectCopy.resolve("demo.log");
+    ProcessBuilder command = Maven.command(projectCopy, log, "-q", "-Pdemo");
     command.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
     command.environment().put("JUSTONCE_BROKER_URL", brokerUrl);
     command.environment().put("DEMO_PROVIDER_PORT", String.valueOf(providerPort));

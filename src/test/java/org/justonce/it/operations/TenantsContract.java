@@ -24,20 +24,21 @@ import org.justonce.it.rig.Site;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TenantsContract {
   private final Site site;
-  private final Shop own;
-  private final Shop other;
-  private final Api finance;
+  private final Shop ownShop;
+  private final Shop otherShop;
+  private final Api financeApi;
   private final ConsolePages console;
 
   /** A tenant with a paid order, a refund, a dispute, and a second payment that is unapplied. */
-  private record Shop(String tenant, Api api, String order, String unapplied, String refund) {}
+  private record Shop(
+      String tenant, Api api, String order, String unappliedPayment, String refund) {}
 
   TenantsContract(Site site) {
     this.site = site;
-    own = createShop();
-    other = createShop();
-    String key = createApiKey(own.tenant(), "finance").getString("key");
-    finance = site.as(key);
+    ownShop = createShop();
+    otherShop = createShop();
+    String key = createApiKey(ownShop.tenant(), "finance").getString("key");
+    financeApi = site.as(key);
     console = ConsolePages.of(site, key);
   }
 
@@ -99,26 +100,27 @@ abstract class TenantsContract {
   void listsAndExportsContainOnlyTheOperatorsTenant() {
     String day =
         site.rows()
-            .run("SELECT CAST(recorded_at AS DATE) FROM payment WHERE order_id = ?", own.order())
+            .run(
+                "SELECT CAST(recorded_at AS DATE) FROM payment WHERE order_id = ?", ownShop.order())
             .get(0);
     for (String list : List.of("orders", "payments", "refunds", "money/" + day)) {
-      assertThat(finance.get(Api.ADMIN + "/" + list).send().text())
+      assertThat(financeApi.get(Api.ADMIN + "/" + list).send().text())
           .as(list)
-          .contains(own.order())
-          .doesNotContain(other.order(), other.tenant());
+          .contains(ownShop.order())
+          .doesNotContain(otherShop.order(), otherShop.tenant());
     }
     for (String page : List.of("orders", "payments", "refunds", "disputes", "money-day")) {
       for (String format : List.of("", "csv")) {
         assertThat(console.open(page + ".xhtml?day=" + day + "&format=" + format).text())
             .as(page + format)
-            .contains(own.order())
-            .doesNotContain(other.order(), other.tenant());
+            .contains(ownShop.order())
+            .doesNotContain(otherShop.order(), otherShop.tenant());
       }
     }
     assertThat(console.open("money.xhtml?movements=true&format=csv").text())
-        .contains(own.order())
-        .doesNotContain(other.tenant());
-    assertThat(finance.get(Api.ADMIN_ORDERS + "?tenant=" + other.tenant()).send().status())
+        .contains(ownShop.order())
+        .doesNotContain(otherShop.tenant());
+    assertThat(financeApi.get(Api.ADMIN_ORDERS + "?tenant=" + otherShop.tenant()).send().status())
         .isEqualTo(403);
   }
 
@@ -127,20 +129,24 @@ abstract class TenantsContract {
     assertThat(console.read("index.xhtml"))
         .contains(" 1 unapplied payment ", " 1 open dispute ")
         .doesNotContain("Orders placed");
-    assertThat(finance.get(Api.ADMIN + "/money").send().text())
+    assertThat(financeApi.get(Api.ADMIN + "/money").send().text())
         .contains("\"waitingMinor\":100,")
         .isEqualTo(
-            site.as(Api.OPERATOR).get(Api.ADMIN + "/money?tenant=" + own.tenant()).send().text());
+            site.as(Api.OPERATOR)
+                .get(Api.ADMIN + "/money?tenant=" + ownShop.tenant())
+                .send()
+                .text());
   }
 
   @Test
   void anotherTenantsDataCanBeNeitherReadNorChanged() {
     Map.<String, Function<Shop, String>>of(
-            "order", Shop::order, "payment", Shop::unapplied, "refund", Shop::refund)
+            "order", Shop::order, "payment", Shop::unappliedPayment, "refund", Shop::refund)
         .forEach(
             (page, id) -> {
-              assertThat(console.open(page + ".xhtml?id=" + id.apply(own)).status()).isEqualTo(200);
-              assertThat(console.open(page + ".xhtml?id=" + id.apply(other)).status())
+              assertThat(console.open(page + ".xhtml?id=" + id.apply(ownShop)).status())
+                  .isEqualTo(200);
+              assertThat(console.open(page + ".xhtml?id=" + id.apply(otherShop)).status())
                   .isEqualTo(404);
               for (UnaryOperator<String> toSearchTerm :
                   List.<UnaryOperator<String>>of(
@@ -149,27 +155,27 @@ abstract class TenantsContract {
                       fullId -> fullId.substring(20))) {
                 assertThat(
                         console
-                            .open("search.xhtml?q=" + toSearchTerm.apply(id.apply(own)))
+                            .open("search.xhtml?q=" + toSearchTerm.apply(id.apply(ownShop)))
                             .status())
                     .as("one hit")
                     .isEqualTo(302);
                 assertThat(
                         console
-                            .open("search.xhtml?q=" + toSearchTerm.apply(id.apply(other)))
+                            .open("search.xhtml?q=" + toSearchTerm.apply(id.apply(otherShop)))
                             .status())
                     .isEqualTo(200);
               }
             });
-    String unpaidOrder = other.api().newOrder();
+    String unpaidOrder = otherShop.api().newOrder();
     assertThat(
             List.of(
-                finance.get(Api.ADMIN_ORDERS + "/" + other.order() + "/history"),
-                finance.get(Api.ADMIN_ORDERS + "/" + other.order() + "/refunds"),
-                finance.markPaid(Settlement.of(unpaidOrder)),
-                finance.resolve(other.unapplied(), Api.refund()),
-                finance.resolve(own.unapplied(), Api.applyTo(unpaidOrder)),
-                finance.post(
-                    Api.ADMIN + "/refunds/" + other.refund() + "/resolution",
+                financeApi.get(Api.ADMIN_ORDERS + "/" + otherShop.order() + "/history"),
+                financeApi.get(Api.ADMIN_ORDERS + "/" + otherShop.order() + "/refunds"),
+                financeApi.markPaid(Settlement.of(unpaidOrder)),
+                financeApi.resolve(otherShop.unappliedPayment(), Api.refund()),
+                financeApi.resolve(ownShop.unappliedPayment(), Api.applyTo(unpaidOrder)),
+                financeApi.post(
+                    Api.ADMIN + "/refunds/" + otherShop.refund() + "/resolution",
                     "{\"outcome\":\"failed\",\"note\":\"x\"}")))
         .extracting(call -> call.send().status())
         .containsOnly(404);
@@ -177,12 +183,12 @@ abstract class TenantsContract {
 
   @Test
   void anOpsKeyWithATenantReportsThatItSeesAllTenants() {
-    JsonObject key = createApiKey(own.tenant(), "ops");
+    JsonObject key = createApiKey(ownShop.tenant(), "ops");
 
     assertThat(key.getBoolean("seesAllTenants")).isTrue();
     assertThat(
             site.as(key.getString("key"))
-                .get(Api.ADMIN_ORDERS + "/" + other.order())
+                .get(Api.ADMIN_ORDERS + "/" + otherShop.order())
                 .send()
                 .status())
         .isEqualTo(200);
@@ -190,13 +196,13 @@ abstract class TenantsContract {
 
   @Test
   void loginsAndRefundsAreAuditedWithTheCreatorOfTheApiKey() {
-    ConsolePages.login(site, createApiKey(own.tenant(), "orders").getString("key"));
+    ConsolePages.login(site, createApiKey(ownShop.tenant(), "orders").getString("key"));
 
     assertThat(
             site.rows()
                 .run(
                     "SELECT action FROM audit_entry WHERE actor = ? AND credential LIKE '%made by demo-ops'",
-                    own.tenant()))
+                    ownShop.tenant()))
         .contains("LOGGED_IN", "LOGIN_FAILED", "ORDER_REFUNDED");
   }
 
@@ -205,10 +211,10 @@ abstract class TenantsContract {
     String body =
         """
         {"currency":"EUR","reference":"private","metadata":{"email":"ann@example.org"},"lines":[{"name":"Tea","quantity":1,"unitPriceMinor":100}]}""";
-    String message = "{\"tenant\":\"" + own.tenant() + "\"," + body.substring(1);
-    Call orderCall = own.api().post(Api.ORDERS, body).key("placing");
+    String message = "{\"tenant\":\"" + ownShop.tenant() + "\"," + body.substring(1);
+    Call orderCall = ownShop.api().post(Api.ORDERS, body).key("placing");
     String order = orderCall.send().orderId();
-    Call paymentCall = own.api().pay(Settlement.of(order)).key("paying");
+    Call paymentCall = ownShop.api().pay(Settlement.of(order)).key("paying");
     assertThat(paymentCall.send().text()).contains("ann@");
     try (MessagePartner partner = MessagePartner.of(site)) {
       partner.send("justonce.orders", order, message);
@@ -224,7 +230,7 @@ abstract class TenantsContract {
     }
 
     assertThat(
-            finance
+            financeApi
                 .post(Api.ADMIN_ORDERS + "/" + order + "/erasure", "{\"reason\":\"asked for\"}")
                 .send()
                 .text())
@@ -237,7 +243,8 @@ abstract class TenantsContract {
                   .isReplay())
           .isTrue();
     }
-    assertThat(own.api().post(Api.ORDERS, body).send().text()).contains(order, "\"metadata\":{}");
+    assertThat(ownShop.api().post(Api.ORDERS, body).send().text())
+        .contains(order, "\"metadata\":{}");
     assertThat(
             site.rows()
                 .count(

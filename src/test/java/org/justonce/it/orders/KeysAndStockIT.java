@@ -51,7 +51,7 @@ class KeysAndStockIT {
     try (Gate gate = bed.gate()) {
       CompletableFuture<Answer> response =
           orderOfBoth(2, 3).key(id).pausing("after-claim", gate.file()).sendAsync();
-      await().until(() -> site.inside("after-claim", id) == 1);
+      await().until(() -> site.inside("after-claim", id) == 1); // one request is paused there
       assertThat(unlockedSkus()).containsExactlyInAnyOrder(firstSku, secondSku);
 
       gate.open();
@@ -63,16 +63,16 @@ class KeysAndStockIT {
   @Test
   void theClaimDoesNotWaitForALockedProductSoTheKeyIsKnownToBeTaken() throws SQLException {
     CompletableFuture<Answer> response;
-    try (Connection holder = bed.sharedDatabase().dataSource().getConnection();
-        Statement lock = holder.createStatement()) {
-      holder.setAutoCommit(false);
+    try (Connection lockHolder = bed.sharedDatabase().dataSource().getConnection();
+        Statement lock = lockHolder.createStatement()) {
+      lockHolder.setAutoCommit(false);
       lock.execute("UPDATE product SET available = available - 1 WHERE sku = '" + firstSku + "'");
       response = site.acme().order(firstSku, 2).key(id).sendAsync();
       await().until(() -> productLockWaiters() == 1);
 
       assertThat(site.acme().order(firstSku, 3).key(id).send().summary())
           .isEqualTo("409 idempotency-key-reused");
-      holder.commit();
+      lockHolder.commit();
     }
     assertThat(response.join().status()).isEqualTo(201);
     assertThat(availableStock()).containsExactly(STOCK - 1 - 2, STOCK);
@@ -111,11 +111,11 @@ class KeysAndStockIT {
   @Test
   void aReplayOnAnotherNodeDoesNotLockTheProduct() {
     assertThat(site.acme().order(firstSku, 2).key(id).send().status()).isEqualTo(201);
-    String lastLocker = "SELECT xmax::text FROM product WHERE sku = ?";
-    List<String> before = site.rows().run(lastLocker, firstSku);
+    String lastLockerSql = "SELECT xmax::text FROM product WHERE sku = ?";
+    List<String> before = site.rows().run(lastLockerSql, firstSku);
 
     assertThat(bed.secondNode().acme().order(firstSku, 2).key(id).send().isReplay()).isTrue();
-    assertThat(site.rows().run(lastLocker, firstSku)).isEqualTo(before);
+    assertThat(site.rows().run(lastLockerSql, firstSku)).isEqualTo(before);
   }
 
   @Test
@@ -134,25 +134,22 @@ class KeysAndStockIT {
   void whileTheProductTableIsLockedReplaysSucceedAndNewOrdersWait() throws SQLException {
     assertThat(site.acme().order(firstSku, 2).key(id).send().status()).isEqualTo(201);
     Api otherNode = bed.secondNode().acme();
-    CompletableFuture<Answer> waiting;
-    try (Connection holder = bed.sharedDatabase().dataSource().getConnection();
-        Statement lock = holder.createStatement()) {
-      holder.setAutoCommit(false);
+    CompletableFuture<Answer> blockedOrder;
+    try (Connection lockHolder = bed.sharedDatabase().dataSource().getConnection();
+        Statement lock = lockHolder.createStatement()) {
+      lockHolder.setAutoCommit(false);
       lock.execute("LOCK TABLE product IN SHARE MODE");
       assertThat(otherNode.order(firstSku, 2).key(id).send().isReplay()).isTrue();
 
-      waiting = otherNode.order(firstSku, 3).key(id + "-2").sendWhileBusyAsync();
+      blockedOrder = otherNode.order(firstSku, 3).key(id + "-2").sendWhileBusyAsync();
       await().until(() -> productLockWaiters() == 1);
-      holder.rollback();
+      lockHolder.rollback();
     }
-    assertThat(waiting.join().status()).isEqualTo(201);
+    assertThat(blockedOrder.join().status()).isEqualTo(201);
     assertThat(availableStock()).containsExactly(STOCK - 2 - 3, STOCK);
   }
 
-  /**
-   * The trigger simulates a lock wait that a statement cannot opt out of, such as the wait for a
-   * newer version of a row.
-   */
+  /** The trigger simulates an unavoidable lock wait, such as the wait for a newer row version. */
   @Test
   void aProductLockWaitIsNotMistakenForAConcurrentRetry() throws SQLException {
     site.rows()
@@ -167,13 +164,13 @@ class KeysAndStockIT {
             CREATE TRIGGER wait_for_another BEFORE UPDATE ON product FOR EACH ROW
             WHEN (NEW.sku = '%s') EXECUTE FUNCTION wait_for_another()"""
                 .formatted(firstSku));
-    try (Connection holder = bed.sharedDatabase().dataSource().getConnection();
-        Statement lock = holder.createStatement()) {
-      holder.setAutoCommit(false);
+    try (Connection lockHolder = bed.sharedDatabase().dataSource().getConnection();
+        Statement lock = lockHolder.createStatement()) {
+      lockHolder.setAutoCommit(false);
       lock.execute("SELECT sku FROM product WHERE sku = '" + secondSku + "' FOR UPDATE");
       CompletableFuture<Answer> response = site.acme().order(firstSku, 2).key(id).sendAsync();
       await().until(() -> response.isDone() || productLockWaiters() == 1);
-      holder.rollback();
+      lockHolder.rollback();
 
       assertThat(response.join().status()).isEqualTo(201);
     } finally {
@@ -202,10 +199,10 @@ class KeysAndStockIT {
   })
   void aFailedProductUpdateIsAttemptedOnceAndLeavesTheKeyFree(String sqlState, String summary) {
     Call order = site.acme().order(firstSku, 2).key(id);
-    try (FullDisk disk =
+    try (FullDisk writeFault =
         FullDisk.forRows(site.rows(), "product", "NEW.sku = '" + firstSku + "'", sqlState)) {
       assertThat(order.send().summary()).isEqualTo(summary);
-      assertThat(disk.attempts()).as("by the operation alone").isOne();
+      assertThat(writeFault.attempts()).as("by the operation alone").isOne();
     }
 
     assertThat(order.send().status()).isEqualTo(201);

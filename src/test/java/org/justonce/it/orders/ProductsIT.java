@@ -33,7 +33,7 @@ import org.justonce.it.rig.TestBed;
 class ProductsIT {
 
   private static final String PRODUCTS = "/api/v1/products";
-  private static final String TEA =
+  private static final String TEA_JSON =
       "{\"name\":\"Green tea\",\"currency\":\"EUR\",\"priceMinor\":490}";
 
   private final String sku = "tea-" + UUID.randomUUID();
@@ -60,7 +60,7 @@ class ProductsIT {
   }
 
   private void createWithStock(int units) {
-    assertThat(put(sku, TEA).send().status()).isEqualTo(201);
+    assertThat(put(sku, TEA_JSON).send().status()).isEqualTo(201);
     assertThat(moveStock(units, "first").send().status()).isEqualTo(201);
   }
 
@@ -76,7 +76,7 @@ class ProductsIT {
 
   @Test
   void aProductIsCreatedStockedAndSold() {
-    Answer creation = put(sku, TEA).send();
+    Answer creation = put(sku, TEA_JSON).send();
     assertThat(creation.status()).isEqualTo(201);
     assertThat(creation.header("Location")).contains(PRODUCTS + "/" + sku);
     assertThat(creation.json().getString("name")).isEqualTo("Green tea");
@@ -99,7 +99,7 @@ class ProductsIT {
   void ordersKeepThePriceAtWhichTheyWerePlaced() {
     createWithStock(10);
     String order = shop.order(sku, 1).send().orderId();
-    assertThat(put(sku, TEA.replace("490", "520")).send().status()).isEqualTo(200);
+    assertThat(put(sku, TEA_JSON.replace("490", "520")).send().status()).isEqualTo(200);
     assertThat(shop.get(Api.ORDERS + "/" + order).send().json().getInt("totalMinor"))
         .isEqualTo(490);
     assertThat(shop.order(sku, 1).send().json().getInt("totalMinor")).isEqualTo(520);
@@ -109,7 +109,7 @@ class ProductsIT {
   void theCurrencyCanChangeOnlyWithoutUnpaidOrders() {
     createWithStock(10);
     String order = shop.order(sku, 1).send().orderId();
-    String inDollars = TEA.replace("EUR", "usd");
+    String inDollars = TEA_JSON.replace("EUR", "usd");
     assertThat(put(sku, inDollars).send().summary()).isEqualTo("409 product-currency-in-use");
     shop.cancel(order).send();
     assertThat(put(sku, inDollars).send().json().getString("currency")).isEqualTo("USD");
@@ -128,7 +128,7 @@ class ProductsIT {
     assertThat(rejected.json().getString("detail")).contains("not sold any more");
     assertThat(shop.pay(new Settlement("test", "w-" + sku, order, 490, "EUR")).send().status())
         .isEqualTo(201);
-    assertThat(put(sku, TEA).send().json().getBoolean("withdrawn")).isFalse();
+    assertThat(put(sku, TEA_JSON).send().json().getBoolean("withdrawn")).isFalse();
     assertThat(shop.order(sku, 1).send().status()).isEqualTo(201);
   }
 
@@ -176,7 +176,8 @@ class ProductsIT {
 
   @Test
   void concurrentPutsCreateTheProductOnce() throws Exception {
-    List<Answer> responses = runConcurrently(12, i -> put(sku, TEA).sendWhileBusyAsync().join());
+    List<Answer> responses =
+        runConcurrently(12, i -> put(sku, TEA_JSON).sendWhileBusyAsync().join());
     assertThat(responses).extracting(Answer::status).containsOnly(200, 201);
     assertThat(responses).filteredOn(response -> response.status() == 201).hasSize(1);
   }
@@ -222,7 +223,7 @@ class ProductsIT {
   @Test
   void theListComesInPages() {
     List<String> skus = IntStream.range(0, 5).mapToObj(i -> sku + "-" + i).toList();
-    skus.forEach(name -> assertThat(put(name, TEA).send().status()).isEqualTo(201));
+    skus.forEach(name -> assertThat(put(name, TEA_JSON).send().status()).isEqualTo(201));
     List<String> seen = new ArrayList<>();
     String next = PRODUCTS + "?limit=2&search=" + sku;
     while (next != null) {
@@ -252,7 +253,7 @@ class ProductsIT {
     createWithStock(5);
     JsonObject before = product();
     String pathWithSemicolon = PRODUCTS + "/" + sku + ";large";
-    assertThat(put(sku + ";large", TEA.replace("490", "9900")).send().summary())
+    assertThat(put(sku + ";large", TEA_JSON.replace("490", "9900")).send().summary())
         .isEqualTo("400 invalid-parameter");
     assertThat(operator.call("DELETE", pathWithSemicolon, null).send().summary())
         .isEqualTo("400 invalid-parameter");
@@ -270,7 +271,7 @@ class ProductsIT {
   @ValueSource(strings = {"a%20b", "%C3%A9clair", "a/b", "a+b", "a%25b", "a%3Bb", "a%3Fb"})
   void aSkuMayHoldAnyPrintableText(String encoded) {
     String name = encoded + "-" + UUID.randomUUID();
-    Answer creation = put(name, TEA).send();
+    Answer creation = put(name, TEA_JSON).send();
     assertThat(creation.status()).as(creation.text()).isEqualTo(201);
     assertThat(shop.get(creation.header("Location").orElseThrow()).send().json())
         .isEqualTo(creation.json());
@@ -297,7 +298,7 @@ class ProductsIT {
     String segment = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     String path = PRODUCTS + "/" + segment;
 
-    Answer creation = put(segment, TEA).key(sku).send();
+    Answer creation = put(segment, TEA_JSON).key(sku).send();
 
     if (segment.contains("%5C") && ServerKind.ofThisRun() == ServerKind.PAYARA) {
       assertThat(creation.status()).as("Payara rejects it before the application").isEqualTo(400);
@@ -305,7 +306,7 @@ class ProductsIT {
     }
     assertThat(creation.status()).as(creation.text()).isEqualTo(201);
     assertThat(creation.json().getString("sku")).isEqualTo(name);
-    assertThat(put(segment, TEA).key(sku).send().isReplay()).isTrue();
+    assertThat(put(segment, TEA_JSON).key(sku).send().isReplay()).isTrue();
     String location = URI.create(creation.header("Location").orElseThrow()).normalize().toString();
     assertThat(shop.get(location).send().json()).isEqualTo(creation.json());
     for (String reference : List.of("a", "b")) {
@@ -373,12 +374,12 @@ class ProductsIT {
   @Test
   void stockFiguresStayConsistentDuringConcurrentOrders() throws Exception {
     createWithStock(1000);
-    AtomicBoolean isOver = new AtomicBoolean();
+    AtomicBoolean shouldStop = new AtomicBoolean();
     ExecutorService threads = Executors.newFixedThreadPool(4);
     try {
       List<Future<?>> shoppers =
           IntStream.range(0, 3)
-              .<Future<?>>mapToObj(i -> threads.submit(() -> orderUntil(isOver)))
+              .<Future<?>>mapToObj(i -> threads.submit(() -> orderUntil(shouldStop)))
               .toList();
       for (int i = 0; i < 100; i++) {
         JsonObject seen = product();
@@ -386,7 +387,7 @@ class ProductsIT {
             .as(seen.toString())
             .isEqualTo(1000);
       }
-      isOver.set(true);
+      shouldStop.set(true);
       for (Future<?> shopper : shoppers) {
         shopper.get();
       }
@@ -397,8 +398,8 @@ class ProductsIT {
   }
 
   /** Places orders until the flag is set, and alternately pays and cancels them. */
-  private void orderUntil(AtomicBoolean isOver) {
-    for (int i = 0; !isOver.get(); i++) {
+  private void orderUntil(AtomicBoolean shouldStop) {
+    for (int i = 0; !shouldStop.get(); i++) {
       String order = shop.order(sku, 1).send().orderId();
       if (i % 2 == 0) {
         shop.pay(new Settlement("test", "r-" + order, order, 490, "EUR")).send();

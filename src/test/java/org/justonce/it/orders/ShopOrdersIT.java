@@ -43,7 +43,7 @@ class ShopOrdersIT {
   }
 
   /** Returns the request for an order of one unit at 1.00 EUR, with additional JSON fields. */
-  private Call place(Api caller, String extraFields) {
+  private Call orderRequest(Api caller, String extraFields) {
     return caller.post(Api.ORDERS, orderJson(extraFields));
   }
 
@@ -52,23 +52,23 @@ class ShopOrdersIT {
         .formatted(sku, extraFields);
   }
 
-  private Call placeWithReference() {
-    return place(shop, ",\"reference\":\"" + reference + "\"");
+  private Call orderWithReference() {
+    return orderRequest(shop, ",\"reference\":\"" + reference + "\"");
   }
 
   @Test
   void anOrderThatIsPlacedAgainUnderAnotherKeyIsTheSameOrder() {
-    long units = site.rows().pieces(sku);
-    Answer first = placeWithReference().key("1-" + reference).send();
-    Answer otherKey = placeWithReference().key("2-" + reference).send();
-    Answer noKey = placeWithReference().send();
+    long totalUnits = site.rows().pieces(sku);
+    Answer first = orderWithReference().key("1-" + reference).send();
+    Answer otherKey = orderWithReference().key("2-" + reference).send();
+    Answer noKey = orderWithReference().send();
     assertThat(List.of(first.status(), otherKey.status(), noKey.status()))
         .containsExactly(201, 200, 200);
     assertThat(otherKey.json()).isEqualTo(first.json());
     assertThat(noKey.header("Location")).isEqualTo(first.header("Location"));
     assertThat(first.json().getString("reference")).isEqualTo(reference);
     assertThat(count("SELECT COUNT(*) FROM customer_order WHERE reference = ?")).isOne();
-    assertThat(site.rows().pieces(sku)).isEqualTo(units);
+    assertThat(site.rows().pieces(sku)).isEqualTo(totalUnits);
   }
 
   private long count(String sql) {
@@ -84,7 +84,7 @@ class ShopOrdersIT {
     for (int i = 0; i < CALLERS; i += 4) {
       for (int node = 0; node < 2; node++) {
         calls.add(
-            place(nodes.get(node).acme(), referenceField)
+            orderRequest(nodes.get(node).acme(), referenceField)
                 .key(i + node + "-" + reference)
                 .sendWhileBusyAsync());
         partners
@@ -95,28 +95,28 @@ class ShopOrdersIT {
                 orderJson(",\"tenant\":\"acme\"" + referenceField));
       }
     }
-    Map<String, Long> placed = new TreeMap<>();
+    Map<String, Long> responsesByOrder = new TreeMap<>();
     List<String> statuses = new ArrayList<>();
     for (CompletableFuture<Answer> call : calls) {
       statuses.add(call.join().summary());
-      placed.merge(call.join().orderId(), 1L, Long::sum);
+      responsesByOrder.merge(call.join().orderId(), 1L, Long::sum);
     }
     for (MessagePartner partner : partners) {
       for (int i = 0; i < CALLERS; i += 4) {
         MessagePartner.Reply reply = partner.receive();
         statuses.add(reply.summary());
-        placed.merge(reply.body().getString("id"), 1L, Long::sum);
+        responsesByOrder.merge(reply.body().getString("id"), 1L, Long::sum);
       }
       partner.close();
     }
     assertThat(statuses).hasSize(CALLERS).containsOnly("200", "201").containsOnlyOnce("201");
-    assertThat(placed).hasSize(1);
+    assertThat(responsesByOrder).hasSize(1);
     assertThat(count("SELECT COUNT(*) FROM customer_order WHERE reference = ?")).isOne();
     assertThat(
             site.rows()
                 .count(
                     "SELECT COUNT(*) FROM outbox WHERE stream = ? AND type = 'order.placed'",
-                    placed.keySet().iterator().next()))
+                    responsesByOrder.keySet().iterator().next()))
         .isOne();
   }
 
@@ -129,7 +129,7 @@ class ShopOrdersIT {
         "'quantity':1}],'adjustments':[{'label':'Postage','amountMinor':1}]"
       })
   void aDifferentOrderWithTheSameReferenceIsRejected(String other) {
-    String id = placeWithReference().send().orderId();
+    String id = orderWithReference().send().orderId();
     String json =
         ("{'currency':'EUR','reference':'" + reference + "','lines':[{'sku':'" + sku + "'," + other)
                 .replace('\'', '"')
@@ -141,25 +141,25 @@ class ShopOrdersIT {
 
   @Test
   void referencesAreUniquePerTenant() {
-    placeWithReference().send();
-    assertThat(place(site.globex(), ",\"reference\":\"" + reference + "\"").send().status())
+    orderWithReference().send();
+    assertThat(orderRequest(site.globex(), ",\"reference\":\"" + reference + "\"").send().status())
         .isEqualTo(201);
   }
 
   @Test
   void theReferenceOfACancelledOrderCanBeReused() {
-    String first = placeWithReference().send().orderId();
+    String first = orderWithReference().send().orderId();
     shop.cancel(first).send();
-    Answer second = placeWithReference().send();
+    Answer second = orderWithReference().send();
     assertThat(second.status()).isEqualTo(201);
     assertThat(second.orderId()).isNotEqualTo(first);
-    assertThat(placeWithReference().send().orderId()).isEqualTo(second.orderId());
+    assertThat(orderWithReference().send().orderId()).isEqualTo(second.orderId());
   }
 
   @Test
   void anOrderIsFoundByItsReference() {
-    String id = placeWithReference().send().orderId();
-    place(site.globex(), ",\"reference\":\"" + reference + "\"").send();
+    String id = orderWithReference().send().orderId();
+    orderRequest(site.globex(), ",\"reference\":\"" + reference + "\"").send();
     assertThat(ids(shop.get(Api.ORDERS + "?reference=" + reference))).containsExactly(id);
     assertThat(ids(site.as(Api.OPERATOR).get(Api.ADMIN_ORDERS + "?reference=" + reference)))
         .hasSize(2)
@@ -181,7 +181,7 @@ class ShopOrdersIT {
   @Test
   void postageAndVouchersChangeTheTotalAndMetadataComesBack() {
     JsonObject order =
-        place(
+        orderRequest(
                 shop,
                 """
                 ,"adjustments":[{"label":"Postage","amountMinor":490},{"label":"Voucher","amountMinor":-90}],
@@ -197,7 +197,8 @@ class ShopOrdersIT {
   @Test
   void anOrderThatCostsNothingIsPaidAtOnce() {
     Answer free =
-        place(shop, ",\"adjustments\":[{\"label\":\"Voucher\",\"amountMinor\":-100}]").send();
+        orderRequest(shop, ",\"adjustments\":[{\"label\":\"Voucher\",\"amountMinor\":-100}]")
+            .send();
     assertThat(free.status()).isEqualTo(201);
     assertThat(free.json().getString("status")).isEqualTo("PAID");
     assertThat(free.json().isNull("payment")).isTrue();
@@ -217,7 +218,7 @@ class ShopOrdersIT {
   }
 
   private String firstValidationError(String extraFields) {
-    Answer response = place(shop, extraFields).send();
+    Answer response = orderRequest(shop, extraFields).send();
     assertThat(response.summary()).isEqualTo("422 validation-failed");
     JsonObject first = response.json().getJsonArray("errors").getJsonObject(0);
     return first.getString("field") + " " + first.getString("code");
@@ -226,31 +227,31 @@ class ShopOrdersIT {
   @Test
   void theShopMayChooseTheExpiryWithinLimits() {
     Instant expiry = Instant.now().plus(Duration.ofDays(3));
-    assertThat(place(shop, expires(expiry)).send().json().getString("expiresAt"))
+    assertThat(orderRequest(shop, expiresAtField(expiry)).send().json().getString("expiresAt"))
         .startsWith(expiry.toString().substring(0, 19));
-    assertThat(firstValidationError(expires(Instant.now().minusSeconds(5))))
+    assertThat(firstValidationError(expiresAtField(Instant.now().minusSeconds(5))))
         .isEqualTo("expiresAt range");
-    assertThat(firstValidationError(expires(Instant.now().plus(Duration.ofDays(15)))))
+    assertThat(firstValidationError(expiresAtField(Instant.now().plus(Duration.ofDays(15)))))
         .isEqualTo("expiresAt range");
     assertThat(firstValidationError(",\"expiresAt\":\"tomorrow\"")).isEqualTo("expiresAt form");
   }
 
-  private static String expires(Instant instant) {
+  private static String expiresAtField(Instant instant) {
     return ",\"expiresAt\":\"" + instant + "\"";
   }
 
   @Test
   void aByteOrderMarkALowerCaseCurrencyAndAnUpperCaseIdAreAccepted() {
     String json = "\ufeff" + Api.orderBody(sku, 1).replace("EUR", "eur");
-    Answer placed =
+    Answer created =
         shop.call("POST", Api.ORDERS, json.getBytes(StandardCharsets.UTF_8))
             .header("Content-Type", "application/json")
             .send();
-    assertThat(placed.status()).as(placed.text()).isEqualTo(201);
-    assertThat(placed.json().getString("currency")).isEqualTo("EUR");
-    String inCapitals = placed.orderId().toUpperCase(Locale.ROOT);
-    assertThat(shop.get(Api.ORDERS + "/" + inCapitals).send().json()).isEqualTo(placed.json());
+    assertThat(created.status()).as(created.text()).isEqualTo(201);
+    assertThat(created.json().getString("currency")).isEqualTo("EUR");
+    String inCapitals = created.orderId().toUpperCase(Locale.ROOT);
+    assertThat(shop.get(Api.ORDERS + "/" + inCapitals).send().json()).isEqualTo(created.json());
     assertThat(shop.pay(Settlement.of(inCapitals)).send().status()).isEqualTo(201);
-    assertThat(shop.statusOf(placed.orderId())).isEqualTo("PAID");
+    assertThat(shop.statusOf(created.orderId())).isEqualTo("PAID");
   }
 }

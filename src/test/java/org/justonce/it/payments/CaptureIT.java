@@ -17,7 +17,7 @@ import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/** Tests captures, releases and invoices through each channel. Unit tests cover their rules. */
+/** Tests capturing and releasing card authorizations, and invoices, by HTTP, JMS and console. */
 class CaptureIT {
 
   private static final String ORDERS = "justonce.orders";
@@ -85,7 +85,7 @@ class CaptureIT {
   }
 
   @Test
-  void operatorsAreWarnedOfALapseAndCaptureOrCancelInTheConsole() {
+  void operatorsSeeExpiringAuthorizationsAndCaptureOrCancelInTheConsole() {
     String captured = orders.held();
     String released = orders.held();
     ConsolePages console = ConsolePages.of(site, Api.OPERATOR);
@@ -111,29 +111,31 @@ class CaptureIT {
 
   @Test
   void operatorsCaptureCancelAndAcceptADifferenceByApi() {
-    String held = orders.held();
-    String voided = orders.overdue();
-    String discounted = orders.overdue();
+    String authorizedOrder = orders.held();
+    String voidedInvoice = orders.overdue();
+    String discountedInvoice = orders.overdue();
     String admin = "/api/v1/admin/orders/";
     assertThat(operator.get("/api/v1/admin/orders?overdue=true").send().text())
-        .contains(voided)
-        .doesNotContain(held);
+        .contains(voidedInvoice)
+        .doesNotContain(authorizedOrder);
     assertThat(shop.get(Api.ORDERS + "?overdue=true").send().text())
-        .contains(voided)
-        .doesNotContain(held);
+        .contains(voidedInvoice)
+        .doesNotContain(authorizedOrder);
 
-    operator.post(admin + held + "/capture", "{\"reason\":\"shipped\"}").send();
-    operator.post(admin + voided + "/cancellation", "{\"reason\":\"credited\"}").send();
+    operator.post(admin + authorizedOrder + "/capture", "{\"reason\":\"shipped\"}").send();
+    operator.post(admin + voidedInvoice + "/cancellation", "{\"reason\":\"credited\"}").send();
     operator
         .post(
-            admin + discounted + "/payments",
+            admin + discountedInvoice + "/payments",
             """
         {"provider":"bank","providerRef":"%s","amountMinor":9800,"currency":"EUR","acceptDifference":true,"reason":"discount"}"""
-                .formatted(discounted))
+                .formatted(discountedInvoice))
         .send();
 
-    orders.awaitAuthorization(held, "CAPTURED");
-    assertThat(Stream.of(voided, discounted).map(order -> orders.read(order).getString("status")))
+    orders.awaitAuthorization(authorizedOrder, "CAPTURED");
+    assertThat(
+            Stream.of(voidedInvoice, discountedInvoice)
+                .map(order -> orders.read(order).getString("status")))
         .containsExactly("CANCELLED", "PAID");
   }
 
@@ -166,13 +168,13 @@ class CaptureIT {
             "true",
             "split:reason",
             "advice"));
-    String rest =
+    String remainderId =
         site.rows()
             .run("SELECT id FROM payment WHERE shared_ref = ? AND status = 'UNAPPLIED'", first)
             .get(0);
     operator
         .post(
-            "/api/v1/admin/payments/" + rest + "/resolution",
+            "/api/v1/admin/payments/" + remainderId + "/resolution",
             "{\"action\":\"split\",\"note\":\"advice\",\"shares\":[{\"orderId\":\"%s\",\"amountMinor\":10000}]}"
                 .formatted(third))
         .send();
@@ -192,9 +194,9 @@ class CaptureIT {
         site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", reference).get(0);
 
     for (String tenant : List.of("globex", "acme")) {
-      String key = (tenant + reference).substring(0, 36);
-      ApiKeys.add(site.rows(), key, tenant, "finance");
-      ConsolePages console = ConsolePages.of(site, key);
+      String apiKey = (tenant + reference).substring(0, 36);
+      ApiKeys.add(site.rows(), apiKey, tenant, "finance");
+      ConsolePages console = ConsolePages.of(site, apiKey);
       assertThat(
               Stream.of(
                       "payments.xhtml?providerRef=" + reference,

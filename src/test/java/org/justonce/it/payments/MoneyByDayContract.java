@@ -23,7 +23,7 @@ import org.justonce.it.rig.Site;
 /** Tests on each database that the daily reconciliation report agrees with the orders. */
 abstract class MoneyByDayContract {
 
-  private static final String MONEY = Api.ADMIN + "/money";
+  private static final String REPORT_PATH = Api.ADMIN + "/money";
 
   /** No other test uses this currency, so this test knows all of its payments. */
   private static final String CURRENCY = "NOK";
@@ -117,16 +117,16 @@ abstract class MoneyByDayContract {
 
   private void createPaymentsRefundsAndDisputes() {
     makeProduct();
-    String whole = placeOrder();
-    sendWebhook(payment(whole, "whole", 100));
-    refund("payment.refunded", "re-1", payment(whole, "whole", 30));
-    refund("payment.refund-failed", "re-2", payment(whole, "whole", 11));
+    String fullyPaidOrder = placeOrder();
+    sendWebhook(payment(fullyPaidOrder, "whole", 100));
+    refund("payment.refunded", "re-1", payment(fullyPaidOrder, "whole", 30));
+    refund("payment.refund-failed", "re-2", payment(fullyPaidOrder, "whole", 11));
 
-    String inParts = placeOrder();
-    sendWebhook(payment(inParts, "same", 40));
-    Settlement sameReference = payment(inParts, "same", 25).withProvider(OTHER_PROVIDER);
+    String partlyPaidOrder = placeOrder();
+    sendWebhook(payment(partlyPaidOrder, "same", 40));
+    Settlement sameReference = payment(partlyPaidOrder, "same", 25).withProvider(OTHER_PROVIDER);
     sendWebhook(sameReference);
-    resolve(sameReference, Api.applyTo(inParts));
+    resolve(sameReference, Api.applyTo(partlyPaidOrder));
     refund("payment.refunded", "re-3", sameReference.withAmount(5));
 
     String cancelledOrder = placeOrder();
@@ -138,18 +138,18 @@ abstract class MoneyByDayContract {
     resolve(reappliedPart, Api.applyTo(placeOrder()));
     resolve(refundedPart, Api.refund());
 
-    String disputed = placeOrder();
-    sendWebhook(payment(disputed, "disputed", 100));
-    dispute("payment.disputed", "dp-1", payment(disputed, "disputed", 60));
-    dispute("payment.dispute-won", "dp-2", payment(disputed, "disputed", 7));
+    String disputedOrder = placeOrder();
+    sendWebhook(payment(disputedOrder, "disputed", 100));
+    dispute("payment.disputed", "dp-1", payment(disputedOrder, "disputed", 60));
+    dispute("payment.dispute-won", "dp-2", payment(disputedOrder, "disputed", 7));
     sendWebhook(payment("nothing", "stray", 70));
   }
 
   @Test
-  void theSumsOfTheDaysAreThoseOfTheOrders() {
+  void theDailyTotalsMatchTheOrderTotals() {
     createPaymentsRefundsAndDisputes();
-    Map<String, Long> list = sums(items(MONEY));
-    assertThat(list)
+    Map<String, Long> reportSums = sums(items(REPORT_PATH));
+    assertThat(reportSums)
         .isEqualTo(
             Map.of(
                 "arrivedMinor", 405L,
@@ -158,10 +158,10 @@ abstract class MoneyByDayContract {
                 "returnedMinor", 20L,
                 "givenBackMinor", 55L,
                 "disputedMinor", 60L));
-    assertThat(sumOverOrders("paidMinor")).isEqualTo(list.get("appliedMinor"));
-    assertThat(sumOverOrders("refundedMinor")).isEqualTo(list.get("givenBackMinor") - 20);
-    assertThat(sumOverOrders("disputedMinor")).isEqualTo(list.get("disputedMinor"));
-    assertThat(items(MONEY + "/check"))
+    assertThat(sumOverOrders("paidMinor")).isEqualTo(reportSums.get("appliedMinor"));
+    assertThat(sumOverOrders("refundedMinor")).isEqualTo(reportSums.get("givenBackMinor") - 20);
+    assertThat(sumOverOrders("disputedMinor")).isEqualTo(reportSums.get("disputedMinor"));
+    assertThat(items(REPORT_PATH + "/check"))
         .extracting(
             item ->
                 "%s %s of it %s without, orders %s, difference %s"
@@ -175,8 +175,8 @@ abstract class MoneyByDayContract {
             "applied 315 of it 0 without, orders 315, difference 0",
             "givenBack 55 of it 20 without, orders 35, difference 0",
             "disputed 60 of it 0 without, orders 60, difference 0");
-    assertThat(movementSums()).isEqualTo(list);
-    assertThat(csvSums()).isEqualTo(list);
+    assertThat(movementSums()).isEqualTo(reportSums);
+    assertThat(csvSums()).isEqualTo(reportSums);
   }
 
   private List<JsonObject> items(String path) {
@@ -207,13 +207,16 @@ abstract class MoneyByDayContract {
   private Map<String, Long> movementSums() {
     Map<String, Long> sums = new TreeMap<>();
     for (String day :
-        items(MONEY).stream().map(item -> item.getString("day")).collect(Collectors.toSet())) {
-      String next = MONEY + "/" + day + "?currency=" + CURRENCY + "&limit=3";
+        items(REPORT_PATH).stream()
+            .map(item -> item.getString("day"))
+            .collect(Collectors.toSet())) {
+      String next = REPORT_PATH + "/" + day + "?currency=" + CURRENCY + "&limit=3";
       while (next != null) {
         Answer page = operator.get(next).send();
         for (JsonObject item : page.items()) {
           if (item.get("countsAs") != JsonValue.NULL) {
-            count(sums, item.getString("countsAs"), item.getJsonNumber("amountMinor").longValue());
+            addToSums(
+                sums, item.getString("countsAs"), item.getJsonNumber("amountMinor").longValue());
           }
         }
         next = page.header("Link").map(link -> link.substring(1, link.indexOf('>'))).orElse(null);
@@ -222,7 +225,7 @@ abstract class MoneyByDayContract {
     return sums;
   }
 
-  private static void count(Map<String, Long> sums, String figure, long amount) {
+  private static void addToSums(Map<String, Long> sums, String figure, long amount) {
     sums.merge(figure + "Minor", amount, Long::sum);
     if (List.of("applied", "waiting", "returned").contains(figure)) {
       sums.merge("arrivedMinor", amount, Long::sum);
@@ -231,7 +234,7 @@ abstract class MoneyByDayContract {
 
   /** Sums the CSV report, whose amounts are decimal numbers. */
   private Map<String, Long> csvSums() {
-    Answer response = operator.get(MONEY).header("Accept", "text/csv").send();
+    Answer response = operator.get(REPORT_PATH).header("Accept", "text/csv").send();
     assertThat(response.header("Content-Type")).hasValue("text/csv;charset=UTF-8");
     List<String> lines = response.text().substring(1).lines().toList();
     List<String> titles = List.of(lines.get(0).split(",", -1));
@@ -264,7 +267,7 @@ abstract class MoneyByDayContract {
       if (query.contains("after=") && mediaType.equals("text/csv")) {
         continue;
       }
-      Answer response = operator.get(MONEY + query).header("Accept", mediaType).send();
+      Answer response = operator.get(REPORT_PATH + query).header("Accept", mediaType).send();
       assertThat(response.summary()).as(mediaType).isEqualTo("400 invalid-parameter");
       assertThat(response.json().getString("detail")).startsWith(detail);
     }
@@ -273,7 +276,7 @@ abstract class MoneyByDayContract {
   @Test
   void aWholeYearCanBeRequestedAndJsonIsTheDefaultFormat() {
     Answer response =
-        operator.get(MONEY + "?from=2024-01-01&to=2024-12-31").header("Accept", "*/*").send();
+        operator.get(REPORT_PATH + "?from=2024-01-01&to=2024-12-31").header("Accept", "*/*").send();
     assertThat(response.json().toString())
         .isEqualTo(
             "{\"from\":\"2024-01-01\",\"to\":\"2024-12-31\",\"timeZone\":\"UTC\",\"items\":[]}");
@@ -282,15 +285,15 @@ abstract class MoneyByDayContract {
   /** A spreadsheet would otherwise evaluate the reference. */
   @Test
   void aReferenceThatLooksLikeAFormulaStaysText() {
-    Settlement money = Settlement.of("nothing").withReference("=1+1-" + id);
-    sendWebhook(money);
+    Settlement payment = Settlement.of("nothing").withReference("=1+1-" + id);
+    sendWebhook(payment);
     String day =
         site.rows()
             .run(
                 "SELECT CAST(recorded_at AS DATE) FROM payment WHERE provider_ref = ?",
                 "=1+1-" + id)
             .get(0);
-    assertThat(operator.get(MONEY + "/" + day).header("Accept", "text/csv").send().text())
+    assertThat(operator.get(REPORT_PATH + "/" + day).header("Accept", "text/csv").send().text())
         .contains(",'=1+1-" + id + ",");
   }
 }

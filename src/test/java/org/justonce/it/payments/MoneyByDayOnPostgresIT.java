@@ -2,7 +2,7 @@ package org.justonce.it.payments;
 
 import org.justonce.it.rig.TestBed;
 
-/** One node on PostgreSQL. */
+/** Runs the tests of the reconciliation report on PostgreSQL. */
 class MoneyByDayOnPostgresIT extends MoneyByDayContract {
 
   MoneyByDayOnPostgresIT(TestBed bed) {

@@ -66,18 +66,18 @@ class MoneyLedgerIT {
   }
 
   private void assertOrderSumsMatchRows(String order) {
-    JsonObject view =
+    JsonObject orderJson =
         bed.secondNode().as(Api.OPERATOR).get(Api.ADMIN_ORDERS + "/" + order).send().json();
-    assertThat(view.getInt("paidMinor"))
+    assertThat(orderJson.getInt("paidMinor"))
         .as("paid of " + order)
         .isEqualTo((int) sum("payment WHERE status = 'APPLIED' AND order_id = ?", order));
-    int refunded = view.getInt("refundedMinor");
+    int refunded = orderJson.getInt("refundedMinor");
     assertThat(refunded)
         .as("refunded of " + order)
         .isEqualTo(
             (int)
                 sum("money_back WHERE kind = 'REFUND' AND state = 'DONE' AND order_id = ?", order));
-    assertThat(view.getInt("disputedMinor"))
+    assertThat(orderJson.getInt("disputedMinor"))
         .as("disputed of " + order)
         .isEqualTo(
             (int)
@@ -90,7 +90,7 @@ class MoneyLedgerIT {
         .isEqualTo(requestedMinor);
     assertThat(requestedMinor)
         .as("asked for of " + order)
-        .isLessThanOrEqualTo(Math.min(refunded, view.getInt("paidMinor")));
+        .isLessThanOrEqualTo(Math.min(refunded, orderJson.getInt("paidMinor")));
   }
 
   private long sum(String from, String order) {

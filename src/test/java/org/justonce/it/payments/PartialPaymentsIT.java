@@ -16,7 +16,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/** Tests partial payments, and payments whose amount differs from the order's total. */
+/** Tests partial payments ("parts"), and payments that differ from the order's total. */
 class PartialPaymentsIT {
 
   private static final long TOTAL = 10 * Api.PRICE;
@@ -34,11 +34,14 @@ class PartialPaymentsIT {
     this.operator = site.as(Api.OPERATOR);
   }
 
-  private String placeOrder(boolean inParts) {
+  private String placeOrder(boolean allowsPartialPayments) {
     String body = Api.orderBody(TestArchive.sku(45), 10).strip();
     return shop.post(
             Api.ORDERS,
-            body.substring(0, body.length() - 1) + ",\"partialPayments\":" + inParts + "}")
+            body.substring(0, body.length() - 1)
+                + ",\"partialPayments\":"
+                + allowsPartialPayments
+                + "}")
         .send()
         .assertStatus(201)
         .orderId();
@@ -61,9 +64,7 @@ class PartialPaymentsIT {
             order);
   }
 
-  /**
-   * The operator accepts only the refunded difference, not that the part settles the whole order.
-   */
+  /** Accepting the refunded difference does not make the part settle the whole order. */
   @Test
   void applyingAPartlyRefundedPartLeavesTheRestDue() {
     Settlement part = part("nothing", 400);
@@ -177,14 +178,15 @@ class PartialPaymentsIT {
   @Test
   void afterAPartialPaymentANewPageAsksForTheRest() {
     String order = placeOrder(true);
-    Answer whole = shop.requestPayment(order, "test-pay").send();
-    assertThat(whole.status()).isEqualTo(202);
+    Answer fullAmountPage = shop.requestPayment(order, "test-pay").send();
+    assertThat(fullAmountPage.status()).isEqualTo(202);
     shop.pay(part(order, 400)).send();
-    Answer rest = shop.requestPayment(order, "test-pay").send();
-    assertThat(rest.json().getString("providerPaymentId"))
-        .isNotEqualTo(whole.json().getString("providerPaymentId"));
+    Answer remainderPage = shop.requestPayment(order, "test-pay").send();
+    assertThat(remainderPage.json().getString("providerPaymentId"))
+        .isNotEqualTo(fullAmountPage.json().getString("providerPaymentId"));
     assertThat(provider.lastRequest(order).body()).contains("\"amountMinor\":600");
-    assertThat(shop.requestPayment(order, "test-pay").send().json()).isEqualTo(rest.json());
+    assertThat(shop.requestPayment(order, "test-pay").send().json())
+        .isEqualTo(remainderPage.json());
   }
 
   /** Two providers use the same reference for two different payments. */
@@ -254,11 +256,11 @@ class PartialPaymentsIT {
   void aPaymentPageIsDiscardedIfAPartIsPaidWhileItOpens() {
     String order = placeOrder(true);
     provider.hold(order);
-    CompletableFuture<Answer> whole = shop.requestPayment(order, "test-pay").sendAsync();
+    CompletableFuture<Answer> fullAmountPage = shop.requestPayment(order, "test-pay").sendAsync();
     await("the question").until(() -> provider.waiting(order) == 1);
     shop.pay(part(order, 400)).send();
     provider.release(order);
-    assertThat(whole.join().summary()).isEqualTo("502 provider-failed");
+    assertThat(fullAmountPage.join().summary()).isEqualTo("502 provider-failed");
     assertThat(shop.requestPayment(order, "test-pay").send().status()).isEqualTo(202);
     assertThat(provider.lastRequest(order).body()).contains("\"amountMinor\":600");
   }

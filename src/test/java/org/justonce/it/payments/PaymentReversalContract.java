@@ -19,6 +19,7 @@ import org.justonce.it.rig.TestArchive;
 /** Tests on each database the refunds and disputes that a provider reports. */
 abstract class PaymentReversalContract {
 
+  /** The outcome of a webhook whose refund or dispute was recorded. */
   private static final String NOTED = "NOTED";
 
   private final String id = UUID.randomUUID().toString();
@@ -60,10 +61,10 @@ abstract class PaymentReversalContract {
         .getString("outcome");
   }
 
-  private String orderInParts() {
+  private String placeOrderWithPartialPayments() {
     String body = Api.orderBody(TestArchive.sku(0), 1).strip();
-    String inParts = body.substring(0, body.length() - 1) + ",\"partialPayments\":true}";
-    return shop.post(Api.ORDERS, inParts).send().orderId();
+    String partialBody = body.substring(0, body.length() - 1) + ",\"partialPayments\":true}";
+    return shop.post(Api.ORDERS, partialBody).send().orderId();
   }
 
   private Answer refund(long amountMinor) {
@@ -105,8 +106,8 @@ abstract class PaymentReversalContract {
     order = shop.newOrder();
     String reference = "-" + id;
     assertThat(shop.pay(payment().withReference(sent + reference)).send().status()).isEqualTo(201);
-    String store = "UPDATE payment SET provider_ref = ? WHERE order_id = ?";
-    site.rows().run(store, stored + reference, order);
+    String updateSql = "UPDATE payment SET provider_ref = ? WHERE order_id = ?";
+    site.rows().run(updateSql, stored + reference, order);
     Settlement again = payment().withReference(other + reference);
     assertThat(shop.pay(again).send().status()).isEqualTo(200);
     assertThat(site.webhooks().deliver(id, again.asCallback()).send().text())
@@ -212,7 +213,7 @@ abstract class PaymentReversalContract {
 
   @Test
   void aRefundUnderAnotherPaymentReferenceCountsAgainstItsOwnProvider() {
-    order = orderInParts();
+    order = placeOrderWithPartialPayments();
     Settlement other = payment().withProvider("other-pay").withAmount(50);
     shop.pay(payment().withReference(id + "-first").withAmount(50)).send();
     shop.pay(other).send();
@@ -223,7 +224,7 @@ abstract class PaymentReversalContract {
 
   @Test
   void eachPartByWebhookChangesTheOrderAndItsEtag() {
-    order = orderInParts();
+    order = placeOrderWithPartialPayments();
     for (int due : List.of(50, 0)) {
       String tag = shop.get(Api.ORDERS + "/" + order).send().header("ETag").orElseThrow();
       Settlement part = payment().withReference(id + due).withAmount(50);
@@ -237,7 +238,7 @@ abstract class PaymentReversalContract {
 
   @Test
   void partsCanBeRefundedOneByOneInAnyOrder() {
-    order = orderInParts();
+    order = placeOrderWithPartialPayments();
     shop.pay(payment().withReference(id + "-large").withAmount(60)).send();
     shop.pay(payment().withReference(id + "-small").withAmount(40)).send();
 
@@ -248,7 +249,7 @@ abstract class PaymentReversalContract {
   /** If the part became unapplied, an operator would refund it a second time. */
   @Test
   void aRefundedPartOfACancelledOrderDoesNotBecomeUnapplied() {
-    order = orderInParts();
+    order = placeOrderWithPartialPayments();
     shop.pay(payment().withReference(id + "-3").withAmount(40)).send();
     shop.pay(payment().withReference(id + "-4").withAmount(30)).send();
     Settlement part = payment().withReference(id + "-3");
@@ -265,16 +266,18 @@ abstract class PaymentReversalContract {
   void aRefundThatComesBeforeItsPaymentResolvesIt() {
     order = shop.newOrder();
     shop.cancel(order).send();
-    Settlement late = payment().withReference(id + "-5");
-    assertThat(report("payment.refunded", "re-1", late)).isEqualTo(NOTED);
-    assertThat(site.webhooks().deliver(id + "-late", late.asCallback()).send().text())
+    Settlement latePayment = payment().withReference(id + "-5");
+    assertThat(report("payment.refunded", "re-1", latePayment)).isEqualTo(NOTED);
+    assertThat(site.webhooks().deliver(id + "-late", latePayment.asCallback()).send().text())
         .contains("UNAPPLIED");
     assertThat(site.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-5"))
         .containsExactly("REFUNDED");
-    assertThat(report("payment.dispute-lost", "dp-1", late)).as("lost twice").isEqualTo("IGNORED");
-    Settlement stray = payment().withReference(id + "-6").withOrder("nothing");
-    assertThat(report("payment.refunded", "re-2", stray)).isEqualTo("IGNORED");
-    site.webhooks().deliver(id + "-stray", stray.asCallback()).send();
+    assertThat(report("payment.dispute-lost", "dp-1", latePayment))
+        .as("lost twice")
+        .isEqualTo("IGNORED");
+    Settlement orphanPayment = payment().withReference(id + "-6").withOrder("nothing");
+    assertThat(report("payment.refunded", "re-2", orphanPayment)).isEqualTo("IGNORED");
+    site.webhooks().deliver(id + "-stray", orphanPayment.asCallback()).send();
     assertThat(site.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-6"))
         .containsExactly("REFUNDED");
   }
@@ -284,13 +287,13 @@ abstract class PaymentReversalContract {
   @CsvSource({"cafe, cafe", "caf\u00e9, caf\u00e9", "caf\u00e9, cafe\u0301"})
   void aRefundThatNamesNoOrderCountsWhenItsPaymentPaysOne(String sent, String stored) {
     order = shop.newOrder();
-    Settlement late = payment().withReference(sent + id);
-    assertThat(report("payment.refunded", "re-1", late.withOrder("nothing").withAmount(30)))
+    Settlement latePayment = payment().withReference(sent + id);
+    assertThat(report("payment.refunded", "re-1", latePayment.withOrder("nothing").withAmount(30)))
         .isEqualTo("IGNORED");
     site.rows()
         .run(
             "UPDATE money_back SET provider_ref = ? WHERE back_ref = ?", stored + id, "re-1-" + id);
-    assertThat(site.webhooks().deliver(id + "-late", late.asCallback()).send().text())
+    assertThat(site.webhooks().deliver(id + "-late", latePayment.asCallback()).send().text())
         .contains("\"APPLIED\"");
     assertThat(balance()).isEqualTo("PAID refunded 30 disputed 0");
   }
@@ -308,8 +311,8 @@ abstract class PaymentReversalContract {
     Answer rejection = operator.resolve(payment, Api.applyTo(other)).send();
     assertThat(rejection.summary()).isEqualTo("409 payment-state-conflict");
     assertThat(rejection.text()).contains("20 EUR were refunded or are disputed");
-    String accepted = Api.applyTo(other).replaceFirst("\\{", "{\"acceptDifference\":true,");
-    assertThat(operator.resolve(payment, accepted).send().status()).isEqualTo(200);
+    String acceptingBody = Api.applyTo(other).replaceFirst("\\{", "{\"acceptDifference\":true,");
+    assertThat(operator.resolve(payment, acceptingBody).send().status()).isEqualTo(200);
     assertThat(shop.get(Api.ORDERS + "/" + other + "/history").send().text())
         .contains("\"type\":\"refunded\"", "\"amountMinor\":20");
     assertThat(report("payment.refunded", "re-1", second.withAmount(30))).isEqualTo(NOTED);
@@ -346,10 +349,10 @@ abstract class PaymentReversalContract {
     Settlement dollars = new Settlement(Settlement.PROVIDER, id, order, Api.PRICE, "USD");
     assertThat(report("payment.refunded", "re-1", dollars)).isEqualTo("IGNORED");
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
-    Settlement stray = payment().withReference(id + "-2").withOrder("nothing");
+    Settlement orphanPayment = payment().withReference(id + "-2").withOrder("nothing");
     assertThat(report("payment.refunded", "re-2", dollars.withReference(id + "-2")))
         .isEqualTo("IGNORED");
-    site.webhooks().deliver(id, stray.asCallback()).send();
+    site.webhooks().deliver(id, orphanPayment.asCallback()).send();
     assertThat(report("payment.refunded", "re-3", dollars.withReference(id + "-2")))
         .isEqualTo("IGNORED");
     assertThat(site.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-2"))
@@ -385,7 +388,7 @@ abstract class PaymentReversalContract {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aRefundFindsThePaymentThatAnOperatorHasBookedAnew(boolean isCancelled) {
-    order = orderInParts();
+    order = placeOrderWithPartialPayments();
     shop.pay(payment().withReference(id + "-7").withAmount(40)).send();
     Settlement second = payment().withReference(id + "-7").withProvider("other-pay").withAmount(30);
     site.webhooks().as("other-pay").deliver(id, second.asCallback()).send();

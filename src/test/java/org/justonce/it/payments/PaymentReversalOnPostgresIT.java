@@ -2,7 +2,7 @@ package org.justonce.it.payments;
 
 import org.justonce.it.rig.TestBed;
 
-/** One node on PostgreSQL. */
+/** Runs the tests of reported refunds and disputes on PostgreSQL. */
 class PaymentReversalOnPostgresIT extends PaymentReversalContract {
 
   PaymentReversalOnPostgresIT(TestBed bed) {

@@ -110,9 +110,7 @@ abstract class RandomScenario {
     return response;
   }
 
-  /**
-   * Reports a payment to a random node, and returns the response unless the channel is the queue.
-   */
+  /** Reports a payment to a random node. The queue channel returns no response. */
   final Optional<Answer> report(
       Random random, Channel channel, String deliveryId, Settlement payment) {
     return switch (channel) {
@@ -137,9 +135,7 @@ abstract class RandomScenario {
     send(random, node -> node.acme().cancel(orderId).key(key));
   }
 
-  /**
-   * As an operator, refunds a random unapplied payment or applies it with the given request body.
-   */
+  /** Refunds a random unapplied payment, or applies it with the given request body. */
   final void resolveUnapplied(Random random, String key, String applyBody) {
     String sql = "SELECT id FROM payment WHERE status = 'UNAPPLIED' AND provider_ref LIKE ?";
     List<String> unapplied = nodes.get(0).rows().run(sql, referencePattern());

@@ -62,7 +62,7 @@ abstract class RefundsContract {
     return placed;
   }
 
-  private static String amount(long minor) {
+  private static String amountJson(long minor) {
     return "{\"amountMinor\":" + minor + "}";
   }
 
@@ -71,11 +71,7 @@ abstract class RefundsContract {
   }
 
   private JsonObject firstRefund() {
-    return shop.get(Api.ORDERS + "/" + order + REFUNDS)
-        .send()
-        .json()
-        .getJsonArray("items")
-        .getJsonObject(0);
+    return shop.get(Api.ORDERS + "/" + order + REFUNDS).send().items().get(0);
   }
 
   private void awaitFirstRefund(String status) {
@@ -144,7 +140,8 @@ abstract class RefundsContract {
     long part = 2 * Api.PRICE / 5;
     List<CompletableFuture<Answer>> calls = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
-      calls.add(refund(nodes.get(i % nodes.size()), amount(part)).key(id + i).sendWhileBusyAsync());
+      calls.add(
+          refund(nodes.get(i % nodes.size()), amountJson(part)).key(id + i).sendWhileBusyAsync());
     }
     assertThat(calls)
         .extracting(call -> call.join().summary())
@@ -153,7 +150,8 @@ abstract class RefundsContract {
         .hasSize(5);
     await("all").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
     assertThat(provider.refundedMinor(order)).isEqualTo(2 * Api.PRICE);
-    assertThat(refund(shop, amount(1)).send().json().getString("detail")).contains("At most 0 EUR");
+    assertThat(refund(shop, amountJson(1)).send().json().getString("detail"))
+        .contains("At most 0 EUR");
   }
 
   @Test
@@ -175,13 +173,14 @@ abstract class RefundsContract {
   @ParameterizedTest
   @ValueSource(strings = {"disconnect", "break", "500", "401", "garbage"})
   void aProviderThatFailsIsAskedAgainWithTheSameKey(String fault) {
-    String subject = refundsOf(order);
+    String refundsTarget = refundsOf(order);
     switch (fault) {
-      case "500", "401" -> provider.respond(subject, Integer.parseInt(fault), "");
-      case "garbage" -> provider.respond(subject, 200, "{\"id\":\"re-1\",\"status\":\"perhaps\"}");
-      default -> provider.fail(subject, fault);
+      case "500", "401" -> provider.respond(refundsTarget, Integer.parseInt(fault), "");
+      case "garbage" ->
+          provider.respond(refundsTarget, 200, "{\"id\":\"re-1\",\"status\":\"perhaps\"}");
+      default -> provider.fail(refundsTarget, fault);
     }
-    refund(shop, amount(30)).send();
+    refund(shop, amountJson(30)).send();
     awaitFirstRefund("DONE");
     assertThat(provider.requestCount(refundsOf(order))).isGreaterThan(1);
     assertThat(provider.keys(refundsOf(order))).isOne();
@@ -191,12 +190,14 @@ abstract class RefundsContract {
   @Test
   void aRefundThatTheProviderRejectsFails() {
     provider.respond(refundsOf(order), 422, "");
-    refund(shop, amount(2 * Api.PRICE)).send();
+    refund(shop, amountJson(2 * Api.PRICE)).send();
     awaitFirstRefund("FAILED");
     assertThat(firstRefund().getString("failure")).isEqualTo("http-422");
     assertThat(refundedMinor()).isZero();
     assertThat(site.rows().events(order, "order.refund-failed")).isOne();
-    assertThat(refund(shop, amount(2 * Api.PRICE)).send().status()).as("it is left").isEqualTo(201);
+    assertThat(refund(shop, amountJson(2 * Api.PRICE)).send().status())
+        .as("it is left")
+        .isEqualTo(201);
     await("the second").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
   }
 
@@ -205,34 +206,34 @@ abstract class RefundsContract {
   void aWebhookEndsAPendingRefund(String type) {
     provider.respond(
         refundsOf(order), 201, "{\"id\":\"re-%s\",\"status\":\"pending\"}".formatted(id));
-    refund(shop, amount(30)).send();
+    refund(shop, amountJson(30)).send();
     await("the answer").atMost(TIMEOUT).until(() -> !firstRefund().isNull("refundRef"));
     assertThat(firstRefund().getString("status")).isEqualTo("PENDING");
     assertThat(firstRefund().getBoolean("needsOperator")).isFalse();
-    assertThat(refund(shop, amount(2 * Api.PRICE)).send().summary())
+    assertThat(refund(shop, amountJson(2 * Api.PRICE)).send().summary())
         .as("it counts")
         .isEqualTo("422 refund-too-high");
     assertThat(report(type, "\"amountMinor\":30,\"refundRef\":\"re-" + id + "\""))
         .isEqualTo("NOTED");
-    boolean isMade = type.equals("payment.refunded");
-    assertThat(firstRefund().getString("status")).isEqualTo(isMade ? "DONE" : "FAILED");
-    assertThat(refundedMinor()).isEqualTo(isMade ? 30 : 0);
+    boolean hasSucceeded = type.equals("payment.refunded");
+    assertThat(firstRefund().getString("status")).isEqualTo(hasSucceeded ? "DONE" : "FAILED");
+    assertThat(refundedMinor()).isEqualTo(hasSucceeded ? 30 : 0);
     assertThat(provider.requestCount(refundsOf(order))).isOne();
   }
 
   /** A response with another refund's reference does not prove that this refund was made. */
   @Test
   void aRefundThatGetsAnotherRefundsReferenceWaitsForAnOperator() {
-    refund(shop, amount(30)).send();
+    refund(shop, amountJson(30)).send();
     awaitFirstRefund("DONE");
     String refundRef = firstRefund().getString("refundRef");
     order = orderPaidBy(PROVIDER);
     provider.respond(
         refundsOf(order), 200, "{\"id\":\"%s\",\"status\":\"done\"}".formatted(refundRef));
-    refund(shop, amount(2 * Api.PRICE)).send();
+    refund(shop, amountJson(2 * Api.PRICE)).send();
     await("an operator").atMost(TIMEOUT).until(() -> firstRefund().getBoolean("needsOperator"));
     assertThat(refundedMinor()).isZero();
-    assertThat(refund(shop, amount(1)).send().summary())
+    assertThat(refund(shop, amountJson(1)).send().summary())
         .as("the customer may have it")
         .isEqualTo("422 refund-too-high");
   }
@@ -241,7 +242,7 @@ abstract class RefundsContract {
   void aWebhookWithAnotherAmountDoesNotChangeARefund() {
     provider.respond(
         refundsOf(order), 201, "{\"id\":\"re-%s\",\"status\":\"pending\"}".formatted(id));
-    refund(shop, amount(30)).send();
+    refund(shop, amountJson(30)).send();
     await("the answer").atMost(TIMEOUT).until(() -> !firstRefund().isNull("refundRef"));
     String webhookJson = "\"amountMinor\":%d,\"refundRef\":\"re-" + id + "\"";
     assertThat(report("payment.refunded", webhookJson.formatted(20))).isEqualTo("IGNORED");
@@ -254,7 +255,7 @@ abstract class RefundsContract {
   @Test
   void aWebhookThatOvertakesTheProvidersResponseEndsTheRefund() {
     provider.hold(refundsOf(order));
-    String refund = refund(shop, amount(30)).send().json().getString("id");
+    String refund = refund(shop, amountJson(30)).send().json().getString("id");
     await("the question").atMost(TIMEOUT).until(() -> provider.waiting(refundsOf(order)) == 1);
     String webhookJson =
         "\"amountMinor\":30,\"refundRef\":\"re-%s\",\"refundId\":\"%s\"".formatted(id, refund);
@@ -262,22 +263,22 @@ abstract class RefundsContract {
     assertThat(firstRefund().getString("status")).isEqualTo("DONE");
     provider.release(refundsOf(order));
     assertThat(refundedMinor()).isEqualTo(30);
-    assertThat(refund(shop, amount(2 * Api.PRICE - 30)).send().status()).isEqualTo(201);
+    assertThat(refund(shop, amountJson(2 * Api.PRICE - 30)).send().status()).isEqualTo(201);
     await("the rest").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
   }
 
   /** The provider has no API, so somebody makes the refund by hand. */
   @Test
-  void anOperatorEndsARefundThatNoProviderMakes() {
+  void anOperatorCompletesAManualRefund() {
     order = orderPaidBy("by-transfer");
-    String refund = refund(shop, amount(30)).send().json().getString("id");
+    String refund = refund(shop, amountJson(30)).send().json().getString("id");
     await("an operator").atMost(TIMEOUT).until(() -> firstRefund().getBoolean("needsOperator"));
     Api operator = site.as(Api.OPERATOR);
     String path = "/api/v1/admin/refunds/" + refund + "/resolution";
-    String done = "{\"outcome\":\"done\",\"note\":\"transferred\"}";
-    assertThat(operator.post(path, done).send().json().getString("status")).isEqualTo("DONE");
-    assertThat(operator.post(path, done).send().status()).as("again").isEqualTo(200);
-    assertThat(operator.post(path, done.replace("done", "failed")).send().summary())
+    String doneBody = "{\"outcome\":\"done\",\"note\":\"transferred\"}";
+    assertThat(operator.post(path, doneBody).send().json().getString("status")).isEqualTo("DONE");
+    assertThat(operator.post(path, doneBody).send().status()).as("again").isEqualTo(200);
+    assertThat(operator.post(path, doneBody.replace("done", "failed")).send().summary())
         .isEqualTo("409 refund-state-conflict");
     assertThat(refundedMinor()).isEqualTo(30);
     assertThat(site.rows().events(order, "order.refunded")).isOne();
@@ -287,18 +288,18 @@ abstract class RefundsContract {
   void twoManualRefundsOfTheSameAmountBothCount() {
     order = orderPaidBy("by-transfer");
     for (int i = 0; i < 2; i++) {
-      String refund = refund(shop, amount(30)).send().json().getString("id");
-      String waiting = "SELECT id FROM refund WHERE due_at IS NULL AND order_id = ?";
+      String refund = refund(shop, amountJson(30)).send().json().getString("id");
+      String manualRefundsSql = "SELECT id FROM refund WHERE due_at IS NULL AND order_id = ?";
       await("an operator")
           .atMost(TIMEOUT)
-          .until(() -> site.rows().run(waiting, order).contains(refund));
-      Answer ended =
+          .until(() -> site.rows().run(manualRefundsSql, order).contains(refund));
+      Answer resolution =
           site.as(Api.OPERATOR)
               .post(
                   "/api/v1/admin/refunds/" + refund + "/resolution",
                   "{\"outcome\":\"done\",\"note\":\"transferred\"}")
               .send();
-      assertThat(ended.json().getString("status")).isEqualTo("DONE");
+      assertThat(resolution.json().getString("status")).isEqualTo("DONE");
     }
     assertThat(refundedMinor()).isEqualTo(60);
   }
@@ -307,10 +308,11 @@ abstract class RefundsContract {
   void anOperatorCannotGiveTwoRefundsTheSameProviderReference() {
     order = orderPaidBy("by-transfer");
     Api operator = site.as(Api.OPERATOR);
-    String done = "{\"outcome\":\"done\",\"refundRef\":\"re-%s\",\"note\":\"sent\"}".formatted(id);
+    String doneBody =
+        "{\"outcome\":\"done\",\"refundRef\":\"re-%s\",\"note\":\"sent\"}".formatted(id);
     List<String> outcomes = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
-      String refund = refund(shop, amount(30)).send().json().getString("id");
+      String refund = refund(shop, amountJson(30)).send().json().getString("id");
       await("an operator")
           .atMost(TIMEOUT)
           .until(
@@ -319,17 +321,15 @@ abstract class RefundsContract {
                       .run("SELECT id FROM refund WHERE due_at IS NULL AND order_id = ?", order)
                       .contains(refund));
       outcomes.add(
-          operator.post("/api/v1/admin/refunds/" + refund + "/resolution", done).send().summary());
+          operator
+              .post("/api/v1/admin/refunds/" + refund + "/resolution", doneBody)
+              .send()
+              .summary());
     }
     assertThat(outcomes).containsExactly("200", "409 refund-state-conflict");
     assertThat(refundedMinor()).isEqualTo(30);
     JsonObject second =
-        operator
-            .get(Api.ADMIN_ORDERS + "/" + order + REFUNDS)
-            .send()
-            .json()
-            .getJsonArray("items")
-            .getJsonObject(1);
+        operator.get(Api.ADMIN_ORDERS + "/" + order + REFUNDS).send().items().get(1);
     assertThat(second.getString("status")).isEqualTo("PENDING");
     assertThat(second.isNull("endedBy")).as("nothing was changed").isTrue();
     assertThat(second.isNull("refundRef")).isTrue();
@@ -341,18 +341,18 @@ abstract class RefundsContract {
   void aRefundThatBothAnOperatorAndAWebhookConfirmCountsOnce(
       boolean isWebhookFirst, boolean hasRefundRef) {
     order = orderPaidBy("acme-pay");
-    String refund = refund(shop, amount(30)).send().json().getString("id");
+    String refund = refund(shop, amountJson(30)).send().json().getString("id");
     await("an operator").atMost(TIMEOUT).until(() -> firstRefund().getBoolean("needsOperator"));
     String refundRef = "re-" + id;
     String webhookJson =
         "{\"type\":\"payment.refunded\",\"data\":{\"providerRef\":\"%s\",\"currency\":\"EUR\",\"amountMinor\":30,\"refundRef\":\"%s\"}}"
             .formatted(id + order, refundRef);
-    String done =
+    String doneBody =
         "{\"outcome\":\"done\",%s\"note\":\"sent there\"}"
             .formatted(hasRefundRef ? "\"refundRef\":\"" + refundRef + "\"," : "");
     Call webhook = site.webhooks().as("acme-pay").deliver(id, webhookJson);
     Call decision =
-        site.as(Api.OPERATOR).post("/api/v1/admin/refunds/" + refund + "/resolution", done);
+        site.as(Api.OPERATOR).post("/api/v1/admin/refunds/" + refund + "/resolution", doneBody);
     assertThat(List.of(isWebhookFirst ? webhook : decision, isWebhookFirst ? decision : webhook))
         .extracting(call -> call.send().status())
         .containsOnly(200);
@@ -360,22 +360,24 @@ abstract class RefundsContract {
     assertThat(firstRefund().getString("refundRef")).isEqualTo(refundRef);
     assertThat(refundedMinor()).isEqualTo(30);
     assertThat(site.rows().events(order, "order.refunded")).isOne();
-    assertThat(refund(shop, amount(2 * Api.PRICE - 30)).send().status()).isEqualTo(201);
+    assertThat(refund(shop, amountJson(2 * Api.PRICE - 30)).send().status()).isEqualTo(201);
   }
 
   @Test
   void onlyAPaidOrderOfTheCallerCanBeRefunded() {
-    assertThat(refund(site.globex(), amount(1)).send().summary()).isEqualTo("404 order-not-found");
+    assertThat(refund(site.globex(), amountJson(1)).send().summary())
+        .isEqualTo("404 order-not-found");
     order = shop.newOrder();
-    assertThat(refund(shop, amount(1)).send().summary()).isEqualTo("409 order-state-conflict");
-    assertThat(refund(shop, amount(0)).send().summary()).isEqualTo("422 validation-failed");
+    assertThat(refund(shop, amountJson(1)).send().summary()).isEqualTo("409 order-state-conflict");
+    assertThat(refund(shop, amountJson(0)).send().summary()).isEqualTo("422 validation-failed");
   }
 
   @Test
   void anOperatorsRefundNeedsAReason() {
     Api operator = site.as(Api.OPERATOR);
     String path = Api.ADMIN_ORDERS + "/" + order + REFUNDS;
-    assertThat(operator.post(path, amount(30)).send().summary()).isEqualTo("422 validation-failed");
+    assertThat(operator.post(path, amountJson(30)).send().summary())
+        .isEqualTo("422 validation-failed");
     String body = "{\"amountMinor\":30,\"reason\":\"the customer has called\"}";
     assertThat(operator.post(path, body).key(id).send().status()).isEqualTo(201);
     awaitFirstRefund("DONE");

@@ -3,7 +3,7 @@ package org.justonce.it.payments;
 import org.junit.jupiter.api.Tag;
 import org.justonce.it.rig.TestBed;
 
-/** Two nodes on one PostgreSQL. */
+/** Runs the refund tests on two nodes that share a PostgreSQL database. */
 @Tag("landing")
 class RefundsOnPostgresIT extends RefundsContract {
 

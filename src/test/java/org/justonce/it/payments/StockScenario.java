@@ -95,10 +95,7 @@ final class StockScenario extends RandomScenario {
     deliver(random, actionId, payment);
   }
 
-  /**
-   * Repeats a delivery, or reports its payment under a new id, perhaps with another order or
-   * amount.
-   */
+  /** Repeats a delivery, or resends its payment under a new id, possibly with changed fields. */
   private void repeatPayment(Random random, String actionId) {
     if (deliveries.isEmpty()) {
       return;

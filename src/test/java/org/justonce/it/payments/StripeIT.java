@@ -56,7 +56,7 @@ class StripeIT {
   }
 
   @AfterAll
-  void end() {
+  void stopServers() {
     site.server().close();
     stripe.close();
   }
@@ -75,12 +75,12 @@ class StripeIT {
     return response.json().getString("providerPaymentId");
   }
 
-  private static String event(String type, JsonObject subject) {
+  private static String event(String type, JsonObject stripeObject) {
     return Json.createObjectBuilder()
         .add("id", "evt_" + UUID.randomUUID())
         .add("type", type)
         .add("pending_webhooks", 2)
-        .add("data", Json.createObjectBuilder().add("object", subject))
+        .add("data", Json.createObjectBuilder().add("object", stripeObject))
         .build()
         .toString();
   }
@@ -186,18 +186,19 @@ class StripeIT {
   /** A customer should not be able to pay an order that has expired. */
   @ParameterizedTest
   @CsvSource({"PT1M, PT35M", "PT2H, PT2H", "P3D, PT23H"})
-  void aSessionShowsTheOrdersReferenceAndExpiresWithTheOrder(Duration order, Duration session) {
+  void aSessionShowsTheOrdersReferenceAndExpiresWithTheOrder(
+      Duration orderTtl, Duration sessionTtl) {
     Instant now = Instant.now();
     String reference = "W-" + UUID.randomUUID();
     String body = Api.orderBody(TestArchive.sku(0), 1).strip();
     String bodyWithReference =
         "%s,\"reference\":\"%s\",\"expiresAt\":\"%s\"}"
-            .formatted(body.substring(0, body.length() - 1), reference, now.plus(order));
+            .formatted(body.substring(0, body.length() - 1), reference, now.plus(orderTtl));
     openSession(shop.post(Api.ORDERS, bodyWithReference).send().orderId());
     assertThat(stripe.api.lastForm())
         .containsEntry("line_items[0][price_data][product_data][name]", "Order " + reference);
     assertThat(Instant.ofEpochSecond(Long.parseLong(stripe.api.lastForm().get("expires_at"))))
-        .isBetween(now.plus(session).minusSeconds(1), now.plus(session).plusSeconds(60));
+        .isBetween(now.plus(sessionTtl).minusSeconds(1), now.plus(sessionTtl).plusSeconds(60));
   }
 
   /** The payment belongs to another application on the same Stripe account. */
@@ -264,8 +265,8 @@ class StripeIT {
     stripe.api.failNext(StripeApi.Fault.FAILED_AFTER);
     requestPayment(order);
     String second = openSession(order);
-    JsonObject lost = stripe.sessions(order).get(0);
-    assertThat(deliver(event("checkout.session.expired", lost))).isEqualTo(NOTED);
+    JsonObject abandonedSession = stripe.sessions(order).get(0);
+    assertThat(deliver(event("checkout.session.expired", abandonedSession))).isEqualTo(NOTED);
     assertThat(openSession(order)).as("the second one stays").isEqualTo(second);
   }
 

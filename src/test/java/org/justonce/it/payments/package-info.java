@@ -1,2 +1,2 @@
-/** Payments, providers, refunds and disputes. */
+/** Tests of payments, providers, refunds and disputes. */
 package org.justonce.it.payments;

@@ -6,7 +6,6 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -45,13 +44,11 @@ public final class BackService implements AutoCloseable {
   private final Map<String, CompletableFuture<Void>> gates = new ConcurrentHashMap<>();
 
   public BackService() {
-    try {
-      server =
-          HttpServer.create(
-              new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()), 128);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    server =
+        UncheckedIo.get(
+            () ->
+                HttpServer.create(
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()), 128));
     server.createContext("/api", this::serve);
     server.createContext("/me", this::checkLogin);
     server.setExecutor(threads);

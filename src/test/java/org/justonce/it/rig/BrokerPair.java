@@ -14,7 +14,6 @@ import java.util.function.UnaryOperator;
 /** A primary broker and its backup as the manual configures them, with connectors and TLS. */
 public final class BrokerPair implements AutoCloseable {
 
-  /** The code that a backup logs when it is ready to take over. */
   public static final String ANNOUNCED = "AMQ221031";
 
   private static final Duration TAKEOVER_TIMEOUT = Duration.ofMinutes(3);
@@ -28,9 +27,7 @@ public final class BrokerPair implements AutoCloseable {
   public final BrokerProcess primary;
   public final BrokerProcess backup;
 
-  /**
-   * Starts a pair with a shared store, applying the change to the documented {@code broker.xml}.
-   */
+  /** Starts a pair with a shared store, applying the change to the documented broker.xml. */
   public BrokerPair(UnaryOperator<String> change) throws IOException {
     this(true, role -> change.apply(configuration(sharedStore(role))));
   }
@@ -49,9 +46,7 @@ public final class BrokerPair implements AutoCloseable {
     return new BrokerPair(false, role -> configuration(SMALL_JOURNAL + quorum.policy(role)));
   }
 
-  /**
-   * Starts a replicated pair against the manual's advice, so that both brokers can become active.
-   */
+  /** Starts a replicated pair in which both brokers can become active (split brain). */
   public static BrokerPair withoutQuorum() throws IOException {
     return new BrokerPair(
         false,

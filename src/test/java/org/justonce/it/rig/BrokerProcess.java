@@ -21,13 +21,13 @@ import org.justonce.broker.EmbeddedBrokerMain;
 public final class BrokerProcess implements AutoCloseable {
 
   static final Path CONFIGURATION = Path.of("src/docs/examples/broker.xml").toAbsolutePath();
-  private static final List<String> QUICK_START =
+  private static final List<String> FAST_JVM_OPTIONS =
       List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
   /** The code that the broker logs when it shuts itself down after an I/O error. */
-  private static final String CANNOT_WRITE = "AMQ222010";
+  private static final String IO_ERROR_LOG_CODE = "AMQ222010";
 
-  private static final String LOCK_MANAGER =
+  private static final String LOCK_MANAGER_JARS =
       "(artemis-lockmanager-ri|curator|zookeeper|guava|failureaccess)-.*";
 
   private final int port;
@@ -53,10 +53,7 @@ public final class BrokerProcess implements AutoCloseable {
     this.disk = disk;
   }
 
-  /**
-   * Starts a broker of the embedded broker's version, and waits until it takes messages; see {@link
-   * BrokerMain}.
-   */
+  /** Starts a broker of the embedded broker's version, and waits until it accepts messages. */
   public static BrokerProcess start() {
     return start(ServerSetup.FEW_ATTEMPTS);
   }
@@ -71,7 +68,6 @@ public final class BrokerProcess implements AutoCloseable {
     return start(List.of("-D" + BrokerMain.ATTEMPTS + "=" + attempts), "", disk);
   }
 
-  /** As {@link #start()}, with TLS. */
   public static BrokerProcess startWithTls(TestCertificate certificate) {
     return start(
         List.of(
@@ -99,7 +95,7 @@ public final class BrokerProcess implements AutoCloseable {
     ProcessBuilder command = new ProcessBuilder();
     command.command().addAll(disk.map(SmallDisk::command).orElse(List.of()));
     command.command().add(java());
-    command.command().addAll(QUICK_START);
+    command.command().addAll(FAST_JVM_OPTIONS);
     command.command().add("-Dartemis.instance=" + disk.map(SmallDisk::folder).orElse(folder));
     command.command().addAll(properties);
     command
@@ -118,7 +114,7 @@ public final class BrokerProcess implements AutoCloseable {
   /** The class path entries that a broker needs to use ZooKeeper. The product lacks these jars. */
   private static String lockManagerClassPath() {
     try (Stream<Path> jars = Files.list(BuildOutput.artemis().resolve("lib"))) {
-      return jars.filter(jar -> jar.getFileName().toString().matches(LOCK_MANAGER))
+      return jars.filter(jar -> jar.getFileName().toString().matches(LOCK_MANAGER_JARS))
           .map(jar -> File.pathSeparator + jar)
           .collect(Collectors.joining());
     } catch (IOException e) {
@@ -130,7 +126,7 @@ public final class BrokerProcess implements AutoCloseable {
   public static BrokerProcess startAsEmbedded(ServerSetup setup) {
     Path folder = newFolder();
     List<String> command = new ArrayList<>(List.of(java()));
-    command.addAll(QUICK_START);
+    command.addAll(FAST_JVM_OPTIONS);
     setup.settings().forEach((name, value) -> command.add("-D" + name + "=" + value));
     command.addAll(
         List.of(
@@ -153,7 +149,7 @@ public final class BrokerProcess implements AutoCloseable {
     int port = Ports.free();
     Path folder = newFolder();
     ProcessBuilder command = new ProcessBuilder(java()).directory(folder.toFile());
-    command.command().addAll(QUICK_START);
+    command.command().addAll(FAST_JVM_OPTIONS);
     command
         .command()
         .addAll(
@@ -174,7 +170,7 @@ public final class BrokerProcess implements AutoCloseable {
 
   /** Creates a broker as operators do, from Artemis' own distribution, and starts it. */
   public static BrokerProcess startDistribution() {
-    return startDistribution(QUICK_START);
+    return startDistribution(FAST_JVM_OPTIONS);
   }
 
   /** As {@link #startDistribution()}, with only the given JVM options. */
@@ -201,7 +197,7 @@ public final class BrokerProcess implements AutoCloseable {
     Files.writeString(
         instance.resolve("etc/artemis.profile"),
         "\nJAVA_ARGS=\"%s %s\"\n"
-            .formatted(String.join(" ", QUICK_START), String.join(" ", jvmOptions)),
+            .formatted(String.join(" ", FAST_JVM_OPTIONS), String.join(" ", jvmOptions)),
         StandardOpenOption.APPEND);
     return instance;
   }
@@ -258,12 +254,10 @@ public final class BrokerProcess implements AutoCloseable {
   }
 
   static Path newFolder() {
-    try {
-      return Files.createDirectories(
-          ServerFolder.ofTests().resolve("broker-" + UUID.randomUUID()).toAbsolutePath());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(
+        () ->
+            Files.createDirectories(
+                ServerFolder.ofTests().resolve("broker-" + UUID.randomUUID()).toAbsolutePath()));
   }
 
   Path folder() {
@@ -279,15 +273,13 @@ public final class BrokerProcess implements AutoCloseable {
   }
 
   private BrokerProcess launch() {
-    try {
-      process =
-          command
-              .redirectErrorStream(true)
-              .redirectOutput(folder.resolve("console.log").toFile())
-              .start();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    process =
+        UncheckedIo.get(
+            () ->
+                command
+                    .redirectErrorStream(true)
+                    .redirectOutput(folder.resolve("console.log").toFile())
+                    .start());
     await("the broker").until(this::isReady);
     return this;
   }
@@ -302,11 +294,7 @@ public final class BrokerProcess implements AutoCloseable {
 
   /** The broker's output since its last start. */
   public String log() {
-    try {
-      return Files.readString(folder.resolve("console.log"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> Files.readString(folder.resolve("console.log")));
   }
 
   /** Ends the process with SIGKILL; its messages stay on disk. */
@@ -333,7 +321,7 @@ public final class BrokerProcess implements AutoCloseable {
   }
 
   boolean hasGivenUp() {
-    return !process.isAlive() || log().contains(CANNOT_WRITE);
+    return !process.isAlive() || log().contains(IO_ERROR_LOG_CODE);
   }
 
   public Optional<SmallDisk> disk() {

@@ -41,8 +41,8 @@ public final class BrokerStall implements ActiveMQServerMessagePlugin {
     if (message.getDuplicateProperty() == null || Files.notExists(file)) {
       return;
     }
-    boolean isEvent = message.containsProperty("id") || message.containsProperty("status");
-    if (isEvent && stallEnd.isDone()) {
+    boolean isEventOrReply = message.containsProperty("id") || message.containsProperty("status");
+    if (isEventOrReply && stallEnd.isDone()) {
       StalledJournal stall = new StalledJournal();
       stall.begin(broker);
       stallEnd = CompletableFuture.runAsync(this::awaitNoFile).thenRun(stall::end);

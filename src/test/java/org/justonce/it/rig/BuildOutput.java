@@ -18,7 +18,6 @@ public final class BuildOutput {
     return existing(FOLDER.resolve("liberty/wlp"));
   }
 
-  /** The product's WAR as it is shipped. */
   public static Path archive() {
     return existing(FOLDER.resolve("justonce.war"));
   }
@@ -71,7 +70,6 @@ public final class BuildOutput {
     return existing(FOLDER.resolve("openapi-generator/openapi-generator-cli.jar"));
   }
 
-  /** The TypeScript compiler. */
   public static Path typeScript() {
     return onlyEntryOf("typescript/META-INF/resources/webjars/typescript");
   }

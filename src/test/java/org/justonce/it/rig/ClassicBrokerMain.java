@@ -2,15 +2,11 @@ package org.justonce.it.rig;
 
 import java.io.IOException;
 
-/** ActiveMQ Classic in a process of its own, with the libraries of its resource adapter. */
+/** Runs ActiveMQ Classic in a separate process, using the jars of its resource adapter. */
 final class ClassicBrokerMain {
   private ClassicBrokerMain() {}
 
-  /**
-   * Runs until its standard input ends.
-   *
-   * @param arguments the URL of the configuration
-   */
+  /** Runs the broker until standard input ends. The only argument is the configuration's URL. */
   public static void main(String[] arguments) throws ReflectiveOperationException, IOException {
     Class.forName("org.apache.activemq.broker.BrokerFactory")
         .getMethod("createBroker", String.class, boolean.class)

@@ -30,9 +30,7 @@ public final class ForwardProxy implements AutoCloseable {
     await("the proxy").until(() -> log().contains("Accepting connections"));
   }
 
-  /**
-   * The settings for using this proxy with the given password. The correct password is "secret".
-   */
+  /** Returns the settings for using this proxy. The correct password is "secret". */
   public OutboundProxy with(String password, String bypassedHosts) {
     return new OutboundProxy(
         Optional.of("http://ann:" + password + "@127.0.0.1:" + port), bypassedHosts);

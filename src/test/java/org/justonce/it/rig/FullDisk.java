@@ -1,8 +1,8 @@
 package org.justonce.it.rig;
 
 /**
- * Simulates a full disk with a trigger that makes PostgreSQL fail to write certain rows, until it
- * is closed. Reads and other writes still work. A database can have one such trigger at a time.
+ * A trigger that makes PostgreSQL fail writes of certain rows with an SQL error, until it is
+ * closed. Reads and other writes still work. A database can have one such trigger at a time.
  */
 public record FullDisk(Rows rows) implements AutoCloseable {
 

@@ -2,7 +2,7 @@ package org.justonce.it.rig;
 
 import java.util.List;
 
-/** The fixture that gateway tests share: a server with routes and tombstones, and its backend. */
+/** The fixture that gateway tests share: a server with gateway routes, and its backend stub. */
 public record GatewayFixture(Site site, BackService service) {
 
   public static final String ACME = "key-of-acme-for-the-gateway";

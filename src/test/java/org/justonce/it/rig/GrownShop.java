@@ -8,8 +8,8 @@ import java.time.Instant;
 
 /**
  * Fills PostgreSQL with a shop's order history by SQL, on schema 39 or later. The shop sells at a
- * constant rate, so more orders mean a longer history. Its sums agree, and no background work is
- * due.
+ * constant rate, so more orders mean a longer history. Totals are consistent, and no background
+ * work is due.
  *
  * <p>The paid orders have the references {@code S-1} (the newest), {@code S-2} and so on. See
  * {@code grown-shop.sql} for their related rows.
@@ -18,10 +18,10 @@ public final class GrownShop {
 
   private final Rows superuser;
   private final int ordersPerDay;
-  private final Instant newest = Instant.now();
+  private final Instant newestOrderTime = Instant.now();
   private int paidOrders;
 
-  /** A shop without orders so far, in a database that has the schema. */
+  /** Expects a database that has the schema but no orders. */
   public GrownShop(PostgresDatabase database, int ordersPerDay) {
     this.superuser = database.rows();
     this.ordersPerDay = ordersPerDay;
@@ -34,7 +34,7 @@ public final class GrownShop {
             .replace(":first", String.valueOf(paidOrders + 1))
             .replace(":last", String.valueOf(orders))
             .replace(":per_day", String.valueOf(ordersPerDay))
-            .replace(":newest", "timestamptz '" + newest + "'"));
+            .replace(":newest", "timestamptz '" + newestOrderTime + "'"));
     superuser.run("VACUUM ANALYZE");
     paidOrders = orders;
   }

@@ -12,14 +12,12 @@ import org.justonce.platform.Sha256;
 /** A WildFly or Payara distribution, set up by the same script that users run. */
 final class Installation {
   private final String name;
-  private final String scriptOutput;
+  private final String pathCreatedByScript;
 
-  /**
-   * @param scriptOutput the path that the setup script creates, relative to the server's folder
-   */
-  Installation(String name, String scriptOutput) {
+  /** The path is relative to the server's folder. */
+  Installation(String name, String pathCreatedByScript) {
     this.name = name;
-    this.scriptOutput = scriptOutput;
+    this.pathCreatedByScript = pathCreatedByScript;
   }
 
   /** Returns the server's folder, after running the setup script if its inputs have changed. */
@@ -29,7 +27,7 @@ final class Installation {
     String fingerprint = fingerprint();
     if (!Files.exists(marker) || !Files.readString(marker).equals(fingerprint)) {
       Files.deleteIfExists(marker);
-      ServerFolder.delete(home.resolve(scriptOutput));
+      ServerFolder.delete(home.resolve(pathCreatedByScript));
       run(
           "sh",
           BuildOutput.servers().resolve(name + "/setup.sh").toString(),

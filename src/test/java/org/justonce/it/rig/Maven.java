@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The project's Maven wrapper, with the settings and the repository of the build that runs. */
+/** Runs the project's Maven wrapper with the current build's settings and local repository. */
 public final class Maven {
 
   /** JVM options that turn off the optimizing compiler, which would take CPU from other tests. */
   public static final String QUICK_JVM = "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m";
 
-  /** The serial collector takes less CPU time than G1. It replaces one that MAVEN_OPTS names. */
+  /** Selects the serial collector, overriding MAVEN_OPTS, because it needs less CPU than G1. */
   private static final String OPTIONS =
       QUICK_JVM + " -XX:-UseG1GC -XX:-UseParallelGC -XX:+UseSerialGC -Xmn400m";
 

@@ -46,12 +46,7 @@ public final class MessagePartner implements AutoCloseable {
     return new MessagePartner(factory, context, context.createQueue(queue));
   }
 
-  /**
-   * A reply message.
-   *
-   * @param status the HTTP status that the reply carries
-   * @param subject the correlation id
-   */
+  /** A reply message, whose status is an HTTP status code. */
   public record Reply(int status, String subject, JsonObject body) {
 
     /** The status, followed by the problem code of an error. */
@@ -65,7 +60,6 @@ public final class MessagePartner implements AutoCloseable {
     send(queue, messageId, body, replyQueue);
   }
 
-  /** Sends a request whose reply goes to another queue than this client's. */
   public void sendForAnother(String otherReplyQueue, String queue, String messageId, String body) {
     send(queue, messageId, body, context.createQueue(otherReplyQueue));
   }

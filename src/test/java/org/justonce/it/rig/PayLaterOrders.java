@@ -18,12 +18,11 @@ public record PayLaterOrders(Site site, Api shop) {
     return shop.post(Api.ORDERS, body.formatted(fields)).send().orderId();
   }
 
-  /** The id of a new invoice that is overdue. */
   public String overdue() {
     return place("\"dueAt\":\"2020-01-01T00:00:00Z\"");
   }
 
-  /** Returns the id of a new order whose hold lapses in an hour. The id is also the providerRef. */
+  /** Returns the order's id, which is also the providerRef. The hold expires in an hour. */
   public String held() {
     String order = place("\"capture\":\"manual\"");
     String event =

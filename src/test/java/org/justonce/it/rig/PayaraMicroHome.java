@@ -16,13 +16,13 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.jul.JULServiceProvider;
 
 /**
- * A Payara Micro 7, which is Jakarta EE 11 and needs Java 21. It runs the application's file {@code
- * commands.asadmin} after its start, in which {@code %name%} is a setting, {@code %servers%} the
- * folder with the resource adapter, and {@code %war%} the application.
+ * The folders and start command of Payara Micro 7 (Jakarta EE 11, Java 21). After starting, it runs
+ * the application's {@code commands.asadmin}, in which {@code %name%} stands for a setting, {@code
+ * %servers%} for the resource adapter's folder, and {@code %war%} for the application.
  */
 public final class PayaraMicroHome implements ServerHome {
 
-  private static final String JDK = "justonce.test.jdk21";
+  private static final String JDK_PROPERTY = "justonce.test.jdk21";
   private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
 
   private final Path root;
@@ -67,9 +67,7 @@ public final class PayaraMicroHome implements ServerHome {
             Files.writeString(root.resolve("after.asadmin"), commands).toString()));
   }
 
-  /**
-   * Includes SLF4J, since Payara would clear the fields of a logger that only the adapter loads.
-   */
+  /** Includes SLF4J, as Payara would clear the fields of a logger only the JMS adapter loads. */
   private static String libraries() {
     return Stream.of(Driver.class, LoggerFactory.class, JULServiceProvider.class)
         .map(type -> TicketsArchive.jarOf(type).toString())
@@ -78,8 +76,8 @@ public final class PayaraMicroHome implements ServerHome {
 
   /** The JDK named by the system property, or else the running JDK or a sibling with Java 21+. */
   private static Path jdk() throws IOException {
-    if (System.getProperty(JDK) != null) {
-      return Path.of(System.getProperty(JDK));
+    if (System.getProperty(JDK_PROPERTY) != null) {
+      return Path.of(System.getProperty(JDK_PROPERTY));
     }
     Path runningJdk = Path.of(System.getProperty("java.home"));
     try (Stream<Path> siblings = Files.list(runningJdk.getParent())) {
@@ -91,7 +89,8 @@ public final class PayaraMicroHome implements ServerHome {
         }
       }
     }
-    throw new IllegalStateException("Payara Micro needs Java 21 or later: name it by -D" + JDK);
+    throw new IllegalStateException(
+        "Payara Micro needs Java 21 or later: name it by -D" + JDK_PROPERTY);
   }
 
   @Override

@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** A real PostgreSQL in which each server or pair of servers has a database. */
+/** A PostgreSQL process for tests, with one database per application server or cluster. */
 public final class Postgres implements AutoCloseable {
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
@@ -64,7 +64,6 @@ public final class Postgres implements AutoCloseable {
     }
   }
 
-  /** The folder with the PostgreSQL binaries. */
   public Path programs() {
     return Path.of(
         new JdbcRows(server.getPostgresDatabase())

@@ -28,22 +28,21 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A stub of a payment provider with the generic protocol, on a loopback port. It creates one
  * payment or refund per {@code Idempotency-Key}.
  *
- * <p>Requests are recorded, and responses scripted, per <em>subject</em>. The subject of a payment
- * is the order's id, that of a capture or cancellation is the id of the payment page, and that of a
+ * <p>Requests are recorded, and responses scripted, per <em>target</em>. The target of a payment is
+ * the order's id, that of a capture or cancellation is the id of the payment page, and that of a
  * refund is given by {@link #refundsOf}.
  */
 public final class ProviderServer implements AutoCloseable {
 
   private static final int MAX_HOLD_SECONDS = 120;
 
-  private final Map<String, SubjectState> subjects = new ConcurrentHashMap<>();
+  private final Map<String, TargetState> targets = new ConcurrentHashMap<>();
   private final Semaphore pendingFailures = new Semaphore(0);
   private final AtomicInteger failures = new AtomicInteger();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Responder defaultResponder;
   private final HttpServer server;
 
-  /** A request that the provider has received. */
   public record Request(String path, Headers headers, String body) {
 
     public String key() {
@@ -59,7 +58,6 @@ public final class ProviderServer implements AutoCloseable {
       return path.startsWith("/refunds");
     }
 
-    /** Whether the request captures or cancels an existing payment page. */
     public boolean isAboutPage() {
       return path.startsWith("/payments/");
     }
@@ -84,10 +82,10 @@ public final class ProviderServer implements AutoCloseable {
     void respond(Request request, HttpExchange exchange) throws IOException;
   }
 
-  private static final class SubjectState {
+  private static final class TargetState {
     final List<Request> requests = new CopyOnWriteArrayList<>();
     final Queue<Responder> script = new ConcurrentLinkedQueue<>();
-    final AtomicInteger waiting = new AtomicInteger();
+    final AtomicInteger heldRequests = new AtomicInteger();
     final CountDownLatch release = new CountDownLatch(1);
   }
 
@@ -115,30 +113,30 @@ public final class ProviderServer implements AutoCloseable {
     return url(server.getAddress().getPort());
   }
 
-  /** The subject of the refunds of an order, or of a payment that has no order. */
+  /** The target of the refunds of an order, or of a payment that has no order. */
   public static String refundsOf(String orderIdOrProviderRef) {
     return "refunds-of-" + orderIdOrProviderRef;
   }
 
   /** Holds the response to the next request until {@link #release} is called. */
-  public void hold(String subject) {
-    delay(subject, MAX_HOLD_SECONDS);
+  public void hold(String target) {
+    delay(target, MAX_HOLD_SECONDS);
   }
 
   /** Delays the response to the next request. */
-  public void delay(String subject, int seconds) {
-    state(subject)
+  public void delay(String target, int seconds) {
+    state(target)
         .script
         .add(
             (request, exchange) -> {
-              awaitRelease(subject, seconds);
+              awaitRelease(target, seconds);
               defaultResponder.respond(request, exchange);
             });
   }
 
-  /** Sends the held responses, and holds no further response of the subject. */
-  public void release(String subject) {
-    state(subject).release.countDown();
+  /** Sends the held responses, and holds no further response for the target. */
+  public void release(String target) {
+    state(target).release.countDown();
   }
 
   /**
@@ -149,10 +147,10 @@ public final class ProviderServer implements AutoCloseable {
    *     response; {@code refuse-late} stalls and then responds with 422. {@link #release} ends a
    *     stall.
    */
-  public void fail(String subject, String fault) {
-    Queue<Responder> script = state(subject).script;
+  public void fail(String target, String fault) {
+    Queue<Responder> script = state(target).script;
     switch (fault) {
-      case "hold" -> hold(subject);
+      case "hold" -> hold(target);
       case "disconnect" -> script.add((request, exchange) -> exchange.close());
       case "break" -> script.add((request, exchange) -> sendHalf(request, exchange, 0));
       case "hang" ->
@@ -160,7 +158,7 @@ public final class ProviderServer implements AutoCloseable {
       case "refuse-late" ->
           script.add(
               (request, exchange) -> {
-                awaitRelease(subject, MAX_HOLD_SECONDS);
+                awaitRelease(target, MAX_HOLD_SECONDS);
                 send(exchange, 422, "");
               });
       default -> throw new IllegalArgumentException(fault);
@@ -168,8 +166,8 @@ public final class ProviderServer implements AutoCloseable {
   }
 
   /** Sets the response to the next request. */
-  public void respond(String subject, int status, String body) {
-    state(subject)
+  public void respond(String target, int status, String body) {
+    state(target)
         .script
         .add(
             (request, exchange) -> {
@@ -178,7 +176,7 @@ public final class ProviderServer implements AutoCloseable {
             });
   }
 
-  /** Makes the next payment or refund of any subject take effect, but get status 500. */
+  /** Makes the next payment or refund of any target take effect, but get status 500. */
   public void failOnce() {
     pendingFailures.release();
   }
@@ -188,26 +186,25 @@ public final class ProviderServer implements AutoCloseable {
     return failures.get();
   }
 
-  public List<Request> requests(String subject) {
-    return List.copyOf(state(subject).requests);
+  public List<Request> requests(String target) {
+    return List.copyOf(state(target).requests);
   }
 
-  public Request lastRequest(String subject) {
-    return state(subject).requests.get(requestCount(subject) - 1);
+  public Request lastRequest(String target) {
+    return state(target).requests.get(requestCount(target) - 1);
   }
 
-  public int requestCount(String subject) {
-    return state(subject).requests.size();
+  public int requestCount(String target) {
+    return state(target).requests.size();
   }
 
-  /** How many requests are being held now. */
-  public int waiting(String subject) {
-    return state(subject).waiting.get();
+  public int waiting(String target) {
+    return state(target).heldRequests.get();
   }
 
   /** The number of distinct keys, which is also the number of payments or refunds created. */
-  public int keys(String subject) {
-    return (int) requests(subject).stream().map(Request::key).distinct().count();
+  public int keys(String target) {
+    return (int) requests(target).stream().map(Request::key).distinct().count();
   }
 
   /** The sum of the order's refunds, in which each key counts once. */
@@ -230,15 +227,15 @@ public final class ProviderServer implements AutoCloseable {
     return sender.deliver("evt-" + id, payment.asCallback()).send();
   }
 
-  private SubjectState state(String subject) {
-    return subjects.computeIfAbsent(subject, absent -> new SubjectState());
+  private TargetState state(String target) {
+    return targets.computeIfAbsent(target, absent -> new TargetState());
   }
 
   private void serve(HttpExchange exchange) throws IOException {
     String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     Request request =
         new Request(exchange.getRequestURI().getPath(), exchange.getRequestHeaders(), body);
-    SubjectState state = state(request.subject());
+    TargetState state = state(request.subject());
     state.requests.add(request);
     Responder scripted = state.script.poll();
     if (scripted != null) {
@@ -291,15 +288,15 @@ public final class ProviderServer implements AutoCloseable {
     }
   }
 
-  private void awaitRelease(String subject, int maxSeconds) {
-    SubjectState state = state(subject);
-    state.waiting.incrementAndGet();
+  private void awaitRelease(String target, int maxSeconds) {
+    TargetState state = state(target);
+    state.heldRequests.incrementAndGet();
     try {
       state.release.await(maxSeconds, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      state.waiting.decrementAndGet();
+      state.heldRequests.decrementAndGet();
     }
   }
 

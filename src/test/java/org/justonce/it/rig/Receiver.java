@@ -39,7 +39,7 @@ public final class Receiver implements AutoCloseable {
       return JsonText.object(body);
     }
 
-    /** Empty for a test event. */
+    /** The id of the event's order, or an empty string for a test event. */
     public String orderId() {
       return event().getJsonObject("data").getString("orderId", "");
     }
@@ -82,13 +82,12 @@ public final class Receiver implements AutoCloseable {
     };
   }
 
-  /** Never responds. */
   public static Responder silent() {
     return (request, exchange) -> new CountDownLatch(1).await();
   }
 
-  public void setResponder(Responder other) {
-    responder = other;
+  public void setResponder(Responder newResponder) {
+    responder = newResponder;
   }
 
   /** Starts listening, also after {@link #die}. */

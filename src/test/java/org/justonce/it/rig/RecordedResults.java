@@ -15,22 +15,22 @@ import java.util.TreeMap;
 import org.justonce.platform.Sha256;
 
 /**
- * The results that a release gave to a program, which every later build must give too.
+ * The recorded results of running a test program against an earlier release. Later builds must give
+ * the same results.
  *
- * <p>They are in {@code <release>/programs/<program>.txt}, as lines of {@code case => result} below
- * a checksum. A wrong result stays there, and {@code corrections/<program>.txt} replaces it by a
- * line {@code release: case => result}, in a paragraph that begins with a comment on what was
- * wrong.
+ * <p>{@code <release>/programs/<program>.txt} holds a checksum and lines of {@code case => result}.
+ * A recording is never edited. To override a wrong result, add {@code release: case => result} to
+ * {@code corrections/<program>.txt}, below a comment that gives the reason.
  *
- * @param folder holds the folders of the releases
- * @param release the name of its folder, such as {@code schema-39}
+ * @param folder the parent of the release folders
+ * @param release the name of the release's folder, such as {@code schema-39}
  */
 public record RecordedResults(Path folder, String release, String program) {
 
   private static final String ARROW = " => ";
-  private static final String CHECKSUM = "# Recorded from a build of the release. SHA-256: ";
+  private static final String CHECKSUM_PREFIX = "# Recorded from a build of the release. SHA-256: ";
 
-  /** The results that are kept in the project. */
+  /** Returns the recording that is checked in under {@code src/test/resources}. */
   public static RecordedResults of(String release, String program) {
     return new RecordedResults(Path.of("src/test/resources/released"), release, program);
   }
@@ -46,7 +46,7 @@ public record RecordedResults(Path folder, String release, String program) {
   }
 
   /**
-   * Stores the results by their cases.
+   * Stores the results by test case name.
    *
    * @throws UncheckedIOException if the program has been recorded for this release before
    */
@@ -63,27 +63,29 @@ public record RecordedResults(Path folder, String release, String program) {
     }
   }
 
-  /** The recorded results by their cases, as the release gave them. */
+  /** The recorded results by test case name, as the release gave them. */
   public Map<String, String> recorded() {
     List<String> lines = read(recording());
     List<String> results = lines.subList(1, lines.size());
     assertThat(lines.get(0)).as("%s was edited", recording()).isEqualTo(checksumOf(results));
     Map<String, String> expected = new TreeMap<>();
-    results.stream().map(line -> line.split(ARROW, 2)).forEach(it -> expected.put(it[0], it[1]));
+    results.stream()
+        .map(line -> line.split(ARROW, 2))
+        .forEach(parts -> expected.put(parts[0], parts[1]));
     return expected;
   }
 
-  /** The recorded results by their cases, with the corrections applied. */
+  /** The recorded results by test case name, with the corrections applied. */
   public Map<String, String> expected() {
     Map<String, String> expected = recorded();
     Path corrections = folder.resolve("corrections").resolve(program + ".txt");
     if (Files.exists(corrections)) {
-      correct(expected, read(corrections));
+      applyCorrections(expected, read(corrections));
     }
     return expected;
   }
 
-  private void correct(Map<String, String> expected, List<String> corrections) {
+  private void applyCorrections(Map<String, String> expected, List<String> corrections) {
     String prefix = release + ": ";
     boolean hasReason = false;
     for (String line : corrections) {
@@ -104,7 +106,7 @@ public record RecordedResults(Path folder, String release, String program) {
   }
 
   private static String checksumOf(List<String> results) {
-    return CHECKSUM + Sha256.hex(String.join("\n", results));
+    return CHECKSUM_PREFIX + Sha256.hex(String.join("\n", results));
   }
 
   private static List<String> read(Path file) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests how the results of an earlier release are recorded, and overridden by corrections. */
 class RecordedResultsTest {
 
   @TempDir private Path folder;
@@ -39,27 +40,29 @@ class RecordedResultsTest {
   }
 
   @Test
-  void aCorrectionReplacesAResultOfItsOwnRelease() throws IOException {
-    correct("# The credit was lost.\nschema-2: deposit => 200\nschema-1: transfer => 70/130");
+  void aCorrectionAppliesOnlyToTheReleaseThatItNames() throws IOException {
+    writeCorrections(
+        "# The credit was lost.\nschema-2: deposit => 200\nschema-1: transfer => 70/130");
 
     assertThat(results.expected()).isEqualTo(Map.of("transfer", "70/130", "deposit", "201"));
   }
 
   @Test
   void aCorrectionNeedsAReason() throws IOException {
-    correct("# The credit was lost.\nschema-1: transfer => 70/130\n\nschema-1: deposit => 200");
+    writeCorrections(
+        "# The credit was lost.\nschema-1: transfer => 70/130\n\nschema-1: deposit => 200");
 
     assertThatThrownBy(results::expected).hasMessageContaining("what was wrong");
   }
 
   @Test
   void aCorrectionNeedsARecordedCase() throws IOException {
-    correct("# The credit was lost.\nschema-1: refund => 200");
+    writeCorrections("# The credit was lost.\nschema-1: refund => 200");
 
     assertThatThrownBy(results::expected).hasMessageContaining("changes a recorded result");
   }
 
-  private void correct(String text) throws IOException {
+  private void writeCorrections(String text) throws IOException {
     Files.writeString(
         Files.createDirectory(folder.resolve("corrections")).resolve("bank.txt"), text);
   }

@@ -52,26 +52,25 @@ public final class RedisProcess implements AutoCloseable {
         String.join("\n", lines));
   }
 
-  /** A server that forces each change to disk, with more lines of configuration. */
+  /** Starts a server that syncs each change to disk, with these extra configuration lines. */
   public static RedisProcess start(String... lines) {
     return server(lines).restart();
   }
 
-  /** A server whose wall clock can be set. */
   public static RedisProcess startWithOwnClock() {
     RedisProcess redis = server();
     redis.clock = Optional.of(SkewedClock.of("redis-" + redis.port));
     return redis.restart();
   }
 
-  /** A replica of this server, which has caught up. */
+  /** Starts a replica of this server, and waits until it has caught up. */
   public RedisProcess startReplica() {
     RedisProcess replica = start("replicaof 127.0.0.1 " + port);
     replica.awaitInfo(redis -> redis.info("replication"), "master_link_status:up");
     return replica;
   }
 
-  /** A sentinel that watches this server as {@code keys}, and knows a replica of it. */
+  /** Starts a sentinel for this server (master name "keys"), and waits until it sees a replica. */
   public RedisProcess startSentinel() {
     RedisProcess sentinel =
         new RedisProcess(
@@ -90,11 +89,11 @@ public final class RedisProcess implements AutoCloseable {
   public static List<RedisProcess> startCluster(int primaries) {
     int slots = 16_384;
     List<RedisProcess> nodes = new ArrayList<>();
-    int firstBus = Ports.free();
+    int firstBusPort = Ports.free();
     for (int i = 0; i <= primaries; i++) {
-      int bus = i == 0 ? firstBus : Ports.free();
+      int busPort = i == 0 ? firstBusPort : Ports.free();
       RedisProcess node =
-          start("cluster-enabled yes", "cluster-port " + bus, "cluster-node-timeout 5000");
+          start("cluster-enabled yes", "cluster-port " + busPort, "cluster-node-timeout 5000");
       nodes.add(node);
       try (Jedis redis = node.connect()) {
         if (i < primaries) {
@@ -106,7 +105,7 @@ public final class RedisProcess implements AutoCloseable {
             "MEET",
             "127.0.0.1",
             String.valueOf(nodes.get(0).port),
-            String.valueOf(firstBus));
+            String.valueOf(firstBusPort));
       }
     }
     nodes.forEach(node -> node.awaitInfo(Jedis::clusterInfo, "cluster_state:ok"));

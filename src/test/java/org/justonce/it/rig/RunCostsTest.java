@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+/** Tests the limit on server starts, and the report of time and starts per test class. */
 class RunCostsTest {
 
   private final RunCosts costs = new RunCosts(2);

@@ -30,7 +30,7 @@ interface ServerHome {
     return true;
   }
 
-  /** Puts an application where the running server looks for new ones. */
+  /** Copies the WAR into the running server's auto-deployment folder. */
   default void dropIn(Path war) {
     throw new UnsupportedOperationException("this server takes no application while it runs");
   }

@@ -13,8 +13,8 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Keeps a run within {@code it.starts} starts of application servers, and prints what each class
- * has cost. A shared server counts for the class that needs it first.
+ * Limits a test run to {@code -Dit.starts} application server starts, and prints each class's time
+ * and starts. A shared server counts for the class that needs it first.
  */
 public final class ServerStarts implements TestExecutionListener {
 

@@ -7,25 +7,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** A stand-alone broker whose disk stalls at the next event; see {@link BrokerStall}. */
+/** Stalls a stand-alone broker's disk from the next event or reply until this object is closed. */
 public final class StalledBroker implements AutoCloseable {
 
-  private final Path file;
+  private final Path controlFile;
 
   public StalledBroker(BrokerProcess broker) throws IOException {
-    file = Files.createFile(broker.folder().resolve(BrokerStall.FILE));
+    controlFile = Files.createFile(broker.folder().resolve(BrokerStall.FILE));
   }
 
   /** Waits until this many sends, including retries, have reached the stalled broker. */
   public void awaitSends(int number) {
     await("sends to a stalled broker")
         .atMost(Duration.ofMinutes(3))
-        .until(() -> Files.readAllLines(file).size() >= number);
+        .until(() -> Files.readAllLines(controlFile).size() >= number);
   }
 
-  /** Ends the stall. */
   @Override
   public void close() throws IOException {
-    Files.delete(file);
+    Files.delete(controlFile);
   }
 }

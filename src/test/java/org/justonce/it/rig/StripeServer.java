@@ -6,7 +6,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import jakarta.json.JsonObject;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
@@ -18,7 +17,7 @@ import org.justonce.stripe.StripeLedger;
 public final class StripeServer implements AutoCloseable {
 
   public static final String SECRET = "whsec_of-the-tests";
-  private static final String SETTINGS = "justonce.payment.providers.stripe.";
+  private static final String SETTING_PREFIX = "justonce.payment.providers.stripe.";
 
   public final StripeLedger ledger = new StripeLedger(Instant::now);
   public final StripeApi api = new StripeApi(ledger);
@@ -26,11 +25,9 @@ public final class StripeServer implements AutoCloseable {
   private final HttpServer server;
 
   public StripeServer() {
-    try {
-      server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    server =
+        UncheckedIo.get(
+            () -> HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0));
     server.createContext("/", this::serve);
     server.start();
   }
@@ -38,11 +35,11 @@ public final class StripeServer implements AutoCloseable {
   /** Returns the setup with this server as its provider {@code stripe}. */
   public ServerSetup providerOf(ServerSetup setup, String pollInterval) {
     return setup
-        .with(SETTINGS + "api-key", StripeApi.API_KEY)
-        .with(SETTINGS + "webhook-secrets", SECRET)
-        .with(SETTINGS + "type", "stripe")
-        .with(SETTINGS + "poll-interval", pollInterval)
-        .with(SETTINGS + "url", url());
+        .with(SETTING_PREFIX + "api-key", StripeApi.API_KEY)
+        .with(SETTING_PREFIX + "webhook-secrets", SECRET)
+        .with(SETTING_PREFIX + "type", "stripe")
+        .with(SETTING_PREFIX + "poll-interval", pollInterval)
+        .with(SETTING_PREFIX + "url", url());
   }
 
   public String url() {

@@ -16,9 +16,9 @@ public final class Subscriber implements AutoCloseable {
   public final Api api;
 
   public Subscriber(Site site) {
-    String key = UUID.randomUUID().toString();
-    ApiKeys.add(site.rows(), key, tenant, "orders,payments");
-    api = site.as(key);
+    String apiKey = UUID.randomUUID().toString();
+    ApiKeys.add(site.rows(), apiKey, tenant, "orders,payments");
+    api = site.as(apiKey);
   }
 
   public Call create(String url) {
@@ -45,7 +45,6 @@ public final class Subscriber implements AutoCloseable {
     return api.get(ENDPOINTS + "/" + endpointId).send().json();
   }
 
-  /** Waits until the endpoint has no pending deliveries. */
   public void awaitNothingWaits(String endpointId) {
     await().until(() -> read(endpointId).isNull("oldestWaitingSince"));
   }

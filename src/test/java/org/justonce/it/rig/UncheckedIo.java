@@ -6,12 +6,10 @@ import java.io.UncheckedIOException;
 /** Runs an I/O operation, and rethrows its failure as an {@link UncheckedIOException}. */
 public final class UncheckedIo {
 
-  /** An operation with a result. */
   public interface IoSupplier<T> {
     T get() throws IOException;
   }
 
-  /** An operation without a result. */
   public interface IoAction {
     void run() throws IOException;
   }

@@ -22,9 +22,7 @@ public final class WildFlyHome implements ServerHome {
     this(setup, INSTALLATION.home(), "justonce.xml");
   }
 
-  /**
-   * Uses WildFly's default configuration, and also deploys the application's configuration files.
-   */
+  /** Uses WildFly's default configuration, and deploys the application's configuration files. */
   public static WildFlyHome asShipped(ServerSetup setup) throws IOException {
     return asShipped(setup, "standalone.xml");
   }
@@ -124,9 +122,9 @@ public final class WildFlyHome implements ServerHome {
   @Override
   public void dropIn(Path war) {
     try {
-      Path unfinished = Files.copy(war, root.resolve(war.getFileName()));
+      Path stagedWar = Files.copy(war, root.resolve(war.getFileName()));
       Files.move(
-          unfinished,
+          stagedWar,
           root.resolve("deployments").resolve(war.getFileName()),
           StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {

@@ -28,7 +28,7 @@ class MigrateIT {
   @TempDir private Path folder;
 
   /** Runs the jar and asserts its exit status. Returns stdout on success, and stderr otherwise. */
-  private String run(int status, Map<String, String> variables, String... arguments)
+  private String runJar(int status, Map<String, String> variables, String... arguments)
       throws IOException {
     try (PackagedServer command = new PackagedServer(folder, variables, arguments)) {
       assertThat(command.awaitExit()).as(Files.readString(command.errors())).isEqualTo(status);
@@ -66,15 +66,15 @@ class MigrateIT {
     PostgresDatabase byCommand = bed.postgres().create("migrated");
     PostgresDatabase byHand = bed.postgres().create("migrated_by_hand");
 
-    assertThat(run(0, ServerJarIT.environmentFor(byCommand), "migrate"))
+    assertThat(runJar(0, ServerJarIT.environmentFor(byCommand), "migrate"))
         .startsWith("The schema has version");
-    String sql = run(0, ServerJarIT.environmentFor(byHand), "migrate", "--sql");
+    String sql = runJar(0, ServerJarIT.environmentFor(byHand), "migrate", "--sql");
     assertThat(byHand.rows().count("SELECT COUNT(*) FROM pg_tables WHERE schemaname = 'public'"))
         .isZero();
     assertThat(psql(byHand, sql.substring(0, sql.lastIndexOf("BEGIN;", sql.indexOf("V31__")))))
         .as("up to schema 30")
         .isZero();
-    String remainingSql = run(0, ServerJarIT.environmentFor(byHand), "migrate", "--sql");
+    String remainingSql = runJar(0, ServerJarIT.environmentFor(byHand), "migrate", "--sql");
 
     assertThat(psql(byHand, remainingSql)).isZero();
     assertThat(psql(byHand, remainingSql)).isNotZero();
@@ -85,7 +85,7 @@ class MigrateIT {
   @Test
   void thePrintedSqlReplacesAnIndexThatAFailedBuildHasLeft(TestBed bed) throws Exception {
     PostgresDatabase database = bed.postgres().create("migrated_again");
-    String sql = run(0, ServerJarIT.environmentFor(database), "migrate", "--sql");
+    String sql = runJar(0, ServerJarIT.environmentFor(database), "migrate", "--sql");
     assertThat(psql(database, sql.substring(0, sql.lastIndexOf("BEGIN;", sql.indexOf("V39__")))))
         .isZero();
     String failingBuild =
@@ -95,7 +95,7 @@ class MigrateIT {
     String index =
         "SELECT indrelid::regclass || ' ' || indisvalid FROM pg_index WHERE indexrelid = 'order_line_product'::regclass";
     assertThat(database.rows().run(index)).containsExactly("schema_history false");
-    String remainingSql = run(0, ServerJarIT.environmentFor(database), "migrate", "--sql");
+    String remainingSql = runJar(0, ServerJarIT.environmentFor(database), "migrate", "--sql");
 
     assertThat(remainingSql).contains("CREATE INDEX CONCURRENTLY", "SHARE UPDATE EXCLUSIVE");
     assertThat(
@@ -111,13 +111,13 @@ class MigrateIT {
     PostgresDatabase database = bed.postgres().create("not_ours");
     database.rows().run("ALTER DATABASE not_ours OWNER TO postgres");
 
-    assertThat(run(1, ServerJarIT.environmentFor(database), "migrate"))
+    assertThat(runJar(1, ServerJarIT.environmentFor(database), "migrate"))
         .contains("GRANT USAGE, CREATE ON SCHEMA public", "as their owner", "permission denied");
 
     SchemaMigration.migrate(database.dataSource(), false);
-    Map<String, String> misspelt = ServerJarIT.environmentFor(database);
-    misspelt.put("JUSTONCE_DB_USRE", "postgres");
-    assertThat(run(1, misspelt, "migrate"))
+    Map<String, String> misspeltEnvironment = ServerJarIT.environmentFor(database);
+    misspeltEnvironment.put("JUSTONCE_DB_USRE", "postgres");
+    assertThat(runJar(1, misspeltEnvironment, "migrate"))
         .contains("JUSTONCE_DB_USRE", "permission denied for table")
         .doesNotContain("\tat ");
   }
@@ -156,7 +156,7 @@ class MigrateIT {
             .start();
     try {
       await("PgBouncer").until(() -> Files.readString(log).contains("process up"));
-      assertThat(run(status, ServerJarIT.environmentFor(database.through(port)), "migrate"))
+      assertThat(runJar(status, ServerJarIT.environmentFor(database.through(port)), "migrate"))
           .contains(expectedOutput);
     } finally {
       pooler.destroyForcibly();

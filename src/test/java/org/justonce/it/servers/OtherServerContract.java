@@ -106,9 +106,9 @@ abstract class OtherServerContract extends ProofsOnPostgres {
   @Test
   void anEventStaysUnsentWhileTheDiskOfTheBrokerStalls() throws IOException {
     awaitAllEventsSent();
-    try (StalledBroker stalled = new StalledBroker(broker)) {
+    try (StalledBroker stall = new StalledBroker(broker)) {
       site.acme().newOrder();
-      stalled.awaitSends(2);
+      stall.awaitSends(2);
       assertThat(site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL"))
           .isPositive();
     }

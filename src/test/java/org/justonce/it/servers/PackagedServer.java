@@ -22,10 +22,7 @@ import org.justonce.it.rig.Maven;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.ServerStarts;
 
-/**
- * A process that runs {@code java -jar justonce-server.jar} in a folder, without inheriting any
- * environment variables.
- */
+/** Runs {@code java -jar justonce-server.jar} in a folder, with no inherited environment. */
 final class PackagedServer implements AutoCloseable {
 
   private final int port = Ports.free();
@@ -82,7 +79,6 @@ final class PackagedServer implements AutoCloseable {
     return launcher.exitValue();
   }
 
-  /** Returns the output so far. */
   List<String> lines() throws IOException {
     return Files.readAllLines(output, StandardCharsets.ISO_8859_1);
   }

@@ -44,7 +44,7 @@ import org.justonce.it.rig.TestBed;
 class ServerJarIT {
 
   static final String OPERATOR = "first-key-of-an-operator-" + UUID.randomUUID();
-  private static final String PRODUCT = "/api/v1/products/tea";
+  private static final String PRODUCT_PATH = "/api/v1/products/tea";
   private static final String FAILURE_PREFIX = "Justonce did not start: ";
 
   @TempDir private Path folder;
@@ -52,28 +52,31 @@ class ServerJarIT {
   /** Creates a product with ten units in stock, and returns the API key of a new shop. */
   static String openShop(PackagedServer server) throws Exception {
     server.json(
-        OPERATOR, "PUT", PRODUCT, "{\"name\":\"Tea\",\"currency\":\"EUR\",\"priceMinor\":100}");
+        OPERATOR,
+        "PUT",
+        PRODUCT_PATH,
+        "{\"name\":\"Tea\",\"currency\":\"EUR\",\"priceMinor\":100}");
     server.json(
         OPERATOR,
         "POST",
-        PRODUCT + "/stock-movements",
+        PRODUCT_PATH + "/stock-movements",
         "{\"quantity\":10,\"reference\":\"first\"}");
-    String shop =
+    String keyRequest =
         "{\"client\":\"shop\",\"tenant\":\"acme\",\"roles\":[\"orders\"],\"reason\":\"a test\"}";
-    return server.json(OPERATOR, "POST", Api.ADMIN + "/api-keys", shop).getString("key");
+    return server.json(OPERATOR, "POST", Api.ADMIN + "/api-keys", keyRequest).getString("key");
   }
 
-  private static JsonObject placeOrder(PackagedServer server, String shop) throws Exception {
-    return server.json(shop, "POST", Api.ORDERS, Api.orderBody("tea", 1));
+  private static JsonObject placeOrder(PackagedServer server, String shopKey) throws Exception {
+    return server.json(shopKey, "POST", Api.ORDERS, Api.orderBody("tea", 1));
   }
 
   private static void payByMessage(
-      PackagedServer server, String shop, String broker, Settlement payment, String outcome) {
-    try (PaymentQueue queue = PaymentQueue.at(broker)) {
+      PackagedServer server, String shopKey, String brokerUrl, Settlement payment, String outcome) {
+    try (PaymentQueue queue = PaymentQueue.at(brokerUrl)) {
       queue.send("result-1", payment.asEvent());
     }
     String history = Api.ORDERS + "/" + payment.orderId() + "/history";
-    await(outcome).until(() -> server.call(shop, "GET", history, "").body().contains(outcome));
+    await(outcome).until(() -> server.call(shopKey, "GET", history, "").body().contains(outcome));
   }
 
   private void tar(String... arguments) throws IOException {
@@ -85,18 +88,18 @@ class ServerJarIT {
 
   @Test
   void aRestoredBackupHasTheOrdersTheKeysAndTheMessages() throws Exception {
-    String broker = "tcp://127.0.0.1:" + Ports.free();
+    String brokerUrl = "tcp://127.0.0.1:" + Ports.free();
     Map<String, String> variables =
         Map.of(
             "JUSTONCE_BOOTSTRAP_OPS_KEY",
             OPERATOR,
             "JUSTONCE_BROKER_ACCEPTOR",
-            broker,
+            brokerUrl,
             "JUSTONCE_BROKER_USER",
             ServerSetup.BROKER_USER,
             "JUSTONCE_BROKER_PASSWORD",
             ServerSetup.BROKER_PASSWORD);
-    String shop;
+    String shopKey;
     JsonObject placedOrder;
     Settlement payment;
     EventSubscription events;
@@ -105,11 +108,11 @@ class ServerJarIT {
       assertThat(server.lines())
           .as("a quiet start")
           .noneMatch(line -> line.matches(".*([0-9]{4}[AI]: |flyway).*"));
-      events = EventSubscription.openEmbedded(broker, "warehouse");
-      shop = openShop(server);
-      placedOrder = placeOrder(server, shop);
+      events = EventSubscription.openEmbedded(brokerUrl, "warehouse");
+      shopKey = openShop(server);
+      placedOrder = placeOrder(server, shopKey);
       payment = Settlement.of(placedOrder.getString("id"));
-      payByMessage(server, shop, broker, payment, "APPLIED");
+      payByMessage(server, shopKey, brokerUrl, payment, "APPLIED");
     }
     tar("-C", "justonce-data", "--exclude=./wlp", "--exclude=./logs", "-czf", "data.tar.gz", ".");
     ServerFolder.delete(folder.resolve("justonce-data"));
@@ -122,9 +125,9 @@ class ServerJarIT {
 
     try (PackagedServer server = new PackagedServer(restoreFolder, variables)) {
       server.awaitReady();
-      assertThat(placeOrder(server, shop)).as("the retry").isEqualTo(placedOrder);
-      assertThat(server.json(shop, "GET", PRODUCT, "").getInt("available")).isEqualTo(9);
-      payByMessage(server, shop, broker, payment, "DUPLICATE_DELIVERY");
+      assertThat(placeOrder(server, shopKey)).as("the retry").isEqualTo(placedOrder);
+      assertThat(server.json(shopKey, "GET", PRODUCT_PATH, "").getInt("available")).isEqualTo(9);
+      payByMessage(server, shopKey, brokerUrl, payment, "DUPLICATE_DELIVERY");
       List<JsonObject> receivedEvents = new ArrayList<>();
       await().until(() -> receivedEvents.addAll(events.take()) && receivedEvents.size() >= 2);
       assertThat(receivedEvents)
@@ -156,7 +159,7 @@ class ServerJarIT {
       server.awaitReady();
       String order = placeOrder(server, openShop(server)).getString("id");
       assertThat(database.rows().run("SELECT id FROM customer_order")).containsExactly(order);
-      assertThat(server.call(Api.OPERATOR, "GET", PRODUCT, "").statusCode())
+      assertThat(server.call(Api.OPERATOR, "GET", PRODUCT_PATH, "").statusCode())
           .as("a key of development")
           .isEqualTo(401);
       for (String page :

@@ -191,13 +191,12 @@ class ShippedArchiveIT {
   @Test
   void theConsoleChecksTheOriginOverHttp2() {
     ConsolePages operator = ConsolePages.of(site, BOOTSTRAP_KEY);
-    String page = operator.open("index.xhtml").text();
+    String viewState = ConsolePages.view(operator.open("index.xhtml").text());
     String ownOrigin = site.server().uri("").toString();
     for (String origin : List.of("https://evil.example", ownOrigin)) {
       Answer response =
           operator
-              .sending(
-                  "index.xhtml", "session", ConsolePages.view(page), Map.of("session:logout", ""))
+              .sending("index.xhtml", "session", viewState, Map.of("session:logout", ""))
               .header("Origin", origin)
               .send();
       assertThat(response.response().version()).isEqualTo(HttpClient.Version.HTTP_2);
