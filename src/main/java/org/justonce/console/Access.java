@@ -17,7 +17,7 @@ import org.justonce.security.ConsoleAnswer;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** Decides which roles may use the console's pages and forms. Unlisted ones require {@code ops}. */
+/** Decides which roles may use each console page and form. The default role is {@code ops}. */
 @Named("access")
 @ApplicationScoped
 public class Access {

@@ -9,23 +9,24 @@ import org.justonce.console.page.Concern;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** Supplies the problems that need an operator to the overview, the menu and the list pages. */
+/** Supplies console pages with the concerns: the problems and tasks that need an operator. */
 @Named("attention")
 @RequestScoped
 public class Attention {
 
-  @Inject private BusinessConcerns business;
-  @Inject private RecentConcerns recent;
-  @Inject private Address address;
+  @Inject private BusinessConcerns businessConcerns;
+  @Inject private RecentConcerns concernCache;
+  @Inject private Address urls;
 
   private List<Concern> concerns;
 
   /** Returns the concerns, most urgent first. Pages other than the overview may get cached ones. */
   public List<Concern> getAll() {
     if (concerns == null && !CurrentCaller.get().isAtLeast(Roles.OPS)) {
-      concerns = business.find();
+      concerns = businessConcerns.find();
     } else if (concerns == null) {
-      concerns = address.getPage().equals("index.xhtml") ? recent.refresh() : recent.cached();
+      concerns =
+          urls.getPage().equals("index.xhtml") ? concernCache.refresh() : concernCache.cached();
     }
     return concerns;
   }
@@ -38,11 +39,8 @@ public class Attention {
   /** Returns the concerns that link to the current page with a different filter. */
   public List<Concern> getOnCurrentPage() {
     return getAll().stream()
-        .filter(
-            concern ->
-                concern.count() > 0
-                    && concern.isOn(address.getPage())
-                    && !address.getSelf().startsWith(concern.address()))
+        .filter(concern -> concern.count() > 0 && concern.isOn(urls.getPage()))
+        .filter(concern -> !urls.getSelf().startsWith(concern.address()))
         .toList();
   }
 }

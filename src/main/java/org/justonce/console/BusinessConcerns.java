@@ -26,7 +26,8 @@ import org.justonce.security.CurrentCaller;
 /** Finds the pending work of support and finance operators, within the caller's tenant. */
 @ApplicationScoped
 class BusinessConcerns {
-  private static final Paging OLDEST_FIRST = new Paging(Sort.OLDEST, null, 1000);
+  private static final int MAX_COUNT = 1000;
+  private static final Paging OLDEST_FIRST = new Paging(Sort.OLDEST, null, MAX_COUNT);
 
   @Inject private ApprovalStore approvals;
   @Inject private PaymentList payments;
@@ -35,6 +36,7 @@ class BusinessConcerns {
   @Inject private RefundService refunds;
 
   List<Concern> find() {
+    TenantScope scope = CurrentCaller.scope();
     PaymentList.Filter unapplied =
         new PaymentList.Filter(
             Payment.Status.UNAPPLIED, null, null, null, null, TimeRange.ALWAYS, false);
@@ -49,11 +51,7 @@ class BusinessConcerns {
                 "payments.xhtml?status=UNAPPLIED"),
             concern(
                 refunds
-                    .list(
-                        CurrentCaller.scope(),
-                        RefundStatus.PENDING,
-                        TimeSlice.oldestFirst(null),
-                        OLDEST_FIRST.limit())
+                    .list(scope, RefundStatus.PENDING, TimeSlice.oldestFirst(null), MAX_COUNT)
                     .stream()
                     .filter(RefundView::needsOperator)
                     .map(RefundView::askedAt),
@@ -62,11 +60,7 @@ class BusinessConcerns {
                 "refunds.xhtml?status=PENDING"),
             concern(
                 disputes
-                    .page(
-                        CurrentCaller.scope(),
-                        DisputeList.State.OPEN,
-                        TimeRange.ALWAYS,
-                        OLDEST_FIRST)
+                    .page(scope, DisputeList.State.OPEN, TimeRange.ALWAYS, OLDEST_FIRST)
                     .stream()
                     .map(DisputeList.Row::at),
                 "open dispute",
@@ -77,13 +71,10 @@ class BusinessConcerns {
   }
 
   Concern approvals() {
+    TenantScope scope = CurrentCaller.scope();
     return concern(
         approvals
-            .page(
-                CurrentCaller.scope(),
-                Approval.Status.WAITING,
-                TimeSlice.oldestFirst(null),
-                OLDEST_FIRST.limit())
+            .page(scope, Approval.Status.WAITING, TimeSlice.oldestFirst(null), MAX_COUNT)
             .stream()
             .map(Approval::requestedAt),
         "approval request",
@@ -110,16 +101,15 @@ class BusinessConcerns {
         "orders.xhtml?status=LAPSING");
   }
 
-  private static Concern concern(
-      Stream<Instant> times, String noun, String advice, String address) {
-    List<Instant> all = times.toList();
+  private static Concern concern(Stream<Instant> times, String noun, String advice, String url) {
+    List<Instant> itemTimes = times.toList();
     return new Concern(
-        (all.size() < OLDEST_FIRST.limit() ? "" : "At least ")
-            + Concern.countWithNoun(all.size(), noun),
-        all.size(),
-        all.isEmpty() ? null : all.get(0),
+        (itemTimes.size() < MAX_COUNT ? "" : "At least ")
+            + Concern.countWithNoun(itemTimes.size(), noun),
+        itemTimes.size(),
+        itemTimes.isEmpty() ? null : itemTimes.get(0),
         advice,
-        address,
+        url,
         false);
   }
 }

@@ -42,16 +42,18 @@ class Concerns {
   /** An event or work item that waits longer than this is reported as delayed. */
   private static final Duration DELAY_THRESHOLD = Duration.ofMinutes(1);
 
+  private static final int COUNT_LIMIT = DeadLetterFigures.MOST;
+
   @EJB private OutboxRelay relay;
   @Inject private DeadLetterFigures deadLetters;
-  @Inject private BusinessConcerns business;
+  @Inject private BusinessConcerns businessConcerns;
   @Inject private FailFastSwitch failFast;
   @Inject private IdempotencyRecords records;
-  @Inject private Figures figures;
-  @Inject private OpenMoney money;
+  @Inject private Figures gauges;
+  @Inject private OpenMoney unresolvedMoney;
   @Inject private Backlogs backlogs;
   @Inject private PaymentProviders providers;
-  @Inject private WorkItemStore work;
+  @Inject private WorkItemStore workItems;
   @Inject private QueuesPage queues;
   @Inject private Recoveries recoveries;
   @Inject private Database database;
@@ -61,31 +63,34 @@ class Concerns {
    * unavailable database is reported as a concern.
    */
   List<Concern> find() {
-    List<Concern> found = new ArrayList<>();
-    failFastConcern().ifPresent(found::add);
-    delayedEvents().ifPresent(found::add);
-    found.addAll(queues.concerns());
-    deadLetters.queues().stream().map(Concerns::deadLetterConcern).forEach(found::add);
-    slowRequests().ifPresent(found::add);
+    List<Concern> allConcerns = new ArrayList<>();
+    failFastConcern().ifPresent(allConcerns::add);
+    delayedEvents().ifPresent(allConcerns::add);
+    allConcerns.addAll(queues.concerns());
+    deadLetters.queues().stream().map(Concerns::deadLetterConcern).forEach(allConcerns::add);
+    slowRequests().ifPresent(allConcerns::add);
     try {
       recoveries.list().stream()
           .filter(Recovery::isOpen)
           .map(RecoveriesPage::concern)
-          .forEach(found::add);
+          .forEach(allConcerns::add);
       Stream.of(
               moneyConcerns(),
-              Stream.of(business.approvals(), business.overdrawn(), business.lapsing()),
+              Stream.of(
+                  businessConcerns.approvals(),
+                  businessConcerns.overdrawn(),
+                  businessConcerns.lapsing()),
               providerConcerns(),
               workQueueConcerns(),
               keyAndMessageConcerns())
           .flatMap(concerns -> concerns)
           .filter(concern -> concern.count() > 0)
-          .forEach(found::add);
+          .forEach(allConcerns::add);
     } catch (RuntimeException e) {
       if (database.classify(e) == StoreFailure.OTHER) {
         throw e;
       }
-      found.add(
+      allConcerns.add(
           0,
           new Concern(
               "The database does not respond",
@@ -95,7 +100,9 @@ class Concerns {
               "node.xhtml",
               true));
     }
-    return found.stream().sorted(Comparator.comparing(concern -> !concern.isUrgent())).toList();
+    return allConcerns.stream()
+        .sorted(Comparator.comparing(concern -> !concern.isUrgent()))
+        .toList();
   }
 
   private Optional<Concern> failFastConcern() {
@@ -116,51 +123,51 @@ class Concerns {
   }
 
   private Optional<Concern> delayedEvents() {
-    long waiting = (long) figures.now("justonce_outbox_waiting");
-    Duration oldest =
-        Duration.ofSeconds((long) figures.now("justonce_outbox_oldest_waiting_seconds"));
+    long unsentCount = (long) gauges.now("justonce_outbox_waiting");
+    Duration oldestAge =
+        Duration.ofSeconds((long) gauges.now("justonce_outbox_oldest_waiting_seconds"));
     boolean isBrokerDown = !relay.reachesBroker().orElse(true);
-    if (!isBrokerDown && oldest.compareTo(DELAY_THRESHOLD) < 0) {
+    if (!isBrokerDown && oldestAge.compareTo(DELAY_THRESHOLD) < 0) {
       return Optional.empty();
     }
     return Optional.of(
         new Concern(
             (isBrokerDown ? "Broker unavailable: " : "Delayed: ")
-                + Concern.countWithNoun(waiting, "unsent event"),
-            waiting,
-            waiting == 0 ? null : StoredInstant.now().minus(oldest),
+                + Concern.countWithNoun(unsentCount, "unsent event"),
+            unsentCount,
+            unsentCount == 0 ? null : StoredInstant.now().minus(oldestAge),
             "Check the broker and its disk. Events and payment results wait, and resume automatically.",
             "outbox.xhtml?state=WAITING&sort=OLDEST",
             true));
   }
 
-  private static Concern deadLetterConcern(DeadLetterFigures.Dead dead) {
+  private static Concern deadLetterConcern(DeadLetterFigures.Dead backlog) {
     return new Concern(
         "%s%s of %s"
             .formatted(
-                dead.count() < DeadLetterFigures.MOST ? "" : "At least ",
-                Concern.countWithNoun(dead.count(), "dead letter"),
-                dead.queue().consumer()),
-        dead.count(),
-        dead.since(),
+                backlog.count() < COUNT_LIMIT ? "" : "At least ",
+                Concern.countWithNoun(backlog.count(), "dead letter"),
+                backlog.queue().consumer()),
+        backlog.count(),
+        backlog.since(),
         "Fix the cause and send them again, or discard them.",
-        Address.of("dead-letters", "queue", dead.queue().queue()),
+        Address.of("dead-letters", "queue", backlog.queue().queue()),
         true);
   }
 
   /** Reads this node's memory, because the record of an uncommitted request cannot be queried. */
   private Optional<Concern> slowRequests() {
-    List<RunningKey> slow =
+    List<RunningKey> slowKeys =
         records.running().stream()
             .filter(key -> !key.leased() && key.elapsed().compareTo(Backlogs.LONGEST_HOLD) > 0)
             .toList();
-    return slow.stream()
+    return slowKeys.stream()
         .findFirst()
         .map(
             longest ->
                 new Concern(
-                    Concern.countWithNoun(slow.size(), "stuck request") + " on this node",
-                    slow.size(),
+                    Concern.countWithNoun(slowKeys.size(), "stuck request") + " on this node",
+                    slowKeys.size(),
                     StoredInstant.now().minus(longest.elapsed()),
                     "Look for locks in the database. Their retries get 409 until they end.",
                     "node.xhtml",
@@ -169,12 +176,12 @@ class Concerns {
 
   private Stream<Concern> moneyConcerns() {
     Backlog unapplied = backlogs.unappliedPayments();
-    List<Instant> refunds = money.unresolvedRefundTimes();
+    List<Instant> refunds = unresolvedMoney.unresolvedRefundTimes();
     return Stream.of(
         new Concern(
             Concern.countWithNoun(unapplied.count(), "unapplied payment")
                 + ": "
-                + sums(money.unapplied()),
+                + formatTotals(unresolvedMoney.unapplied()),
             unapplied.count(),
             unapplied.since(),
             "Apply the money to an order, or refund it.",
@@ -221,7 +228,7 @@ class Concerns {
   }
 
   private Stream<Concern> workQueueConcernsOf(String provider) {
-    WorkItemStore.Backlog backlog = work.backlog(provider);
+    WorkItemStore.Backlog backlog = workItems.backlog(provider);
     String page = Address.of("provider", "id", provider);
     long delayedCount = backlog.oldestWait().compareTo(DELAY_THRESHOLD) < 0 ? 0 : backlog.due();
     return Stream.of(
@@ -241,7 +248,7 @@ class Concerns {
             false));
   }
 
-  private static String sums(List<OpenMoney.Unapplied> unapplied) {
+  private static String formatTotals(List<OpenMoney.Unapplied> unapplied) {
     return unapplied.stream()
         .map(
             total ->
@@ -280,13 +287,13 @@ class Concerns {
             "provider-events.xhtml"));
   }
 
-  private static Concern concern(Backlog backlog, String noun, String advice, String address) {
+  private static Concern concern(Backlog backlog, String noun, String advice, String url) {
     return new Concern(
         Concern.countWithNoun(backlog.count(), noun),
         backlog.count(),
         backlog.since(),
         advice,
-        address,
+        url,
         false);
   }
 }

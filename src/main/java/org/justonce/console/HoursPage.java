@@ -36,10 +36,10 @@ public class HoursPage {
 
   private static LocalDate requestedDay() {
     LocalDate today = BusinessTime.today();
-    LocalDate first = today.minusDays(HourlyFigures.RETENTION.toDays() - DAYS_PER_WEEK - 1);
+    LocalDate earliestDay = today.minusDays(HourlyFigures.RETENTION.toDays() - DAYS_PER_WEEK - 1);
     LocalDate day = Objects.requireNonNullElse(PageParameters.day("day"), today);
-    if (day.isAfter(today) || day.isBefore(first)) {
-      throw PageParameters.invalid("'day' must be between %s and today.".formatted(first));
+    if (day.isAfter(today) || day.isBefore(earliestDay)) {
+      throw PageParameters.invalid("'day' must be between %s and today.".formatted(earliestDay));
     }
     return day;
   }
@@ -57,10 +57,10 @@ public class HoursPage {
   }
 
   private Chart chart(HourlyFigure figure) {
-    return charts.computeIfAbsent(figure, this::read);
+    return charts.computeIfAbsent(figure, this::buildChart);
   }
 
-  private Chart read(HourlyFigure figure) {
+  private Chart buildChart(HourlyFigure figure) {
     boolean isToday = day.equals(BusinessTime.today());
     return Chart.ofDays(
         new Labels().of(figure),

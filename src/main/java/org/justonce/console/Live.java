@@ -30,7 +30,7 @@ public class Live {
     refreshes = isOn() ? MAX_REFRESHES : 0;
   }
 
-  /** The count travels in the page's form, because this bean is request scoped. */
+  /** The number of refreshes so far. The form carries it, because this bean is request scoped. */
   public int getRefreshes() {
     return refreshes;
   }

@@ -49,7 +49,6 @@ public class Menu {
                   entry("API keys", "api-keys", "api-key"),
                   entry("Audit log", "audit"))));
 
-  /** Entries under one heading. */
   public record Group(String title, List<Entry> entries) {}
 
   /**
@@ -64,7 +63,6 @@ public class Menu {
       return pages.get(0);
     }
 
-    /** Returns the value of the link's {@code aria-current} attribute. */
     public String current(String currentPage) {
       return page().equals(currentPage) ? "page" : String.valueOf(pages.contains(currentPage));
     }

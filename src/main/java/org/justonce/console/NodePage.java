@@ -16,14 +16,14 @@ import org.justonce.platform.Outcomes;
 @RequestScoped
 public class NodePage {
 
-  @Inject private RecentFigures recent;
+  @Inject private RecentFigures recentMetrics;
   @Inject private Outcomes outcomes;
   @Inject private IdempotencyRecords records;
   @Inject private NodeName node;
 
   private List<Chart> charts;
 
-  /** Returns the counts of the outcomes that have occurred at least once. */
+  /** Returns the count of each request outcome, such as a replay, that has occurred. */
   public List<Outcomes.Count> getOutcomes() {
     return outcomes.counts().stream().filter(outcome -> outcome.count() > 0).toList();
   }
@@ -35,7 +35,7 @@ public class NodePage {
   /** Returns the charts of the last ten minutes. */
   public List<Chart> getCharts() {
     if (charts == null) {
-      charts = recent.charts();
+      charts = recentMetrics.charts();
     }
     return charts;
   }

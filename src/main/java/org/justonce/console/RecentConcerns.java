@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.justonce.console.page.Concern;
 
-/** Caches the {@link Concerns} for a few seconds, so that the menu does not query on every page. */
+/** Caches the problems that need an operator, so that the menu does not query on every page. */
 @ApplicationScoped
 class RecentConcerns {
 
@@ -16,10 +16,10 @@ class RecentConcerns {
 
   private record Snapshot(List<Concern> concerns, long takenAtNanos) {}
 
-  private volatile Snapshot last;
+  private volatile Snapshot lastSnapshot;
 
   List<Concern> cached() {
-    Snapshot cached = last;
+    Snapshot cached = lastSnapshot;
     return cached != null && System.nanoTime() - cached.takenAtNanos() < MAX_AGE.toNanos()
         ? cached.concerns()
         : refresh();
@@ -27,12 +27,12 @@ class RecentConcerns {
 
   List<Concern> refresh() {
     Snapshot snapshot = new Snapshot(concerns.find(), System.nanoTime());
-    last = snapshot;
+    lastSnapshot = snapshot;
     return snapshot.concerns();
   }
 
   /** Clears the cache. Called after an operator has changed something. */
   void invalidate() {
-    last = null;
+    lastSnapshot = null;
   }
 }

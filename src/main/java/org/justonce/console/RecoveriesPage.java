@@ -13,15 +13,15 @@ import org.justonce.console.page.Times;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 
-/** The console page of database restores and failovers that may have lost commits. */
+/** The console page of recoveries: database restores and failovers that may have lost commits. */
 @Named("recoveries")
 @RequestScoped
 public class RecoveriesPage extends ReasonForm {
 
   @Inject private Recoveries recoveries;
-  @Inject private AuditedRecoveries changes;
+  @Inject private AuditedRecoveries auditedActions;
 
-  private List<Recovery> all;
+  private List<Recovery> cachedRecoveries;
 
   /** Describes an unchecked recovery for the overview page. */
   static Concern concern(Recovery recovery) {
@@ -47,13 +47,13 @@ public class RecoveriesPage extends ReasonForm {
   }
 
   public List<Recovery> getAll() {
-    if (all == null) {
-      all = recoveries.list();
+    if (cachedRecoveries == null) {
+      cachedRecoveries = recoveries.list();
     }
-    return all;
+    return cachedRecoveries;
   }
 
-  /** Returns the newest unchecked recovery, or null. */
+  /** Returns the newest recovery that no operator has marked as checked, or null. */
   public Recovery getOpen() {
     return getAll().stream().filter(Recovery::isOpen).findFirst().orElse(null);
   }
@@ -67,7 +67,7 @@ public class RecoveriesPage extends ReasonForm {
     if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
-    changes
+    auditedActions
         .markChecked(
             ConsolePage.request().getParameter("recovery"),
             new Reason(getReason()),

@@ -30,6 +30,7 @@ import org.justonce.security.Roles;
 @RequestScoped
 public class SearchPage {
 
+  private static final int MAX_SCANNED_LETTERS = DeadLetterFigures.MOST;
   private static final String BROKER_UNAVAILABLE =
       "The broker does not respond, so dead letters were not searched.";
 
@@ -40,7 +41,7 @@ public class SearchPage {
 
   private List<Found> items = List.of();
   private List<OrderList.Row> orders = List.of();
-  private String allOrders;
+  private String allOrdersUrl;
 
   /**
    * A {@link Hit} with the URL of its page.
@@ -63,18 +64,18 @@ public class SearchPage {
       return;
     }
     List<Found> deadLetters =
-        CurrentCaller.get().isAtLeast(Roles.OPS) ? deadLetters(text) : List.of();
-    Search.Result found = search.find(text);
+        CurrentCaller.get().isAtLeast(Roles.OPS) ? findDeadLetters(text) : List.of();
+    Search.Result result = search.find(text);
     items =
         Stream.concat(
                 deadLetters.stream(),
-                found.hits().stream()
+                result.hits().stream()
                     .filter(hit -> hit.kind() != Hit.Kind.FAILED_MESSAGE || deadLetters.isEmpty())
-                    .map(SearchPage::found))
+                    .map(SearchPage::toResultRow))
             .toList();
     // A match by order total may be a coincidence, so it is listed rather than opened.
-    if (items.size() == 1 && found.total() == null) {
-      if (!found.isExact() && deadLetters.isEmpty()) {
+    if (items.size() == 1 && result.total() == null) {
+      if (!result.isExact() && deadLetters.isEmpty()) {
         ConsolePage.warn(
             "“%s” matches only a part of an id or name here. Check that this is the right one."
                 .formatted(text));
@@ -83,14 +84,14 @@ public class SearchPage {
       return;
     }
     List<String> ids =
-        found.hits().stream().filter(hit -> hit.kind() == Hit.Kind.ORDER).map(Hit::id).toList();
+        result.hits().stream().filter(hit -> hit.kind() == Hit.Kind.ORDER).map(Hit::id).toList();
     Map<String, OrderList.Row> rows = orderList.byId(ids);
     orders = ids.stream().map(rows::get).filter(Objects::nonNull).toList();
     items = items.stream().filter(item -> !item.address().startsWith("order.xhtml")).toList();
-    if (found.metadata() != null) {
-      allOrders = Address.of("orders", "metadata", found.metadata());
-    } else if (found.total() != null) {
-      allOrders = Address.of("orders", "total", found.total().toPlainString());
+    if (result.metadata() != null) {
+      allOrdersUrl = Address.of("orders", "metadata", result.metadata());
+    } else if (result.total() != null) {
+      allOrdersUrl = Address.of("orders", "total", result.total().toPlainString());
     }
   }
 
@@ -98,14 +99,14 @@ public class SearchPage {
    * Finds dead letters by their whole message id. This scans each queue, so long queues are
    * skipped. The database search still finds the failure records of skipped dead letters.
    */
-  private List<Found> deadLetters(String messageId) {
+  private List<Found> findDeadLetters(String messageId) {
     if (!deadLetterFigures.isKnown()) {
       ConsolePage.warn(BROKER_UNAVAILABLE);
       return List.of();
     }
     try {
       return deadLetterFigures.queues().stream()
-          .filter(backlog -> backlog.count() < DeadLetterFigures.MOST)
+          .filter(backlog -> backlog.count() < MAX_SCANNED_LETTERS)
           .flatMap(
               backlog -> letters.list(backlog.queue(), messageId, null, Search.MAX_HITS).stream())
           .map(
@@ -125,7 +126,7 @@ public class SearchPage {
     }
   }
 
-  private static Found found(Hit hit) {
+  private static Found toResultRow(Hit hit) {
     return new Found(
         new Labels().of(hit.kind()),
         hit.id(),
@@ -133,10 +134,10 @@ public class SearchPage {
         hit.name(),
         hit.state(),
         hit.at(),
-        pageOf(hit));
+        urlOf(hit));
   }
 
-  private static String pageOf(Hit hit) {
+  private static String urlOf(Hit hit) {
     return switch (hit.kind()) {
       case ORDER -> Address.of("order", "id", hit.id());
       case PAYMENT -> Address.of("payment", "id", hit.id());
@@ -160,7 +161,7 @@ public class SearchPage {
 
   /** Returns the URL of all orders with the searched total or metadata value, or null. */
   public String getAllOrders() {
-    return allOrders;
+    return allOrdersUrl;
   }
 
   /** Returns the results other than orders. */
@@ -168,7 +169,6 @@ public class SearchPage {
     return items;
   }
 
-  /** Returns a note that explains the limits of the search. */
   public String getLimits() {
     return String.format(
         Locale.ENGLISH,

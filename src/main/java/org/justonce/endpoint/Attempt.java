@@ -30,7 +30,6 @@ public record Attempt(
     this(id, eventId, triedAt, durationMs, status, answer, Duration.ZERO);
   }
 
-  /** Whether the endpoint accepted the event. */
   public boolean isTaken() {
     return status != null && status / 100 == 2;
   }

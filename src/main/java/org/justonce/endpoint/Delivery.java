@@ -38,7 +38,7 @@ public record Delivery(
       SELECT event_id, stream, sequence, type, payload, state, tries, due_at, waiting_since, ended_at
       FROM webhook_delivery""";
 
-  /** The state that the API shows: pending, accepted by the endpoint, or given up. */
+  /** The state in the API. {@code TAKEN} means that the endpoint has accepted the event. */
   public enum State {
     WAITING,
     TAKEN,

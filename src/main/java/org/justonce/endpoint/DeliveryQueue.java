@@ -60,7 +60,7 @@ final class DeliveryQueue {
   }
 
   /**
-   * Finds the deliveries that were queued before the cutoff. Spares deliveries that are blocked by
+   * Finds the deliveries that were queued before the cutoff. Omits deliveries that are blocked by
    * an earlier event, were unblocked within the last minute, or are being sent.
    */
   List<Delivery> findOverdue(Instant cutoff, int limit) {
@@ -85,8 +85,8 @@ final class DeliveryQueue {
   private record PendingEvent(
       String endpointId, String eventId, int sequence, Delivery.Step step) {}
 
-  /** Finds an order's pending events. The SQL omits the endpoint, to force the stream's index. */
-  private Stream<PendingEvent> waitingIn(String stream) {
+  /** Finds an order's pending events. The SQL omits the endpoint, to force the index by order. */
+  private Stream<PendingEvent> pendingEventsOf(String orderId) {
     SqlQuery<PendingEvent> query =
         new SqlQuery<>(
             """
@@ -99,7 +99,7 @@ final class DeliveryQueue {
                     row.getString(2),
                     row.getInt(3),
                     Delivery.Step.valueOf(row.getString(4))));
-    return database.read(query, stream).stream()
+    return database.read(query, orderId).stream()
         .filter(pending -> pending.endpointId().equals(endpointId));
   }
 
@@ -109,7 +109,7 @@ final class DeliveryQueue {
    */
   boolean tryClaim(Delivery delivery, Duration duration) {
     if (delivery.sequence() > 1
-        && waitingIn(delivery.stream())
+        && pendingEventsOf(delivery.stream())
             .anyMatch(pending -> pending.sequence() < delivery.sequence())) {
       update("state = 'BEHIND', sending = 0", delivery.eventId());
       return false;
@@ -152,7 +152,7 @@ final class DeliveryQueue {
         delivery.eventId(),
         outcome.name(),
         Timestamps.of(now));
-    waitingIn(delivery.stream())
+    pendingEventsOf(delivery.stream())
         .filter(pending -> pending.step() == Delivery.Step.BEHIND)
         .forEach(
             pending -> update("state = 'NEW', due_at = ?", pending.eventId(), Timestamps.of(now)));

@@ -37,8 +37,8 @@ record DeliveryRules(
   }
 
   /** The delay for the whole endpoint: none until it counts as down, then 1 s to 30 s. */
-  Duration endpointBackoff(int failures, Attempt last) {
-    if (failures < (last.looksLikeAnOutage() ? OUTAGE_FAILURES : OUTAGE_REJECTIONS)) {
+  Duration endpointBackoff(int failures, Attempt lastAttempt) {
+    if (failures < (lastAttempt.looksLikeAnOutage() ? OUTAGE_FAILURES : OUTAGE_REJECTIONS)) {
       return Duration.ZERO;
     }
     return exponential(

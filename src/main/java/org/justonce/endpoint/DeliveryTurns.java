@@ -14,8 +14,8 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Log;
 
 /**
- * The database transactions of webhook delivery. A turn is one transaction for one endpoint, which
- * records its finished attempts and claims its next deliveries.
+ * The database transactions of webhook delivery. One transaction per endpoint records its finished
+ * attempts and claims its next deliveries.
  *
  * <p>An event is claimed only if no earlier event of its order is pending, so events stay in
  * sequence across nodes. The claim of a crashed node expires by the database's clock.
@@ -25,7 +25,7 @@ class DeliveryTurns {
 
   private static final Log LOG = Log.of(DeliveryTurns.class);
 
-  /** Read in addition, because some candidates will be blocked by earlier events. */
+  /** How many extra deliveries to read, because some will be blocked by earlier events. */
   private static final int EXTRA_CANDIDATES = 32;
 
   private static final String FIRST_DUE =
@@ -104,12 +104,17 @@ class DeliveryTurns {
     Endpoint.Health health = endpoint.health();
     boolean isGone = false;
     for (ClaimedDelivery.Result result : results) {
-      if (queue.recordAttempt(result.attempt())) {
+      Attempt attempt = result.attempt();
+      if (queue.recordAttempt(attempt)) {
         boolean affectsHealth = endOrScheduleRetry(queue, result, rules);
         if (result.claim().url().equals(endpoint.url())) {
-          health =
-              affectsHealth ? healthAfter(result.attempt(), health, queue.now(), rules) : health;
-          isGone |= result.attempt().isGone();
+          if (affectsHealth) {
+            health =
+                attempt.isTaken()
+                    ? health.afterSuccess(queue.now())
+                    : health.afterFailure(attempt, queue.now(), rules);
+          }
+          isGone |= attempt.isGone();
         }
       }
     }
@@ -155,30 +160,18 @@ class DeliveryTurns {
         Collections.max(List.of(rules.eventBackoff(attemptNumber), result.attempt().retryAfter())));
   }
 
-  private static Endpoint.Health healthAfter(
-      Attempt attempt, Endpoint.Health health, Instant now, DeliveryRules rules) {
-    return attempt.isTaken() ? health.afterSuccess(now) : health.afterFailure(attempt, now, rules);
-  }
-
   /** An endpoint that seems down gets its newest event, in case only the older events fail. */
   private static List<Delivery> claim(
       DeliveryQueue queue, DeliveryWindow window, boolean isDown, DeliveryRules rules) {
     List<Delivery> claimed = new ArrayList<>();
-    if (window.freeRetrySlots(isDown) > 0) {
-      claimUpTo(
-          window.freeRetrySlots(isDown),
-          queue.findDueRetries(rules.maxConcurrent()),
-          queue,
-          rules,
-          claimed);
+    int slots = window.freeSlots(isDown);
+    int retrySlots = window.freeRetrySlots(isDown);
+    if (retrySlots > 0) {
+      claimUpTo(retrySlots, queue.findDueRetries(rules.maxConcurrent()), queue, rules, claimed);
     }
-    if (claimed.size() < window.freeSlots(isDown)) {
-      claimUpTo(
-          window.freeSlots(isDown),
-          queue.findNew(isDown, rules.maxConcurrent() + EXTRA_CANDIDATES),
-          queue,
-          rules,
-          claimed);
+    if (claimed.size() < slots) {
+      List<Delivery> candidates = queue.findNew(isDown, rules.maxConcurrent() + EXTRA_CANDIDATES);
+      claimUpTo(slots, candidates, queue, rules, claimed);
     }
     return claimed;
   }

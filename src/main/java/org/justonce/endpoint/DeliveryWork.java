@@ -36,7 +36,7 @@ public class DeliveryWork {
           .build();
 
   @Inject private EndpointSettings settings;
-  @Inject private DeliveryTurns turns;
+  @Inject private DeliveryTurns transactions;
   @Inject private Meters meters;
   @Inject private OutboundProxy proxy;
 
@@ -48,24 +48,25 @@ public class DeliveryWork {
   void schedule(@Observes JobSchedule jobs) {
     DeliveryRules rules = settings.rules();
     ScheduledThreadPoolExecutor deadlines =
-        stopLater(new ScheduledThreadPoolExecutor(1, jobs.threads()));
+        registerForStop(new ScheduledThreadPoolExecutor(1, jobs.threads()));
     deadlines.setRemoveOnCancelPolicy(true);
     client = new EndpointClient(settings.targets(), rules.timeout(), deadlines, proxy);
     Stream.of("taken", "refused", "unanswered").forEach(this::counter);
     dispatcher =
         new Dispatcher(
-            (endpoint, results, window) -> turns.recordAndClaim(endpoint, results, window, rules),
+            (endpoint, results, window) ->
+                transactions.recordAndClaim(endpoint, results, window, rules),
             this::send,
             new Dispatcher.Threads(
-                stopLater(Executors.newFixedThreadPool(DATABASE_THREADS, jobs.threads())),
-                stopLater(Executors.newFixedThreadPool(1, jobs.threads())),
-                stopLater(Executors.newCachedThreadPool(jobs.threads()))),
+                registerForStop(Executors.newFixedThreadPool(DATABASE_THREADS, jobs.threads())),
+                registerForStop(Executors.newFixedThreadPool(1, jobs.threads())),
+                registerForStop(Executors.newCachedThreadPool(jobs.threads()))),
             rules.maxConcurrent());
     jobs.onStop(this::stop);
     jobs.every(INTERVAL, "Deliveries to webhook endpoints", this::poll);
   }
 
-  private <E extends ExecutorService> E stopLater(E executor) {
+  private <E extends ExecutorService> E registerForStop(E executor) {
     executors.add(executor);
     return executor;
   }
@@ -75,7 +76,7 @@ public class DeliveryWork {
       pollsToSkip--;
       return;
     }
-    List<DeliveryTurns.Backlog> backlogs = turns.findBacklogs();
+    List<DeliveryTurns.Backlog> backlogs = transactions.findBacklogs();
     pollsToSkip = backlogs.isEmpty() ? IDLE_POLLS_SKIPPED : 0;
     dispatcher.dispatch(backlogs);
     client.closeExpiredConnections();

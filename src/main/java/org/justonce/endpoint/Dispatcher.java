@@ -27,7 +27,7 @@ final class Dispatcher {
   /** A lane's initial concurrency limit. Successes raise the limit, and failures lower it again. */
   private static final int INITIAL_WINDOW = 4;
 
-  /** From this many requests on, all lanes get the minimum window, to save threads and sockets. */
+  /** With this many requests in flight, each lane gets the lowest limit, to save resources. */
   static final int THROTTLE_THRESHOLD = 1000;
 
   private static final int MIN_WINDOW = 2;

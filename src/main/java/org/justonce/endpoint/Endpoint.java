@@ -74,7 +74,7 @@ public record Endpoint(
       return new Health(0, null, null, lastTakenAt);
     }
 
-    /** Allows an attempt now. An endpoint that counted as down still does. */
+    /** Allows an attempt now. The result of {@link #isDown} does not change. */
     Health withBackoffEnded(Instant now) {
       return new Health(failures, failingSince, isDown() ? now : null, lastTakenAt);
     }

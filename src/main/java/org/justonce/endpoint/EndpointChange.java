@@ -17,7 +17,6 @@ public record EndpointChange(
     this(url, events, enabled, null);
   }
 
-  /** A change that only enables or disables the endpoint. */
   public static EndpointChange enabledOnly(boolean enabled) {
     return new EndpointChange(null, null, enabled);
   }

@@ -49,7 +49,7 @@ final class EndpointClient implements AutoCloseable {
     InetAddress[] resolve(String host) throws UnknownHostException;
   }
 
-  private final TargetPolicy targets;
+  private final TargetPolicy targetPolicy;
   private final Resolver resolver;
   private final Duration timeout;
   private final ScheduledExecutorService deadlines;
@@ -61,12 +61,12 @@ final class EndpointClient implements AutoCloseable {
 
   /** Trusts the certificates that the JVM trusts. */
   EndpointClient(
-      TargetPolicy targets,
+      TargetPolicy targetPolicy,
       Duration timeout,
       ScheduledExecutorService deadlines,
       OutboundProxy proxy) {
     this(
-        targets,
+        targetPolicy,
         timeout,
         deadlines,
         proxy,
@@ -75,13 +75,13 @@ final class EndpointClient implements AutoCloseable {
   }
 
   EndpointClient(
-      TargetPolicy targets,
+      TargetPolicy targetPolicy,
       Duration timeout,
       ScheduledExecutorService deadlines,
       OutboundProxy proxy,
       Resolver resolver,
       TlsSocketStrategy tls) {
-    this.targets = targets;
+    this.targetPolicy = targetPolicy;
     this.resolver = resolver;
     this.timeout = timeout;
     this.deadlines = deadlines;
@@ -115,7 +115,7 @@ final class EndpointClient implements AutoCloseable {
     public InetAddress[] resolve(String host) throws UnknownHostException {
       InetAddress[] permitted =
           Stream.of(resolver.resolve(host))
-              .filter(address -> targets.permits(address, isTls))
+              .filter(address -> targetPolicy.permits(address, isTls))
               .toArray(InetAddress[]::new);
       if (permitted.length == 0) {
         throw new ForbiddenAddressException();
@@ -140,17 +140,12 @@ final class EndpointClient implements AutoCloseable {
     try {
       outcome = exchange(request(claim, now));
     } catch (RuntimeException e) {
-      outcome = new Outcome(null, reason(e), Duration.ZERO);
+      outcome = new Outcome(null, describeFailure(e), Duration.ZERO);
     }
     int millis = (int) Duration.ofNanos(System.nanoTime() - startNanos).toMillis();
+    String eventId = claim.delivery().eventId();
     return new Attempt(
-        id,
-        claim.delivery().eventId(),
-        now,
-        millis,
-        outcome.status(),
-        outcome.text(),
-        outcome.retryAfter());
+        id, eventId, now, millis, outcome.status(), outcome.text(), outcome.retryAfter());
   }
 
   private record Outcome(Integer status, String text, Duration retryAfter) {}
@@ -194,13 +189,13 @@ final class EndpointClient implements AutoCloseable {
             null,
             post.isCancelled() || isReadTimeout(e)
                 ? "No answer within " + timeout.toMillis() + " ms."
-                : reason(e),
+                : describeFailure(e),
             Duration.ZERO);
       }
     } finally {
       deadline.cancel(false);
     }
-    return new Outcome(status, storable(new String(body, StandardCharsets.UTF_8)), retryAfter);
+    return new Outcome(status, sanitize(new String(body, StandardCharsets.UTF_8)), retryAfter);
   }
 
   private ClassicHttpResponse open(HttpPost post) throws IOException {
@@ -221,7 +216,7 @@ final class EndpointClient implements AutoCloseable {
   }
 
   /** Describes a failure to the tenant, without addresses that would reveal our network. */
-  private static String reason(Exception failure) {
+  private static String describeFailure(Exception failure) {
     if (failure instanceof ForbiddenAddressException) {
       return "The host has a private address, which no operator has allowed.";
     }
@@ -229,7 +224,7 @@ final class EndpointClient implements AutoCloseable {
       return "The host name is unknown.";
     }
     if (failure instanceof SSLException) {
-      return storable("TLS failed: " + failure.getMessage());
+      return sanitize("TLS failed: " + failure.getMessage());
     }
     if (failure instanceof ConnectTimeoutException) {
       return "No connection in time.";
@@ -242,7 +237,7 @@ final class EndpointClient implements AutoCloseable {
         + ").";
   }
 
-  private static String storable(String text) {
+  private static String sanitize(String text) {
     return text.substring(0, Math.min(text.length(), MAX_BODY_BYTES))
         .replaceAll("[\\p{Cc}\\p{Cs}&&[^\\n\\t]]", " ");
   }

@@ -18,8 +18,8 @@ public class EndpointLists {
 
   @Inject private EndpointQueries queries;
 
-  public Response endpoints(TenantScope tenant, String troubled, PageQuery page) {
-    boolean onlyFailing = Boolean.TRUE.equals(QueryParameter.truth("troubled", troubled));
+  public Response endpoints(TenantScope tenant, String failingFlag, PageQuery page) {
+    boolean onlyFailing = Boolean.TRUE.equals(QueryParameter.truth("troubled", failingFlag));
     return page.respond(
         (after, limit) -> queries.endpoints(tenant, onlyFailing, after, limit),
         Endpoint::json,

@@ -38,7 +38,7 @@ import org.justonce.security.Roles;
 public class EndpointResource {
 
   private static final String SECRET = "secret";
-  private static final Duration DEFAULT_OVERLAP = Duration.ofDays(1);
+  private static final Duration DEFAULT_SECRET_OVERLAP = Duration.ofDays(1);
 
   @Inject private EndpointService endpoints;
   @Inject private EndpointQueries queries;
@@ -73,8 +73,8 @@ public class EndpointResource {
 
   /** 200 with a page of endpoints, newest first; 400. */
   @GET
-  public Response list(@QueryParam("troubled") String troubled, @BeanParam PageQuery page) {
-    return lists.endpoints(TenantScope.of(tenant()), troubled, page);
+  public Response list(@QueryParam("troubled") String onlyFailing, @BeanParam PageQuery page) {
+    return lists.endpoints(TenantScope.of(tenant()), onlyFailing, page);
   }
 
   /** 200 with the endpoint, without its secret. */
@@ -90,11 +90,9 @@ public class EndpointResource {
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response change(@PathParam("id") String id, RequestDocument body) {
-    return Response.ok(
-            endpoints
-                .change(TenantScope.of(tenant()), id, EndpointChange.read(body, settings.targets()))
-                .json())
-        .build();
+    TenantScope scope = TenantScope.of(tenant());
+    EndpointChange change = EndpointChange.read(body, settings.targets());
+    return Response.ok(endpoints.change(scope, id, change).json()).build();
   }
 
   /** 204 after deleting the endpoint. */
@@ -116,7 +114,7 @@ public class EndpointResource {
     String text = document.optionalText("overlap");
     Duration overlap =
         text == null || !document.errors().isEmpty()
-            ? DEFAULT_OVERLAP
+            ? DEFAULT_SECRET_OVERLAP
             : Overlap.read(document, text);
     document.refuseUnknownMembers();
     document.throwIfInvalid();

@@ -71,22 +71,17 @@ public class EndpointService {
     boolean isEnabled = Objects.requireNonNullElse(change.enabled(), before.isEnabled());
     if (!url.equals(before.url()) && change.headers() == null && !before.headerNames().isEmpty()) {
       // Otherwise anyone who may change the URL could have the secret headers sent to themselves.
-      throw new ProblemException(
-          Problem.validation(
-              List.of(
-                  new FieldError(
-                      "headers",
-                      "required",
-                      "must be given again with a new url; {} removes them"))));
+      FieldError error =
+          new FieldError(
+              "headers", "required", "must be given again with a new url; {} removes them");
+      throw new ProblemException(Problem.validation(List.of(error)));
     }
     store.setHeaders(before.id(), change.headers());
     store.setTarget(before.id(), url, events);
     store.subscribe(before.tenant(), before.id(), events);
     if (change.enabled() != null && (isEnabled || before.state() != Endpoint.State.DISABLED)) {
-      store.setState(
-          before.id(),
-          isEnabled ? Endpoint.State.ENABLED : Endpoint.State.DISABLED,
-          deliveries.now());
+      Endpoint.State state = isEnabled ? Endpoint.State.ENABLED : Endpoint.State.DISABLED;
+      store.setState(before.id(), state, deliveries.now());
     }
     if (isEnabled && (change.enabled() != null || !url.equals(before.url()))) {
       store.setHealth(before.id(), before.health().withoutFailures());

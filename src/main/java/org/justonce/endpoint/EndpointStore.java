@@ -44,15 +44,15 @@ final class EndpointStore {
   }
 
   private Optional<Locked> lockWhere(String condition, String id) {
+    SecretKeys cipher = SecretKeys.configured();
     SqlQuery<Locked> query =
         new SqlQuery<>(
             SELECT + ", e.secrets FROM webhook_endpoint e WHERE " + condition,
             row ->
                 new Locked(
                     map(row, null),
-                    new Secrets(SecretKeys.configured().decrypt(row.getString("secrets"))),
-                    new EndpointHeaders(
-                        SecretKeys.configured().decrypt(row.getString("headers")))));
+                    new Secrets(cipher.decrypt(row.getString("secrets"))),
+                    new EndpointHeaders(cipher.decrypt(row.getString("headers")))));
     return database.lock(query, id).stream().findFirst();
   }
 

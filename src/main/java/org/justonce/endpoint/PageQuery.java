@@ -14,7 +14,7 @@ import org.justonce.application.paging.TextCursor;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.PageLimit;
 
-/** The query parameters that choose a page of one of the {@link EndpointLists}. */
+/** The paging parameters of the webhook API's lists: the page size and the cursor. */
 public class PageQuery {
 
   @QueryParam("limit")

@@ -75,32 +75,33 @@ final class PastEvents {
    *     begins at {@code from}
    */
   Page page(TenantScope tenant, String cursor, Instant from, Instant to) {
-    record Entry(String id, String stream, String tenant) {}
-    WaitingEvent last = find(cursor).map(PastEvent::event).orElse(null);
+    record Entry(String id, String orderId, String tenant) {}
+    WaitingEvent cursorEvent = find(cursor).map(PastEvent::event).orElse(null);
     List<Entry> entries =
         new ListQuery("SELECT e.id, e.stream, %s FROM outbox e".formatted(TENANT_COLUMN))
-            .and("e.created_at >= ?", last == null ? from : null)
+            .and("e.created_at >= ?", cursorEvent == null ? from : null)
             .and("e.created_at < ?", to)
             .orderBy("e.created_at", "e.id")
-            .after(last, item -> List.of(item.createdAt(), item.id()))
+            .after(cursorEvent, item -> List.of(item.createdAt(), item.id()))
             .rows(
                 database,
                 row -> new Entry(row.getString(1), row.getString(2), row.getString(3)),
                 PAGE_SIZE);
     Predicate<Instant> inSpan = time -> !time.isBefore(from) && time.isBefore(to);
     List<PastEvent> events = new ArrayList<>();
-    for (String stream :
+    for (String orderId :
         entries.stream()
             .filter(item -> tenant.includes(item.tenant()))
-            .map(Entry::stream)
+            .map(Entry::orderId)
             .distinct()
             .toList()) {
       List<PastEvent> orderEvents =
-          read("e.stream = ? ORDER BY e.sequence", stream).stream()
+          read("e.stream = ? ORDER BY e.sequence", orderId).stream()
               .filter(item -> inSpan.test(item.event().createdAt()))
               .toList();
-      if (last == null
-          || orderEvents.stream().allMatch(item -> BY_TIME.compare(item.event(), last) > 0)) {
+      if (cursorEvent == null
+          || orderEvents.stream()
+              .allMatch(item -> BY_TIME.compare(item.event(), cursorEvent) > 0)) {
         events.addAll(orderEvents);
       }
     }

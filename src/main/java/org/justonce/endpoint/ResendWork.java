@@ -13,7 +13,7 @@ import org.justonce.messaging.Destinations;
 import org.justonce.messaging.TransactedSender;
 import org.justonce.messaging.WaitingEvent;
 
-/** The job that processes running resends in turn, one page at a time. It runs on every node. */
+/** The job that sends past events again on request, a page at a time. It runs on every node. */
 @ApplicationScoped
 public class ResendWork {
 

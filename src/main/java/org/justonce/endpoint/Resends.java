@@ -25,7 +25,7 @@ public class Resends {
 
   static final int MAX_RUNNING = 5;
 
-  /** Longer than a page takes. It is also the backoff after a failure. */
+  /** A claim must outlast the processing of a page. This is also the backoff after a failure. */
   private static final Duration CLAIM_DURATION = Duration.ofSeconds(30);
 
   @Inject private Database database;
@@ -56,9 +56,8 @@ public class Resends {
         EndpointService.requireEnabled(
             EndpointService.lock(database, tenant, endpointId).endpoint());
     if (choice.eventId() == null) {
-      if (read("due_at IS NOT NULL AND endpoint_id = ?" + database.withoutWaiting(), endpoint.id())
-              .size()
-          >= MAX_RUNNING) {
+      String stillRunning = "due_at IS NOT NULL AND endpoint_id = ?" + database.withoutWaiting();
+      if (read(stillRunning, endpoint.id()).size() >= MAX_RUNNING) {
         throw EndpointProblem.ENDPOINT_LIMIT.exception(
             MAX_RUNNING + " resends are running already.");
       }

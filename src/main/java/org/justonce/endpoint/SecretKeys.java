@@ -85,7 +85,7 @@ final class SecretKeys {
     return DELIMITER + currentKeyId + DELIMITER + jwe.serialize();
   }
 
-  /** Returns null and unencrypted values unchanged. */
+  /** Decrypts a stored value. A null or unencrypted value is returned unchanged. */
   String decrypt(String stored) {
     if (stored == null || !stored.startsWith(DELIMITER)) {
       return stored;

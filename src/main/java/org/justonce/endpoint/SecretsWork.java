@@ -20,8 +20,8 @@ import org.justonce.platform.WorkAtStart;
 public class SecretsWork {
   private static final Log LOG = Log.of(SecretsWork.class);
 
-  @Inject private WorkAtStart start;
-  @Inject private Upkeep upkeep;
+  @Inject private WorkAtStart startupTasks;
+  @Inject private Upkeep maintenance;
 
   @Inject
   @ConfigProperty(name = SecretKeys.SETTING)
@@ -30,19 +30,18 @@ public class SecretsWork {
   /** Runs before the other observers, because their jobs need the keys to read secrets. */
   void schedule(@Observes @Priority(0) JobSchedule jobs) {
     SecretKeys.configure(keys.orElse(SecretKeys.PLAIN));
-    start.complete("Checking the keys of stored secrets", deadline -> upkeep.findIdsToReencrypt());
+    startupTasks.complete(
+        "Checking the keys of stored secrets", deadline -> maintenance.findIdsToReencrypt());
     jobs.every(Duration.ofSeconds(10), "Encryption of stored secrets", this::reencrypt);
   }
 
   private void reencrypt() {
-    List<String> staleIds = upkeep.findIdsToReencrypt();
-    staleIds.forEach(upkeep::reencrypt);
+    List<String> staleIds = maintenance.findIdsToReencrypt();
+    staleIds.forEach(maintenance::reencrypt);
     if (!staleIds.isEmpty()) {
       LOG.info(
-          "Stored the secrets of "
-              + staleIds.size()
-              + " webhook endpoints under the first of "
-              + SecretKeys.SETTING);
+          "Stored the secrets of %s webhook endpoints under the first of %s"
+              .formatted(staleIds.size(), SecretKeys.SETTING));
     }
   }
 }

@@ -8,7 +8,7 @@ import java.time.temporal.ChronoUnit;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 
-/** Null-safe conversions of instants to and from JDBC, and to JSON. */
+/** Null-safe conversions of instants to and from JDBC, and access to the database's clock. */
 final class Timestamps {
 
   private Timestamps() {}

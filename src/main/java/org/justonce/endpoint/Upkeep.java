@@ -64,25 +64,20 @@ class Upkeep {
     if (endpoints.isEmpty()) {
       return new Survey(0, 0, 0, List.of());
     }
+    List<Endpoint> enabledEndpoints = endpoints.stream().filter(Endpoint::isEnabled).toList();
     Set<String> subscribedIds = store.subscribedIds();
     Instant now = Timestamps.now(database);
     Instant cutoff = now.minus(giveUpAfter);
     return new Survey(
-        endpoints.stream()
-            .filter(
-                endpoint ->
-                    endpoint.isEnabled() && isAtOrBefore(endpoint.oldestWaitingSince(), now))
+        enabledEndpoints.stream()
+            .filter(endpoint -> isAtOrBefore(endpoint.oldestWaitingSince(), now))
             .mapToLong(endpoint -> Duration.between(endpoint.oldestWaitingSince(), now).toSeconds())
             .max()
             .orElse(0),
+        enabledEndpoints.stream().filter(endpoint -> endpoint.health().failures() > 0).count(),
         endpoints.stream()
-            .filter(endpoint -> endpoint.isEnabled() && endpoint.health().failures() > 0)
-            .count(),
-        endpoints.stream()
-            .filter(
-                endpoint ->
-                    endpoint.state() == Endpoint.State.GONE
-                        || endpoint.state() == Endpoint.State.GIVEN_UP)
+            .map(Endpoint::state)
+            .filter(state -> state == Endpoint.State.GONE || state == Endpoint.State.GIVEN_UP)
             .count(),
         endpoints.stream()
             .filter(
@@ -115,11 +110,8 @@ class Upkeep {
     if (hasFailedSince(endpoint, cutoff)) {
       endpoints.setState(id, Endpoint.State.GIVEN_UP, queue.now());
       LOG.warn(
-          "Webhook endpoint "
-              + id
-              + " has failed since "
-              + endpoint.health().failingSince()
-              + " and is switched off");
+          "Webhook endpoint %s has failed since %s and is switched off"
+              .formatted(id, endpoint.health().failingSince()));
     }
     if (isAtOrBefore(endpoint.offSince(), cutoff)) {
       endpoints.subscribe(endpoint.tenant(), id, List.of());

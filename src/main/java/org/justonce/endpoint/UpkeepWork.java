@@ -23,8 +23,8 @@ public class UpkeepWork {
   private static final Duration PURGE_PAUSE = Duration.ofMillis(20);
 
   @Inject private EndpointSettings settings;
-  @Inject private Upkeep upkeep;
-  @Inject private Figures figures;
+  @Inject private Upkeep maintenance;
+  @Inject private Figures gauges;
   @Inject private MeasuredPurge purge;
 
   @Inject
@@ -35,8 +35,8 @@ public class UpkeepWork {
   @Configured(Setting.MESSAGES_PURGE_INTERVAL)
   private Duration purgeInterval;
 
-  /** Null before the first survey and after a failed survey. */
-  private volatile Upkeep.Survey lastSurvey;
+  /** The latest state of all endpoints; null before the first query and after a failed query. */
+  private volatile Upkeep.Survey lastSummary;
 
   void schedule(@Observes JobSchedule jobs) {
     registerGauge(
@@ -63,27 +63,27 @@ public class UpkeepWork {
 
   private void registerGauge(
       String name, String description, ToDoubleFunction<Upkeep.Survey> value) {
-    figures.show(
+    gauges.show(
         name,
         description,
-        () -> Optional.ofNullable(lastSurvey).map(value::applyAsDouble).orElse(Double.NaN));
+        () -> Optional.ofNullable(lastSummary).map(value::applyAsDouble).orElse(Double.NaN));
   }
 
   /** Works round-robin for at most one interval, so that one huge backlog starves no endpoint. */
   private void giveUpOverdue(Duration giveUpAfter) {
     try {
-      lastSurvey = upkeep.survey(giveUpAfter);
+      lastSummary = maintenance.survey(giveUpAfter);
     } catch (RuntimeException e) {
-      lastSurvey = null;
+      lastSummary = null;
       throw e;
     }
-    Queue<String> overdueIds = new ArrayDeque<>(lastSurvey.overdueIds());
+    Queue<String> overdueIds = new ArrayDeque<>(lastSummary.overdueIds());
     long deadline = System.nanoTime() + INTERVAL.toNanos();
     while (!overdueIds.isEmpty()
         && System.nanoTime() - deadline < 0
         && !Thread.currentThread().isInterrupted()) {
       String id = overdueIds.remove();
-      if (upkeep.giveUp(id, giveUpAfter)) {
+      if (maintenance.giveUp(id, giveUpAfter)) {
         overdueIds.add(id);
       }
     }

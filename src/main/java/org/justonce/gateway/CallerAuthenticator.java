@@ -91,7 +91,7 @@ class CallerAuthenticator {
     }
   }
 
-  /** The name is required, or all callers would share their keys and see each other's responses. */
+  /** Requires a name, because nameless callers would share idempotency keys and responses. */
   private String callerName(StoredAnswer checkResponse, Route route) {
     if (checkResponse.status() / 100 != 2) {
       throw reportFailure(route, "answered with status " + checkResponse.status());

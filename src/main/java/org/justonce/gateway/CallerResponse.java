@@ -60,10 +60,8 @@ final class CallerResponse {
             route.url(), scheme + "://" + host, request.getContextPath() + route.prefix());
     Stream<Header> headers =
         endToEnd(serviceResponse.headers())
-            .filter(
-                header ->
-                    HeaderFields.VALID_NAME.matcher(header.name()).matches()
-                        && VALID_HEADER_VALUE.matcher(header.value()).matches())
+            .filter(header -> HeaderFields.VALID_NAME.matcher(header.name()).matches())
+            .filter(header -> VALID_HEADER_VALUE.matcher(header.value()).matches())
             .filter(header -> !SERVER_HEADERS.contains(normalizeName(header.name())))
             .filter(
                 header ->
@@ -72,10 +70,8 @@ final class CallerResponse {
             .map(urls::rewrite);
     Stream<Header> headContentLength =
         serviceResponse.headers().stream()
-            .filter(
-                header ->
-                    request.getMethod().equals("HEAD")
-                        && normalizeName(header.name()).equals("content-length"));
+            .filter(header -> request.getMethod().equals("HEAD"))
+            .filter(header -> normalizeName(header.name()).equals("content-length"));
     return HeaderFields.withAddedHeader(
         HeaderFields.withHeaders(serviceResponse, Stream.concat(headers, headContentLength)),
         "Via",
@@ -112,7 +108,7 @@ final class CallerResponse {
   /**
    * Sends the status and headers, and then the body as it arrives.
    *
-   * @param beforeEnd see {@link ServiceResponse#copyTo}; may not be called if the caller is gone
+   * @param beforeEnd gets the buffered response before the last chunk, unless the caller is gone
    * @throws NoResponseException when the body breaks off; see {@link ConnectionAborter}
    */
   void stream(StoredAnswer head, ServiceResponse body, Consumer<Optional<StoredAnswer>> beforeEnd)
@@ -154,7 +150,7 @@ final class CallerResponse {
     }
   }
 
-  /** The response for the gateway's own errors. It adds their headers only when a status is set. */
+  /** The response for the gateway's own errors. Setting a status adds CORS and wait headers. */
   HttpServletResponse forProblem() {
     return new HttpServletResponseWrapper(response) {
       @Override

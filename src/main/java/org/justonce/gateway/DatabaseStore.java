@@ -12,7 +12,7 @@ import org.justonce.idempotency.KeyClaim;
 import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredAnswer;
 
-/** Stores the gateway's idempotency records in the API's table, which the console displays. */
+/** Stores the gateway's idempotency records in the same table as the API's records. */
 final class DatabaseStore implements GatewayStore {
 
   /** Short, because concurrent requests lock a key only while they claim or complete it. */
@@ -47,8 +47,8 @@ final class DatabaseStore implements GatewayStore {
   }
 
   @Override
-  public boolean complete(KeyClaim claim, StoredAnswer answer) {
-    return transactions.run(store -> store.complete(claim, answer), ownsKey -> ownsKey);
+  public boolean complete(KeyClaim claim, StoredAnswer response) {
+    return transactions.run(store -> store.complete(claim, response), ownsKey -> ownsKey);
   }
 
   @Override
@@ -58,10 +58,10 @@ final class DatabaseStore implements GatewayStore {
 
   @Override
   public List<KeyClaim> renew(Collection<KeyClaim> claims) {
-    return transactions.run(store -> store.renew(claims), lost -> true);
+    return transactions.run(store -> store.renew(claims), lostClaims -> true);
   }
 
-  /** The database has a health check of its own. */
+  /** Reports no fault, because a separate health check covers the database. */
   @Override
   public Optional<StoreFault> fault() {
     return Optional.empty();

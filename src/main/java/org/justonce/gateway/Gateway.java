@@ -36,7 +36,7 @@ class Gateway {
   @Inject private JtaTransactions transactions;
   @Inject private FailFastSwitch failFast;
   @Inject private Meters meters;
-  @Inject private Figures figures;
+  @Inject private Figures gauges;
 
   @Inject
   @Configured(Setting.MAX_RESPONSE_BYTES)
@@ -49,10 +49,10 @@ class Gateway {
   private final Map<String, Service> services = new ConcurrentHashMap<>();
   private volatile ScheduledThreadPoolExecutor deadlines;
   private volatile GatewayStore store;
-  private volatile HeldKeys keys;
+  private volatile HeldKeys heldKeys;
   private volatile boolean isStopping;
   private volatile Semaphore streamPermits;
-  private volatile StoreWatch watch = new StoreWatch(true);
+  private volatile StoreWatch storeHealth = new StoreWatch(true);
 
   /** Makes the gateway reject writes after SIGTERM, which Payara would accept and then abort. */
   private final Thread shutdownHook = new Thread(() -> isStopping = true);
@@ -60,7 +60,7 @@ class Gateway {
   void schedule(@Observes JobSchedule jobs) {
     if (open(jobs.threads())) {
       // One second is a third of the shortest lease.
-      jobs.every(Duration.ofSeconds(1), "Lease renewal of the gateway", keys::renewAndRetry);
+      jobs.every(Duration.ofSeconds(1), "Lease renewal of the gateway", heldKeys::renewAndRetry);
       jobs.every(Duration.ofSeconds(5), "Check of the gateway's store", this::checkStore);
     }
     jobs.onStop(this::close);
@@ -76,12 +76,12 @@ class Gateway {
     GatewaySettings settings =
         GatewaySettings.read(
             config.getPropertyNames(), name -> config.getOptionalValue(name, String.class));
-    watch = new StoreWatch(settings.checksPersistence());
-    figures.show(
+    storeHealth = new StoreWatch(settings.checksPersistence());
+    gauges.show(
         "justonce_gateway_store_failing",
         "1 while Redis takes no new keys.",
-        () -> watch.isFailing() ? 1 : 0);
-    figures.show(
+        () -> storeHealth.isFailing() ? 1 : 0);
+    gauges.show(
         "justonce_gateway_store_degraded",
         "1 while Redis fails, or could forget keys.",
         () -> isDegraded() ? 1 : 0);
@@ -96,17 +96,17 @@ class Gateway {
             .redis()
             .<GatewayStore>map(redis -> new RedisStore(redis, rules.tombstones()))
             .orElseGet(() -> new DatabaseStore(transactions));
-    keys = new HeldKeys(store);
+    heldKeys = new HeldKeys(store);
     Runtime.getRuntime().addShutdownHook(shutdownHook);
     streamPermits = new Semaphore(settings.maxStreams());
-    figures.show(
+    gauges.show(
         "justonce_gateway_streams",
         "Open uploads, downloads and event streams.",
         () -> settings.maxStreams() - streamPermits.availablePermits());
-    figures.show(
+    gauges.show(
         "justonce_gateway_unstored_answers",
         "Answers of services that wait for the store.",
-        keys::pendingResponseCount);
+        heldKeys::pendingResponseCount);
     for (Route route : settings.routes()) {
       ServiceClient client = new ServiceClient(route, maxResponseBytes, deadlines, proxy);
       services.put(
@@ -137,16 +137,16 @@ class Gateway {
 
   /** Whether the last {@link #checkStore} found a fault. */
   boolean isDegraded() {
-    return watch.isDegraded();
+    return storeHealth.isDegraded();
   }
 
   private void checkStore() {
-    watch.check(store);
+    storeHealth.check(store);
   }
 
   /** Returns null if no route is configured. */
   HeldKeys keys() {
-    return keys;
+    return heldKeys;
   }
 
   /**
@@ -168,7 +168,7 @@ class Gateway {
 
   private void close() {
     if (store != null) {
-      keys.flushBeforeStop();
+      heldKeys.flushBeforeStop();
       services.values().forEach(Service::close);
       deadlines.shutdownNow();
       store.close();

@@ -29,7 +29,7 @@ final class GatewayCall {
   /** Statuses from a proxy in front of the service, which leave the effect unknown. */
   private static final Set<Integer> PROXY_FAILURES = Set.of(502, 504);
 
-  private static final String BROKEN = "did not arrive whole";
+  private static final String INCOMPLETE_BODY = "did not arrive whole";
   private static final String TOO_LARGE = "is larger than justonce.idempotency.max-response-bytes";
 
   private final KeyRules rules;
@@ -68,6 +68,7 @@ final class GatewayCall {
 
   private Optional<StoredAnswer> replayOrForward(
       KeyClaim requestedClaim, ServiceRequest serviceRequest) {
+    // First claim without taking over a key that an earlier attempt has abandoned.
     KeyClaim claim = requestedClaim.takingNothingOver();
     ClaimResult result = claim(claim);
     if (result instanceof ClaimResult.Abandoned && !route.atMostOnce()) {
@@ -96,9 +97,9 @@ final class GatewayCall {
   }
 
   private ClaimResult claim(KeyClaim claim) {
-    try (Patience patience = rules.patience(request)) {
+    try (Patience waitBudget = rules.patience(request)) {
       ClaimResult result = keys.claim(claim);
-      while (result.equals(new ClaimResult.Running(false)) && patience.pause()) {
+      while (result.equals(new ClaimResult.Running(false)) && waitBudget.pause()) {
         result = keys.claim(claim);
       }
       return result;
@@ -119,7 +120,7 @@ final class GatewayCall {
     }
   }
 
-  /** An error is not stored after a takeover: the earlier attempt may be its only cause. */
+  /** After taking over an abandoned key, stores no error: the earlier attempt may be its cause. */
   private boolean shouldStore(int status, KeyClaim claim) {
     return rules.isStored(status)
         && !route.harmlessStatuses().contains(status)
@@ -160,7 +161,7 @@ final class GatewayCall {
       arrivedQuickly = ResponseStreamer.arrivesQuickly(response);
     } catch (NoResponseException e) {
       return Optional.of(
-          complete(claim, bodyLostResponse(response, BROKEN), Outcome.SERVICE_FAILED));
+          complete(claim, bodyLostResponse(response, INCOMPLETE_BODY), Outcome.SERVICE_FAILED));
     }
     if (arrivedQuickly) {
       Optional<StoredAnswer> buffered = response.readFully();
@@ -178,7 +179,7 @@ final class GatewayCall {
       }
     } finally {
       if (holdsKey) {
-        storeBodyLost(claim, bodyLostResponse(response, BROKEN));
+        storeBodyLost(claim, bodyLostResponse(response, INCOMPLETE_BODY));
       }
     }
     count(Outcome.FIRST);

@@ -26,7 +26,7 @@ import org.justonce.platform.RequestBody;
 
 /**
  * The gateway's entry point. It finds the route, authenticates the caller and reads the body. A
- * request with a key then goes to {@link GatewayCall}, any other to {@link ResponseStreamer}.
+ * request with an idempotency key then goes to {@link GatewayCall}; any other is just forwarded.
  */
 @WebServlet("/gateway/*")
 public class GatewayServlet extends HttpServlet {
@@ -164,10 +164,8 @@ public class GatewayServlet extends HttpServlet {
     return Stream.concat(
         Stream.of("Authorization"),
         Collections.list(request.getHeaderNames()).stream()
-            .filter(
-                name ->
-                    name.matches("(?i).*(auth|cookie|key|secret|session|token|user$).*")
-                        && !name.startsWith(":"))
+            .filter(name -> name.matches("(?i).*(auth|cookie|key|secret|session|token|user$).*"))
+            .filter(name -> !name.startsWith(":"))
             .filter(name -> keyHeader.names().stream().noneMatch(name::equalsIgnoreCase)));
   }
 

@@ -39,13 +39,11 @@ final class HeaderFields {
             .map(name -> normalizeName(name.strip()))
             .collect(Collectors.toSet());
     return headers.stream()
-        .filter(
-            header ->
-                !HOP_BY_HOP.contains(normalizeName(header.name()))
-                    && !connectionOptions.contains(normalizeName(header.name())));
+        .filter(header -> !HOP_BY_HOP.contains(normalizeName(header.name())))
+        .filter(header -> !connectionOptions.contains(normalizeName(header.name())));
   }
 
-  /** Also folds separators, as frameworks read {@code Justonce_Client} like the hyphenated name. */
+  /** Lower-cases a name and turns "_" and "." into "-", because frameworks treat them alike. */
   static String normalizeName(String name) {
     return name.toLowerCase(Locale.ROOT).replace('_', '-').replace('.', '-');
   }

@@ -126,12 +126,9 @@ final class HeldKeys {
   /** Ends the lease but leaves the key bound to its request, because the service may have acted. */
   void abandon(KeyClaim claim) {
     stopRenewing(claim);
-    try {
-      store.renew(List.of(claim.ending()));
-    } catch (StoreDownException e) {
-      // the lease ends by itself
-      logFailure(e);
-    }
+    // If the store fails, the lease expires by itself.
+    KeyClaim claimWithEndedLease = claim.ending();
+    runLoggingFailure(() -> store.renew(List.of(claimWithEndedLease)));
   }
 
   private void stopRenewing(KeyClaim claim) {
@@ -143,7 +140,7 @@ final class HeldKeys {
     }
   }
 
-  /** Queues a release, except after a takeover: that key must stay bound to its request. */
+  /** Queues a release, unless the claim took over an abandoned key, which must stay bound. */
   private void releaseLater(KeyClaim claim, StoreDownException failure) {
     logFailure(failure);
     if (!claim.takesOver() && pendingReleases.size() < MAX_PENDING) {

@@ -8,7 +8,6 @@ final class NoResponseException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** How the call failed. */
   enum Kind {
     /** No byte of the request was sent. */
     UNREACHABLE,

@@ -147,19 +147,14 @@ final class Redis implements AutoCloseable {
     if (!needsDurability.test(result)) {
       return result;
     }
-    if (settings.replicas() > 0) {
-      long acknowledgements =
-          (Long)
-              connection.executeCommand(
-                  new CommandArguments(Protocol.Command.WAIT)
-                      .add(settings.replicas())
-                      .add(REPLICA_WAIT.toMillis()));
-      if (acknowledgements < settings.replicas()) {
+    int replicas = settings.replicas();
+    if (replicas > 0) {
+      CommandArguments wait =
+          new CommandArguments(Protocol.Command.WAIT).add(replicas).add(REPLICA_WAIT.toMillis());
+      long acknowledgements = (Long) connection.executeCommand(wait);
+      if (acknowledgements < replicas) {
         throw new StoreDownException(
-            acknowledgements
-                + " of "
-                + settings.replicas()
-                + " replicas of Redis confirmed a change");
+            acknowledgements + " of " + replicas + " replicas of Redis confirmed a change");
       }
     }
     if (servers

@@ -26,13 +26,11 @@ record RedisServer(Map<String, String> info, String fsync) {
         .filter(field -> field.length == 2)
         .forEach(field -> info.put(field[0], field[1]));
     try {
-      return new RedisServer(
-          info,
-          BuilderFactory.STRING_MAP
-              .build(
-                  connection.executeCommand(
-                      new CommandArguments(Protocol.Command.CONFIG).add("GET").add("appendfsync")))
-              .getOrDefault("appendfsync", ""));
+      CommandArguments query =
+          new CommandArguments(Protocol.Command.CONFIG).add("GET").add("appendfsync");
+      Map<String, String> config =
+          BuilderFactory.STRING_MAP.build(connection.executeCommand(query));
+      return new RedisServer(info, config.getOrDefault("appendfsync", ""));
     } catch (JedisDataException e) {
       return new RedisServer(info, "");
     }

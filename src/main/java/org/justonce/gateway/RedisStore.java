@@ -18,8 +18,8 @@ import org.justonce.idempotency.StoredAnswer;
 
 /**
  * Stores the gateway's idempotency records in Redis. Each idempotency key has up to three expiring
- * Redis keys: the record (fingerprint, owner, response), the lease and the tombstone. Each
- * operation is one atomic, idempotent Lua script.
+ * Redis keys: the record (fingerprint, owner, response), the lease, and a tombstone that rejects
+ * late retries. Each operation is one atomic, idempotent Lua script.
  *
  * <p>When out of memory, Redis rejects a script only if its first write needs memory. A claim
  * therefore begins with SET and is rejected, while the other scripts begin with DEL or PEXPIRE, so
@@ -28,8 +28,9 @@ import org.justonce.idempotency.StoredAnswer;
 final class RedisStore implements GatewayStore {
 
   /**
-   * Precedes each script. {@code call} adds the command's name to errors. Of a fingerprint's
-   * values, earlier releases know only the last, so the first goes in the field {@code content}.
+   * Lua helpers that precede each script. {@code call} adds the command's name to errors. ARGV[2]
+   * lists a request's hashes: the last (of the raw bytes) goes in the field {@code fingerprint},
+   * which earlier releases read, and the first (of the canonical body) in {@code content}.
    */
   private static final String PRELUDE =
       """
@@ -132,7 +133,7 @@ final class RedisStore implements GatewayStore {
             CLAIM,
             claim.id(),
             claim.owner(),
-            String.join(" ", claim.fingerprint().values()),
+            hashes(claim),
             claim.lease().toMillis(),
             pendingRecordTtlMs(claim),
             claim.takesOver(),
@@ -144,6 +145,10 @@ final class RedisStore implements GatewayStore {
       case "expired" -> new ClaimResult.Expired();
       default -> new ClaimResult.Running(!claim.fingerprint().values().contains(text(result, 1)));
     };
+  }
+
+  private static String hashes(KeyClaim claim) {
+    return String.join(" ", claim.fingerprint().values());
   }
 
   /** A record must last as long as its lease, even if the retention is shorter. */
@@ -165,7 +170,7 @@ final class RedisStore implements GatewayStore {
             COMPLETE,
             claim.id(),
             claim.owner(),
-            String.join(" ", claim.fingerprint().values()),
+            hashes(claim),
             claim.retention().toMillis(),
             tombstoneLifetime.map(claim.retention()::plus).orElse(Duration.ZERO).toMillis(),
             response.status(),
@@ -203,14 +208,9 @@ final class RedisStore implements GatewayStore {
   }
 
   private boolean renew(KeyClaim claim) {
+    long leaseMs = claim.lease().toMillis();
     List<?> result =
-        run(
-            RENEW,
-            claim.id(),
-            claim.owner(),
-            String.join(" ", claim.fingerprint().values()),
-            claim.lease().toMillis(),
-            pendingRecordTtlMs(claim));
+        run(RENEW, claim.id(), claim.owner(), hashes(claim), leaseMs, pendingRecordTtlMs(claim));
     return text(result, 0).equals("held");
   }
 

@@ -10,8 +10,8 @@ import org.justonce.platform.KeyHeader;
 
 /**
  * Relays a service's response to one caller. A small, quick response is buffered and returned, so
- * that a slow caller does not hold the route's permit. Any other response is streamed, and the
- * methods then return empty.
+ * that a slow caller does not hold one of the route's concurrency permits. Any other response is
+ * streamed, and the methods then return empty.
  */
 record ResponseStreamer(
     Service service, Service.Permit permit, CallerResponse caller, String method) {
@@ -61,7 +61,7 @@ record ResponseStreamer(
     return Optional.empty();
   }
 
-  /** Waits a moment, and returns whether the body has then ended or exceeded the limit. */
+  /** Waits briefly, and returns whether the body has then ended or exceeded the buffer limit. */
   static boolean arrivesQuickly(ServiceResponse response) throws NoResponseException {
     return response.arrivesWithin(response.isSmall() ? WAIT_FOR_BODY : WAIT_FOR_CHUNKS);
   }

@@ -98,7 +98,7 @@ final class ServiceRequestFactory {
     return new ServiceRequest("GET", path.isEmpty() ? "/" : path, headers, Upload.NONE);
   }
 
-  /** Builds the main request. With a key it disables compression, which a retry may not accept. */
+  /** Builds the request to forward. A response to be stored for retries must not be compressed. */
   ServiceRequest request(Caller caller, Optional<RecordId> key, Upload body) {
     List<Header> headers = forwardedHeaders();
     remainingForwards()
@@ -143,7 +143,7 @@ final class ServiceRequestFactory {
     headers.add(new Header("X-Forwarded-Proto", request.getScheme()));
     Optional.ofNullable(request.getHeader("Host"))
         .ifPresent(host -> headers.add(new Header("X-Forwarded-Host", host)));
-    headers.add(new Header("X-Forwarded-Prefix", prefix()));
+    headers.add(new Header("X-Forwarded-Prefix", request.getContextPath() + route.prefix()));
     headers.add(
         new Header(RequestContext.REQUEST_ID, response.getHeader(RequestContext.REQUEST_ID)));
     CallContext.current().trace().passTo((name, value) -> headers.add(new Header(name, value)));
@@ -153,7 +153,8 @@ final class ServiceRequestFactory {
 
   private boolean isForwardable(Header header) {
     String name = normalizeName(header.name());
-    if (ApiKeyText.standsIn(header.value())) {
+    boolean containsApiKey = ApiKeyText.standsIn(header.value());
+    if (containsApiKey) {
       return false;
     }
     if (name.equals("authorization")) {
@@ -177,9 +178,5 @@ final class ServiceRequestFactory {
     return otherCookies.isEmpty()
         ? Stream.empty()
         : Stream.of(new Header(header.name(), otherCookies));
-  }
-
-  private String prefix() {
-    return request.getContextPath() + route.prefix();
   }
 }

@@ -70,7 +70,7 @@ final class FairQueue {
   final class Permit {
     private final Tenant tenant;
     private final Set<String> rows;
-    private final Condition decided = lock.newCondition();
+    private final Condition grantedOrShed = lock.newCondition();
     private boolean isWaiting;
     private boolean isGranted;
     private boolean isBorrowed;
@@ -92,7 +92,7 @@ final class FairQueue {
             try {
               long remainingNanos = timeout.toNanos();
               while (isWaiting && remainingNanos > 0) {
-                remainingNanos = decided.awaitNanos(remainingNanos);
+                remainingNanos = grantedOrShed.awaitNanos(remainingNanos);
               }
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
@@ -185,11 +185,9 @@ final class FairQueue {
       running++;
       tenant.running++;
       permit.rows.forEach(row -> runningByRow.merge(row, 1, Integer::sum));
+      int load = tenant.running + tenant.queue.size();
       permit.isForBusiestTenant =
-          tenants.values().stream()
-              .allMatch(
-                  other ->
-                      other.running + other.queue.size() <= tenant.running + tenant.queue.size());
+          tenants.values().stream().allMatch(other -> other.running + other.queue.size() <= load);
       tenants.put(tenant.name, tenants.remove(tenant.name));
     }
 
@@ -200,13 +198,13 @@ final class FairQueue {
       permit.rows.forEach(
           row -> runningByRow.computeIfPresent(row, (key, count) -> count == 1 ? null : count - 1));
       resetIfQueueEmpty(permit.tenant);
-      for (Optional<Permit> next = next(); next.isPresent(); next = next()) {
+      for (Optional<Permit> next = nextToGrant(); next.isPresent(); next = nextToGrant()) {
         grant(next.get());
         dequeue(next.get());
       }
     }
 
-    private Optional<Permit> next() {
+    private Optional<Permit> nextToGrant() {
       return running == permits || waitingCount == 0
           ? Optional.empty()
           : tenants.values().stream()
@@ -220,11 +218,11 @@ final class FairQueue {
     permit.tenant.queue.add(permit);
     waitingCount++;
     if (waitingCount > capacity) {
-      shedOneOf(longestQueue(permit.tenant));
+      shedOneOf(tenantWithLongestQueue(permit.tenant));
     }
   }
 
-  private Tenant longestQueue(Tenant tieWinner) {
+  private Tenant tenantWithLongestQueue(Tenant tieWinner) {
     return lanes.stream()
         .flatMap(lane -> lane.tenants.values().stream())
         .reduce(
@@ -243,7 +241,7 @@ final class FairQueue {
     permit.isWaiting = false;
     permit.tenant.queue.remove(permit);
     waitingCount--;
-    permit.decided.signal();
+    permit.grantedOrShed.signal();
     resetIfQueueEmpty(permit.tenant);
   }
 

@@ -15,8 +15,8 @@ import org.justonce.platform.Problem;
  * application's response filters and writer interceptors still run, because they add headers that
  * are not stored. Their changes to the status, the stored headers and the body are undone.
  *
- * @param verbatim false for a record of 1.1.0 or earlier, which lacks the work of the outer filters
- *     and interceptors. They do that work again, and only a replaced entity is undone
+ * @param verbatim false if version 1.1.0 or earlier stored the response, before the outer filters
+ *     and interceptors ran. Their changes are then kept, unless they replace the entity
  */
 @SuppressWarnings("ArrayRecordComponent") // It is never compared, and its bytes are only read.
 record FinishedResponse(
@@ -48,9 +48,9 @@ record FinishedResponse(
   /** Runs the writer interceptors, undoes their work, and sends the body. */
   void write(WriterInterceptorContext context, Set<String> storedHeaderNames) throws IOException {
     Object entity = context.getEntity();
-    BoundedBuffer written = new BoundedBuffer(Integer.MAX_VALUE);
+    BoundedBuffer applicationOutput = new BoundedBuffer(Integer.MAX_VALUE);
     try {
-      written.capture(context);
+      applicationOutput.capture(context);
     } catch (RuntimeException e) {
       LOG.trace("A writer interceptor does not accept the bytes of a stored response", e);
       context.getHeaders().remove(HttpHeaders.CONTENT_ENCODING);
@@ -58,21 +58,23 @@ record FinishedResponse(
       return;
     }
     if (verbatim || (body.length > 0 && !entity.equals(context.getEntity()))) {
-      sendInPlaceOf(written.bytes(), context, storedHeaderNames);
+      sendInPlaceOf(applicationOutput.bytes(), context, storedHeaderNames);
     } else {
-      context.getOutputStream().write(written.bytes());
+      context.getOutputStream().write(applicationOutput.bytes());
     }
   }
 
   /** Sends the body, compressed if the application has compressed its own output. */
   void sendInPlaceOf(
-      byte[] written, WriterInterceptorContext context, Set<String> storedHeaderNames)
+      byte[] applicationOutput, WriterInterceptorContext context, Set<String> storedHeaderNames)
       throws IOException {
     restoreHeaders(context.getHeaders(), storedHeaderNames);
     context
         .getOutputStream()
         .write(
-            hasNegotiatedGzip(context.getHeaders()) ? GzipCoding.encodeLike(written, body) : body);
+            hasNegotiatedGzip(context.getHeaders())
+                ? GzipCoding.encodeLike(applicationOutput, body)
+                : body);
   }
 
   private void restoreHeaders(

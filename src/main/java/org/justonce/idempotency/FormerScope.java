@@ -22,7 +22,7 @@ class FormerScope {
    * Looks for the request in the caller's former scope. The response that is stored there is never
    * replayed, because it may be another caller's.
    *
-   * <p>Transaction: its own, which it rolls back.
+   * <p>Transaction: a new one, which is rolled back.
    *
    * @return the result of the claim; empty if the key is to be claimed as usual
    * @throws ProblemException 503 {@code effect-unknown} if only that scope has the request
@@ -32,17 +32,18 @@ class FormerScope {
     if (scope == null) {
       return Optional.empty();
     }
-    ClaimResult former = probe(new RecordId(scope, claim.id().key()), claim);
-    boolean running = former instanceof ClaimResult.Running held && !held.otherRequest();
-    boolean ran =
-        former instanceof ClaimResult.Abandoned
-            || (former instanceof ClaimResult.Completed completed
+    ClaimResult formerResult = probe(new RecordId(scope, claim.id().key()), claim);
+    boolean isRunning =
+        formerResult instanceof ClaimResult.Running holder && !holder.otherRequest();
+    boolean hasRun =
+        formerResult instanceof ClaimResult.Abandoned
+            || (formerResult instanceof ClaimResult.Completed completed
                 && completed.fingerprint().isSameAs(claim.fingerprint()));
-    if ((!running && !ran) || !(probe(claim.id(), claim) instanceof ClaimResult.Claimed)) {
+    if ((!isRunning && !hasRun) || !(probe(claim.id(), claim) instanceof ClaimResult.Claimed)) {
       return Optional.empty();
     }
-    if (running) {
-      return Optional.of(former);
+    if (isRunning) {
+      return Optional.of(formerResult);
     }
     throw new ProblemException(
         CommonProblem.EFFECT_UNKNOWN,

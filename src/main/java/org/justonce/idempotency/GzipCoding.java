@@ -24,8 +24,8 @@ final class GzipCoding {
   }
 
   /**
-   * Whether the bytes are compressed already. They are not where a response filter has wrapped the
-   * server's stream. Source: RFC 1952, section 2.3.1.
+   * Whether the bytes begin with the gzip magic number (RFC 1952, section 2.3.1). They are still
+   * uncompressed if a response filter compresses by wrapping the server's stream.
    */
   static boolean isAppliedTo(byte[] body) {
     return body.length > 1 && body[0] == 0x1f && body[1] == (byte) 0x8b;
@@ -41,13 +41,13 @@ final class GzipCoding {
     }
   }
 
-  /** Encodes a body the way that the application has encoded {@code written}. */
-  static byte[] encodeLike(byte[] written, byte[] body) throws IOException {
-    if (!isAppliedTo(written)) {
+  /** Compresses the body if the application's own output is compressed. */
+  static byte[] encodeLike(byte[] applicationOutput, byte[] body) throws IOException {
+    if (!isAppliedTo(applicationOutput)) {
       return body;
     }
-    if (Arrays.equals(decode(written), body)) {
-      return written;
+    if (Arrays.equals(decode(applicationOutput), body)) {
+      return applicationOutput;
     }
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
     try (OutputStream gzip = new GZIPOutputStream(compressed)) {

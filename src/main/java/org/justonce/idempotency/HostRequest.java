@@ -2,12 +2,12 @@ package org.justonce.idempotency;
 
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Passes facts about a host application's request from the library to the idempotency layer. */
+/** Lets the library configure idempotency for a request of the application that embeds it. */
 public final class HostRequest {
 
   private HostRequest() {}
 
-  /** Sets the scope that version 1.0.0 used for the caller's keys, if it differs from today's. */
+  /** Sets the key namespace that version 1.0.0 used for this caller, if it has changed since. */
   public static void setFormerScope(HttpServletRequest request, String scope) {
     ProtectedRequest.of(request).formerScope = scope;
   }
@@ -17,7 +17,7 @@ public final class HostRequest {
     return ProtectedCalls.isStored(status);
   }
 
-  /** Commits and stores the response with any 4xx, also one that usually leaves its key unused. */
+  /** Makes any 4xx response commit and be stored, even if its status normally frees the key. */
   public static void storeEachRejection(HttpServletRequest request) {
     ProtectedCall.of(request).storeEachRejection();
   }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.justonce.platform.KeyHeader;
 
 /**
- * Finds operations whose {@link Idempotent} annotation is where a server does not look for it, so
+ * Finds JAX-RS methods whose {@link Idempotent} annotation a server misses through inheritance, so
  * that a retry would silently run them again. A server looks at the resource's own class, and at
  * the declaration that has the HTTP method, which may be an interface's or a superclass's.
  */
@@ -31,7 +31,7 @@ final class InheritedOperations {
         .filter(
             method ->
                 routedDeclaration(type, method)
-                    .filter(routed -> isAnnotationMissed(method, routed))
+                    .filter(declaration -> isAnnotationMissed(method, declaration))
                     .isPresent())
         .map(
             method ->
@@ -41,12 +41,14 @@ final class InheritedOperations {
         .toList();
   }
 
-  private static boolean isAnnotationMissed(Method method, Method routed) {
+  private static boolean isAnnotationMissed(Method method, Method declaration) {
     boolean wantsProtection =
-        hasIdempotent(method) || hasIdempotent(routed) || hasIdempotent(routed.getDeclaringClass());
+        hasIdempotent(method)
+            || hasIdempotent(declaration)
+            || hasIdempotent(declaration.getDeclaringClass());
     return wantsProtection
-        && !(hasIdempotent(method) && hasIdempotent(routed))
-        && !KeyHeader.isSafe(ProtectedOperationCheck.httpMethod(routed).orElseThrow());
+        && !(hasIdempotent(method) && hasIdempotent(declaration))
+        && !KeyHeader.isSafe(ProtectedOperationCheck.httpMethod(declaration).orElseThrow());
   }
 
   /** The nearest declaration of the method that has an HTTP method. */

@@ -30,7 +30,7 @@ public class KeyRules {
    * Builds a leased claim for the request's key, with a new owner token.
    *
    * @param scope the namespace of the key, 1 to 64 characters
-   * @param body as received
+   * @param body the raw request body
    * @param required whether a key is needed even if the setting demands none
    * @return empty for a request without a key
    * @throws ProblemException 400 {@code idempotency-key-missing} or {@code idempotency-key-invalid}
@@ -44,7 +44,7 @@ public class KeyRules {
    * Builds a claim for a request that is identified by digests of its content.
    *
    * @param contentDigests a match of any digest identifies a retry; the first digest is stored
-   * @param body as received, for records that have a fingerprint of the raw bytes
+   * @param body the raw request body, for records that have a fingerprint of the raw bytes
    */
   public Optional<KeyClaim> claimOf(
       HttpServletRequest request,
@@ -81,7 +81,7 @@ public class KeyRules {
   /**
    * Checks that both fingerprints belong to the same request.
    *
-   * @throws ProblemException {@link #reused}; 503 if the stored one has another release's format
+   * @throws ProblemException {@link #reused}; 503 if another release made the stored fingerprint
    */
   public void requireSame(Fingerprint stored, Fingerprint request) {
     conflicts.requireSameRequest(stored, request);

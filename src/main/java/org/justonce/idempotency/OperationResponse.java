@@ -5,9 +5,9 @@ import jakarta.ws.rs.core.HttpHeaders;
 import java.util.List;
 
 /**
- * A response as the operation or its exception mapper made it, before the application's usual
- * response filters. Its status says whether the operation has failed, also where a filter gives
- * every response the status 200.
+ * A snapshot of the response from a resource method or exception mapper, taken before the
+ * application's response filters run. Its status shows a failure even if a filter later changes
+ * every status to 200.
  *
  * @param contentEncoding null for none
  * @param entity null for none

@@ -11,7 +11,7 @@ final class ProtectedRequest {
   /** Whether the request passed {@link ProtectedCallGuard}, which not every deployment runs. */
   boolean isGuarded;
 
-  /** The protected operation that the request was routed to; null for other requests. */
+  /** The {@link Idempotent} method that the request was routed to; null for other requests. */
   ProtectedOperation operation;
 
   /** The running call; null before the request is admitted and after it ends. */
@@ -23,10 +23,10 @@ final class ProtectedRequest {
   /** The response to send regardless of the application's filters; null for none. */
   FinishedResponse finishedResponse;
 
-  /** The scope in which 1.0.0 has stored this caller's keys; null unless that is another scope. */
+  /** The key namespace that version 1.0.0 used for this caller; null if it is unchanged. */
   String formerScope;
 
-  /** The permit that the request holds from {@link UnprotectedCalls}; null for none. */
+  /** The concurrency permit of a request without idempotency protection; null for none. */
   FairQueue.Permit unprotectedPermit;
 
   /** Whether the request was rejected while its tenant was flooding the queue. */

@@ -5,17 +5,17 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
 
 /**
- * Optionally limits each tenant's protected operations per second on this node. It is a token
- * bucket that allows a burst of one second's requests.
+ * Optionally limits each tenant's idempotent requests per second on this node. It is a token bucket
+ * that allows a burst of one second's requests.
  */
 @NodeSingleton
 class RateLimits {
@@ -33,16 +33,12 @@ class RateLimits {
 
   @Inject
   RateLimits(@ConfigProperty(name = "justonce.idempotency.rate-limit") Optional<String> setting) {
-    setting.stream()
-        .flatMap(list -> Stream.of(list.split(",", -1)))
-        .map(String::strip)
-        .forEach(
-            limit -> {
-              int separator = limit.lastIndexOf('=');
-              limits.put(
-                  separator < 0 ? DEFAULT_TENANT : limit.substring(0, separator).strip(),
-                  Integer.valueOf(limit.substring(separator + 1)));
-            });
+    for (String entry : setting.map(list -> List.of(list.split(",", -1))).orElse(List.of())) {
+      String limit = entry.strip();
+      int separator = limit.lastIndexOf('=');
+      String tenant = separator < 0 ? DEFAULT_TENANT : limit.substring(0, separator).strip();
+      limits.put(tenant, Integer.valueOf(limit.substring(separator + 1)));
+    }
   }
 
   boolean isEnabled() {

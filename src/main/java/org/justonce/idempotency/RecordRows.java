@@ -59,8 +59,11 @@ final class RecordRows {
    * whether the claim still held the key.
    */
   static boolean update(
-      Database database, IdempotencyRecord record, KeyClaim claim, List<SqlChange> postponed) {
-    List<SqlChange> changes = new ArrayList<>(postponed);
+      Database database,
+      IdempotencyRecord record,
+      KeyClaim claim,
+      List<SqlChange> postponedWrites) {
+    List<SqlChange> changes = new ArrayList<>(postponedWrites);
     changes.add(
         SqlChange.of(
             """
@@ -79,7 +82,7 @@ final class RecordRows {
     try {
       return database.executeTogether(changes) == 1;
     } catch (PersistenceException e) {
-      throw postponed.isEmpty() ? e : new OperationNotWrittenException(e);
+      throw postponedWrites.isEmpty() ? e : new OperationNotWrittenException(e);
     }
   }
 

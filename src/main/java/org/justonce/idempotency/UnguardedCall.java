@@ -4,7 +4,7 @@ import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 
-/** Ends a protected call with the request scope, if {@link ProtectedCallGuard} did not run. */
+/** Cleans up an idempotent call after its request, if the layer's servlet filter did not run. */
 @RequestScoped
 class UnguardedCall {
 

@@ -15,7 +15,7 @@ final class AmountParser {
   private static final Pattern AMOUNT =
       Pattern.compile("(?:%1$s\\h*)?([0-9][0-9.,'’\\h]{0,24}?)(?:\\h*%1$s)?".formatted(CURRENCY));
 
-  private static final Pattern GROUPED =
+  private static final Pattern WITH_THOUSANDS_SEPARATORS =
       Pattern.compile(
           "([1-9][0-9]{0,2}([.,'’\\h])[0-9]{3}(?:\\2[0-9]{3})*)(?:(?!\\2)[.,]([0-9]{1,4}))?");
 
@@ -32,16 +32,16 @@ final class AmountParser {
       return List.of();
     }
     String number = amount.group(2);
-    List<BigDecimal> readings = new ArrayList<>();
-    Matcher grouped = GROUPED.matcher(number);
+    List<BigDecimal> possibleValues = new ArrayList<>();
+    Matcher grouped = WITH_THOUSANDS_SEPARATORS.matcher(number);
     if (grouped.matches()) {
       String decimals = grouped.group(3) == null ? "" : "." + grouped.group(3);
-      readings.add(new BigDecimal(grouped.group(1).replaceAll("\\D", "") + decimals));
+      possibleValues.add(new BigDecimal(grouped.group(1).replaceAll("\\D", "") + decimals));
     }
     if (PLAIN.matcher(number).matches()) {
-      readings.add(new BigDecimal(number.replace(',', '.')));
+      possibleValues.add(new BigDecimal(number.replace(',', '.')));
     }
-    return readings;
+    return possibleValues;
   }
 
   private static boolean isCurrency(String code) {

@@ -21,7 +21,7 @@ import org.justonce.platform.StoredInstant;
 @Transactional
 public class Backlogs {
 
-  /** A request that holds its key for longer counts as stuck. */
+  /** A request that holds its idempotency key for longer counts as stuck. */
   public static final Duration LONGEST_HOLD = Duration.ofMinutes(2);
 
   private static final String ONLY_IGNORED =
@@ -42,12 +42,11 @@ public class Backlogs {
     return count("recorded_at", "payment WHERE " + PaymentList.WAITING);
   }
 
-  /** Counts the requests that await approval. */
   public Backlog approvals() {
     return count("requested_at", "approval WHERE status = 'WAITING'");
   }
 
-  /** Counts uncaptured holds that lapse within a day. */
+  /** Counts uncaptured payment authorizations that expire within a day. */
   public Backlog lapsingAuthorizations() {
     return count("recorded_at", OrderList.lapsingHolds(database));
   }

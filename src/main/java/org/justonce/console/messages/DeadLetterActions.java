@@ -25,9 +25,9 @@ public class DeadLetterActions extends ReasonForm {
 
   private static final int BATCH_SIZE = 200;
 
-  @Inject private DeadLetterFigures figures;
+  @Inject private DeadLetterFigures deadLetterCounts;
   @Inject private DeadLettersPage page;
-  @Inject private AuditedRedrives changes;
+  @Inject private AuditedRedrives auditedActions;
 
   /** Redrives the dead letter that the page shows. */
   public String redrive() {
@@ -35,7 +35,7 @@ public class DeadLetterActions extends ReasonForm {
         queue -> {
           Redrive outcome =
               displayedId()
-                  .map(id -> changes.redrive(queue, id, getReason(), ConsolePage.operator()))
+                  .map(id -> auditedActions.redrive(queue, id, getReason(), ConsolePage.operator()))
                   .orElse(Redrive.UNKNOWN);
           switch (outcome) {
             case REDRIVEN -> ConsolePage.showSuccess("The message was sent again.");
@@ -54,7 +54,10 @@ public class DeadLetterActions extends ReasonForm {
         queue ->
             ConsolePage.showSuccess(
                 displayedId()
-                        .map(id -> changes.discard(queue, id, getReason(), ConsolePage.operator()))
+                        .map(
+                            id ->
+                                auditedActions.discard(
+                                    queue, id, getReason(), ConsolePage.operator()))
                         .orElse(false)
                     ? "The message is discarded. The audit log leads to its text."
                     : "The broker did not deliver this message: it is gone, or in use by somebody else."));
@@ -64,19 +67,18 @@ public class DeadLetterActions extends ReasonForm {
     return Optional.ofNullable(page.getId()).flatMap(DeadLetterId::decode);
   }
 
-  /** Redrives the selected dead letters. */
   public String redriveChosen() {
     return applyToSelection(
         "Messages sent again",
         (queue, id) ->
-            changes.redrive(queue, id, getReason(), ConsolePage.operator()) == Redrive.REDRIVEN);
+            auditedActions.redrive(queue, id, getReason(), ConsolePage.operator())
+                == Redrive.REDRIVEN);
   }
 
-  /** Discards the selected dead letters. */
   public String discardChosen() {
     return applyToSelection(
         "Messages discarded",
-        (queue, id) -> changes.discard(queue, id, getReason(), ConsolePage.operator()));
+        (queue, id) -> auditedActions.discard(queue, id, getReason(), ConsolePage.operator()));
   }
 
   private String applyToSelection(
@@ -91,16 +93,16 @@ public class DeadLetterActions extends ReasonForm {
     }
     return runOnQueue(
         queue -> {
-          int done = 0;
+          int successCount = 0;
           try {
             for (DeadLetterId id : selection) {
-              done += action.test(queue, id) ? 1 : 0;
+              successCount += action.test(queue, id) ? 1 : 0;
             }
-            ConsolePage.showBulkResult(resultLabel, done, selection.size());
+            ConsolePage.showBulkResult(resultLabel, successCount, selection.size());
           } catch (ProblemException e) {
             ConsolePage.showError(
                 "%s: %d of %d. %s"
-                    .formatted(resultLabel, done, selection.size(), e.problem().detail()));
+                    .formatted(resultLabel, successCount, selection.size(), e.problem().detail()));
           }
         });
   }
@@ -109,11 +111,11 @@ public class DeadLetterActions extends ReasonForm {
   public String redriveAll() {
     return runOnQueue(
         queue -> {
-          Redrive.OfMany done =
-              changes.redriveAll(queue, BATCH_SIZE, getReason(), ConsolePage.operator());
+          Redrive.OfMany batch =
+              auditedActions.redriveAll(queue, BATCH_SIZE, getReason(), ConsolePage.operator());
           ConsolePage.showSuccess(
               "Messages sent again: %d.%s"
-                  .formatted(done.redriven(), done.more() ? " More are left." : ""));
+                  .formatted(batch.redriven(), batch.more() ? " More are left." : ""));
         });
   }
 
@@ -125,7 +127,7 @@ public class DeadLetterActions extends ReasonForm {
     try {
       ConsumedQueue queue = ConsumedQueues.named(page.getQueue());
       action.accept(queue);
-      figures.count();
+      deadLetterCounts.count();
       return ConsolePage.redirectTo(Address.of("dead-letters", "queue", queue.queue()));
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e.problem().detail());

@@ -33,14 +33,14 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
   /** Limits a search by order, which has to read each dead letter from the broker. */
   public static final int MAX_SEARCHED = 1000;
 
-  @Inject private OrderNames names;
+  @Inject private OrderNames orderNames;
   @Inject private DeadLetters letters;
   @Inject private ClosedMessages closedMessages;
 
   private String id;
   private String queue;
   private String messageId;
-  private String order;
+  private String orderFilter;
   private boolean searchedAll = true;
   private DeadLetter letter;
   private List<Choice> queues;
@@ -48,34 +48,29 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
   public void load() {
     String orderId =
         ConsolePage.searchOrShowError(
-            () -> names.idOf(QueryParameter.text("order", order), TenantScope.ALL), null);
+            () -> orderNames.idOf(QueryParameter.text("order", orderFilter), TenantScope.ALL),
+            null);
     if (orderId != null) {
       showOnOnePage(findByOrder(orderId));
       return;
     }
-    loadPage(
-        limit ->
-            letters.list(
-                ConsumedQueues.named(queue),
-                QueryParameter.text("messageId", messageId),
-                QueryParameter.cursor(getAfter(), DeadLetterId::decode),
-                limit),
-        last -> last.message().id().encode());
+    loadPage(limit -> readLetters(getAfter(), limit), last -> last.message().id().encode());
+  }
+
+  private List<DeadLetter> readLetters(String cursor, int limit) {
+    return letters.list(
+        ConsumedQueues.named(queue),
+        QueryParameter.text("messageId", messageId),
+        QueryParameter.cursor(cursor, DeadLetterId::decode),
+        limit);
   }
 
   /** Scans the start of the queue for dead letters that refer to the order. */
   private List<DeadLetter> findByOrder(String orderId) {
-    List<DeadLetter> first =
-        ConsolePage.searchOrShowError(
-            () ->
-                letters.list(
-                    ConsumedQueues.named(queue),
-                    QueryParameter.text("messageId", messageId),
-                    null,
-                    MAX_SEARCHED + 1),
-            List.of());
-    searchedAll = first.size() <= MAX_SEARCHED;
-    return first.stream()
+    List<DeadLetter> oldestLetters =
+        ConsolePage.searchOrShowError(() -> readLetters(null, MAX_SEARCHED + 1), List.of());
+    searchedAll = oldestLetters.size() <= MAX_SEARCHED;
+    return oldestLetters.stream()
         .limit(MAX_SEARCHED)
         .filter(candidate -> Identifiers.inSmallLetters(orderId).equals(orderOf(candidate)))
         .toList();
@@ -87,10 +82,9 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
   }
 
   public boolean isUnfiltered() {
-    return Stream.of(messageId, order).allMatch(filter -> filter == null || filter.isBlank());
+    return Stream.of(messageId, orderFilter).allMatch(filter -> filter == null || filter.isBlank());
   }
 
-  /** Loads the dead letter for the detail page. */
   public void loadOne() {
     letter =
         ConsolePage.searchOrShowError(
@@ -130,7 +124,6 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
                 : "It expired before it was consumed");
   }
 
-  /** Returns the URL of the dead letter's detail page. */
   public String address(DeadLetter deadLetter) {
     return addressOf(deadLetter);
   }
@@ -171,29 +164,29 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
       boolean brokerResponds = true;
       queues = new ArrayList<>();
       for (ConsumedQueue candidate : ConsumedQueues.all()) {
-        OptionalInt dead =
+        OptionalInt count =
             brokerResponds ? letters.count(candidate, MAX_COUNTED + 1) : OptionalInt.empty();
-        brokerResponds = dead.isPresent();
+        brokerResponds = count.isPresent();
         queues.add(
-            new Choice(candidate.queue(), formatCount(dead), candidate.equals(selectedQueue)));
+            new Choice(candidate.queue(), formatCount(count), candidate.equals(selectedQueue)));
       }
     }
     return queues;
   }
 
-  private static String formatCount(OptionalInt dead) {
-    if (dead.isEmpty()) {
+  private static String formatCount(OptionalInt count) {
+    if (count.isEmpty()) {
       return "?";
     }
-    return dead.getAsInt() > MAX_COUNTED ? MAX_COUNTED + "+" : String.valueOf(dead.getAsInt());
+    return count.getAsInt() > MAX_COUNTED ? MAX_COUNTED + "+" : String.valueOf(count.getAsInt());
   }
 
   public String getOrder() {
-    return order;
+    return orderFilter;
   }
 
-  public void setOrder(String order) {
-    this.order = order;
+  public void setOrder(String orderFilter) {
+    this.orderFilter = orderFilter;
   }
 
   public String getMessageId() {

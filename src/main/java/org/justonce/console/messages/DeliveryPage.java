@@ -43,7 +43,6 @@ public class DeliveryPage extends PagedList<Attempt> {
     return endpoint;
   }
 
-  /** Returns a sentence that describes the delivery's next step or its result. */
   public String getOutlook() {
     if (delivery.state() == Delivery.State.WAITING && !endpoint.isEnabled()) {
       return "It waits until the endpoint is enabled.";

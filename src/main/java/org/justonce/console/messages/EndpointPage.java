@@ -28,13 +28,13 @@ public class EndpointPage extends PagedList<Delivery> {
 
   private static final int MAX_COUNTED = 10_000;
 
-  @Inject private OrderNames names;
+  @Inject private OrderNames orderNames;
   @Inject private EndpointQueries queries;
-  @Inject private AuditedEndpoints changes;
+  @Inject private AuditedEndpoints auditedActions;
 
   private String id;
-  private String state;
-  private String order;
+  private String stateFilter;
+  private String orderFilter;
   private String reason;
   private Endpoint endpoint;
   private int waitingCount;
@@ -49,9 +49,9 @@ public class EndpointPage extends PagedList<Delivery> {
           limit ->
               queries.deliveries(
                   endpoint,
-                  QueryParameter.name("state", state, Delivery.State.class),
-                  names.idOf(
-                      QueryParameter.text("order", order), TenantScope.of(endpoint.tenant())),
+                  QueryParameter.name("state", stateFilter, Delivery.State.class),
+                  orderNames.idOf(
+                      QueryParameter.text("order", orderFilter), TenantScope.of(endpoint.tenant())),
                   QueryParameter.text("after", getAfter()),
                   limit),
           Delivery::eventId);
@@ -106,7 +106,7 @@ public class EndpointPage extends PagedList<Delivery> {
       return null;
     }
     try {
-      changes.setEnabled(id, enabled, reason, ConsolePage.operator());
+      auditedActions.setEnabled(id, enabled, reason, ConsolePage.operator());
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e, Map.of());
       return null;
@@ -127,19 +127,19 @@ public class EndpointPage extends PagedList<Delivery> {
   }
 
   public String getState() {
-    return state;
+    return stateFilter;
   }
 
-  public void setState(String state) {
-    this.state = state;
+  public void setState(String stateFilter) {
+    this.stateFilter = stateFilter;
   }
 
   public String getOrder() {
-    return order;
+    return orderFilter;
   }
 
-  public void setOrder(String order) {
-    this.order = order;
+  public void setOrder(String orderFilter) {
+    this.orderFilter = orderFilter;
   }
 
   public String getReason() {

@@ -27,7 +27,7 @@ public class InboxPage extends ListPage<TakenMessage> {
         filter("received"), QueryParameter.cursor(after, MessageCursor::decode), limit);
   }
 
-  /** Builds a filter from the URL parameters. For the prefix, see {@link PageParameters#span}. */
+  /** Reads the URL's filter. The prefix "failed" selects "failedAfter" and "failedBefore". */
   static MessageFilter filter(String timePrefix) {
     TimeRange span = PageParameters.span(timePrefix);
     return new MessageFilter(

@@ -22,7 +22,7 @@ import org.justonce.messaging.StoredEvent;
 @RequestScoped
 public class OutboxPage extends ListPage<StoredEvent> {
 
-  @Inject private OrderNames names;
+  @Inject private OrderNames orderNames;
   @Inject private OutboxEvents events;
 
   @Override
@@ -32,7 +32,7 @@ public class OutboxPage extends ListPage<StoredEvent> {
     OutboxSearch.Page page =
         new OutboxSearch(
                 PageParameters.text("state"),
-                names.idOf(PageParameters.text("stream"), TenantScope.ALL),
+                orderNames.idOf(PageParameters.text("stream"), TenantScope.ALL),
                 PageParameters.text("type"),
                 sortOrder,
                 after,

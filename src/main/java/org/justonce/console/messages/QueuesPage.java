@@ -22,7 +22,7 @@ import org.justonce.reply.UndeliverableReplies;
 @Named("queues")
 @ApplicationScoped
 public class QueuesPage {
-  private static final String ADDRESS = "queues.xhtml";
+  private static final String PAGE_URL = "queues.xhtml";
   private static final int MAX_DESTINATIONS = 100;
   private static final int MAX_COUNTED = 1000;
 
@@ -30,25 +30,25 @@ public class QueuesPage {
   @EJB private OutboxRelay relay;
   @Inject private PairWatch brokerPair;
   @Inject private ReplyRelay replies;
-  @Inject private UnreadableDeadLetters unreadable;
+  @Inject private UnreadableDeadLetters unreadableLetters;
 
   /** Returns a concern for each queue with dead letters that cannot be read through JMS. */
   public List<Concern> getUnreadable() {
     return getItems().stream()
         .map(QueueState::queue)
-        .map(queue -> unreadable(queue, unreadable.of(queue)))
+        .map(queue -> unreadableLettersConcern(queue, unreadableLetters.of(queue)))
         .filter(concern -> concern.count() > 0)
         .toList();
   }
 
-  private static Concern unreadable(ConsumedQueue queue, List<String> ids) {
+  private static Concern unreadableLettersConcern(ConsumedQueue queue, List<String> ids) {
     return new Concern(
         Concern.countWithNoun(ids.size(), "unreadable dead letter") + " of " + queue.consumer(),
         ids.size(),
         null,
         "The broker cannot convert messageID %s in %s, as with an AMQP map within a map. Read and delete it at the broker, and ask its sender for JSON text."
             .formatted(String.join(", ", ids), Destinations.configured().deadLetters(queue)),
-        ADDRESS,
+        PAGE_URL,
         true);
   }
 
@@ -58,7 +58,7 @@ public class QueuesPage {
         .map(
             split ->
                 new Concern(
-                    "Both brokers are active", 1, split.since(), split.advice(), ADDRESS, true))
+                    "Both brokers are active", 1, split.since(), split.advice(), PAGE_URL, true))
         .toList();
   }
 
@@ -98,41 +98,29 @@ public class QueuesPage {
 
   /** Returns the queue and broker problems that need an operator. */
   public List<Concern> concerns() {
-    List<Concern> found = new ArrayList<>(getUnreadable());
-    found.addAll(getSplits());
+    List<Concern> concerns = new ArrayList<>(getUnreadable());
+    concerns.addAll(getSplits());
     for (QueueState state : getItems()) {
       if (state.fault() != null) {
-        found.add(
-            new Concern(
-                "Queue " + state.queue().queue() + " is not consumed",
-                1,
-                state.since(),
-                state.fault(),
-                ADDRESS,
-                true));
+        String title = "Queue " + state.queue().queue() + " is not consumed";
+        concerns.add(new Concern(title, 1, state.since(), state.fault(), PAGE_URL, true));
       }
     }
     if (!getDropping().isEmpty()) {
-      found.add(
-          new Concern(
-              "The broker may drop messages",
-              1,
-              null,
-              "Replace its policy DROP by PAGE, BLOCK or FAIL.",
-              ADDRESS,
-              true));
+      String advice = "Replace its policy DROP by PAGE, BLOCK or FAIL.";
+      concerns.add(new Concern("The broker may drop messages", 1, null, advice, PAGE_URL, true));
     }
-    List<UndeliverableReplies> waiting = replies.undeliverable();
-    if (!waiting.isEmpty()) {
-      found.add(
+    List<UndeliverableReplies> undeliveredReplies = replies.undeliverable();
+    if (!undeliveredReplies.isEmpty()) {
+      concerns.add(
           new Concern(
-              "Replies wait for " + Concern.countWithNoun(waiting.size(), "destination"),
-              waiting.size(),
-              waiting.get(0).since(),
+              "Replies wait for " + Concern.countWithNoun(undeliveredReplies.size(), "destination"),
+              undeliveredReplies.size(),
+              undeliveredReplies.get(0).since(),
               "Create the reply queue, or make room in it. The requests themselves were processed.",
-              ADDRESS,
+              PAGE_URL,
               false));
     }
-    return found;
+    return concerns;
   }
 }

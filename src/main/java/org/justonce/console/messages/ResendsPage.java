@@ -28,14 +28,14 @@ public class ResendsPage extends PagedList<Resend> {
       Map.of("eventId", "Event", "from", "From", "to", "Until", "reason", "Reason");
 
   @Inject private EndpointQueries queries;
-  @Inject private AuditedEndpoints changes;
-  @Inject private FormDeeds submissions;
+  @Inject private AuditedEndpoints auditedActions;
+  @Inject private FormDeeds formDeduplicator;
 
   private String endpointId;
   private String eventId;
   private Endpoint endpoint;
 
-  private String form;
+  private String formToken;
   private String from;
   private String to;
   private String reason;
@@ -72,8 +72,8 @@ public class ResendsPage extends PagedList<Resend> {
               .with("to", inUtc(to))
               .with("reason", reason);
       ResendEvents command = fields.read(ResendEvents::read);
-      if (submissions
-          .once(form, () -> changes.resend(command, ConsolePage.operator()).id())
+      if (formDeduplicator
+          .once(formToken, () -> auditedActions.resend(command, ConsolePage.operator()).id())
           .isEmpty()) {
         ConsolePage.showErrorHere("This page has expired. Nothing was sent. Open the page again.");
         return null;
@@ -100,14 +100,14 @@ public class ResendsPage extends PagedList<Resend> {
 
   /** Returns the token that identifies repeated submissions of this form. */
   public String getForm() {
-    if (form == null) {
-      form = submissions.open();
+    if (formToken == null) {
+      formToken = formDeduplicator.open();
     }
-    return form;
+    return formToken;
   }
 
-  public void setForm(String form) {
-    this.form = form;
+  public void setForm(String formToken) {
+    this.formToken = formToken;
   }
 
   public String getEndpointId() {

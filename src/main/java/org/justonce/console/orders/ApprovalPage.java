@@ -36,7 +36,7 @@ public class ApprovalPage extends ReasonForm {
   @Inject private RefundService refunds;
 
   private String id;
-  private Approval found;
+  private Approval approval;
   private OrderView order;
 
   /** Redirects to the approval request that a form's command has created. */
@@ -49,10 +49,10 @@ public class ApprovalPage extends ReasonForm {
   @PostConstruct
   void load() {
     id = Objects.toString(ConsolePage.request().getParameter("id"), "");
-    found = store.find(id).orElse(null);
+    approval = store.find(id).orElse(null);
     order =
-        Optional.ofNullable(found)
-            .map(one -> one.stake().orderId())
+        Optional.ofNullable(approval)
+            .map(request -> request.stake().orderId())
             .flatMap(orderId -> orders.find(TenantScope.ALL, orderId))
             .orElse(null);
   }
@@ -64,26 +64,29 @@ public class ApprovalPage extends ReasonForm {
 
   /** Returns the approval request, or null if it does not exist. */
   public Approval getFound() {
-    return found;
+    return approval;
   }
 
   public boolean isWaiting() {
-    return found != null && found.status() == Approval.Status.WAITING;
+    return approval != null && approval.status() == Approval.Status.WAITING;
   }
 
   public boolean isOwn() {
-    return found != null && found.mayBeRequestedBy(CurrentCaller.get());
+    return approval != null && approval.mayBeRequestedBy(CurrentCaller.get());
   }
 
-  /** Returns other waiting requests for the same order or, without an order, the same subject. */
+  /** Returns other waiting requests for the same order or else the same payment or refund. */
   public List<Approval> getOthers() {
     if (!isWaiting()) {
       return List.of();
     }
-    String orderId = found.stake().orderId();
-    return (orderId == null ? store.waitingFor(found.request().subject()) : store.ofOrder(orderId))
+    String orderId = approval.stake().orderId();
+    return (orderId == null
+            ? store.waitingFor(approval.request().subject())
+            : store.ofOrder(orderId))
         .stream()
-            .filter(one -> one.status() == Approval.Status.WAITING && !one.id().equals(id))
+            .filter(
+                request -> request.status() == Approval.Status.WAITING && !request.id().equals(id))
             .toList();
   }
 
@@ -94,20 +97,20 @@ public class ApprovalPage extends ReasonForm {
         : refunds.ofOrder(TenantScope.ALL, order.id()).orElse(List.of()).stream()
             .filter(Refund::isPending)
             .map(Refund::view)
-            .filter(refund -> !refund.id().equals(found.request().subject()))
+            .filter(refund -> !refund.id().equals(approval.request().subject()))
             .toList();
   }
 
   /** Returns the fields that the requester entered; null if the request does not exist. */
   public MoneyRequest.Input getInput() {
-    return found == null ? null : found.request().input();
+    return approval == null ? null : approval.request().input();
   }
 
   /** Describes the units that the refund returns to stock, or returns a dash. */
   public String getReturned() {
     return getInput().returnLines().stream()
         .map(line -> line.quantity() + " × " + line.sku())
-        .reduce((some, more) -> some + ", " + more)
+        .reduce((joined, item) -> joined + ", " + item)
         .orElse("–");
   }
 

@@ -47,10 +47,8 @@ public class Candidates {
             orders.withAmountDue(amount, currency, MAX_CANDIDATES))
         .flatMap(List::stream)
         .distinct()
-        .filter(
-            order ->
-                order.status() == OrderStatus.INVENTORY_RESERVED
-                    && order.currency().equals(currency))
+        .filter(order -> order.status() == OrderStatus.INVENTORY_RESERVED)
+        .filter(order -> order.currency().equals(currency))
         .limit(MAX_CANDIDATES)
         .map(order -> candidate(order, matches.contains(order), amount))
         .toList();

@@ -15,24 +15,26 @@ import org.justonce.security.AuditTrail;
 @RequestScoped
 public class ErasureForm {
 
-  @Inject private OrderPage order;
+  @Inject private OrderPage orderPage;
   @Inject private MetadataErasure erasure;
   @Inject private AuditTrail audit;
 
   public String erase() {
-    if (order.getOrder() == null || !ConsolePage.validateReason(order.getReason())) {
+    if (orderPage.getOrder() == null || !ConsolePage.validateReason(orderPage.getReason())) {
       return null;
     }
-    String id = order.getOrder().id();
+    String id = orderPage.getOrder().id();
     audit.runAndRecord(
         AuditAction.METADATA_ERASED,
         id,
-        order.getReason(),
+        orderPage.getReason(),
         () -> erasure.erase(id),
         orderExists -> orderExists);
     ConsolePage.showSuccess("The personal data is erased.");
-    if (order.getPayments().stream()
-        .anyMatch(one -> one.providerRef() == null && one.status() == Payment.Status.UNAPPLIED)) {
+    if (orderPage.getPayments().stream()
+        .anyMatch(
+            payment ->
+                payment.providerRef() == null && payment.status() == Payment.Status.UNAPPLIED)) {
       ConsolePage.warn(
           "The event of an unreadable payment is kept as evidence. Resolve that payment, then erase again.");
     }

@@ -35,7 +35,7 @@ public class MissingMoney {
   private static final int MAX_CLUES_PER_KIND = 3;
 
   @EJB private OutboxRelay relay;
-  @Inject private OrderPage order;
+  @Inject private OrderPage orderPage;
   @Inject private PaymentList payments;
   @Inject private Backlogs backlogs;
   @Inject private DeadLetters letters;
@@ -47,10 +47,10 @@ public class MissingMoney {
 
   /** Returns the hints, most certain first. The list is empty until the order is loaded. */
   public List<Clue> getClues() {
-    if (clues == null && order.getOrder() != null) {
+    if (clues == null && orderPage.getOrder() != null) {
       boolean isOps = CurrentCaller.get().isAtLeast(Roles.OPS);
-      Stream<Clue> elsewhere =
-          order.isPaid()
+      Stream<Clue> otherClues =
+          orderPage.isPaid()
               ? Stream.empty()
               : Stream.of(
                       paymentsWithReference(),
@@ -59,16 +59,16 @@ public class MissingMoney {
                           : Stream.<Clue>empty(),
                       paymentsOfSameAmount())
                   .flatMap(found -> found);
-      clues = Stream.concat(unapplied(), elsewhere).toList();
-      if (isOps && clues.isEmpty() && order.isWaiting()) {
+      clues = Stream.concat(unappliedPayments(), otherClues).toList();
+      if (isOps && clues.isEmpty() && orderPage.isWaiting()) {
         clues = Stream.concat(rejectedWebhooks(), failedMessages()).toList();
       }
     }
     return clues == null ? List.of() : clues;
   }
 
-  private Stream<Clue> unapplied() {
-    return order.getPayments().stream()
+  private Stream<Clue> unappliedPayments() {
+    return orderPage.getPayments().stream()
         .filter(payment -> payment.status() == Payment.Status.UNAPPLIED)
         .map(
             payment ->
@@ -86,14 +86,14 @@ public class MissingMoney {
   private String unappliedReason(PaymentView payment) {
     String reason = payment.reason();
     if (reason.equals("amount-mismatch")
-        && order.isWaiting()
-        && payment.currency().equals(order.currencyOfOrder())) {
-      long excessMinor = payment.amountMinor() - order.getOrder().dueMinor();
+        && orderPage.isWaiting()
+        && payment.currency().equals(orderPage.currencyOfOrder())) {
+      long excessMinor = payment.amountMinor() - orderPage.getOrder().dueMinor();
       return excessMinor == 0
           ? "another amount was due then"
           : "it is %s %s than is due"
               .formatted(
-                  Amounts.format(Math.abs(excessMinor), order.currencyOfOrder()),
+                  Amounts.format(Math.abs(excessMinor), orderPage.currencyOfOrder()),
                   excessMinor > 0 ? "more" : "less");
     }
     return Timeline.describeReason(reason);
@@ -101,19 +101,14 @@ public class MissingMoney {
 
   /** Finds unapplied payments that contain the order's reference instead of its id. */
   private Stream<Clue> paymentsWithReference() {
-    String reference = order.getOrder().reference();
+    String reference = orderPage.getOrder().reference();
     if (reference == null) {
       return Stream.empty();
     }
+    TimeRange sincePlaced = new TimeRange(placedAt(), null);
     PaymentList.Filter filter =
         new PaymentList.Filter(
-            Payment.Status.UNAPPLIED,
-            null,
-            null,
-            reference,
-            null,
-            new TimeRange(placedAt(), null),
-            false);
+            Payment.Status.UNAPPLIED, null, null, reference, null, sincePlaced, false);
     return payments.page(filter, new Paging(Sort.NEWEST, null, MAX_CLUES_PER_KIND)).stream()
         .filter(payment -> reference.equals(payment.order()))
         .map(
@@ -128,7 +123,7 @@ public class MissingMoney {
     return new Clue(
         sentence,
         "Check this payment",
-        Address.of("payment", "id", payment.id()) + "&" + Address.pair("for", order.getId()));
+        Address.of("payment", "id", payment.id()) + "&" + Address.pair("for", orderPage.getId()));
   }
 
   private Stream<Clue> deadLetters() {
@@ -146,7 +141,8 @@ public class MissingMoney {
           .stream()
           .filter(
               letter ->
-                  EventOrderId.extract(letter.message().text()).equals(Optional.of(order.getId())))
+                  EventOrderId.extract(letter.message().text())
+                      .equals(Optional.of(orderPage.getId())))
           .limit(MAX_CLUES_PER_KIND)
           .map(
               letter ->
@@ -160,7 +156,7 @@ public class MissingMoney {
   }
 
   private Stream<Clue> ignoredProviderEvents() {
-    return backlogs.providerEventsNaming(order.getId(), placedAt(), MAX_CLUES_PER_KIND).stream()
+    return backlogs.providerEventsNaming(orderPage.getId(), placedAt(), MAX_CLUES_PER_KIND).stream()
         .map(
             id ->
                 new Clue(
@@ -171,19 +167,22 @@ public class MissingMoney {
 
   /** Finds unapplied payments of the amount due that refer to an unknown order. */
   private Stream<Clue> paymentsOfSameAmount() {
-    long due = order.getOrder().dueMinor();
+    long dueMinor = orderPage.getOrder().dueMinor();
     return payments
         .unapplied(
-            due, order.currencyOfOrder(), new TimeRange(placedAt(), null), MAX_CLUES_PER_KIND)
+            dueMinor,
+            orderPage.currencyOfOrder(),
+            new TimeRange(placedAt(), null),
+            MAX_CLUES_PER_KIND)
         .stream()
-        .filter(payment -> !order.getId().equals(payment.order()))
-        .filter(payment -> !Objects.equals(payment.order(), order.getOrder().reference()))
+        .filter(payment -> !orderPage.getId().equals(payment.order()))
+        .filter(payment -> !Objects.equals(payment.order(), orderPage.getOrder().reference()))
         .map(
             payment ->
                 paymentClue(
                     "%s, which is what is due, arrived with the reference %s and is unapplied. It names the unknown order “%s”."
                         .formatted(
-                            Amounts.format(due, payment.currency()),
+                            Amounts.format(dueMinor, payment.currency()),
                             payment.storedRef(),
                             payment.order()),
                     payment));
@@ -211,6 +210,6 @@ public class MissingMoney {
   }
 
   private Instant placedAt() {
-    return order.getOrder().createdAt();
+    return orderPage.getOrder().createdAt();
   }
 }

@@ -24,14 +24,14 @@ import org.justonce.spreadsheet.TableFormat;
 @RequestScoped
 public class MoneyDayPage extends PagedList<MoneyMovement> {
 
-  @Inject private MoneyByDay money;
-  @Inject private MoneyFiles files;
+  @Inject private MoneyByDay dailyReport;
+  @Inject private MoneyFiles exports;
 
   /** Loads a page of the list, or sends the whole day as a file if the URL asks for one. */
   public void load() throws IOException {
     loadPage(
         limit ->
-            money.ofDay(
+            dailyReport.ofDay(
                 PageParameters.tenant(),
                 day(),
                 PageParameters.text("provider"),
@@ -44,7 +44,7 @@ public class MoneyDayPage extends PagedList<MoneyMovement> {
       LocalDate day = day();
       ConsolePage.trySend(
           () ->
-              files.exportMovements(
+              exports.exportMovements(
                   new MoneyFiles.MovementSelection(
                       new MoneyDays(day, day, PageParameters.tenant()),
                       PageParameters.text("provider"),

@@ -26,8 +26,8 @@ import org.justonce.spreadsheet.TableFormat;
 @RequestScoped
 public class MoneyPage {
 
-  @Inject private MoneyByDay money;
-  @Inject private MoneyFiles files;
+  @Inject private MoneyByDay dailyReport;
+  @Inject private MoneyFiles exports;
 
   private MoneyDays days;
   private List<MoneyOfDay> items = List.of();
@@ -50,9 +50,9 @@ public class MoneyPage {
     if (format.isPresent() && sendFile(format.get())) {
       return;
     }
-    items = days.list(money);
+    items = days.list(dailyReport);
     if (isCheckable() && isFlagSet("check")) {
-      checks = days.check(money);
+      checks = days.check(dailyReport);
     }
   }
 
@@ -61,12 +61,14 @@ public class MoneyPage {
     return isFlagSet("movements")
         ? ConsolePage.trySend(
             () ->
-                files.exportMovements(
+                exports.exportMovements(
                     new MoneyFiles.MovementSelection(days, null, null, true), format, language),
             format,
             MoneyFiles.nameOf(days) + "-movements")
         : ConsolePage.trySend(
-            () -> files.exportDailyTotals(days, format, language), format, MoneyFiles.nameOf(days));
+            () -> exports.exportDailyTotals(days, format, language),
+            format,
+            MoneyFiles.nameOf(days));
   }
 
   private static boolean isFlagSet(String name) {
@@ -99,12 +101,12 @@ public class MoneyPage {
     return MoneyFigure.values();
   }
 
-  /** Returns the results of the comparison, or null if it was not requested. */
+  /** Returns the comparison of the totals with the orders, or null if it was not requested. */
   public List<MoneyCheck> getChecks() {
     return checks;
   }
 
-  /** Whether the orders of these days agree with their movements. */
+  /** Whether the orders of these days agree with their payments, refunds and disputes. */
   public boolean isBalanced() {
     return checks.stream().map(MoneyCheck::difference).allMatch(BigInteger.ZERO::equals);
   }

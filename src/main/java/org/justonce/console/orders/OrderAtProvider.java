@@ -24,31 +24,30 @@ import org.justonce.security.AuditTrail;
 public class OrderAtProvider {
 
   @Inject private AuditTrail audit;
-  @Inject private OrderPage order;
+  @Inject private OrderPage orderPage;
   @Inject private PaymentAttemptsPart attempts;
   @Inject private DisputeList disputeList;
   @Inject private PaymentProviders providers;
-  @Inject private OperatorInquiries inquiries;
+  @Inject private OperatorInquiries providerLookups;
 
   private List<DisputeList.Row> disputes;
 
   /** Returns the order's disputes. The list is empty until the order is loaded. */
   public List<DisputeList.Row> getDisputes() {
-    if (disputes == null && order.getOrder() != null) {
-      disputes = disputeList.ofOrder(id());
+    if (disputes == null && orderPage.getOrder() != null) {
+      disputes = disputeList.ofOrder(orderId());
     }
     return disputes == null ? List.of() : disputes;
   }
 
-  /** Returns the refund and dispute badges to show beside the order's status. */
   public List<String> getBadges() {
-    OrderView shown = order.getOrder();
-    return shown == null
+    OrderView order = orderPage.getOrder();
+    return order == null
         ? List.of()
         : new Labels()
             .badges(
-                shown.paidMinor(),
-                shown.refundedMinor(),
+                order.paidMinor(),
+                order.refundedMinor(),
                 getDisputes().stream()
                     .filter(dispute -> dispute.state() != DisputeList.State.WON)
                     .mapToLong(DisputeList.Row::amountMinor)
@@ -59,26 +58,26 @@ public class OrderAtProvider {
   public boolean isLookupSupported() {
     return Stream.concat(
             attempts.getItems().stream().map(attempt -> attempt.view().provider()),
-            order.getPayments().stream().map(PaymentView::provider))
+            orderPage.getPayments().stream().map(PaymentView::provider))
         .distinct()
         .flatMap(name -> providers.find(name).stream())
         .anyMatch(PaymentProvider::canBeAsked);
   }
 
   public String ask() {
-    if (order.getOrder() == null) {
+    if (orderPage.getOrder() == null) {
       return null;
     }
-    audit.record(AuditAction.PROVIDER_ASKED, id(), null);
-    Set<String> faults = inquiries.reconcileOrder(id());
-    faults.forEach(ConsolePage::showError);
-    if (faults.isEmpty()) {
+    audit.record(AuditAction.PROVIDER_ASKED, orderId(), null);
+    Set<String> errors = providerLookups.reconcileOrder(orderId());
+    errors.forEach(ConsolePage::showError);
+    if (errors.isEmpty()) {
       ConsolePage.showSuccess("The order is up to date with the provider.");
     }
-    return ConsolePage.redirectTo(Address.of("order", "id", id()));
+    return ConsolePage.redirectTo(Address.of("order", "id", orderId()));
   }
 
-  private String id() {
-    return order.getOrder().id();
+  private String orderId() {
+    return orderPage.getOrder().id();
   }
 }

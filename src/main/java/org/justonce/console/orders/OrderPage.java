@@ -31,7 +31,7 @@ import org.justonce.platform.ProblemException;
 @RequestScoped
 public class OrderPage extends ReasonForm {
 
-  private static final int LIMIT = 25;
+  private static final int PAGE_SIZE = 25;
 
   private static final Map<String, String> LABELS =
       Map.of(
@@ -43,17 +43,17 @@ public class OrderPage extends ReasonForm {
 
   @Inject private OrderQueries orders;
   @Inject private PaymentQueries paymentQueries;
-  @Inject private DualControl money;
+  @Inject private DualControl dualControl;
   @Inject private ApprovalStore approvals;
   @Inject private KnownProviders providers;
 
   private String id;
-  private String after;
-  private Optional<OrderView> found = Optional.empty();
+  private String historyCursor;
+  private Optional<OrderView> loadedOrder = Optional.empty();
   private List<PaymentView> payments = List.of();
   private List<HistoryView> history = List.of();
 
-  private Optional<DualControl.Preview> preview = Optional.empty();
+  private Optional<DualControl.Preview> operatorLimits = Optional.empty();
   private List<String> providerNames;
 
   private String provider;
@@ -63,19 +63,22 @@ public class OrderPage extends ReasonForm {
 
   /** Loads the order and a page of its history, and fills the payment form with the amount due. */
   public void load() {
-    found = Optional.ofNullable(id).flatMap(one -> orders.find(TenantScope.ALL, one));
-    if (found.isPresent()) {
+    loadedOrder = Optional.ofNullable(id).flatMap(key -> orders.find(TenantScope.ALL, key));
+    if (loadedOrder.isPresent()) {
       if (!ConsolePage.isPostback()) {
         currency = currencyOfOrder();
         amount = Amounts.formatNumber(getOrder().dueMinor(), currency);
       }
-      payments = paymentQueries.ofOrder(id, LIMIT + 1);
+      payments = paymentQueries.ofOrder(id, PAGE_SIZE + 1);
       history =
           ConsolePage.searchOrShowError(
               () ->
                   orders
                       .history(
-                          TenantScope.ALL, id, HistoryPage.read(null, after).after(), LIMIT + 1)
+                          TenantScope.ALL,
+                          id,
+                          HistoryPage.read(null, historyCursor).after(),
+                          PAGE_SIZE + 1)
                       .orElse(List.of()),
               List.of());
     }
@@ -83,11 +86,11 @@ public class OrderPage extends ReasonForm {
 
   /** Returns the order, or null if it does not exist. */
   public OrderView getOrder() {
-    return found.orElse(null);
+    return loadedOrder.orElse(null);
   }
 
   public String getTenant() {
-    return found.map(OrderView::tenant).orElse(null);
+    return loadedOrder.map(OrderView::tenant).orElse(null);
   }
 
   /** Returns the largest amount that needs no approval, or null if there is no limit. */
@@ -106,29 +109,29 @@ public class OrderPage extends ReasonForm {
 
   /** Returns the operator's limits for this order; empty until the order is loaded. */
   Optional<DualControl.Preview> preview() {
-    if (preview.isEmpty()) {
-      preview = found.flatMap(order -> money.preview(order.id()));
+    if (operatorLimits.isEmpty()) {
+      operatorLimits = loadedOrder.flatMap(order -> dualControl.preview(order.id()));
     }
-    return preview;
+    return operatorLimits;
   }
 
   /** Returns null if the order does not exist. */
   String currencyOfOrder() {
-    return found.map(OrderView::currency).orElse(null);
+    return loadedOrder.map(OrderView::currency).orElse(null);
   }
 
   /** Returns the earliest payments that refer to the order, whether applied or not. */
   public List<PaymentView> getPayments() {
-    return payments.stream().limit(LIMIT).toList();
+    return payments.stream().limit(PAGE_SIZE).toList();
   }
 
   public boolean isMorePayments() {
-    return payments.size() > LIMIT;
+    return payments.size() > PAGE_SIZE;
   }
 
   /** The cursor of the next page of the history; null on the last. */
   public String getNext() {
-    return history.size() > LIMIT ? HistoryPage.cursor(history.get(LIMIT - 1)) : null;
+    return history.size() > PAGE_SIZE ? HistoryPage.cursor(history.get(PAGE_SIZE - 1)) : null;
   }
 
   /** Returns the current page of the history, merged with the approvals decided in that period. */
@@ -136,10 +139,9 @@ public class OrderPage extends ReasonForm {
     List<Timeline.Entry> entries = entries().stream().map(Timeline::entry).toList();
     return entries.isEmpty()
         ? entries
-        : Timeline.page(entries, LIMIT, approvals.ofOrder(getOrder().id()));
+        : Timeline.page(entries, PAGE_SIZE, approvals.ofOrder(getOrder().id()));
   }
 
-  /** This page of the history. */
   List<HistoryView> entries() {
     return history;
   }
@@ -161,7 +163,7 @@ public class OrderPage extends ReasonForm {
   }
 
   private boolean hasStatus(OrderStatus status) {
-    return found.filter(one -> one.status() == status).isPresent();
+    return loadedOrder.filter(order -> order.status() == status).isPresent();
   }
 
   /**
@@ -172,11 +174,11 @@ public class OrderPage extends ReasonForm {
     try {
       MarkOrderPaid command =
           formFields().read(document -> MarkOrderPaid.read(document, id, ConsolePage.operator()));
-      Guarded<PaymentResult> guarded = money.markPaid(command, requestsApproval());
-      if (guarded.waiting().isPresent()) {
-        return ApprovalPage.redirectTo(guarded.waiting().get());
+      Guarded<PaymentResult> resultOrApproval = dualControl.markPaid(command, requestsApproval());
+      if (resultOrApproval.waiting().isPresent()) {
+        return ApprovalPage.redirectTo(resultOrApproval.waiting().get());
       }
-      PaymentResult result = guarded.result().orElseThrow();
+      PaymentResult result = resultOrApproval.result().orElseThrow();
       if (result instanceof PaymentResult.Refused refused) {
         ConsolePage.showErrorHere(
             "%s. %s"
@@ -197,7 +199,6 @@ public class OrderPage extends ReasonForm {
     }
   }
 
-  /** Returns the success message for a recorded payment. */
   static String paymentMessage(OrderView order) {
     return paid(order.dueMinor(), order.currency());
   }
@@ -228,11 +229,11 @@ public class OrderPage extends ReasonForm {
   }
 
   public String getAfter() {
-    return after;
+    return historyCursor;
   }
 
-  public void setAfter(String after) {
-    this.after = after;
+  public void setAfter(String historyCursor) {
+    this.historyCursor = historyCursor;
   }
 
   public String getProvider() {

@@ -30,12 +30,11 @@ public class OrderSummary {
   @Inject private MetadataIndex index;
 
   private Map<String, Product> productsBySku;
-  private List<OrderList.Row> related;
+  private List<OrderList.Row> relatedOrders;
 
   /** A row of the totals below the items. A main row is emphasized. */
   public record Sum(String label, String amount, boolean isMain) {}
 
-  /** A key of the metadata with its value. */
   public record Field(String key, String value) {}
 
   /** Returns the current name of the line's product, or else the line's own name or its SKU. */
@@ -102,9 +101,9 @@ public class OrderSummary {
   /** Returns the tenant's newest other orders with the same {@link #getSearchable} field. */
   public List<OrderList.Row> getRelated() {
     Field sharedField = getSearchable();
-    if (related == null && sharedField != null) {
+    if (relatedOrders == null && sharedField != null) {
       String id = page.getOrder().id();
-      related =
+      relatedOrders =
           orders
               .withMetadata(
                   page.getTenant(), sharedField.key(), sharedField.value(), MAX_RELATED + 1)
@@ -113,7 +112,7 @@ public class OrderSummary {
               .limit(MAX_RELATED)
               .toList();
     }
-    return related == null ? List.of() : related;
+    return relatedOrders == null ? List.of() : relatedOrders;
   }
 
   private Map<String, String> metadata() {

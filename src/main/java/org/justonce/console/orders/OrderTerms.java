@@ -28,15 +28,15 @@ import org.justonce.platform.StoredInstant;
 @RequestScoped
 public class OrderTerms {
 
-  @Inject private OrderPage order;
-  @Inject private DualControl money;
-  @Inject private Address address;
+  @Inject private OrderPage orderPage;
+  @Inject private DualControl dualControl;
+  @Inject private Address urls;
 
-  private String amount;
+  private String captureAmount;
 
   /** Returns the order's payment authorization, or null. */
   public AuthorizationView getAuthorization() {
-    return order.getOrder() == null ? null : order.getOrder().authorization();
+    return orderPage.getOrder() == null ? null : orderPage.getOrder().authorization();
   }
 
   private boolean hasAuthorizationStatus(AuthorizationStatus status) {
@@ -55,17 +55,19 @@ public class OrderTerms {
   public boolean isSecured() {
     return isHeld()
         || isCapturing()
-        || (order.getOrder() != null && order.getOrder().paymentProcessing());
+        || (orderPage.getOrder() != null && orderPage.getOrder().paymentProcessing());
   }
 
   public boolean isOverdue() {
-    return order.getOrder() != null && order.getOrder().overdue();
+    return orderPage.getOrder() != null && orderPage.getOrder().overdue();
   }
 
   /** Returns when the order expires, or null if it cannot expire in its current state. */
   public Instant getExpiry() {
     Instant expiry =
-        order.isWaiting() && !isHeld() && !isCapturing() ? order.getOrder().expiresAt() : null;
+        orderPage.isWaiting() && !isHeld() && !isCapturing()
+            ? orderPage.getOrder().expiresAt()
+            : null;
     return Deadlines.NEVER.equals(expiry) ? null : expiry;
   }
 
@@ -76,18 +78,17 @@ public class OrderTerms {
         && getExpiry().plusSeconds(60).isBefore(StoredInstant.now());
   }
 
-  /** Captures the amount that was typed in. */
   public String capture() {
-    if (amount == null || amount.isBlank()) {
+    if (captureAmount == null || captureAmount.isBlank()) {
       ConsolePage.showErrorHere("Enter the amount to capture. Nothing was changed.");
       return null;
     }
-    return decide(
+    return runCommand(
         (id, decision) ->
-            money.capture(
+            dualControl.capture(
                 id,
                 new FormFields()
-                    .withAmount("amountMinor", amount, order.currencyOfOrder())
+                    .withAmount("amountMinor", captureAmount, orderPage.currencyOfOrder())
                     .read(CapturePayment::read),
                 decision),
         "Capture requested. The order is paid when the provider confirms it.",
@@ -95,19 +96,22 @@ public class OrderTerms {
   }
 
   public String cancel() {
-    return decide(money::cancel, "The order is cancelled.", "The order was already cancelled.");
+    return runCommand(
+        dualControl::cancel, "The order is cancelled.", "The order was already cancelled.");
   }
 
-  private String decide(
+  private String runCommand(
       BiFunction<String, Decision, Guarded<ChangeResult>> command,
       String successMessage,
       String repeatMessage) {
-    if (order.getOrder() == null || !ConsolePage.validateReason(order.getReason())) {
+    if (orderPage.getOrder() == null || !ConsolePage.validateReason(orderPage.getReason())) {
       return null;
     }
     try {
       return command
-          .apply(order.getOrder().id(), new Decision(ConsolePage.operator(), order.getReason()))
+          .apply(
+              orderPage.getOrder().id(),
+              new Decision(ConsolePage.operator(), orderPage.getReason()))
           .map(
               result -> showResult(result, successMessage, repeatMessage),
               ApprovalPage::redirectTo);
@@ -130,12 +134,12 @@ public class OrderTerms {
 
   /** Returns the submitted amount or, by default, the full authorized amount. */
   public String getAmount() {
-    return address.isSent("capture") || getAuthorization() == null
-        ? amount
-        : Amounts.formatNumber(getAuthorization().amountMinor(), order.currencyOfOrder());
+    return urls.isSent("capture") || getAuthorization() == null
+        ? captureAmount
+        : Amounts.formatNumber(getAuthorization().amountMinor(), orderPage.currencyOfOrder());
   }
 
-  public void setAmount(String amount) {
-    this.amount = amount;
+  public void setAmount(String captureAmount) {
+    this.captureAmount = captureAmount;
   }
 }

@@ -49,15 +49,9 @@ public class OrdersPage extends ListPage<OrderList.Row> {
             "created",
             !isSelectiveFilter
                 && (filtersByTotalAndRareStatus || !PageParameters.sort().isByTime()));
+    TenantScope tenant = TenantScope.ofFilter(PageParameters.text("tenant"));
     return orders.page(
-        new OrderList.Filter(
-            TenantScope.ofFilter(PageParameters.text("tenant")),
-            status,
-            reference,
-            providerRef,
-            total,
-            metadata,
-            span),
+        new OrderList.Filter(tenant, status, reference, providerRef, total, metadata, span),
         PageParameters.page(after, limit));
   }
 

@@ -46,7 +46,7 @@ public class PaymentAttemptsPart extends ReasonForm {
 
   @Inject private AuditTrail audit;
   @Inject private PaymentAttempts attempts;
-  @Inject private OrderPage order;
+  @Inject private OrderPage orderPage;
 
   /**
    * A row of the table of attempts.
@@ -57,22 +57,24 @@ public class PaymentAttemptsPart extends ReasonForm {
 
   /** Returns the order's attempts, oldest first. */
   public List<Attempt> getItems() {
-    if (order.getOrder() == null) {
+    if (orderPage.getOrder() == null) {
       return List.of();
     }
-    List<PaymentView> payments = order.getPayments();
-    return attempts.list(order.getId()).stream().map(one -> attempt(one, payments)).toList();
+    List<PaymentView> payments = orderPage.getPayments();
+    return attempts.list(orderPage.getId()).stream().map(view -> attempt(view, payments)).toList();
   }
 
   /** Returns the attempts that can be ended. Only an order that awaits payment has any. */
   public List<Attempt> getUnderWay() {
-    return order.isWaiting() ? getItems().stream().filter(Attempt::isUnderWay).toList() : List.of();
+    return orderPage.isWaiting()
+        ? getItems().stream().filter(Attempt::isUnderWay).toList()
+        : List.of();
   }
 
   /** Describes the result of the newest attempt, for an unpaid order. */
   public String getLastResult() {
     Optional<HistoryView> report =
-        order.entries().stream()
+        orderPage.entries().stream()
             .filter(entry -> entry.type().matches("payment-(failed|expired|cancelled)"))
             .reduce((earlier, later) -> later);
     Optional<Attempt> last =
@@ -87,7 +89,7 @@ public class PaymentAttemptsPart extends ReasonForm {
     }
     Attempt attempt = last.get();
     String paymentId = attempt.view().providerPaymentId();
-    String why =
+    String reasonText =
         report
             .filter(entry -> paymentId != null && paymentId.equals(entry.providerRef()))
             .map(PaymentAttemptsPart::reasonSuffix)
@@ -95,7 +97,7 @@ public class PaymentAttemptsPart extends ReasonForm {
     return attempt.isUnderWay()
         ? "A payment was started at %s, but not completed.".formatted(attempt.view().provider())
         : "Last payment attempt, at %s: %s%s."
-            .formatted(attempt.view().provider(), attempt.result(), why);
+            .formatted(attempt.view().provider(), attempt.result(), reasonText);
   }
 
   private static String reasonSuffix(HistoryView entry) {
@@ -126,9 +128,9 @@ public class PaymentAttemptsPart extends ReasonForm {
 
   /** Ends the chosen attempt, once, however often the form is sent. */
   public String end() {
-    Matcher chosen = ATTEMPT_NAME.matcher(String.valueOf(getChosen()));
+    Matcher nameParts = ATTEMPT_NAME.matcher(String.valueOf(getChosen()));
     Optional<String> error =
-        chosen.matches()
+        nameParts.matches()
             ? ConsolePage.reasonError(getReason())
             : Optional.of("Choose an attempt. Nothing was changed.");
     if (error.isPresent()) {
@@ -138,19 +140,19 @@ public class PaymentAttemptsPart extends ReasonForm {
     boolean isEnded =
         audit.runAndRecord(
             AuditAction.PAYMENT_ATTEMPT_ENDED,
-            order.getId(),
+            orderPage.getId(),
             getReason(),
             () ->
                 attempts.end(
-                    order.getId(),
-                    chosen.group(1),
-                    Integer.parseInt(chosen.group(2)),
+                    orderPage.getId(),
+                    nameParts.group(1),
+                    Integer.parseInt(nameParts.group(2)),
                     Arrival.byOperator(new Decision(ConsolePage.operator(), getReason()))),
             ended -> ended);
     ConsolePage.showSuccess(
         isEnded
             ? "The attempt is closed. The next payment request opens a new payment."
             : "This attempt was already closed. Nothing was changed.");
-    return "/admin/order.xhtml?faces-redirect=true&id=" + order.getId();
+    return "/admin/order.xhtml?faces-redirect=true&id=" + orderPage.getId();
   }
 }

@@ -29,7 +29,7 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 import org.justonce.provider.ProviderEventStore;
 
-/** The console page of a payment, with the forms that resolve an unapplied payment. */
+/** The console page of a payment, with forms to resolve one that is unapplied (pays no order). */
 @Named("payment")
 @RequestScoped
 public class PaymentPage extends ReasonForm {
@@ -39,24 +39,23 @@ public class PaymentPage extends ReasonForm {
       Map.of("apply", "Applied", "refund", "Refunded", "dismiss", "Dismissed", "split", "Split");
 
   @Inject private PaymentQueries payments;
-  @Inject private Candidates search;
+  @Inject private Candidates candidateFinder;
   @Inject private OrderList orderList;
   @Inject private OrderQueries orders;
-  @Inject private DualControl money;
+  @Inject private DualControl dualControl;
 
   private String id;
   private String orderId;
   private boolean acceptDifference;
   private PaymentView payment;
-  private long missingMinor;
+  private long reversedMinor;
   private List<Candidates.Candidate> candidates = List.of();
 
-  /** Loads the payment and the orders to which it could be applied. */
   public void load() {
     payment = Optional.ofNullable(id).flatMap(payments::find).orElse(null);
     if (isUnapplied() && isReadable() && !isOfOtherApplication()) {
-      missingMinor = payments.reversedMinor(id);
-      candidates = search.of(payment, ConsolePage.request().getParameter("for"));
+      reversedMinor = payments.reversedMinor(id);
+      candidates = candidateFinder.of(payment, ConsolePage.request().getParameter("for"));
     }
   }
 
@@ -80,7 +79,7 @@ public class PaymentPage extends ReasonForm {
 
   /** Returns the refunded or disputed part of the payment, or null if it is zero. */
   public String getMissing() {
-    return missingMinor == 0 ? null : Amounts.format(missingMinor, payment.currency());
+    return reversedMinor == 0 ? null : Amounts.format(reversedMinor, payment.currency());
   }
 
   /** Describes who resolved the payment, how, when and why; a dash if nobody has. */
@@ -151,7 +150,7 @@ public class PaymentPage extends ReasonForm {
             ? ""
             : "The order counts as paid with %s %s than is due. "
                 .formatted(amount, difference > 0 ? "more" : "less"))
-        + (missingMinor == 0
+        + (reversedMinor == 0
             ? ""
             : "%s of the payment was refunded or is disputed. ".formatted(getMissing()));
   }
@@ -163,8 +162,8 @@ public class PaymentPage extends ReasonForm {
     String shownDiscrepancy = Objects.toString(request.getParameter("accepted" + index), "");
     String discrepancy =
         isUnapplied() && isReadable()
-            ? search.of(payment, order).stream()
-                .filter(one -> one.order().id().equals(order))
+            ? candidateFinder.of(payment, order).stream()
+                .filter(candidate -> candidate.order().id().equals(order))
                 .map(this::accepted)
                 .findFirst()
                 .orElse("")
@@ -210,7 +209,7 @@ public class PaymentPage extends ReasonForm {
 
   String resolve(
       ResolutionAction action,
-      String toOrder,
+      String targetOrderId,
       boolean isDifferenceAccepted,
       List<PaymentShare> shares) {
     Optional<String> error = ConsolePage.reasonError(getReason());
@@ -219,17 +218,19 @@ public class PaymentPage extends ReasonForm {
     }
     Decision decision = new Decision(ConsolePage.operator(), getReason());
     try {
-      return money
+      return dualControl
           .resolve(
-              id, new ResolvePayment(action, toOrder, null, isDifferenceAccepted, shares, decision))
-          .map(result -> showResult(result, toOrder), ApprovalPage::redirectTo);
+              id,
+              new ResolvePayment(
+                  action, targetOrderId, null, isDifferenceAccepted, shares, decision))
+          .map(result -> showResult(result, targetOrderId), ApprovalPage::redirectTo);
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e, Map.of());
       return null;
     }
   }
 
-  private String showResult(ResolutionResult result, String toOrder) {
+  private String showResult(ResolutionResult result, String targetOrderId) {
     if (result instanceof ResolutionResult.Refused rejection) {
       return showError(ConsolePage.rejectionMessage(rejection.refusal()));
     }
@@ -240,14 +241,14 @@ public class PaymentPage extends ReasonForm {
     ConsolePage.showSuccess(
         resolved.alreadyResolved()
             ? "The payment was already resolved this way. Nothing was changed."
-            : "The payment is resolved." + effectOn(toOrder));
+            : "The payment is resolved." + describeEffectOn(targetOrderId));
     return ConsolePage.redirectTo(Address.of("payment", "id", id));
   }
 
-  private String effectOn(String order) {
+  private String describeEffectOn(String order) {
     return Optional.ofNullable(order)
-        .flatMap(one -> orders.find(TenantScope.ALL, one))
-        .map(one -> " " + OrderPage.paymentMessage(one))
+        .flatMap(key -> orders.find(TenantScope.ALL, key))
+        .map(view -> " " + OrderPage.paymentMessage(view))
         .orElse("");
   }
 

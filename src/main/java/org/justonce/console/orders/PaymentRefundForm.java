@@ -17,26 +17,26 @@ import org.justonce.provider.PaymentProviders;
 @RequestScoped
 public class PaymentRefundForm {
 
-  @Inject private PaymentPage payment;
+  @Inject private PaymentPage paymentPage;
   @Inject private PaymentProviders providers;
-  @Inject private DualControl money;
+  @Inject private DualControl dualControl;
 
   public boolean isPossible() {
-    return payment.isUnapplied()
-        && payment.isReadable()
-        && !payment.isOfOtherApplication()
-        && providers.find(payment.getFound().provider()).isPresent();
+    return paymentPage.isUnapplied()
+        && paymentPage.isReadable()
+        && !paymentPage.isOfOtherApplication()
+        && providers.find(paymentPage.getFound().provider()).isPresent();
   }
 
   /** Requests the refund once, however often the form is submitted. */
   public String send() {
-    if (!ConsolePage.validateReason(payment.getReason())) {
+    if (!ConsolePage.validateReason(paymentPage.getReason())) {
       return null;
     }
     try {
-      return money
+      return dualControl
           .refundUnapplied(
-              payment.getId(), new Decision(ConsolePage.operator(), payment.getReason()))
+              paymentPage.getId(), new Decision(ConsolePage.operator(), paymentPage.getReason()))
           .map(this::showResult, ApprovalPage::redirectTo);
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e, Map.of());
@@ -53,6 +53,6 @@ public class PaymentRefundForm {
         result instanceof RefundResult.Accepted
             ? "Refund requested. Follow it under Refunds."
             : "This refund was already requested. Nothing was changed.");
-    return ConsolePage.redirectTo(Address.of("payment", "id", payment.getId()));
+    return ConsolePage.redirectTo(Address.of("payment", "id", paymentPage.getId()));
   }
 }

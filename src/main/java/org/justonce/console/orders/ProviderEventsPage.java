@@ -62,7 +62,6 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
         last -> last.cursor().encode());
   }
 
-  /** Loads the event for the detail page. */
   public void loadOne() {
     event = Optional.ofNullable(id).flatMap(events::find);
   }
@@ -77,8 +76,8 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
     return EventOrderId.extract(getEvent().body()).orElse(null);
   }
 
-  public String advice(ProviderEvent of) {
-    return ADVICE.get(of.reason());
+  public String advice(ProviderEvent providerEvent) {
+    return ADVICE.get(providerEvent.reason());
   }
 
   public String getId() {

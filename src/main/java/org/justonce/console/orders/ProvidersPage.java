@@ -26,19 +26,19 @@ import org.justonce.security.AuditTrail;
 @RequestScoped
 public class ProvidersPage {
 
-  private static final int MAX_MISSED = 20;
-  private static final int MAX_STUCK = 50;
+  private static final int MAX_MISSED_WEBHOOKS = 20;
+  private static final int MAX_STUCK_WORK_ITEMS = 50;
 
   @Inject private AuditTrail audit;
   @Inject private PaymentProviders providers;
   @Inject private ProviderAccountStore accounts;
   @Inject private ProviderEventStore events;
-  @Inject private OperatorInquiries inquiries;
+  @Inject private OperatorInquiries providerLookups;
   @Inject private WorkItemStore work;
 
   private List<Row> items;
 
-  /** A configured provider. */
+  /** A provider, with its backlog of work items: queued lookups, captures and refunds. */
   public record Row(PaymentProvider provider, ProviderAccount account, WorkItemStore.Backlog work) {
 
     /** Returns when the oldest waiting work item became due, or null if none is waiting. */
@@ -87,20 +87,20 @@ public class ProvidersPage {
 
   /** Returns the newest events that polling found because their webhook never arrived. */
   public List<ProviderEvent> getMissed() {
-    return getSelected() == null
+    Row row = getSelected();
+    return row == null
         ? List.of()
         : events.list(
-            getSelected().provider().name(),
+            row.provider().name(),
             ProviderEventStore.Reason.WEBHOOK_MISSED,
             null,
-            MAX_MISSED);
+            MAX_MISSED_WEBHOOKS);
   }
 
   /** Returns the provider's work items that have been failing the longest. */
   public List<WorkItem> getStuck() {
-    return getSelected() == null
-        ? List.of()
-        : work.stuck(getSelected().provider().name(), MAX_STUCK);
+    Row row = getSelected();
+    return row == null ? List.of() : work.stuck(row.provider().name(), MAX_STUCK_WORK_ITEMS);
   }
 
   /** Returns the order id in the event's body, or null. */
@@ -114,7 +114,7 @@ public class ProvidersPage {
     }
     String name = getSelected().provider().name();
     audit.record(AuditAction.PROVIDER_CHECKED, name, null);
-    inquiries.checkNow(name);
+    providerLookups.checkNow(name);
     ConsolePage.showSuccess(
         "The provider will be asked within seconds. Reload this page for the result.");
     return ConsolePage.redirectTo(Address.of("provider", "id", name));

@@ -34,11 +34,11 @@ public class RefundForm extends ReasonForm {
   /** The field with a product's returned quantity is named by this prefix and the SKU. */
   private static final String RETURNED_PREFIX = "returned:";
 
-  @Inject private DualControl money;
+  @Inject private DualControl dualControl;
   @Inject private RefundService refunds;
-  @Inject private OrderPage order;
+  @Inject private OrderPage orderPage;
 
-  @Inject private Address address;
+  @Inject private Address urls;
 
   private List<RefundView> requestedRefunds;
   private String amount;
@@ -48,9 +48,9 @@ public class RefundForm extends ReasonForm {
 
   /** Returns the order's refunds that were requested through Justonce, oldest first. */
   public List<RefundView> getItems() {
-    if (requestedRefunds == null && order.isPaid()) {
+    if (requestedRefunds == null && orderPage.isPaid()) {
       requestedRefunds =
-          refunds.ofOrder(TenantScope.ALL, order.getId()).orElse(List.of()).stream()
+          refunds.ofOrder(TenantScope.ALL, orderPage.getId()).orElse(List.of()).stream()
               .map(Refund::view)
               .toList();
     }
@@ -59,17 +59,16 @@ public class RefundForm extends ReasonForm {
 
   /** Returns the refundable amount in minor units, or null until the order is loaded. */
   public Long getLeftMinor() {
-    return order.preview().map(DualControl.Preview::maxMinor).orElse(null);
+    return orderPage.preview().map(DualControl.Preview::maxMinor).orElse(null);
   }
 
   /** Returns the refundable amount, formatted for an input field. */
   public String getLeft() {
-    return Amounts.formatNumber(getLeftMinor(), order.currencyOfOrder());
+    return Amounts.formatNumber(getLeftMinor(), orderPage.currencyOfOrder());
   }
 
-  /** Requests the refund entered in the form. */
   public String ask(String orderId) {
-    if (order.getOrder() == null) {
+    if (orderPage.getOrder() == null) {
       ConsolePage.showErrorHere("This order does not exist. Nothing was changed.");
       return null;
     }
@@ -77,7 +76,7 @@ public class RefundForm extends ReasonForm {
     try {
       AskRefund command =
           new FormFields()
-              .withAmount("amountMinor", amount, order.currencyOfOrder())
+              .withAmount("amountMinor", amount, orderPage.currencyOfOrder())
               .with("reason", getReason())
               .with("paymentId", getPayment())
               .with("reference", reference)
@@ -87,11 +86,12 @@ public class RefundForm extends ReasonForm {
         ConsolePage.showErrorHere("Give a reason. Nothing was changed.");
         return null;
       }
-      Guarded<RefundResult> guarded = money.refund(orderId, command, OrderPage.requestsApproval());
-      if (guarded.waiting().isPresent()) {
-        return ApprovalPage.redirectTo(guarded.waiting().get());
+      Guarded<RefundResult> resultOrApproval =
+          dualControl.refund(orderId, command, OrderPage.requestsApproval());
+      if (resultOrApproval.waiting().isPresent()) {
+        return ApprovalPage.redirectTo(resultOrApproval.waiting().get());
       }
-      RefundResult result = guarded.result().orElseThrow();
+      RefundResult result = resultOrApproval.result().orElseThrow();
       if (result instanceof RefundResult.Refused rejection) {
         ConsolePage.showErrorHere(ConsolePage.rejectionMessage(rejection.refusal()));
         return null;
@@ -101,7 +101,7 @@ public class RefundForm extends ReasonForm {
               ? command.amountMinor() == 0
                   ? "The items are back in stock."
                   : "Refund of %s requested."
-                      .formatted(Amounts.format(command.amountMinor(), order.currencyOfOrder()))
+                      .formatted(Amounts.format(command.amountMinor(), orderPage.currencyOfOrder()))
               : "This refund was already requested. Nothing was changed.");
       return "/admin/order.xhtml?faces-redirect=true&id=" + orderId;
     } catch (ProblemException e) {
@@ -148,7 +148,7 @@ public class RefundForm extends ReasonForm {
 
   /** Returns the submitted amount or, by default, the full refundable amount. */
   public String getAmount() {
-    return address.isSent("refund") || order.getOrder() == null ? amount : getLeft();
+    return urls.isSent("refund") || orderPage.getOrder() == null ? amount : getLeft();
   }
 
   public void setAmount(String amount) {
@@ -163,7 +163,6 @@ public class RefundForm extends ReasonForm {
     this.reference = reference;
   }
 
-  /** How many units of a product have not been returned yet. */
   public int unitsLeft(OrderView.Line item) {
     return item.quantity()
         - getItems().stream()
@@ -173,9 +172,8 @@ public class RefundForm extends ReasonForm {
             .sum();
   }
 
-  /** Returns the product lines that still have units to return. */
   public List<OrderView.Line> getReturnable() {
-    return Stream.ofNullable(order.getOrder())
+    return Stream.ofNullable(orderPage.getOrder())
         .flatMap(view -> view.lines().stream())
         .filter(item -> item.sku() != null && unitsLeft(item) > 0)
         .toList();

@@ -21,13 +21,13 @@ import org.justonce.platform.StoredText;
 @RequestScoped
 public class RefundPage extends ReasonForm {
 
-  private static final int MAX_REFERENCE = 255;
+  private static final int MAX_REFERENCE_LENGTH = 255;
 
   @Inject private RefundService refunds;
-  @Inject private DualControl money;
+  @Inject private DualControl dualControl;
 
   private String id;
-  private String refundRef;
+  private String providerRefundId;
 
   private Optional<Refund> refund = Optional.empty();
 
@@ -42,48 +42,49 @@ public class RefundPage extends ReasonForm {
 
   /** Whether an operator may record the result: the refund is pending, with no attempt due. */
   public boolean isOpen() {
-    return refund.filter(one -> one.isPending() && !one.isToBeSent()).isPresent();
+    return refund.filter(stored -> stored.isPending() && !stored.isToBeSent()).isPresent();
   }
 
-  /** Returns a sentence that describes the refund's progress. */
-  public String next(RefundView of) {
-    if (of.needsOperator()) {
+  public String next(RefundView view) {
+    if (view.needsOperator()) {
       return "Needs manual action: the provider is not connected, or has not confirmed the refund.";
     }
-    return switch (of.status()) {
+    return switch (view.status()) {
       case PENDING ->
-          of.refundRef() == null ? "Being sent to the provider." : "Processing at the provider.";
+          view.refundRef() == null ? "Being sent to the provider." : "Processing at the provider.";
       case DONE ->
-          of.amountMinor() == 0
+          view.amountMinor() == 0
               ? "Items were returned without a refund."
               : "Refunded to the customer.";
       case FAILED ->
-          OrderProblem.REFUND_TOO_HIGH.code().equals(of.failure())
+          OrderProblem.REFUND_TOO_HIGH.code().equals(view.failure())
               ? "Not sent: less was left of the payment by then."
               : "Failed. The money was not refunded.";
     };
   }
 
   public String markSucceeded() {
-    return decide(true);
+    return recordResult(true);
   }
 
   public String markFailed() {
-    return decide(false);
+    return recordResult(false);
   }
 
-  private String decide(boolean succeeded) {
+  private String recordResult(boolean succeeded) {
     Optional<String> error = ConsolePage.reasonError(getReason());
     if (error.isPresent()) {
       return showError(error.get());
     }
-    String reference = refundRef == null || refundRef.isBlank() ? null : refundRef.strip();
+    String reference =
+        providerRefundId == null || providerRefundId.isBlank() ? null : providerRefundId.strip();
     if (reference != null
-        && (reference.length() > MAX_REFERENCE || !StoredText.FORM.matcher(reference).matches())) {
+        && (reference.length() > MAX_REFERENCE_LENGTH
+            || !StoredText.FORM.matcher(reference).matches())) {
       return showError("The provider's refund id is not valid. Nothing was changed.");
     }
     try {
-      return money
+      return dualControl
           .endRefund(id, succeeded, reference, new Decision(ConsolePage.operator(), getReason()))
           .map(this::showResult, ApprovalPage::redirectTo);
     } catch (ProblemException e) {
@@ -120,10 +121,10 @@ public class RefundPage extends ReasonForm {
   }
 
   public String getRefundRef() {
-    return refundRef;
+    return providerRefundId;
   }
 
-  public void setRefundRef(String refundRef) {
-    this.refundRef = refundRef;
+  public void setRefundRef(String providerRefundId) {
+    this.providerRefundId = providerRefundId;
   }
 }

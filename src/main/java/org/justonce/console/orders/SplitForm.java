@@ -26,16 +26,15 @@ public class SplitForm {
 
   private static final int ROWS = 6;
 
-  @Inject private PaymentPage payment;
+  @Inject private PaymentPage paymentPage;
   @Inject private PaymentQueries payments;
   @Inject private OrderList orders;
 
   /** The shares into which the payment was split; none if it was not. */
   public List<PaymentView> getShares() {
-    return payment.getFound() == null ? List.of() : payments.sharesOf(payment.getId());
+    return paymentPage.getFound() == null ? List.of() : payments.sharesOf(paymentPage.getId());
   }
 
-  /** Returns the numbers of the form's input rows. */
   public List<Integer> getRows() {
     return IntStream.rangeClosed(1, ROWS).boxed().toList();
   }
@@ -47,10 +46,10 @@ public class SplitForm {
 
   /** Splits the payment into one share for each row that is filled in. */
   public String send() {
-    if (!payment.isReadable()) {
-      return payment.showError("This payment's data cannot be read. Nothing was changed.");
+    if (!paymentPage.isReadable()) {
+      return paymentPage.showError("This payment's data cannot be read. Nothing was changed.");
     }
-    String currency = payment.getFound().currency();
+    String currency = paymentPage.getFound().currency();
     Map<String, PaymentShare> shares = new LinkedHashMap<>();
     for (int row : getRows()) {
       String order = typed("shareOrder", row);
@@ -62,7 +61,7 @@ public class SplitForm {
           StoredText.FORM.matcher(order).matches()
               ? orders.findByIdOrReference(order, Candidates.MAX_MATCHES)
               : List.of();
-      Optional<BigInteger> minor =
+      Optional<BigInteger> amountMinor =
           Amounts.parseMinor(amount, currency)
               .filter(number -> number.signum() > 0 && number.bitLength() < Long.SIZE);
       String error =
@@ -72,20 +71,20 @@ public class SplitForm {
                   ? "Orders of several tenants have this reference. Enter the order's id."
                   : shares.containsKey(matches.get(0).id())
                       ? "This order already has a share."
-                      : minor.isEmpty()
+                      : amountMinor.isEmpty()
                           ? "Enter an amount such as " + new Amounts().example(currency) + "."
                           : null;
       if (error != null) {
-        return payment.showError("Order %d: %s Nothing was changed.".formatted(row, error));
+        return paymentPage.showError("Order %d: %s Nothing was changed.".formatted(row, error));
       }
       String id = matches.get(0).id();
       shares.put(
           id,
           new PaymentShare(
-              id, minor.get().longValueExact(), !typed("shareAccepted", row).isEmpty()));
+              id, amountMinor.get().longValueExact(), !typed("shareAccepted", row).isEmpty()));
     }
     return shares.isEmpty()
-        ? payment.showError("Enter at least one order and its amount. Nothing was changed.")
-        : payment.resolve(ResolutionAction.SPLIT, null, false, List.copyOf(shares.values()));
+        ? paymentPage.showError("Enter at least one order and its amount. Nothing was changed.")
+        : paymentPage.resolve(ResolutionAction.SPLIT, null, false, List.copyOf(shares.values()));
   }
 }

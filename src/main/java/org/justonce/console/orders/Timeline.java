@@ -60,7 +60,7 @@ public final class Timeline {
    * A history entry, formatted for display.
    *
    * @param details may be empty
-   * @param layer the layer that stopped a duplicate; null for any other entry
+   * @param layer the deduplication layer that stopped a duplicate; null for any other entry
    * @param note an operator's note, or null
    */
   public record Entry(Instant at, String title, String details, String layer, String note) {}
@@ -113,9 +113,8 @@ public final class Timeline {
       page.add(entries.get(i));
       approvals.stream()
           .filter(approval -> approval.decidedAt() != null)
-          .filter(
-              approval ->
-                  !approval.decidedAt().isBefore(from) && approval.decidedAt().isBefore(until))
+          .filter(approval -> !approval.decidedAt().isBefore(from))
+          .filter(approval -> approval.decidedAt().isBefore(until))
           .sorted(Comparator.comparing(Approval::decidedAt))
           .forEach(approval -> page.add(entry(approval)));
     }
@@ -142,8 +141,8 @@ public final class Timeline {
         new Amounts().formatted(approval.note()));
   }
 
-  private static String paymentTitle(String type, AttemptOutcome outcome, String ofAmount) {
-    String payment = (type.equals("part-paid") ? "Partial payment" : "Payment") + ofAmount;
+  private static String paymentTitle(String type, AttemptOutcome outcome, String amountSuffix) {
+    String payment = (type.equals("part-paid") ? "Partial payment" : "Payment") + amountSuffix;
     return switch (outcome) {
       case APPLIED -> payment + (type.equals("payment-resolution") ? " applied" : " received");
       case REPLAYED, DUPLICATE_DELIVERY, ALREADY_PAID -> "Duplicate payment ignored";

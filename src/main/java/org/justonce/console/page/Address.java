@@ -20,7 +20,7 @@ public class Address {
 
   @Inject private PageTrail trail;
 
-  /** Returns the URL of a page with one parameter. The page name has no extension. */
+  /** The EL form of {@link #of}: the URL of a page, named without extension, with a parameter. */
   public String to(String page, String name, Object value) {
     return of(page, name, value);
   }
@@ -85,7 +85,6 @@ public class Address {
             Stream.of(pair("format", format))));
   }
 
-  /** Returns the current URL with a different date range. */
   public String days(LocalDate from, LocalDate to) {
     return join(
         Stream.concat(parametersExceptTime(), Stream.of(pair("from", from), pair("to", to))));

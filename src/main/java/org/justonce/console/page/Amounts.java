@@ -30,7 +30,8 @@ public class Amounts {
   private static final int DEFAULT_DIGITS = 2;
 
   /**
-   * Formats an amount, for example as {@code €50.69} or {@code CHF 1,290.00}; null gives a dash.
+   * The EL form of {@link #format}, which gives {@code €50.69} or {@code CHF 1,290.00}; null gives
+   * a dash.
    *
    * @param minor an integer of any type, in minor units
    */
@@ -47,7 +48,7 @@ public class Amounts {
       return "Unknown amount";
     }
     String symbol =
-        findCurrency(currency).map(one -> one.getSymbol(Locale.ENGLISH)).orElse(currency);
+        findCurrency(currency).map(known -> known.getSymbol(Locale.ENGLISH)).orElse(currency);
     return String.format(
         Locale.ENGLISH,
         "%s%s%s%,." + amount.scale() + "f",
@@ -61,7 +62,7 @@ public class Amounts {
   public static BigDecimal decimal(Object minor, String currency) {
     return minor == null || currency == null
         ? null
-        : new BigDecimal(new BigInteger(minor.toString()), digits(currency));
+        : new BigDecimal(new BigInteger(minor.toString()), fractionDigits(currency));
   }
 
   public static String formatNumber(Object minor, String currency) {
@@ -75,7 +76,7 @@ public class Amounts {
    * @param currency an unknown currency code allows three decimals
    */
   public static Optional<BigInteger> parseMinor(String input, String currency) {
-    int digits = findCurrency(currency).map(Amounts::digits).orElse(3);
+    int digits = findCurrency(currency).map(Amounts::fractionDigits).orElse(3);
     Matcher amount = INPUT_FORMAT.matcher(input.strip());
     if (!amount.matches() || (amount.group(2) != null && amount.group(2).length() > digits)) {
       return Optional.empty();
@@ -87,17 +88,13 @@ public class Amounts {
 
   /** Returns an example of valid input for the currency. */
   public String example(String currency) {
-    return exampleOf(currency);
-  }
 
-  private static String exampleOf(String currency) {
-    int digits = findCurrency(currency).map(Amounts::digits).orElse(DEFAULT_DIGITS);
+    int digits = findCurrency(currency).map(Amounts::fractionDigits).orElse(DEFAULT_DIGITS);
     return digits == 0 ? "1290" : "12.9" + "0".repeat(digits - 1);
   }
 
-  /** Returns the error message for an invalid amount. */
   static String invalidAmountMessage(String currency) {
-    return "must be an amount such as " + exampleOf(currency);
+    return "must be an amount such as " + new Amounts().example(currency);
   }
 
   /** Formats the minor-unit amounts within an API message. A null message gives null. */
@@ -119,28 +116,28 @@ public class Amounts {
   static String formatIntegers(String detail, String currency) {
     return findCurrency(currency)
         .map(
-            one ->
+            known ->
                 INTEGER
                     .matcher(detail)
                     .replaceAll(
                         number ->
                             Matcher.quoteReplacement(
-                                format(number.group(), one.getCurrencyCode()))))
+                                format(number.group(), known.getCurrencyCode()))))
         .orElse(detail);
   }
 
-  private static int digits(String currency) {
-    return findCurrency(currency).map(Amounts::digits).orElse(0);
+  private static int fractionDigits(String currency) {
+    return findCurrency(currency).map(Amounts::fractionDigits).orElse(0);
   }
 
-  private static int digits(Currency currency) {
+  private static int fractionDigits(Currency currency) {
     return Math.max(0, currency.getDefaultFractionDigits());
   }
 
   private static Optional<Currency> findCurrency(String code) {
     try {
       return Optional.ofNullable(code)
-          .map(one -> Currency.getInstance(one.strip().toUpperCase(Locale.ROOT)));
+          .map(known -> Currency.getInstance(known.strip().toUpperCase(Locale.ROOT)));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

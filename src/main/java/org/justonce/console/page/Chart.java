@@ -25,7 +25,6 @@ public record Chart(
 
   private static final int HOURS = 24;
 
-  /** A number with its label. */
   public record Figure(String label, String value) {}
 
   /**
@@ -36,11 +35,11 @@ public record Chart(
   public record Line(String name, List<Double> values) {
 
     private String textAt(int index) {
-      return index < values.size() ? number(values.get(index)) : "–";
+      return index < values.size() ? formatNumber(values.get(index)) : "–";
     }
 
     private String sumOfFirst(int count) {
-      return number(values.stream().limit(count).mapToDouble(Double::doubleValue).sum());
+      return formatNumber(values.stream().limit(count).mapToDouble(Double::doubleValue).sum());
     }
   }
 
@@ -60,8 +59,8 @@ public record Chart(
     return new Chart(
         title,
         List.of(
-            new Figure("Now", number(values.get(values.size() - 1))),
-            new Figure("Peak", number(peak))),
+            new Figure("Now", formatNumber(values.get(values.size() - 1))),
+            new Figure("Peak", formatNumber(peak))),
         "Minutes ago",
         IntStream.range(0, values.size())
             .mapToObj(index -> step.multipliedBy(values.size() - 1L - index))
@@ -83,7 +82,7 @@ public record Chart(
       figures.add(new Figure("This hour", first.textAt(completedHours)));
     }
     if (completedHours > 0) {
-      String until = isRunning ? " by " + hour(completedHours) : "";
+      String until = isRunning ? " by " + formatHour(completedHours) : "";
       days.forEach(
           day -> figures.add(new Figure(day.name() + until, day.sumOfFirst(completedHours))));
     }
@@ -91,11 +90,11 @@ public record Chart(
         title,
         figures,
         BusinessTime.withZoneName("Hour"),
-        IntStream.range(0, HOURS).mapToObj(Chart::hour).toList(),
+        IntStream.range(0, HOURS).mapToObj(Chart::formatHour).toList(),
         days);
   }
 
-  private static String hour(int hour) {
+  private static String formatHour(int hour) {
     return String.format(Locale.ROOT, "%02d:00", hour);
   }
 
@@ -140,7 +139,7 @@ public record Chart(
   }
 
   /** Formats a value with at most one decimal. */
-  private static String number(double value) {
+  private static String formatNumber(double value) {
     if (Double.isNaN(value)) {
       return "unknown";
     }

@@ -15,7 +15,6 @@ import java.util.Locale;
 public record Concern(
     String title, long count, Instant since, String advice, String address, boolean isUrgent) {
 
-  /** Whether the concern links to the given page. */
   public boolean isOn(String page) {
     return address.equals(page) || address.startsWith(page + "?");
   }

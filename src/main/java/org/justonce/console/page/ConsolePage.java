@@ -27,7 +27,7 @@ import org.justonce.spreadsheet.TooManyRowsException;
 public final class ConsolePage {
 
   /** Matches the status code at the end of a sentence such as "The order is PAID." */
-  private static final Pattern STATE = Pattern.compile("(?<= is )[A-Z_]{4,}(?=\\.$)");
+  private static final Pattern TRAILING_STATUS = Pattern.compile("(?<= is )[A-Z_]{4,}(?=\\.$)");
 
   private static final int MAX_REASON_LENGTH = 1024;
 
@@ -37,7 +37,6 @@ public final class ConsolePage {
     return (HttpServletRequest) FacesContext.getCurrentInstance().getExternalContext().getRequest();
   }
 
-  /** The name of the operator who is logged in. */
   public static String operator() {
     return request().getUserPrincipal().getName();
   }
@@ -94,7 +93,7 @@ public final class ConsolePage {
   /** Formats a rejection for operators, with readable amounts and statuses. */
   public static String rejectionMessage(Refusal rejection) {
     String detail =
-        STATE
+        TRAILING_STATUS
             .matcher(new Amounts().formatted(rejection.detail()))
             .replaceAll(
                 state ->
@@ -110,11 +109,11 @@ public final class ConsolePage {
    *
    * @return always null, for an action method to return as its outcome
    */
-  public static String redirectTo(String address) {
+  public static String redirectTo(String url) {
     FacesContext faces = FacesContext.getCurrentInstance();
     faces.getExternalContext().getFlash().setRedirect(true);
     try {
-      faces.getExternalContext().redirect(request().getContextPath() + "/admin/" + address);
+      faces.getExternalContext().redirect(request().getContextPath() + "/admin/" + url);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -165,23 +164,19 @@ public final class ConsolePage {
   }
 
   /** Returns true if any row is selected, and shows an error otherwise. */
-  public static boolean validateSelection(List<?> chosen) {
-    if (chosen.isEmpty()) {
+  public static boolean validateSelection(List<?> selection) {
+    if (selection.isEmpty()) {
       showErrorHere("Select at least one message. Nothing was changed.");
     }
-    return !chosen.isEmpty();
+    return !selection.isEmpty();
   }
 
   /** Reports for how many of the selected rows a bulk action succeeded. */
-  public static void showBulkResult(String resultLabel, int done, int chosen) {
-    showSuccess(
-        "%s: %d.%s"
-            .formatted(
-                resultLabel,
-                done,
-                done == chosen
-                    ? ""
-                    : " Already gone, or in use by somebody else: %d.".formatted(chosen - done)));
+  public static void showBulkResult(String resultLabel, int successCount, int selectedCount) {
+    int skipped = selectedCount - successCount;
+    String note =
+        skipped == 0 ? "" : " Already gone, or in use by somebody else: %d.".formatted(skipped);
+    showSuccess("%s: %d.%s".formatted(resultLabel, successCount, note));
   }
 
   /** Whether {@link #searchOrShowError} has reported an error during this request. */
@@ -191,11 +186,10 @@ public final class ConsolePage {
 
   /** Returns the names of the rows selected in the submitted form. */
   public static List<String> selectedRows() {
-    String[] chosen = request().getParameterValues("ticked");
-    return chosen == null ? List.of() : List.of(chosen);
+    String[] selection = request().getParameterValues("ticked");
+    return selection == null ? List.of() : List.of(selection);
   }
 
-  /** Whether a form of the page was sent. */
   public static boolean isPostback() {
     return FacesContext.getCurrentInstance().isPostback();
   }

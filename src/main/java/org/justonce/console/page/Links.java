@@ -13,7 +13,6 @@ import java.util.TreeMap;
  * by name and drops null values, on which Mojarra fails.
  */
 public class Links extends ViewHandlerWrapper {
-  /** For the container. */
   public Links(ViewHandler wrapped) {
     super(wrapped);
   }

@@ -21,20 +21,19 @@ public abstract class ListPage<T> extends PagedList<T> {
 
   private static final int EXPORT_BATCH_SIZE = 1000;
 
-  @Inject private OrderNames names;
+  @Inject private OrderNames orderNames;
 
   /**
    * Reads the rows that match the URL parameters.
    *
-   * @param after a value of {@link #cursor}; null for the first page
+   * @param afterCursor a value of {@link #cursor}; null for the first page
    * @throws ProblemException if a parameter is invalid
    */
-  protected abstract List<T> read(String after, int limit);
+  protected abstract List<T> read(String afterCursor, int limit);
 
   /** Returns the cursor that continues the list after this row. */
   protected abstract String cursor(T row);
 
-  /** Returns the columns of the exported file. */
   protected abstract List<FileColumn<T>> columns();
 
   /** Returns a function from row to order id if the export needs an "Order reference" column. */
@@ -82,7 +81,8 @@ public abstract class ListPage<T> extends PagedList<T> {
     orderOfRow()
         .ifPresent(
             order -> {
-              Map<String, String> references = names.references(rows.stream().map(order).toList());
+              Map<String, String> references =
+                  orderNames.references(rows.stream().map(order).toList());
               columns.add(
                   new FileColumn<>("Order reference", row -> references.get(order.apply(row))));
             });

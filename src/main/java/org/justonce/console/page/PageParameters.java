@@ -59,10 +59,10 @@ public final class PageParameters {
 
   /** Combines the time range of {@link #span(String)} with a cursor, which is null on page one. */
   public static TimeSlice slice(String prefix, boolean isNewestFirst, String cursor) {
-    TimeRange span = span(prefix);
+    TimeRange range = span(prefix);
     return new TimeSlice(
-        span.after(),
-        span.before(),
+        range.after(),
+        range.before(),
         isNewestFirst,
         QueryParameter.cursor(cursor, ListCursor::decode));
   }
@@ -143,7 +143,7 @@ public final class PageParameters {
   public static Optional<TableFormat> format() {
     String format = ConsolePage.request().getParameter("format");
     return Stream.of(TableFormat.values())
-        .filter(one -> one.name().equalsIgnoreCase(format))
+        .filter(candidate -> candidate.name().equalsIgnoreCase(format))
         .findFirst();
   }
 

@@ -69,7 +69,6 @@ public class Times {
     return YearMonth.from(BusinessTime.today()).minusMonths(monthsAgo);
   }
 
-  /** The time of day, as {@code 23:59:59}. */
   public String clock(Instant time) {
     return format("HH:mm:ss").format(time.atZone(BusinessTime.zone()));
   }

@@ -28,15 +28,15 @@ public class ImportForm implements Serializable {
 
   @Inject private ProductImports imports;
 
-  private String path;
+  private String uploadPath;
   private String importId;
-  private final Map<String, String> choices = new HashMap<>();
+  private final Map<String, String> optionValues = new HashMap<>();
 
   /** Stores the upload and redirects to its preview. */
   synchronized String send(Part file) throws IOException {
     deleteUpload();
     Path upload = Files.createTempFile("justonce-", ".upload");
-    path = upload.toString();
+    uploadPath = upload.toString();
     try (InputStream in = file.getInputStream()) {
       copy(in, upload);
     }
@@ -45,13 +45,13 @@ public class ImportForm implements Serializable {
 
   /** Starts a preview of the stored file with the import options of this request. */
   synchronized String read() throws IOException {
-    choices.clear();
+    optionValues.clear();
     try {
       ImportOptions options =
           ImportOptions.read(
-              name -> choices.computeIfAbsent(name, ConsolePage.request()::getParameter));
+              name -> optionValues.computeIfAbsent(name, ConsolePage.request()::getParameter));
       Path copy = Files.createTempFile("justonce-", ".upload");
-      try (InputStream in = Files.newInputStream(Path.of(path))) {
+      try (InputStream in = Files.newInputStream(Path.of(uploadPath))) {
         copy(in, copy);
       }
       importId = imports.begin(new ProductFile(copy, options), true, ConsolePage.operator()).id();
@@ -70,13 +70,13 @@ public class ImportForm implements Serializable {
   }
 
   synchronized boolean hasFileOf(String id) {
-    return id != null && id.equals(importId) && Files.exists(Path.of(path));
+    return id != null && id.equals(importId) && Files.exists(Path.of(uploadPath));
   }
 
   /** Returns an option of the displayed import, or an empty string if it was not set. */
   public synchronized String choice(String name) {
     return hasFileOf(ConsolePage.request().getParameter("id"))
-        ? choices.getOrDefault(name, "")
+        ? optionValues.getOrDefault(name, "")
         : "";
   }
 
@@ -84,8 +84,8 @@ public class ImportForm implements Serializable {
   synchronized void deleteUpload() {
     importId = null;
     try {
-      if (path != null) {
-        Files.deleteIfExists(Path.of(path));
+      if (uploadPath != null) {
+        Files.deleteIfExists(Path.of(uploadPath));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

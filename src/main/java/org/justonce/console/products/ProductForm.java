@@ -17,13 +17,12 @@ public final class ProductForm {
   private String name;
   private String currency;
   private String price;
-  private boolean untracked;
+  private boolean isStockUntracked;
 
-  /** Fills the form with the product's current values. */
   void fill(ProductView product) {
     name = product.name();
     currency = product.currency();
-    untracked = !product.trackStock();
+    isStockUntracked = !product.trackStock();
     price = Amounts.formatNumber(product.priceMinor(), currency);
   }
 
@@ -36,7 +35,7 @@ public final class ProductForm {
     return new FormFields()
         .with("name", name)
         .with("currency", currency)
-        .with("trackStock", !untracked)
+        .with("trackStock", !isStockUntracked)
         .withAmount("priceMinor", price, currency)
         .read(document -> PutProduct.read(sku, document));
   }
@@ -66,10 +65,10 @@ public final class ProductForm {
   }
 
   public boolean isUntracked() {
-    return untracked;
+    return isStockUntracked;
   }
 
-  public void setUntracked(boolean untracked) {
-    this.untracked = untracked;
+  public void setUntracked(boolean isStockUntracked) {
+    this.isStockUntracked = isStockUntracked;
   }
 }

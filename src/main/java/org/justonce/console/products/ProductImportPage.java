@@ -108,7 +108,7 @@ public class ProductImportPage {
   /** Whether the uploaded file can be previewed again with other options. */
   public boolean isAdjustable() {
     return (isConfirmable()
-            || productImport.filter(one -> one.state() == ImportState.REFUSED).isPresent())
+            || productImport.filter(run -> run.state() == ImportState.REFUSED).isPresent())
         && form.hasFileOf(id);
   }
 
@@ -145,7 +145,7 @@ public class ProductImportPage {
 
   /** Whether the preview is complete and awaits confirmation. */
   public boolean isConfirmable() {
-    return productImport.filter(one -> one.state() == ImportState.PREVIEWED).isPresent();
+    return productImport.filter(run -> run.state() == ImportState.PREVIEWED).isPresent();
   }
 
   /** Applies the previewed changes to the products. */
@@ -158,16 +158,15 @@ public class ProductImportPage {
     return ConsolePage.redirectTo(URL_PREFIX + id);
   }
 
-  /** Returns a sentence that describes the import's progress or result. */
   public String getSummary() {
     ImportView report = getFound();
     int errorCount = report.wrong();
-    int hidden = report.hiddenRows();
+    int hiddenRows = report.hiddenRows();
     String counts =
         "%d new, %d changed, %d unchanged"
                 .formatted(report.made(), report.changed(), report.unchanged())
             + (report.skipped() == 0 ? "" : ", " + report.skipped() + " skipped")
-            + (hidden == 0 ? "" : " (hidden rows included: " + hidden + ")");
+            + (hiddenRows == 0 ? "" : " (hidden rows included: " + hiddenRows + ")");
     return switch (productImport.orElseThrow().state()) {
       case READING -> "The file is being read: %d rows so far.".formatted(report.rowsRead());
       case REFUSED ->
@@ -188,8 +187,7 @@ public class ProductImportPage {
 
   /** Lists the columns and sheets that were ignored, or returns null. */
   public String getIgnored() {
-    List<String> ignored = new ArrayList<>();
-    ignored.addAll(getFound().ignoredColumns());
+    List<String> ignored = new ArrayList<>(getFound().ignoredColumns());
     getFound().ignoredSheets().forEach(name -> ignored.add("sheet " + name));
     return ignored.isEmpty() ? null : "Ignored: " + String.join(", ", ignored) + ".";
   }
@@ -203,11 +201,11 @@ public class ProductImportPage {
 
   public String describe(ImportView.Change change) {
     return change.differences().stream()
-        .map(difference -> text(difference, change.currency()))
+        .map(difference -> describeDifference(difference, change.currency()))
         .collect(Collectors.joining(", ", change.isNew() ? "New product. " : "", ""));
   }
 
-  private static String text(ImportView.Difference difference, String currency) {
+  private static String describeDifference(ImportView.Difference difference, String currency) {
 
     String before = difference.from();
     String after = difference.to();

@@ -28,7 +28,7 @@ import org.justonce.platform.ProblemException;
 @RequestScoped
 public class ProductPage extends ReasonForm {
 
-  private static final int LAST_MOVEMENTS = 20;
+  private static final int MAX_MOVEMENTS_SHOWN = 20;
 
   private static final Map<String, String> MOVEMENT_LABELS =
       Map.of("quantity", "Quantity", "reference", "Reference", "reason", "Reason");
@@ -41,9 +41,8 @@ public class ProductPage extends ReasonForm {
   private final ProductForm form = new ProductForm();
 
   private String quantity;
-  private String reference;
+  private String movementReference;
 
-  /** Returns the relative URL of a product's page. */
   static String urlOf(String sku) {
     return "product.xhtml?sku=" + URLEncoder.encode(sku, StandardCharsets.UTF_8);
   }
@@ -86,12 +85,10 @@ public class ProductPage extends ReasonForm {
         : null;
   }
 
-  /** Returns the latest stock movements. */
   public List<StockMovement> getMovements() {
-    return queries.movements(sku, null, LAST_MOVEMENTS).orElse(List.of());
+    return queries.movements(sku, null, MAX_MOVEMENTS_SHOWN).orElse(List.of());
   }
 
-  /** Saves the edit form. */
   public String change() {
     try {
       return showResult(catalogue.put(form.command(sku)), "The product is saved, and on sale.");
@@ -101,7 +98,6 @@ public class ProductPage extends ReasonForm {
     }
   }
 
-  /** Withdraws the product from sale. */
   public String withdraw() {
     fillEditForm();
     return showResult(catalogue.withdraw(sku), "The product is withdrawn. It cannot be ordered.");
@@ -123,7 +119,7 @@ public class ProductPage extends ReasonForm {
               sku,
               new FormFields()
                   .withNumber("quantity", quantity)
-                  .with("reference", reference)
+                  .with("reference", movementReference)
                   .with("reason", getReason())
                   .document());
       MovementResult result = catalogue.move(command, ConsolePage.operator());
@@ -171,10 +167,10 @@ public class ProductPage extends ReasonForm {
   }
 
   public String getReference() {
-    return reference;
+    return movementReference;
   }
 
-  public void setReference(String reference) {
-    this.reference = reference;
+  public void setReference(String movementReference) {
+    this.movementReference = movementReference;
   }
 }

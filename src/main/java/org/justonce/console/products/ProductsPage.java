@@ -22,8 +22,8 @@ public class ProductsPage extends PagedList<ProductView> {
   @Inject private ProductQueries queries;
   @Inject private AuditedCatalogue catalogue;
 
-  private String search;
-  private String withdrawn;
+  private String searchText;
+  private String withdrawnFilter;
 
   private String sku;
   private final ProductForm form = new ProductForm();
@@ -33,8 +33,8 @@ public class ProductsPage extends PagedList<ProductView> {
         limit ->
             queries.list(
                 new ProductFilter(
-                    QueryParameter.text("search", search),
-                    QueryParameter.truth("withdrawn", withdrawn)),
+                    QueryParameter.text("search", searchText),
+                    QueryParameter.truth("withdrawn", withdrawnFilter)),
                 QueryParameter.cursor(getAfter(), TextCursor::decode),
                 limit),
         last -> TextCursor.encode(last.sku()));
@@ -61,19 +61,19 @@ public class ProductsPage extends PagedList<ProductView> {
   }
 
   public String getSearch() {
-    return search;
+    return searchText;
   }
 
-  public void setSearch(String search) {
-    this.search = search;
+  public void setSearch(String searchText) {
+    this.searchText = searchText;
   }
 
   public String getWithdrawn() {
-    return withdrawn;
+    return withdrawnFilter;
   }
 
-  public void setWithdrawn(String withdrawn) {
-    this.withdrawn = withdrawn;
+  public void setWithdrawn(String withdrawnFilter) {
+    this.withdrawnFilter = withdrawnFilter;
   }
 
   public ProductForm getForm() {
