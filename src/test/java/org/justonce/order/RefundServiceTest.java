@@ -36,37 +36,39 @@ import org.justonce.platform.TestDatabase;
 class RefundServiceTest {
 
   private static final Decision DECISION = new Decision("operator", "transferred");
+  private static final TenantScope SCOPE = TenantScope.of(TENANT);
 
   private TestedOrders shop;
   private String sku;
-  private String order;
+  private String orderId;
 
   @BeforeDatabase
-  void wire(TestDatabase database) {
+  void createServices(TestDatabase database) {
     shop = new TestedOrders(database);
   }
 
   @BeforeEach
-  void sell() {
+  void placePaidOrder() {
     sku = shop.product(10);
-    order = shop.place(sku, 2, false);
-    shop.orders.markPaid(TenantScope.of(TENANT), payment(200), Arrival.byApi());
+    orderId = shop.place(sku, 2, false);
+    shop.orders.markPaid(SCOPE, payment(200), Arrival.byApi());
   }
 
   private PaymentFact payment(long amountMinor) {
-    return new PaymentFact("demo", "pay-" + order, order, amountMinor, "EUR");
+    return new PaymentFact("demo", "pay-" + orderId, orderId, amountMinor, "EUR");
   }
 
-  private RefundResult request(long amountMinor, String reference, PlaceOrder.Line... returned) {
+  private RefundResult requestRefund(
+      long amountMinor, String reference, PlaceOrder.Line... returnedLines) {
     return shop.refunds.request(
-        TenantScope.of(TENANT),
-        order,
-        new AskRefund(amountMinor, null, reference, List.of(returned)),
+        SCOPE,
+        orderId,
+        new AskRefund(amountMinor, null, reference, List.of(returnedLines)),
         Arrival.byApi());
   }
 
   private RefundRequest pendingRefund(long amountMinor) {
-    Refund refund = ((RefundResult.Accepted) request(amountMinor, null)).parts().get(0);
+    Refund refund = ((RefundResult.Accepted) requestRefund(amountMinor, null)).parts().get(0);
     return shop.refundOutcomes.pending(refund.id()).orElseThrow();
   }
 
@@ -76,25 +78,25 @@ class RefundServiceTest {
         : result.getClass().getSimpleName();
   }
 
-  private PaymentReversalResult report(Change change, String reference, long amountMinor) {
+  private PaymentReversalResult reportReversal(Change change, String reference, long amountMinor) {
     PaymentReversalFact fact =
-        new PaymentReversalFact(change, payment(amountMinor), reference + order, null);
+        new PaymentReversalFact(change, payment(amountMinor), reference + orderId, null);
     return shop.transactions.commit(
         () -> shop.reversals.record(fact, new Arrival(Door.CALLBACK, "delivery", null)));
   }
 
-  private JsonObject stored(RefundRequest refund) {
+  private JsonObject storedRefund(RefundRequest refund) {
     return shop.refunds.find(refund.id()).orElseThrow().view().json();
   }
 
-  private int refunded() {
-    return shop.order(order).getInt("refundedMinor");
+  private int refundedMinor() {
+    return shop.order(orderId).getInt("refundedMinor");
   }
 
   @Test
   void concurrentRefundsTakeNoMoreThanWasPaid() {
     try (Rivals callers = new Rivals()) {
-      assertThat(callers.race(8, () -> outcome(request(40, null))))
+      assertThat(callers.race(8, () -> outcome(requestRefund(40, null))))
           .containsOnly("Accepted", "refund-too-high")
           .filteredOn("Accepted"::equals)
           .hasSize(5);
@@ -103,18 +105,18 @@ class RefundServiceTest {
 
   @Test
   void aReferenceIdentifiesARefund() {
-    assertThat(outcome(request(30, "R-1"))).isEqualTo("Accepted");
-    assertThat(outcome(request(30, "R-1"))).isEqualTo("Repeated");
-    assertThat(outcome(request(31, "R-1"))).isEqualTo("refund-reference-used");
-    assertThat(shop.refunds.ofOrder(TenantScope.of(TENANT), order).orElseThrow()).hasSize(1);
+    assertThat(outcome(requestRefund(30, "R-1"))).isEqualTo("Accepted");
+    assertThat(outcome(requestRefund(30, "R-1"))).isEqualTo("Repeated");
+    assertThat(outcome(requestRefund(31, "R-1"))).isEqualTo("refund-reference-used");
+    assertThat(shop.refunds.ofOrder(SCOPE, orderId).orElseThrow()).hasSize(1);
   }
 
   @Test
   void returnedUnitsAreRestockedOnceAndNoMoreThanWereSold() {
-    request(30, "R-1", new PlaceOrder.Line(sku, 1));
-    request(30, "R-1", new PlaceOrder.Line(sku, 1));
+    requestRefund(30, "R-1", new PlaceOrder.Line(sku, 1));
+    requestRefund(30, "R-1", new PlaceOrder.Line(sku, 1));
 
-    assertThat(outcome(request(30, "R-2", new PlaceOrder.Line(sku, 2))))
+    assertThat(outcome(requestRefund(30, "R-2", new PlaceOrder.Line(sku, 2))))
         .isEqualTo("return-too-high");
     assertThat(shop.available(sku)).isEqualTo(9);
   }
@@ -124,11 +126,11 @@ class RefundServiceTest {
     AskRefund command = new AskRefund(1, null, null, List.of());
     assertThat(
             outcome(
-                shop.refunds.request(TenantScope.of("globex"), order, command, Arrival.byApi())))
+                shop.refunds.request(TenantScope.of("globex"), orderId, command, Arrival.byApi())))
         .isEqualTo("order-not-found");
 
-    order = shop.place(sku, 1, false);
-    assertThat(outcome(request(1, null))).isEqualTo("order-state-conflict");
+    orderId = shop.place(sku, 1, false);
+    assertThat(outcome(requestRefund(1, null))).isEqualTo("order-state-conflict");
   }
 
   @ParameterizedTest
@@ -136,66 +138,67 @@ class RefundServiceTest {
   void theProvidersResponseAndItsWebhookAreOneRefund(boolean isWebhookFirst) {
     RefundRequest refund = pendingRefund(30);
     if (isWebhookFirst) {
-      report(Change.REFUNDED, "re", 30);
+      reportReversal(Change.REFUNDED, "re", 30);
     }
-    shop.refundOutcomes.recordResponse(refund, "re" + order, RefundStatus.DONE, null);
-    report(Change.REFUNDED, "re", 30);
+    shop.refundOutcomes.recordResponse(refund, "re" + orderId, RefundStatus.DONE, null);
+    reportReversal(Change.REFUNDED, "re", 30);
 
-    assertThat(stored(refund).getString("status")).isEqualTo("DONE");
-    assertThat(refunded()).isEqualTo(30);
-    assertThat(shop.events(order)).containsOnlyOnce("order.refunded");
+    assertThat(storedRefund(refund).getString("status")).isEqualTo("DONE");
+    assertThat(refundedMinor()).isEqualTo(30);
+    assertThat(shop.events(orderId)).containsOnlyOnce("order.refunded");
   }
 
   @Test
   void theEventIdOfAFirstLossDoesNotDependOnEarlierDisputeStates() {
-    report(Change.DISPUTED, "dp", 50);
-    report(Change.DISPUTE_WON, "dp", 50);
-    report(Change.DISPUTE_LOST, "dp", 200);
-    PaymentReversalFact lost =
-        new PaymentReversalFact(Change.DISPUTE_LOST, payment(200), "dp" + order, null);
-    assertThat(shop.strings("SELECT id FROM outbox WHERE stream = ?", order))
-        .contains(EventIds.of(order, "order.dispute-lost", lost, 0));
+    reportReversal(Change.DISPUTED, "dp", 50);
+    reportReversal(Change.DISPUTE_WON, "dp", 50);
+    reportReversal(Change.DISPUTE_LOST, "dp", 200);
+    PaymentReversalFact lostDispute =
+        new PaymentReversalFact(Change.DISPUTE_LOST, payment(200), "dp" + orderId, null);
+    assertThat(shop.strings("SELECT id FROM outbox WHERE stream = ?", orderId))
+        .contains(EventIds.of(orderId, "order.dispute-lost", lostDispute, 0));
   }
 
   @Test
   void aDisputeThatReturnsToAnEarlierVerdictPublishesANewEvent() {
     List<Change> verdicts =
         List.of(Change.DISPUTE_LOST, Change.DISPUTE_WON, Change.DISPUTE_LOST, Change.DISPUTE_WON);
-    verdicts.forEach(verdict -> report(verdict, "dp", 200));
-    assertThat(shop.events(order).subList(2, 6))
+    verdicts.forEach(verdict -> reportReversal(verdict, "dp", 200));
+    assertThat(shop.events(orderId).subList(2, 6))
         .isEqualTo(verdicts.stream().map(verdict -> "order." + verdict.code()).toList());
   }
 
   @Test
   void aRefundIsNotPublishedAgainWhenItsPaymentIsAppliedLater() {
-    order = shop.place(sku, 2, false);
-    report(Change.REFUNDED, "re", 30);
+    orderId = shop.place(sku, 2, false);
+    reportReversal(Change.REFUNDED, "re", 30);
     shop.orders.markPaid(
         TenantScope.ALL, payment(199), new Arrival(Door.CALLBACK, "delivery", null));
-    assertThat(refunded()).isZero();
+    assertThat(refundedMinor()).isZero();
     String payment =
-        shop.strings("SELECT id FROM payment WHERE provider_ref = ?", "pay-" + order).get(0);
-    shop.resolutions.apply(payment, order, null, true, DECISION);
-    assertThat(refunded()).isEqualTo(30);
-    assertThat(shop.events(order)).containsExactly("order.placed", "order.refunded", "order.paid");
+        shop.strings("SELECT id FROM payment WHERE provider_ref = ?", "pay-" + orderId).get(0);
+    shop.resolutions.apply(payment, orderId, null, true, DECISION);
+    assertThat(refundedMinor()).isEqualTo(30);
+    assertThat(shop.events(orderId))
+        .containsExactly("order.placed", "order.refunded", "order.paid");
   }
 
   @Test
   void aRefundStaysPendingWhenItsIdIsReportedForAnotherPayment() {
     RefundRequest refund = pendingRefund(30);
-    String other = "second-" + order;
+    String otherPaymentRef = "second-" + orderId;
     shop.orders.markPaid(
         TenantScope.ALL,
-        new PaymentFact("demo", other, order, 200, "EUR"),
+        new PaymentFact("demo", otherPaymentRef, orderId, 200, "EUR"),
         new Arrival(Door.QUEUE, "m", "{}"));
     PaymentReversalFact fact =
         new PaymentReversalFact(
             Change.REFUNDED,
-            new PaymentFact("demo", other, order, 30, "EUR"),
-            "re" + order,
+            new PaymentFact("demo", otherPaymentRef, orderId, 30, "EUR"),
+            "re" + orderId,
             refund.id());
     shop.transactions.commit(() -> shop.reversals.record(fact, Arrival.byNobody()));
-    assertThat(stored(refund).getString("status")).isEqualTo("PENDING");
+    assertThat(storedRefund(refund).getString("status")).isEqualTo("PENDING");
   }
 
   @Test
@@ -203,32 +206,32 @@ class RefundServiceTest {
     RefundRequest refund = pendingRefund(200);
     shop.refundOutcomes.recordRejection(refund, "http-422");
 
-    assertThat(stored(refund).getString("failure")).isEqualTo("http-422");
-    assertThat(shop.events(order)).endsWith("order.refund-failed");
-    assertThat(outcome(request(200, null))).isEqualTo("Accepted");
+    assertThat(storedRefund(refund).getString("failure")).isEqualTo("http-422");
+    assertThat(shop.events(orderId)).endsWith("order.refund-failed");
+    assertThat(outcome(requestRefund(200, null))).isEqualTo("Accepted");
   }
 
   @ParameterizedTest
   @CsvSource({"REFUNDED, DONE, 30", "REFUND_FAILED, FAILED, 0"})
   void aPendingRefundEndsByAWebhookWithItsAmount(Change change, String status, int refundedMinor) {
     RefundRequest refund = pendingRefund(30);
-    shop.refundOutcomes.recordResponse(refund, "re" + order, RefundStatus.PENDING, null);
+    shop.refundOutcomes.recordResponse(refund, "re" + orderId, RefundStatus.PENDING, null);
 
-    assertThat(report(change, "re", 20)).isEqualTo(PaymentReversalResult.OTHER_AMOUNT);
-    assertThat(outcome(request(171, null))).isEqualTo("refund-too-high");
-    assertThat(report(change, "re", 30)).isEqualTo(PaymentReversalResult.RECORDED);
-    assertThat(stored(refund).getString("status")).isEqualTo(status);
-    assertThat(refunded()).isEqualTo(refundedMinor);
+    assertThat(reportReversal(change, "re", 20)).isEqualTo(PaymentReversalResult.OTHER_AMOUNT);
+    assertThat(outcome(requestRefund(171, null))).isEqualTo("refund-too-high");
+    assertThat(reportReversal(change, "re", 30)).isEqualTo(PaymentReversalResult.RECORDED);
+    assertThat(storedRefund(refund).getString("status")).isEqualTo(status);
+    assertThat(refundedMinor()).isEqualTo(refundedMinor);
   }
 
   @Test
   void aRefundThatGetsTheProvidersIdOfAnotherWaitsForAnOperator() {
-    shop.refundOutcomes.recordResponse(pendingRefund(30), "re" + order, RefundStatus.DONE, null);
+    shop.refundOutcomes.recordResponse(pendingRefund(30), "re" + orderId, RefundStatus.DONE, null);
     RefundRequest second = pendingRefund(30);
-    shop.refundOutcomes.recordResponse(second, "re" + order, RefundStatus.DONE, null);
+    shop.refundOutcomes.recordResponse(second, "re" + orderId, RefundStatus.DONE, null);
 
-    assertThat(stored(second).getBoolean("needsOperator")).isTrue();
-    assertThat(refunded()).isEqualTo(30);
+    assertThat(storedRefund(second).getBoolean("needsOperator")).isTrue();
+    assertThat(refundedMinor()).isEqualTo(30);
   }
 
   @Test
@@ -244,44 +247,44 @@ class RefundServiceTest {
         .isEqualTo("Repeated");
     assertThat(outcome(shop.refundOutcomes.decide(refund.id(), false, null, DECISION)))
         .isEqualTo("refund-state-conflict");
-    report(Change.REFUNDED, "re", 30);
-    assertThat(refunded()).isEqualTo(30);
+    reportReversal(Change.REFUNDED, "re", 30);
+    assertThat(refundedMinor()).isEqualTo(30);
   }
 
   @Test
   void aFailedRefundStaysFailedWhenItsSuccessIsReportedLate() {
-    report(Change.REFUND_FAILED, "re", 30);
-    report(Change.REFUNDED, "re", 30);
+    reportReversal(Change.REFUND_FAILED, "re", 30);
+    reportReversal(Change.REFUNDED, "re", 30);
 
-    assertThat(refunded()).isZero();
+    assertThat(refundedMinor()).isZero();
   }
 
   @ParameterizedTest
   @CsvSource({"DISPUTE_WON, Accepted", "DISPUTE_LOST, refund-too-high"})
   void disputedMoneyIsRefundedOnlyAfterTheDisputeIsWon(Change verdict, String outcome) {
-    report(Change.DISPUTED, "dp", 200);
-    assertThat(outcome(request(1, null))).isEqualTo("refund-too-high");
+    reportReversal(Change.DISPUTED, "dp", 200);
+    assertThat(outcome(requestRefund(1, null))).isEqualTo("refund-too-high");
 
-    report(verdict, "dp", 200);
-    report(Change.DISPUTED, "dp", 200);
-    assertThat(outcome(request(200, null))).isEqualTo(outcome);
+    reportReversal(verdict, "dp", 200);
+    reportReversal(Change.DISPUTED, "dp", 200);
+    assertThat(outcome(requestRefund(200, null))).isEqualTo(outcome);
   }
 
   private void sellForGiftCardAndCard() {
-    order = shop.place(sku, 2, true);
+    orderId = shop.place(sku, 2, true);
     shop.orders.markPaid(
-        TenantScope.of(TENANT), new PaymentFact("gift", order, order, 50, "EUR"), Arrival.byApi());
-    shop.orders.markPaid(TenantScope.of(TENANT), payment(150), Arrival.byApi());
+        SCOPE, new PaymentFact("gift", orderId, orderId, 50, "EUR"), Arrival.byApi());
+    shop.orders.markPaid(SCOPE, payment(150), Arrival.byApi());
   }
 
-  private List<String> parts() {
-    return shop.refunds.ofOrder(TenantScope.of(TENANT), order).orElseThrow().stream()
+  private List<String> refundParts() {
+    return shop.refunds.ofOrder(SCOPE, orderId).orElseThrow().stream()
         .map(part -> part.provider() + " " + part.amountMinor())
         .toList();
   }
 
-  private String payload(String type) {
-    return shop.strings("SELECT payload FROM outbox WHERE stream = ? AND type = ?", order, type)
+  private String eventPayload(String type) {
+    return shop.strings("SELECT payload FROM outbox WHERE stream = ? AND type = ?", orderId, type)
         .get(0);
   }
 
@@ -289,60 +292,65 @@ class RefundServiceTest {
   void aRefundIsSplitOverThePaymentsOnce() {
     sellForGiftCardAndCard();
 
-    assertThat(outcome(request(201, "R-1"))).isEqualTo("refund-too-high");
-    assertThat(outcome(request(180, "R-1", new PlaceOrder.Line(sku, 1)))).isEqualTo("Accepted");
-    assertThat(outcome(request(180, "R-1", new PlaceOrder.Line(sku, 1)))).isEqualTo("Repeated");
-    assertThat(parts()).containsExactlyInAnyOrder("gift 50", "demo 130");
+    assertThat(outcome(requestRefund(201, "R-1"))).isEqualTo("refund-too-high");
+    assertThat(outcome(requestRefund(180, "R-1", new PlaceOrder.Line(sku, 1))))
+        .isEqualTo("Accepted");
+    assertThat(outcome(requestRefund(180, "R-1", new PlaceOrder.Line(sku, 1))))
+        .isEqualTo("Repeated");
+    assertThat(refundParts()).containsExactlyInAnyOrder("gift 50", "demo 130");
     assertThat(shop.available(sku)).isEqualTo(7);
   }
 
   @Test
   void aRefundTakesOnlyFromThePaymentThatItNames() {
     sellForGiftCardAndCard();
-    String card = shop.order(order).getJsonArray("payments").getJsonObject(1).getString("id");
+    String cardPaymentId =
+        shop.order(orderId).getJsonArray("payments").getJsonObject(1).getString("id");
     BiFunction<Integer, String, String> refund =
         (amount, payment) ->
             outcome(
                 shop.refunds.request(
-                    TenantScope.of(TENANT),
-                    order,
+                    SCOPE,
+                    orderId,
                     new AskRefund(amount, null, null, List.of(), payment, null),
                     Arrival.byApi()));
 
-    assertThat(refund.apply(151, card)).isEqualTo("refund-too-high");
-    assertThat(refund.apply(30, order)).isEqualTo("payment-not-found");
-    assertThat(refund.apply(30, card)).isEqualTo("Accepted");
-    assertThat(parts()).containsExactly("demo 30");
+    assertThat(refund.apply(151, cardPaymentId)).isEqualTo("refund-too-high");
+    assertThat(refund.apply(30, orderId)).isEqualTo("payment-not-found");
+    assertThat(refund.apply(30, cardPaymentId)).isEqualTo("Accepted");
+    assertThat(refundParts()).containsExactly("demo 30");
   }
 
   @Test
   void goodsReturnedAfterAFullRefundAreRestockedWithoutAProviderCall() {
-    report(Change.REFUNDED, "re", 200);
-    Refund returned =
-        ((RefundResult.Accepted) request(0, null, new PlaceOrder.Line(sku, 2))).parts().get(0);
+    reportReversal(Change.REFUNDED, "re", 200);
+    Refund refund =
+        ((RefundResult.Accepted) requestRefund(0, null, new PlaceOrder.Line(sku, 2)))
+            .parts()
+            .get(0);
 
     assertThat(shop.available(sku)).isEqualTo(10);
-    assertThat(returned.isPending() || returned.isToBeSent()).isFalse();
+    assertThat(refund.isPending() || refund.isToBeSent()).isFalse();
   }
 
   @Test
   void eventsNameTheirRefundAndAPaidOrderSaysWhatIsRefundedAlready() {
     RefundRequest refund = pendingRefund(30);
-    shop.refundOutcomes.recordResponse(refund, "re" + order, RefundStatus.DONE, null);
-    assertThat(payload("order.refunded"))
+    shop.refundOutcomes.recordResponse(refund, "re" + orderId, RefundStatus.DONE, null);
+    assertThat(eventPayload("order.refunded"))
         .contains("\"amountMinor\":30", "\"refundId\":\"" + refund.id());
 
-    order = shop.place(sku, 2, false);
-    report(Change.REFUNDED, new PaymentFact("demo", "pay-" + order, null, 20, "EUR"));
+    orderId = shop.place(sku, 2, false);
+    reportReversal(Change.REFUNDED, new PaymentFact("demo", "pay-" + orderId, null, 20, "EUR"));
     shop.orders.markPaid(TenantScope.ALL, payment(200), new Arrival(Door.QUEUE, "m", "{}"));
-    assertThat(payload("order.paid")).contains("\"paidMinor\":200", "\"refundedMinor\":20");
+    assertThat(eventPayload("order.paid")).contains("\"paidMinor\":200", "\"refundedMinor\":20");
   }
 
-  private PaymentReversalResult report(Change change, PaymentFact money) {
+  private PaymentReversalResult reportReversal(Change change, PaymentFact payment) {
     return shop.transactions.commit(
         () ->
             shop.reversals.record(
-                new PaymentReversalFact(change, money, order, null), Arrival.byNobody()));
+                new PaymentReversalFact(change, payment, orderId, null), Arrival.byNobody()));
   }
 
   @ParameterizedTest
@@ -354,28 +362,30 @@ class RefundServiceTest {
   })
   void aDisputeOfAnyAmountOrCurrencyIsNotedAndHoldsRefundsButAnInquiryDoesNot(
       Change change, long amountMinor, String currency, String outcome) {
-    assertThat(report(change, new PaymentFact("demo", "pay-" + order, null, amountMinor, currency)))
+    assertThat(
+            reportReversal(
+                change, new PaymentFact("demo", "pay-" + orderId, null, amountMinor, currency)))
         .isEqualTo(PaymentReversalResult.RECORDED);
 
-    assertThat(shop.strings("SELECT type FROM order_note WHERE order_id = ?", order))
+    assertThat(shop.strings("SELECT type FROM order_note WHERE order_id = ?", orderId))
         .containsExactly(change.code());
-    assertThat(outcome(request(1, null))).isEqualTo(outcome);
+    assertThat(outcome(requestRefund(1, null))).isEqualTo(outcome);
   }
 
   @Test
   void aVerdictThatIsReportedSeveralTimesAtOnceIsAnnouncedOnce() {
-    report(Change.DISPUTED, "dp", 200);
+    reportReversal(Change.DISPUTED, "dp", 200);
     try (Rivals webhooks = new Rivals()) {
-      webhooks.race(8, () -> report(Change.DISPUTE_LOST, "dp", 200));
+      webhooks.race(8, () -> reportReversal(Change.DISPUTE_LOST, "dp", 200));
     }
-    assertThat(shop.events(order)).containsOnlyOnce("order.dispute-lost");
+    assertThat(shop.events(orderId)).containsOnlyOnce("order.dispute-lost");
   }
 
   @Test
   void aDisputeThatIsLostInPartCostsThatPart() {
-    report(Change.DISPUTED, "dp", 200);
-    report(Change.DISPUTE_LOST, "dp", 50);
+    reportReversal(Change.DISPUTED, "dp", 200);
+    reportReversal(Change.DISPUTE_LOST, "dp", 50);
 
-    assertThat(shop.order(order).getInt("disputedMinor")).isEqualTo(50);
+    assertThat(shop.order(orderId).getInt("disputedMinor")).isEqualTo(50);
   }
 }

@@ -35,15 +35,15 @@ class StockLevelQueriesTest {
 
   /** A product from an earlier release: 10 units available, 3 reserved, 2 sold, 4 cancelled. */
   @BeforeEach
-  void sell(TestDatabase testDatabase) {
+  void createProductWithOrders(TestDatabase testDatabase) {
     database = testDatabase;
     database.run(em -> em.persist(new Product(sku, "EUR", 100, 10)));
-    unpaidOrder = order(3, "INVENTORY_RESERVED");
-    order(2, "PAID");
-    order(4, "CANCELLED");
+    unpaidOrder = insertOrder(3, "INVENTORY_RESERVED");
+    insertOrder(2, "PAID");
+    insertOrder(4, "CANCELLED");
   }
 
-  private String order(int quantity, String status) {
+  private String insertOrder(int quantity, String status) {
     String id = Identifiers.next();
     database.run(
         em -> {
@@ -65,13 +65,13 @@ class StockLevelQueriesTest {
     return id;
   }
 
-  private StockLevel level() {
+  private StockLevel stockLevel() {
     return database
         .commit(em -> new StockLevelQueries(em).of(List.of(sku, "no-such-sku")))
         .get(sku);
   }
 
-  private void count() {
+  private void countOpeningStock() {
     Map<String, Long> uncounted = database.commit(em -> new StockLevelQueries(em).uncounted());
     uncounted.forEach(this::storeOpeningStock);
   }
@@ -82,44 +82,45 @@ class StockLevelQueriesTest {
 
   @Test
   void onlySalesAfterTheOpeningCountAreCounted() {
-    assertThat(level()).isEqualTo(new StockLevel(10, 3, 0));
-    count();
-    assertThat(level()).isEqualTo(new StockLevel(10, 3, 0));
+    assertThat(stockLevel()).isEqualTo(new StockLevel(10, 3, 0));
+    countOpeningStock();
+    assertThat(stockLevel()).isEqualTo(new StockLevel(10, 3, 0));
     database.execute(
         "UPDATE customer_order SET status = 'PAID' WHERE status = 'INVENTORY_RESERVED' AND id IN"
             + " (SELECT order_id FROM order_line WHERE sku = '"
             + sku
             + "')");
-    assertThat(level()).isEqualTo(new StockLevel(10, 0, 3));
+    assertThat(stockLevel()).isEqualTo(new StockLevel(10, 0, 3));
     Map<String, Long> uncounted = database.commit(em -> new StockLevelQueries(em).uncounted());
     assertThat(uncounted).doesNotContainKey(sku);
   }
 
   @Test
   void restockingBySqlDoesNotMakeSoldUnitsNegative() {
-    count();
+    countOpeningStock();
     database.execute("UPDATE product SET available = 60 WHERE sku = '" + sku + "'");
-    assertThat(level()).isEqualTo(new StockLevel(60, 3, 0));
+    assertThat(stockLevel()).isEqualTo(new StockLevel(60, 3, 0));
   }
 
   /** A payment may also need another order's lock, since Derby locks an index key's neighbour. */
   @Test
   void whileTheCountWaitsForOneOrderItLocksNoOther() {
-    List<String> orders = Stream.generate(() -> order(1, "INVENTORY_RESERVED")).limit(3).toList();
-    String pay = "UPDATE customer_order SET status = 'PAID' WHERE id = ?";
-    try (Rivals rivals = new Rivals()) {
+    List<String> orders =
+        Stream.generate(() -> insertOrder(1, "INVENTORY_RESERVED")).limit(3).toList();
+    String markPaidSql = "UPDATE customer_order SET status = 'PAID' WHERE id = ?";
+    try (Rivals threads = new Rivals()) {
       Future<Map<String, Long>> count =
           database.commit(
               em -> {
                 Database payments = new Database(em);
                 payments.execute(
                     "UPDATE customer_order SET version = version + 1 WHERE id = ?", orders.get(1));
-                Future<Map<String, Long>> running =
-                    rivals.start(
+                Future<Map<String, Long>> runningQuery =
+                    threads.start(
                         () -> database.commit(other -> new StockLevelQueries(other).uncounted()));
-                await().until(() -> running.isDone() || database.someoneWaitsForALock());
-                orders.forEach(order -> payments.execute(pay, order));
-                return running;
+                await().until(() -> runningQuery.isDone() || database.someoneWaitsForALock());
+                orders.forEach(order -> payments.execute(markPaidSql, order));
+                return runningQuery;
               });
       assertThat(Rivals.result(count).get(sku))
           .as("each was paid before the count or after it")
@@ -129,33 +130,34 @@ class StockLevelQueriesTest {
 
   @Test
   void aCancellationDoesNotDeadlockWithTheOpeningCount() {
-    duringACancellation(callable(this::count));
-    count();
-    assertThat(opening()).isEqualTo(13);
+    duringACancellation(callable(this::countOpeningStock));
+    countOpeningStock();
+    assertThat(openingStock()).isEqualTo(13);
   }
 
   @Test
   void aCancellationDoesNotDeadlockWithReadingALevel() {
-    assertThat(duringACancellation(this::level))
+    assertThat(duringACancellation(this::stockLevel))
         .isIn(new StockLevel(10, 3, 0), new StockLevel(13, 0, 0));
-    assertThat(level()).isEqualTo(new StockLevel(13, 0, 0));
+    assertThat(stockLevel()).isEqualTo(new StockLevel(13, 0, 0));
   }
 
   @Test
   void aLevelIsConsistentWhileOrdersChangeConcurrently() {
-    count();
-    try (Rivals rivals = new Rivals()) {
+    countOpeningStock();
+    try (Rivals threads = new Rivals()) {
       Future<?> orders =
-          rivals.start(
+          threads.start(
               () -> {
                 for (int i = 0; i < 200; i++) {
                   database.run(em -> cancel(new Database(em)));
-                  database.run(em -> change(new Database(em), -3, "INVENTORY_RESERVED"));
+                  database.run(
+                      em -> changeStockAndStatus(new Database(em), -3, "INVENTORY_RESERVED"));
                 }
                 return null;
               });
       do {
-        assertThat(level()).isIn(new StockLevel(10, 3, 0), new StockLevel(13, 0, 0));
+        assertThat(stockLevel()).isIn(new StockLevel(10, 3, 0), new StockLevel(13, 0, 0));
       } while (!orders.isDone());
       Rivals.result(orders);
     }
@@ -163,65 +165,65 @@ class StockLevelQueriesTest {
 
   @Test
   void readingALevelLeavesNoProductOrOrderLocked() {
-    try (Rivals rivals = new Rivals()) {
+    try (Rivals threads = new Rivals()) {
       database.run(
           em -> {
             new StockLevelQueries(em).of(List.of(sku));
             Rivals.result(
-                rivals.start(callable(() -> database.run(other -> cancel(new Database(other))))));
+                threads.start(callable(() -> database.run(other -> cancel(new Database(other))))));
           });
     }
-    assertThat(level()).isEqualTo(new StockLevel(13, 0, 0));
+    assertThat(stockLevel()).isEqualTo(new StockLevel(13, 0, 0));
   }
 
   @Test
   void aPaymentThatIsRolledBackDoesNotFalsifyTheCount() {
     long units = database.commit(em -> new StockLevelQueries(em).uncounted()).get(sku);
-    try (Rivals rivals = new Rivals()) {
+    try (Rivals threads = new Rivals()) {
       database.rollBack(
           em -> {
             new Database(em)
                 .execute("UPDATE customer_order SET status = 'PAID' WHERE id = ?", unpaidOrder);
-            return Rivals.result(rivals.start(callable(() -> storeOpeningStock(sku, units))));
+            return Rivals.result(threads.start(callable(() -> storeOpeningStock(sku, units))));
           });
     }
-    count();
-    assertThat(opening()).isEqualTo(13);
+    countOpeningStock();
+    assertThat(openingStock()).isEqualTo(13);
   }
 
   /** Starts the query when a cancellation has locked its order, but not yet its product. */
   private <T> T duringACancellation(Callable<T> query) {
-    try (Rivals rivals = new Rivals()) {
+    try (Rivals threads = new Rivals()) {
       return Rivals.result(
           database.commit(
               em -> {
                 Database cancellation = new Database(em);
                 cancellation.execute(
                     "UPDATE customer_order SET version = version + 1 WHERE id = ?", unpaidOrder);
-                Future<T> running = rivals.start(query);
-                await().until(() -> running.isDone() || database.someoneWaitsForALock());
+                Future<T> runningQuery = threads.start(query);
+                await().until(() -> runningQuery.isDone() || database.someoneWaitsForALock());
                 cancel(cancellation);
-                return running;
+                return runningQuery;
               }));
     }
   }
 
   private void cancel(Database transaction) {
-    change(transaction, 3, "CANCELLED");
+    changeStockAndStatus(transaction, 3, "CANCELLED");
   }
 
-  private void change(Database transaction, int units, String status) {
+  private void changeStockAndStatus(Database transaction, int units, String status) {
     transaction.execute("UPDATE product SET available = available + ? WHERE sku = ?", units, sku);
     transaction.execute("UPDATE customer_order SET status = ? WHERE id = ?", status, unpaidOrder);
   }
 
-  private long opening() {
+  private long openingStock() {
     return database.number("SELECT opening FROM product WHERE sku = '" + sku + "'");
   }
 
   @Test
   void anEmptyListOfSkusYieldsNoLevels() {
-    Map<String, StockLevel> none = database.commit(em -> new StockLevelQueries(em).of(List.of()));
-    assertThat(none).isEmpty();
+    Map<String, StockLevel> levels = database.commit(em -> new StockLevelQueries(em).of(List.of()));
+    assertThat(levels).isEmpty();
   }
 }

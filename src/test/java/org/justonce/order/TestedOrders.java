@@ -54,9 +54,9 @@ public final class TestedOrders {
   public final DeadlineService deadlines;
   private final TestDatabase testDatabase;
 
-  public TestedOrders(TestDatabase rows) {
-    this.testDatabase = rows;
-    transactions = new Transactions(rows);
+  public TestedOrders(TestDatabase testDatabase) {
+    this.testDatabase = testDatabase;
+    transactions = new Transactions(testDatabase);
     EntityManager entities = transactions.entityManager;
     Database database = transactions.database;
     levels = new StockLevelQueries(entities);
@@ -64,32 +64,33 @@ public final class TestedOrders {
     OrderStore store =
         new OrderStore(
             entities,
-            new OrderReader(rows.dataSource()),
+            new OrderReader(testDatabase.dataSource()),
             stock.inventory(),
             new MetadataIndex("email"),
             TestedMessaging.outbox(transactions),
             TestedEndpoints.audience(),
             database,
             transactions.postponed);
-    ProviderTenants accounts =
+    ProviderTenants tenants =
         new ProviderTenants(
             name -> Optional.of("globex").filter(any -> name.endsWith("of-globex.tenants")));
-    PaymentStore payments = new PaymentStore(entities, accounts);
+    PaymentStore payments = new PaymentStore(entities, tenants);
     OrderHistory history = new OrderHistory(entities);
-    PaymentReversalStore ledger =
+    PaymentReversalStore reversalStore =
         new PaymentReversalStore(
             entities, payments, store, history, Transactions.unobserved(), database);
-    Reservations reserved = new Reservations(stock.inventory(), store, database);
+    Reservations reservations = new Reservations(stock.inventory(), store, database);
     RefundStore refundStore =
         transactions.managed(RefundStore.class, new RefundStore(entities, database));
-    Refundables refundables = new Refundables(payments, ledger, refundStore);
+    Refundables refundables = new Refundables(payments, reversalStore, refundStore);
     AuthorizationStore holdStore = new AuthorizationStore(entities, database);
     AuthorizationLifecycle holds =
         new AuthorizationLifecycle(holdStore, store, payments, history, Transactions.unobserved());
     OrderSettlement settlement =
-        new OrderSettlement(store, payments, ledger, history, holds, accounts);
+        new OrderSettlement(store, payments, reversalStore, history, holds, tenants);
     paymentQueries =
-        transactions.managed(PaymentQueries.class, new PaymentQueries(payments, ledger, database));
+        transactions.managed(
+            PaymentQueries.class, new PaymentQueries(payments, reversalStore, database));
     OrderPlacement placement =
         new OrderPlacement(
             stock.inventory(),
@@ -105,9 +106,9 @@ public final class TestedOrders {
                 store,
                 placement,
                 settlement,
-                reserved,
+                reservations,
                 payments,
-                new OrderEnding(store, reserved, ledger, holds, history),
+                new OrderEnding(store, reservations, reversalStore, holds, history),
                 history,
                 Transactions.unobserved()));
     queries =
@@ -122,7 +123,7 @@ public final class TestedOrders {
                 refundStore,
                 history,
                 stock.catalogue(),
-                reserved,
+                reservations,
                 database,
                 Transactions.unobserved(),
                 Transactions.unobserved()));
@@ -132,7 +133,7 @@ public final class TestedOrders {
             new UnappliedPayments(
                 store,
                 payments,
-                ledger,
+                reversalStore,
                 refundables,
                 refundStore,
                 database,
@@ -146,25 +147,33 @@ public final class TestedOrders {
                 settlement,
                 holds,
                 payments,
-                ledger,
+                reversalStore,
                 refundables,
                 history,
                 database,
-                accounts));
+                tenants));
     reversals =
         transactions.managed(
             PaymentReversalService.class,
-            new PaymentReversalService(store, payments, ledger, refundStore, history, database));
+            new PaymentReversalService(
+                store, payments, reversalStore, refundStore, history, database));
     refundOutcomes =
         transactions.managed(
             RefundOutcomeService.class,
             new RefundOutcomeService(
-                store, payments, ledger, reversals, refundStore, refundables, history, database));
+                store,
+                payments,
+                reversalStore,
+                reversals,
+                refundStore,
+                refundables,
+                history,
+                database));
     erasure = transactions.managed(MetadataErasure.class, new MetadataErasure(store, database));
     splits =
         transactions.managed(
             PaymentSplitService.class,
-            new PaymentSplitService(store, payments, refundables, resolutions, accounts));
+            new PaymentSplitService(store, payments, refundables, resolutions, tenants));
     captures =
         transactions.managed(
             CaptureService.class,
@@ -172,13 +181,13 @@ public final class TestedOrders {
     authorizations =
         transactions.managed(
             AuthorizationService.class,
-            new AuthorizationService(store, holdStore, holds, ledger, resolutions, accounts));
+            new AuthorizationService(store, holdStore, holds, reversalStore, resolutions, tenants));
     deadlines =
         transactions.managed(
             DeadlineService.class, new DeadlineService(store, placement, payments, history));
     stakes =
         new Stakes(
-            store, payments, refundables, refunds, refundOutcomes, splits, reserved, database);
+            store, payments, refundables, refunds, refundOutcomes, splits, reservations, database);
   }
 
   /** Creates a product that costs 100 minor units of EUR, and returns its SKU. */
@@ -196,7 +205,7 @@ public final class TestedOrders {
         .id();
   }
 
-  /** Places an order from an API request body in the form of {@link #json}, and returns its id. */
+  /** Places an order from an API request body with single quotes, and returns its id. */
   public String place(String tenant, String body) {
     PlaceResult result = orders.place(tenant, PlaceOrder.read(new RequestDocument(json(body))));
     return ((PlaceResult.Placed) result).order().id();

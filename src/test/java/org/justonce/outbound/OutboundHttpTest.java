@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.justonce.it.rig.Receiver;
 
+/** Tests that the timeout of an outbound HTTP call covers the DNS lookup. */
 class OutboundHttpTest {
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
@@ -33,7 +34,8 @@ class OutboundHttpTest {
           }
         };
     try (Receiver provider = new Receiver();
-        OutboundHttp http = new OutboundHttp(OutboundProxy.none(), this::thread, resolver)) {
+        OutboundHttp http =
+            new OutboundHttp(OutboundProxy.none(), this::newTrackedThread, resolver)) {
       assertThatThrownBy(() -> http.send(post(provider, "late"), Duration.ofMillis(500), 100))
           .isInstanceOf(TimeoutException.class);
       dnsReply.complete(new InetAddress[] {InetAddress.getLoopbackAddress()});
@@ -44,7 +46,7 @@ class OutboundHttpTest {
     }
   }
 
-  private Thread thread(Runnable work) {
+  private Thread newTrackedThread(Runnable work) {
     Thread thread = new Thread(work);
     threads.add(thread);
     return thread;
@@ -55,7 +57,7 @@ class OutboundHttpTest {
         .anyMatch(frame -> frame.getClassName().equals(OutboundHttp.class.getName()));
   }
 
-  private static OutboundRequest post(Receiver to, String body) {
-    return new OutboundRequest("POST", URI.create(to.url()), Map.of(), body);
+  private static OutboundRequest post(Receiver receiver, String body) {
+    return new OutboundRequest("POST", URI.create(receiver.url()), Map.of(), body);
   }
 }

@@ -9,7 +9,6 @@ import javax.sql.DataSource;
 /** Creates databases for tests. */
 interface DatabaseServer {
 
-  /** A new database without tables. */
   DataSource empty();
 
   /** A new copy of a migrated database, without development data. */

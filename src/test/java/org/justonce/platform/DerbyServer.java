@@ -9,14 +9,14 @@ import org.apache.derby.jdbc.EmbeddedDataSource;
 import org.justonce.application.schema.SchemaMigration;
 import org.justonce.it.rig.ServerFolder;
 
-/** Derby in memory. JUnit closes it at the end of the run. */
+/** Creates in-memory Derby databases for tests. JUnit closes the server after the test run. */
 final class DerbyServer implements DatabaseServer, AutoCloseable {
 
-  private final String migrated = newName();
-  private final Path backups = Path.of("target", "derby-" + migrated).toAbsolutePath();
+  private final String templateName = newName();
+  private final Path backups = Path.of("target", "derby-" + templateName).toAbsolutePath();
 
   DerbyServer() {
-    DataSource template = empty(migrated);
+    DataSource template = create(templateName);
     SchemaMigration.migrate(template, false);
     execute(
         template,
@@ -25,10 +25,10 @@ final class DerbyServer implements DatabaseServer, AutoCloseable {
 
   @Override
   public DataSource empty() {
-    return empty(newName());
+    return create(newName());
   }
 
-  private static DataSource empty(String name) {
+  private static DataSource create(String name) {
     EmbeddedDataSource dataSource = inMemory(name);
     dataSource.setCreateDatabase("create");
     execute(
@@ -39,9 +39,9 @@ final class DerbyServer implements DatabaseServer, AutoCloseable {
   @Override
   public DataSource migrated() {
     String name = newName();
-    EmbeddedDataSource copying = inMemory(name);
-    copying.setConnectionAttributes("createFrom=" + backups.resolve(migrated));
-    execute(copying, "VALUES (0)");
+    EmbeddedDataSource templateCopy = inMemory(name);
+    templateCopy.setConnectionAttributes("createFrom=" + backups.resolve(templateName));
+    execute(templateCopy, "VALUES (0)");
     return inMemory(name);
   }
 

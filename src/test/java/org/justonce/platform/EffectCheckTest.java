@@ -21,17 +21,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.EffectCheck.OnFailure;
 
+/** Tests when a failed request is repeatable, that is, safe to retry without a second effect. */
 class EffectCheckTest {
 
-  private static final String OUTER = "the layer's";
+  private static final String REQUEST_TRANSACTION = "the layer's";
 
   private final List<Synchronization> synchronizations = new ArrayList<>();
-  private final CommitWatch commits = new CommitWatch(transactions());
+  private final CommitWatch commits = new CommitWatch(stubRegistry());
 
   /** The key of the thread's current transaction; null if there is none. */
-  private String transaction = OUTER;
+  private String transaction = REQUEST_TRANSACTION;
 
-  private TransactionSynchronizationRegistry transactions() {
+  private TransactionSynchronizationRegistry stubRegistry() {
     return Proxies.of(
         TransactionSynchronizationRegistry.class,
         (registry, invoked, arguments) ->
@@ -58,12 +59,12 @@ class EffectCheckTest {
             });
   }
 
-  private void workIn(String other, int outcome) {
-    transaction = other;
+  private void simulateBeanCall(String transactionKey, int outcome) {
+    transaction = transactionKey;
     commits.recordCall();
     synchronizations.forEach(listener -> listener.afterCompletion(outcome));
     synchronizations.clear();
-    transaction = OUTER;
+    transaction = REQUEST_TRANSACTION;
   }
 
   @Test
@@ -74,11 +75,11 @@ class EffectCheckTest {
   @ParameterizedTest
   @ValueSource(strings = {"GET", "PUT", "DELETE"})
   void anIdempotentMethodCanBeSentAgainWhateverItHasDone(String method) {
-    EffectCheck effect = new EffectCheck(commits, false);
+    EffectCheck check = new EffectCheck(commits, false);
     HttpServletRequest request = request(method);
-    effect.operationBegins(request);
-    workIn("another", Status.STATUS_COMMITTED);
-    assertThat(effect.isRepeatable(request)).isTrue();
+    check.operationBegins(request);
+    simulateBeanCall("another", Status.STATUS_COMMITTED);
+    assertThat(check.isRepeatable(request)).isTrue();
   }
 
   @ParameterizedTest
@@ -90,51 +91,54 @@ class EffectCheckTest {
     ", false, true",
     ", true, false"
   })
-  void theRequestsExpectationDecidesAndTheSettingIsTheDefault(
+  void theDeclaredOnFailureModeOverridesTheDefault(
       OnFailure onFailure, boolean commitsSeparately, boolean repeatable) {
-    EffectCheck effect = new EffectCheck(commits, true);
+    EffectCheck check = new EffectCheck(commits, true);
     HttpServletRequest request = request("POST");
     if (onFailure != null) {
       EffectCheck.expect(request, onFailure);
     }
-    effect.operationBegins(request);
-    workIn("another", commitsSeparately ? Status.STATUS_COMMITTED : Status.STATUS_ROLLEDBACK);
-    assertThat(effect.isRepeatable(request)).isEqualTo(repeatable);
+    check.operationBegins(request);
+    simulateBeanCall(
+        "another", commitsSeparately ? Status.STATUS_COMMITTED : Status.STATUS_ROLLEDBACK);
+    assertThat(check.isRepeatable(request)).isEqualTo(repeatable);
   }
 
   @Test
-  void withoutExpectationOrSettingARequestIsNotRepeatable() {
-    EffectCheck effect = new EffectCheck(commits, false);
+  void aStartedOperationIsNotRepeatableByDefault() {
+    EffectCheck check = new EffectCheck(commits, false);
     HttpServletRequest request = request("PATCH");
-    effect.operationBegins(request);
-    assertThat(effect.isRepeatable(request)).isFalse();
+    check.operationBegins(request);
+    assertThat(check.isRepeatable(request)).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void workWithoutATransactionIsRepeatableOnlyWithTheSetting(boolean effectsInTransactions) {
-    EffectCheck effect = new EffectCheck(commits, effectsInTransactions);
+  void workWithoutATransactionIsRepeatableOnlyIfEffectsAreDeclaredTransactional(
+      boolean effectsInTransactions) {
+    EffectCheck check = new EffectCheck(commits, effectsInTransactions);
     HttpServletRequest request = request("POST");
     EffectCheck.expect(request, OnFailure.ROLLED_BACK);
-    effect.operationBegins(request);
-    workIn(null, Status.STATUS_NO_TRANSACTION);
-    assertThat(effect.isRepeatable(request)).isEqualTo(effectsInTransactions);
+    check.operationBegins(request);
+    simulateBeanCall(null, Status.STATUS_NO_TRANSACTION);
+    assertThat(check.isRepeatable(request)).isEqualTo(effectsInTransactions);
   }
 
   @Test
   void theOperationsOwnTransactionIsNoSeparateCommit() {
     CommitWatch.WatchedOperation operation = commits.begin();
-    workIn(OUTER, Status.STATUS_COMMITTED);
+    simulateBeanCall(REQUEST_TRANSACTION, Status.STATUS_COMMITTED);
     assertThat(operation.hasCommitted()).isFalse();
   }
 
   @Test
   void onlyAConnectionLostDuringCommitLeavesTheOutcomeUnknown() {
-    Throwable lost = new HeuristicMixedException("commit failed");
-    lost.initCause(new SQLException("the connection is gone", "08006"));
-    assertThat(EffectCheck.isCommitOutcomeUnknown(new TransactionalException("failed", lost)))
+    Throwable commitFailure = new HeuristicMixedException("commit failed");
+    commitFailure.initCause(new SQLException("the connection is gone", "08006"));
+    assertThat(
+            EffectCheck.isCommitOutcomeUnknown(new TransactionalException("failed", commitFailure)))
         .isTrue();
-    assertThat(EffectCheck.isCommitOutcomeUnknown(lost.getCause())).isFalse();
+    assertThat(EffectCheck.isCommitOutcomeUnknown(commitFailure.getCause())).isFalse();
     assertThat(EffectCheck.isCommitOutcomeUnknown(new RollbackException("timed out"))).isFalse();
   }
 
@@ -142,10 +146,10 @@ class EffectCheckTest {
   void unknownCommitOutcomesOfPayaraAndWildFlyAreRecognised() {
     assertThat(EffectCheck.isCommitOutcomeUnknown(new SystemException())).isTrue();
 
-    RollbackException failed = new RollbackException();
-    failed.addSuppressed(new Exception(new SQLException("refused", "23505")));
-    assertThat(EffectCheck.isCommitOutcomeUnknown(failed)).isFalse();
-    failed.addSuppressed(new Exception(new SQLException("gone", "08006")));
-    assertThat(EffectCheck.isCommitOutcomeUnknown(failed)).isTrue();
+    RollbackException rollback = new RollbackException();
+    rollback.addSuppressed(new Exception(new SQLException("refused", "23505")));
+    assertThat(EffectCheck.isCommitOutcomeUnknown(rollback)).isFalse();
+    rollback.addSuppressed(new Exception(new SQLException("gone", "08006")));
+    assertThat(EffectCheck.isCommitOutcomeUnknown(rollback)).isTrue();
   }
 }

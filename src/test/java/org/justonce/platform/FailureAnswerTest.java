@@ -7,16 +7,17 @@ import jakarta.transaction.TransactionalException;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
+/** Tests which exceptions count as a transaction timeout. */
 class FailureAnswerTest {
 
-  private static final Throwable ROLLED_BACK = new RollbackException("timed out after 30 seconds");
+  private static final Throwable ROLLBACK = new RollbackException("timed out after 30 seconds");
 
   @Test
   void aRollbackWithoutAFailedStatementIsATimeout() {
-    assertThat(FailureAnswer.isTransactionTimeout(ROLLED_BACK)).isTrue();
+    assertThat(FailureAnswer.isTransactionTimeout(ROLLBACK)).isTrue();
     assertThat(
             FailureAnswer.isTransactionTimeout(
-                new TransactionalException("commit failed", ROLLED_BACK)))
+                new TransactionalException("commit failed", ROLLBACK)))
         .isTrue();
   }
 

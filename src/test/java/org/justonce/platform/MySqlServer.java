@@ -60,7 +60,7 @@ public final class MySqlServer implements AutoCloseable {
           .atMost(Duration.ofMinutes(2))
           .failFast(() -> !process.isAlive())
           .ignoreExceptions()
-          .untilAsserted(() -> source("mysql").getConnection().close());
+          .untilAsserted(() -> dataSource("mysql").getConnection().close());
     } catch (IOException e) {
       throw new UncheckedIOException(kind + " has to be installed", e);
     }
@@ -83,15 +83,15 @@ public final class MySqlServer implements AutoCloseable {
 
   /** Creates an empty database, whose connections use READ COMMITTED. */
   public DataSource create(String name) {
-    new JdbcRows(source("mysql")).run("CREATE DATABASE " + name);
-    return source(name);
+    new JdbcRows(dataSource("mysql")).run("CREATE DATABASE " + name);
+    return dataSource(name);
   }
 
   public String url(String database) {
     return "jdbc:%s://127.0.0.1:%d/%s?user=root".formatted(kind, port, database);
   }
 
-  private DataSource source(String database) {
+  private DataSource dataSource(String database) {
     if (kind.equals("mysql")) {
       MysqlDataSource source = new MysqlDataSource();
       source.setUrl(

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The tests of the class, and of those nested in it, get a {@link TestDatabase} with the library's
- * tables on a MariaDB server.
+ * Gives a test class and its nested classes a MariaDB {@link TestDatabase} that has only the tables
+ * of the idempotency and messaging libraries.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -8,10 +8,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/**
+ * Tests the backpressure that delays requests while the outbox relay lags. The relay reports its
+ * lag with {@code isWorking}, and that it has caught up with {@code isLevel}.
+ */
 class PaceTest {
 
   private final AtomicLong clock = new AtomicLong(-7);
-  private final Pace pace = new Pace(clock::get);
+  private final Pace backpressure = new Pace(clock::get);
 
   private void advanceClock(Duration time) {
     clock.addAndGet(time.toNanos());
@@ -20,37 +24,37 @@ class PaceTest {
   @ParameterizedTest
   @CsvSource({"0, 0", "500, 0", "600, 20", "1000, 100", "1500, 200", "3600000, 200"})
   void thePauseGrowsWithTheRelaysLag(long lagMillis, long pauseMillis) {
-    pace.isWorking(Duration.ofMillis(lagMillis));
-    assertThat(pace.behind()).isEqualTo(Duration.ofMillis(lagMillis));
-    assertThat(pace.pause()).isEqualTo(Duration.ofMillis(pauseMillis));
+    backpressure.isWorking(Duration.ofMillis(lagMillis));
+    assertThat(backpressure.behind()).isEqualTo(Duration.ofMillis(lagMillis));
+    assertThat(backpressure.pause()).isEqualTo(Duration.ofMillis(pauseMillis));
   }
 
   @Test
   void theLagGrowsBetweenReports() {
-    pace.isWorking(Duration.ZERO);
+    backpressure.isWorking(Duration.ZERO);
     advanceClock(Duration.ofSeconds(1));
-    assertThat(pace.behind()).isEqualTo(Duration.ofSeconds(1));
-    assertThat(pace.pause()).isEqualTo(Duration.ofMillis(100));
+    assertThat(backpressure.behind()).isEqualTo(Duration.ofSeconds(1));
+    assertThat(backpressure.pause()).isEqualTo(Duration.ofMillis(100));
   }
 
   @Test
   void noOperationWaitsOnceTheRelayHasCaughtUp() {
-    pace.isWorking(Duration.ofSeconds(12));
-    pace.isLevel();
+    backpressure.isWorking(Duration.ofSeconds(12));
+    backpressure.isLevel();
     advanceClock(Duration.ofSeconds(1));
-    assertThat(pace.behind()).isZero();
-    assertThat(pace.pause()).isZero();
+    assertThat(backpressure.behind()).isZero();
+    assertThat(backpressure.pause()).isZero();
   }
 
   /** The relay stalls, for example, while the broker blocks its senders. */
   @Test
   void noOperationWaitsForAStalledRelay() {
-    pace.isWorking(Duration.ZERO);
+    backpressure.isWorking(Duration.ZERO);
     advanceClock(Duration.ofSeconds(15));
-    assertThat(pace.pause()).isPositive();
+    assertThat(backpressure.pause()).isPositive();
     advanceClock(Duration.ofNanos(1));
-    assertThat(pace.pause()).isZero();
-    pace.isWorking(Duration.ofSeconds(20));
-    assertThat(pace.pause()).as("it goes on, and has much to do").isPositive();
+    assertThat(backpressure.pause()).isZero();
+    backpressure.isWorking(Duration.ofSeconds(20));
+    assertThat(backpressure.pause()).as("it goes on, and has much to do").isPositive();
   }
 }

@@ -11,11 +11,11 @@ import javax.sql.DataSource;
 import org.justonce.application.schema.SchemaMigration;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** A real PostgreSQL. JUnit closes it at the end of the run. */
+/** Creates test databases on an embedded PostgreSQL server, which JUnit closes after the run. */
 final class PostgresServer implements DatabaseServer, AutoCloseable {
 
-  private static final String EMPTY = "template1";
-  private static final String MIGRATED = "migrated";
+  private static final String EMPTY_TEMPLATE = "template1";
+  private static final String MIGRATED_TEMPLATE = "migrated";
 
   private final EmbeddedPostgres server;
 
@@ -25,17 +25,17 @@ final class PostgresServer implements DatabaseServer, AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    SchemaMigration.migrate(create(MIGRATED, EMPTY), false);
+    SchemaMigration.migrate(create(MIGRATED_TEMPLATE, EMPTY_TEMPLATE), false);
   }
 
   @Override
   public DataSource empty() {
-    return create(newName(), EMPTY);
+    return create(newName(), EMPTY_TEMPLATE);
   }
 
   @Override
   public DataSource migrated() {
-    return create(newName(), MIGRATED);
+    return create(newName(), MIGRATED_TEMPLATE);
   }
 
   private DataSource create(String name, String template) {

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Runs test methods on a copy of the project's classes in which {@link StoredInstant} and {@link
- * Identifiers} ask the {@link SeededMachine}. So the application needs no switch for that, and
- * other tests keep the real clock. The methods' parameters must be types of the JDK.
+ * A JUnit extension that runs tests on reloaded classes, which take the time and new ids from
+ * {@link SeededMachine}. The application thus needs no test switch, and other tests keep the real
+ * clock. The parameters of test methods must be JDK types.
  */
 public final class SeededClasses extends ClassLoader implements InvocationInterceptor {
 
@@ -33,14 +33,14 @@ public final class SeededClasses extends ClassLoader implements InvocationInterc
       ExtensionContext context)
       throws ReflectiveOperationException {
     invocation.skip();
-    Class<?> copy = loadClass(call.getTargetClass().getName());
+    Class<?> reloadedClass = loadClass(call.getTargetClass().getName());
     Method test = call.getExecutable();
     ClassLoader previous = Thread.currentThread().getContextClassLoader();
     Thread.currentThread().setContextClassLoader(this);
     try {
       ReflectionSupport.invokeMethod(
-          copy.getDeclaredMethod(test.getName(), test.getParameterTypes()),
-          ReflectionSupport.newInstance(copy),
+          reloadedClass.getDeclaredMethod(test.getName(), test.getParameterTypes()),
+          ReflectionSupport.newInstance(reloadedClass),
           call.getArguments().toArray());
     } finally {
       Thread.currentThread().setContextClassLoader(previous);
@@ -59,14 +59,14 @@ public final class SeededClasses extends ClassLoader implements InvocationInterc
       return original;
     }
     try {
-      byte[] code = codeOf(original);
+      byte[] code = bytecodeOf(original);
       return defineClass(name, code, 0, code.length, original.getProtectionDomain());
     } catch (NoSuchMethodException e) {
       throw new ClassNotFoundException(name, e);
     }
   }
 
-  private static byte[] codeOf(Class<?> original) throws NoSuchMethodException {
+  private static byte[] bytecodeOf(Class<?> original) throws NoSuchMethodException {
     if (original == StoredInstant.class) {
       return new ByteBuddy()
           .redefine(original)

@@ -36,7 +36,7 @@ public final class SeededMachine {
     NodeClock.skew(NodeClock.SKEW.negated());
   }
 
-  /** Time passes only when it is read, and with each statement. */
+  /** Advances the clock by one tick, and returns the time. Each SQL statement also calls this. */
   static Instant now() {
     time = time.plus(TICK);
     return time;
@@ -60,10 +60,10 @@ public final class SeededMachine {
           if (isIdle(connection)) {
             transactionStarts.put(connection, now);
           }
-          return ordered(sql)
-              .replace("clock_timestamp()", literal(now))
+          return withFixedRowOrder(sql)
+              .replace("clock_timestamp()", sqlLiteral(now))
               .replace(
-                  "CURRENT_TIMESTAMP", literal(transactionStarts.getOrDefault(connection, now)));
+                  "CURRENT_TIMESTAMP", sqlLiteral(transactionStarts.getOrDefault(connection, now)));
         });
   }
 
@@ -71,12 +71,12 @@ public final class SeededMachine {
     return connection.unwrap(BaseConnection.class).getTransactionState() == TransactionState.IDLE;
   }
 
-  private static String literal(Instant instant) {
+  private static String sqlLiteral(Instant instant) {
     return "CAST('" + instant + "' AS timestamptz)";
   }
 
   /** Sorts an unsorted query, whose row order would depend on the plan and on vacuum. */
-  private static String ordered(String sql) {
+  private static String withFixedRowOrder(String sql) {
     return sql.startsWith("SELECT") && !sql.contains("ORDER BY")
         ? "SELECT * FROM (" + sql + ") whole_row ORDER BY whole_row"
         : sql;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
+/** Tests the throttle that skips runs of a periodic query after slow runs. */
 class SparingLookTest {
 
   private final AtomicLong clock = new AtomicLong(-7);

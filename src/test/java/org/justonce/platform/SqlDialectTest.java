@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import org.junit.jupiter.api.Test;
 
+/** Tests the error message for an unsupported database. */
 class SqlDialectTest {
 
   private static <T> T stubReturning(Class<T> type, Object result) {
@@ -15,11 +16,11 @@ class SqlDialectTest {
 
   @Test
   void anUnsupportedDatabaseIsRejectedWithoutAStackTrace() {
-    Connection other =
+    Connection connection =
         stubReturning(
             Connection.class, stubReturning(DatabaseMetaData.class, "HSQL Database Engine"));
 
-    assertThatThrownBy(() -> SqlDialect.of(other))
+    assertThatThrownBy(() -> SqlDialect.of(connection))
         .hasMessageEndingWith("PostgreSQL, Derby, H2, MariaDB and MySQL, not HSQL Database Engine.")
         .satisfies(thrown -> assertThat(thrown.getStackTrace()).isEmpty());
   }

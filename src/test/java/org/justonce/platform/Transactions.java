@@ -28,17 +28,17 @@ import net.bytebuddy.implementation.InvocationHandlerAdapter;
  */
 public final class Transactions {
 
-  private record Current(EntityManager entityManager, OneTransaction registry) {}
+  private record ThreadTransaction(EntityManager entityManager, OneTransaction registry) {}
 
-  private static final ThreadLocal<Current> CURRENT = new ThreadLocal<>();
+  private static final ThreadLocal<ThreadTransaction> CURRENT = new ThreadLocal<>();
 
   /** Delegates to the entity manager of the calling thread's transaction. */
   public final EntityManager entityManager =
-      threadBound(EntityManager.class, Current::entityManager);
+      threadBound(EntityManager.class, ThreadTransaction::entityManager);
 
   /** Delegates to the registry of the calling thread's transaction. */
   public final TransactionSynchronizationRegistry registry =
-      threadBound(TransactionSynchronizationRegistry.class, Current::registry);
+      threadBound(TransactionSynchronizationRegistry.class, ThreadTransaction::registry);
 
   public final Database database = new Database(entityManager);
 
@@ -47,10 +47,10 @@ public final class Transactions {
   /** The methods of managed beans that have been called, as {@code Class.method}. */
   public final Set<String> called = ConcurrentHashMap.newKeySet();
 
-  private final TestDatabase store;
+  private final TestDatabase testDatabase;
 
-  public Transactions(TestDatabase store) {
-    this.store = store;
+  public Transactions(TestDatabase testDatabase) {
+    this.testDatabase = testDatabase;
   }
 
   /** Whether the calling thread is in a transaction. */
@@ -60,14 +60,14 @@ public final class Transactions {
 
   /** Does the work in a new transaction, which is rolled back if it throws. */
   public <T> T commit(Supplier<T> work) {
-    Current suspended = CURRENT.get();
+    ThreadTransaction suspended = CURRENT.get();
     OneTransaction transaction = new OneTransaction();
     int outcome = Status.STATUS_ROLLEDBACK;
     try {
       T result =
-          store.commit(
-              own -> {
-                CURRENT.set(new Current(own, transaction));
+          testDatabase.commit(
+              entities -> {
+                CURRENT.set(new ThreadTransaction(entities, transaction));
                 return work.get();
               });
       outcome = Status.STATUS_COMMITTED;
@@ -78,7 +78,7 @@ public final class Transactions {
     }
   }
 
-  /** The bean behind a proxy that follows {@link Transactional} and {@link Stateless}. */
+  /** Wraps the bean in a proxy that honours {@link Transactional} and {@link Stateless}. */
   public <T> T managed(Class<T> type, T bean) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
@@ -105,7 +105,7 @@ public final class Transactions {
     }
   }
 
-  /** An event that nobody observes. */
+  /** Returns a CDI event source that discards all events. */
   @SuppressWarnings("unchecked") // The proxy ignores the events, so their type does not matter.
   public static <T> Event<T> unobserved() {
     return (Event<T>) Proxies.of(Event.class, (proxy, method, arguments) -> null);
@@ -121,12 +121,12 @@ public final class Transactions {
     return type == TxType.REQUIRES_NEW || (type == TxType.REQUIRED && !isActive());
   }
 
-  private static <T> T threadBound(Class<T> type, Function<Current, T> part) {
+  private static <T> T threadBound(Class<T> type, Function<ThreadTransaction, T> delegate) {
     return Proxies.of(
         type,
         (proxy, method, arguments) ->
             invoke(
-                part.apply(Objects.requireNonNull(CURRENT.get(), "no transaction")),
+                delegate.apply(Objects.requireNonNull(CURRENT.get(), "no transaction")),
                 method,
                 arguments));
   }

@@ -12,38 +12,38 @@ import org.justonce.application.schema.SchemaMigration;
 /** Moves the application's clock and the database's forward together. Closing it resets both. */
 public final class VirtualClock implements AutoCloseable {
 
-  private static final Pattern CLOCK = Pattern.compile("CURRENT_TIMESTAMP|clock_timestamp\\(\\)");
+  private static final Pattern SQL_CLOCK_CALL =
+      Pattern.compile("CURRENT_TIMESTAMP|clock_timestamp\\(\\)");
 
   /** A migrated database whose prepared statements read this clock. */
   public final TestDatabase database;
 
   private final AtomicLong aheadSeconds = new AtomicLong();
 
-  public VirtualClock(DataSource empty) {
-    SchemaMigration.migrate(empty, false);
+  public VirtualClock(DataSource emptyDatabase) {
+    SchemaMigration.migrate(emptyDatabase, false);
     database =
         new TestDatabase(
-            rewriting(DataSource.class, empty, (connection, sql) -> shifted(sql)), "VALUES (0)");
+            rewriting(DataSource.class, emptyDatabase, (connection, sql) -> shiftClockCalls(sql)),
+            "VALUES (0)");
   }
 
-  /**
-   * Advances both clocks. Use two seconds or more: the application ignores a smaller difference.
-   */
+  /** Advances both clocks. The application ignores a difference of less than two seconds. */
   public void advance(Duration time) {
-    set(aheadSeconds.get() + time.toSeconds());
+    setOffset(aheadSeconds.get() + time.toSeconds());
   }
 
   public void reset() {
-    set(0);
+    setOffset(0);
   }
 
-  private void set(long seconds) {
+  private void setOffset(long seconds) {
     aheadSeconds.set(seconds);
     NodeClock.follow(Duration.ofSeconds(seconds));
   }
 
-  private String shifted(String sql) {
-    return CLOCK
+  private String shiftClockCalls(String sql) {
+    return SQL_CLOCK_CALL
         .matcher(sql)
         .replaceAll("{fn TIMESTAMPADD(SQL_TSI_SECOND, " + aheadSeconds + ", $0)}");
   }
@@ -53,15 +53,15 @@ public final class VirtualClock implements AutoCloseable {
     String of(Connection connection, String sql) throws SQLException;
   }
 
-  static <T> T rewriting(Class<T> type, T real, Rewrite rewrite) {
+  static <T> T rewriting(Class<T> type, T delegate, Rewrite rewrite) {
     return Proxies.of(
         type,
         (proxy, method, arguments) -> {
           if (method.getName().equals("prepareStatement")) {
-            arguments[0] = rewrite.of((Connection) real, (String) arguments[0]);
+            arguments[0] = rewrite.of((Connection) delegate, (String) arguments[0]);
           }
           try {
-            Object result = method.invoke(real, arguments);
+            Object result = method.invoke(delegate, arguments);
             return method.getName().equals("getConnection")
                 ? rewriting(Connection.class, (Connection) result, rewrite)
                 : result;

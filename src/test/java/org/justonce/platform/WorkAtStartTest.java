@@ -11,10 +11,11 @@ import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
+/** Tests the log messages of database work that is retried during startup. */
 class WorkAtStartTest {
 
   @Test
-  void eachCauseIsLoggedOnceAndNoneIsGuessed() {
+  void eachDistinctFailureIsLoggedOnceWithItsRealCause() {
     SQLException denied = new SQLException("permission denied for table api_key", "42501");
     Queue<SQLException> failures =
         new ArrayDeque<>(List.of(new SQLException("connection lost", "08006"), denied, denied));

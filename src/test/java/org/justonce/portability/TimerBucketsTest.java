@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests the parsing of the setting for the histogram buckets of timer metrics. */
 class TimerBucketsTest {
   @ParameterizedTest
   @CsvSource(

@@ -32,7 +32,7 @@ import org.justonce.spreadsheet.Xlsx;
 
 /**
  * Tests product imports from the file to the catalogue. Each test begins with one product at 20.00
- * EUR with 50 in stock. In the test files, {@code @} stands for its SKU.
+ * EUR with 50 in stock. In the test files, {@code @} stands for its SKU, and " / " ends a row.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
@@ -45,7 +45,7 @@ class ImportTest {
   private String sku;
 
   @BeforeDatabase
-  void wire(TestDatabase database, @TempDir Path folder) {
+  void createServices(TestDatabase database, @TempDir Path folder) {
     file = folder.resolve("upload");
     shop = new TestedOrders(database);
     Transactions tx = shop.transactions;
@@ -59,32 +59,32 @@ class ImportTest {
   @BeforeEach
   void createProduct() {
     sku = shop.product(50);
-    put(sku);
+    putProduct(sku);
   }
 
-  private void put(String name) {
+  private void putProduct(String name) {
     shop.transactions.commit(
         () -> shop.stock.catalogue().put(new PutProduct(name, "Tea", "EUR", 2000, null)));
   }
 
-  private ProductImport preview(byte[] content, String parameter) throws IOException {
+  private ProductImport upload(byte[] content, String option) throws IOException {
     String id = shop.transactions.commit(() -> store.begin("test", true)).id();
     ImportOptions options =
         ImportOptions.read(
             name ->
-                parameter != null && parameter.startsWith(name + "=")
-                    ? parameter.substring(name.length() + 1)
+                option != null && option.startsWith(name + "=")
+                    ? option.substring(name.length() + 1)
                     : null);
     store.endReading(id, reader.read(id, new ProductFile(Files.write(file, content), options)));
     return store.find(id).orElseThrow();
   }
 
-  private ProductImport preview(String csv, String parameter) throws IOException {
-    return preview(csv.replace("@", sku).replace(" / ", "\n").getBytes(UTF_8), parameter);
+  private ProductImport upload(String csv, String option) throws IOException {
+    return upload(csv.replace("@", sku).replace(" / ", "\n").getBytes(UTF_8), option);
   }
 
   /** Applies the import, and returns its problem and warning codes, then the price and stock. */
-  private String confirm(ProductImport preview) {
+  private String applyImport(ProductImport preview) {
     shop.transactions.commit(() -> store.confirm(store.find(preview.id()).orElseThrow()));
     new ImportApplier(store, shop.stock.many()).apply(preview);
     JsonObject product = products.find(sku).orElseThrow().json();
@@ -150,9 +150,9 @@ class ImportTest {
           sku,name,price / 04-Mar,Tea,21 | currency=EUR | similar-sku 2000 50
           sku,name,price / 3/4/2026,Tea,21 | currency=EUR | similar-sku 2000 50
           """)
-  void onlyUnambiguousValuesAreImported(String csv, String parameter, String outcome)
+  void onlyUnambiguousValuesAreImported(String csv, String option, String outcome)
       throws IOException {
-    assertThat(confirm(preview(csv, parameter))).isEqualTo(outcome);
+    assertThat(applyImport(upload(csv, option))).isEqualTo(outcome);
   }
 
   @ParameterizedTest
@@ -174,15 +174,15 @@ class ImportTest {
           sku,price / ~@,21 | | | hidden-row 2100 50
           """)
   void aMergedValueAppliesToEachProductButMergedStockIsRejected(
-      String rows, String merged, String parameter, String outcome) throws IOException {
-    assertThat(confirm(preview(Xlsx.grid(rows.replace("@", sku), merged).bytes(), parameter)))
+      String rows, String mergedRanges, String option, String outcome) throws IOException {
+    assertThat(applyImport(upload(Xlsx.grid(rows.replace("@", sku), mergedRanges).bytes(), option)))
         .isEqualTo(outcome);
   }
 
   @Test
   void theReportNamesTheFirstHiddenRowsAndCountsAll() throws IOException {
     JsonObject report =
-        preview(Xlsx.grid("sku,name / ,Tea" + " / ~,Tea".repeat(101), null).bytes(), null).json();
+        upload(Xlsx.grid("sku,name / ,Tea" + " / ~,Tea".repeat(101), null).bytes(), null).json();
 
     assertThat(report.getInt("hiddenRows")).isEqualTo(101);
     assertThat(report.getValue("/warnings/0").toString()).contains("\"row\":3,", "hidden-row");
@@ -210,29 +210,29 @@ class ImportTest {
           """)
   void theSuggestedMappingSeparatesEqualTitles(
       String csv, String field, String chosen, String other) throws IOException {
-    ProductImport rejected = preview(csv, null);
-    ProductImport preview = preview(csv, suggestedMapping(rejected));
+    ProductImport rejected = upload(csv, null);
+    ProductImport preview = upload(csv, suggestedMapping(rejected));
 
     assertThat(rejected.json().get("ignoredColumns").toString()).contains(chosen, other);
     assertThat(preview.json().getJsonObject("columns").getString(field)).isEqualTo(chosen);
     assertThat(preview.json().getJsonArray("ignoredColumns").getString(0)).isEqualTo(other);
-    assertThat(confirm(preview)).endsWith("2100 50");
+    assertThat(applyImport(preview)).endsWith("2100 50");
   }
 
   @Test
-  void aTitleThatLooksLikeAPositionIsATitle() throws IOException {
+  void aColumnTitleMayLookLikeAColumnReference() throws IOException {
     byte[] csv = ("sku,Net,Net@B\n" + sku + ",9,21").getBytes(UTF_8);
 
-    assertThat(confirm(preview(csv, "priceColumn=Net@B"))).isEqualTo("2100 50");
+    assertThat(applyImport(upload(csv, "priceColumn=Net@B"))).isEqualTo("2100 50");
   }
 
-  private List<String> names(String... suffixes) {
+  private List<String> productNames(String... suffixes) {
     return Stream.of(suffixes)
         .map(suffix -> products.find(sku + suffix).orElseThrow().json().getString("name"))
         .toList();
   }
 
-  /** The layouts of Squarespace, BigCommerce and Wix, and a file whose handle is not repeated. */
+  /** The layouts of Squarespace, BigCommerce and Wix, and a file with each URL handle once. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -242,32 +242,34 @@ class ImportTest {
         "Handle,Description,SKU,Price (EUR) / cup,Cup,@-a,1 / ,,@-b,2 / pot,Pot,@-c,3 / ,,@-d,4"
       })
   void theSuggestedMappingNamesVariantsAfterTheirProduct(String csv) throws IOException {
-    assertThat(confirm(preview(csv, suggestedMapping(preview(csv, null))))).contains("variant");
-    assertThat(names("-a", "-b", "-c", "-d")).containsExactly("Cup", "Cup", "Pot", "Pot");
+    assertThat(applyImport(upload(csv, suggestedMapping(upload(csv, null))))).contains("variant");
+    assertThat(productNames("-a", "-b", "-c", "-d")).containsExactly("Cup", "Cup", "Pot", "Pot");
   }
 
   @Test
   void aRowWithoutNameAndHandleRenamesNoProduct() throws IOException {
     String csv = "URL,Title,SKU,Price (EUR) / cup,Cup,@-a,1 / ,,@,21 / ,,@-b,2";
 
-    assertThat(confirm(preview(csv, "handleColumn=URL"))).endsWith("2100 50");
-    assertThat(names("", "-b")).containsExactly("Tea", "Cup");
+    assertThat(applyImport(upload(csv, "handleColumn=URL"))).endsWith("2100 50");
+    assertThat(productNames("", "-b")).containsExactly("Tea", "Cup");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {",,@-b,2", "pot,,@-b,2", "pot,,, / ,,@-b,2", ",Pot,@-c,3 / ,,@-b,2"})
   void aNameDoesNotPassToAnotherProduct(String rows) throws IOException {
-    String above = rows.startsWith(",,") ? "" : "cup,Cup,@-a,1 / ";
+    String precedingRows = rows.startsWith(",,") ? "" : "cup,Cup,@-a,1 / ";
 
-    assertThat(confirm(preview("URL,Title,SKU,Price (EUR) / " + above + rows, "handleColumn=URL")))
+    assertThat(
+            applyImport(
+                upload("URL,Title,SKU,Price (EUR) / " + precedingRows + rows, "handleColumn=URL")))
         .startsWith("required ");
   }
 
   @Test
   void aNewProductTakesItsCurrencyFromTheReportedPriceTitle() throws IOException {
     ProductImport preview =
-        preview("Variant SKU,Title,Price (JPY),Track stock / @-new,Tea,2000,no", null);
-    confirm(preview);
+        upload("Variant SKU,Title,Price (JPY),Track stock / @-new,Tea,2000,no", null);
+    applyImport(preview);
 
     assertThat(preview.json().getJsonObject("columns").getString("price")).isEqualTo("Price (JPY)");
     assertThat(products.find(sku + "-new").orElseThrow().json().toString())
@@ -286,63 +288,59 @@ class ImportTest {
         "0\" ct\"|other-currency 2000 50"
       })
   void theCurrencyInACellFormatIsChecked(String format, String outcome) throws IOException {
-    assertThat(
-            confirm(
-                preview(
-                    Xlsx.of("<row>" + Xlsx.text(sku) + "<c s='1'><v>21</v></c></row>")
-                        .formats(format)
-                        .bytes(),
-                    null)))
-        .isEqualTo(outcome);
+    Xlsx workbook =
+        Xlsx.of("<row>" + Xlsx.text(sku) + "<c s='1'><v>21</v></c></row>").formats(format);
+
+    assertThat(applyImport(upload(workbook.bytes(), null))).isEqualTo(outcome);
   }
 
   @ParameterizedTest
   @CsvSource({",sheet 2000 50", "sheet=New,2200 50", "sheet=Newer,sheet 2000 50"})
-  void theUserMustChooseBetweenTwoSheets(String parameter, String outcome) throws IOException {
+  void theUserMustChooseBetweenTwoSheets(String option, String outcome) throws IOException {
     String rows = "<row>" + Xlsx.text("sku") + Xlsx.text("price") + "</row><row>" + Xlsx.text(sku);
-    byte[] book =
+    byte[] workbook =
         new Xlsx()
             .sheet("Old", "", rows + Xlsx.text("21") + "</row>")
             .sheet("New", "", rows + Xlsx.text("22") + "</row>")
             .bytes();
 
-    assertThat(confirm(preview(book, parameter))).isEqualTo(outcome);
+    assertThat(applyImport(upload(workbook, option))).isEqualTo(outcome);
   }
 
   @ParameterizedTest
   @CsvSource({"Tea-Pot,TEA-POT", "00123,123", "7.10,7.1", "12E3,12000"})
-  void aSimilarSkuMakesNoSecondProductUnlessThatIsAllowed(String existing, String written)
+  void aSimilarSkuMakesNoSecondProductUnlessThatIsAllowed(String existingSku, String skuInFile)
       throws IOException {
-    put(existing);
-    String csv = "sku,name,price,currency / " + written + ",Tea,1,EUR";
+    putProduct(existingSku);
+    String csv = "sku,name,price,currency / " + skuInFile + ",Tea,1,EUR";
 
-    assertThat(preview(csv, null).json().getValue("/problems/0/detail").toString())
-        .contains(existing, written);
-    assertThat(preview(csv, "allowSimilarSkus=true").state()).isEqualTo(ImportState.PREVIEWED);
+    assertThat(upload(csv, null).json().getValue("/problems/0/detail").toString())
+        .contains(existingSku, skuInFile);
+    assertThat(upload(csv, "allowSimilarSkus=true").state()).isEqualTo(ImportState.PREVIEWED);
   }
 
   @Test
   void aStockCountAppliesOnceAndPreservesLaterSalesAndDeliveries() throws IOException {
-    ProductImport first = preview("sku,stock / @,80", null);
+    ProductImport first = upload("sku,stock / @,80", null);
     shop.place(sku, 3, false);
-    ProductImport again = preview("sku,stock / @,80", null);
+    ProductImport second = upload("sku,stock / @,80", null);
     shop.transactions.commit(
         () -> shop.stock.catalogue().move(new MoveStock(sku, 10, "delivery", null), "test"));
 
-    assertThat(List.of(confirm(first), confirm(again)))
+    assertThat(List.of(applyImport(first), applyImport(second)))
         .allMatch(outcome -> outcome.endsWith(" 87"));
-    assertThat(confirm(preview("sku,stock / @,80", null))).as("counted anew").endsWith(" 80");
+    assertThat(applyImport(upload("sku,stock / @,80", null))).as("counted anew").endsWith(" 80");
   }
 
   @Test
   void aCorrectedCountReplacesTheOneBefore() throws IOException {
-    ProductImport first = preview("sku,stock / @,80", null);
-    ProductImport superseded = preview("sku,stock / @,10", null);
-    ProductImport corrected = preview("sku,stock / @,70", null);
-    confirm(first);
+    ProductImport first = upload("sku,stock / @,80", null);
+    ProductImport superseded = upload("sku,stock / @,10", null);
+    ProductImport corrected = upload("sku,stock / @,70", null);
+    applyImport(first);
     shop.place(sku, 3, false);
 
-    assertThat(List.of(confirm(corrected), confirm(superseded))).containsOnly("2000 67");
+    assertThat(List.of(applyImport(corrected), applyImport(superseded))).containsOnly("2000 67");
   }
 
   @ParameterizedTest
@@ -354,19 +352,19 @@ class ImportTest {
   void reservedUnitsAreSubtractedOrWarnedOf(String title, int count, String outcome)
       throws IOException {
     String order = shop.place(sku, 4, false);
-    ProductImport preview = preview("sku," + title + " / @," + count, null);
+    ProductImport preview = upload("sku," + title + " / @," + count, null);
     shop.orders.cancel(TenantScope.of(TestedOrders.TENANT), order, Arrival.byApi());
 
-    assertThat(confirm(preview)).isEqualTo(outcome);
+    assertThat(applyImport(preview)).isEqualTo(outcome);
   }
 
   @Test
   void aBuiltInFormatOfMoneyIsInDollars() throws IOException {
-    Xlsx book =
+    Xlsx workbook =
         Xlsx.of("<row>" + Xlsx.text(sku) + "<c s='0'><v>21</v></c></row>")
             .with(
                 "xl/styles.xml", "<styleSheet><cellXfs><xf numFmtId='7'/></cellXfs></styleSheet>");
 
-    assertThat(confirm(preview(book.bytes(), null))).isEqualTo("other-currency 2000 50");
+    assertThat(applyImport(upload(workbook.bytes(), null))).isEqualTo("other-currency 2000 50");
   }
 }

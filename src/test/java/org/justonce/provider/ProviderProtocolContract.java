@@ -37,7 +37,7 @@ public abstract class ProviderProtocolContract {
   /** A webhook as the provider sends it. */
   public record SignedWebhook(Map<String, String> headers, String body) {}
 
-  private final CheckoutRequest checkout = checkout("key-1");
+  private final CheckoutRequest checkout = checkoutRequest("key-1");
 
   /** A response that replaces the stand-in's; status 0 simulates a broken connection. */
   private Optional<OutboundResponse> fault = Optional.empty();
@@ -61,7 +61,7 @@ public abstract class ProviderProtocolContract {
     return true;
   }
 
-  /** Pays on this page as the customer would, and returns the payment's reference. */
+  /** Pays on a hosted page as the customer would, and returns the payment's reference. */
   protected abstract String pay(String pageId);
 
   /** Completes pending refunds, and returns the stand-in's events since the last call. */
@@ -104,115 +104,117 @@ public abstract class ProviderProtocolContract {
 
   @Test
   void oneKeyOpensOnePageAlsoWhenAResponseIsLost() {
-    ProviderPayment first = done(provider.open(checkout));
-    respond(0, "");
+    ProviderPayment first = resultOf(provider.open(checkout));
+    overrideResponse(0, "");
     assertThat(provider.open(checkout)).isInstanceOf(ProviderOutcome.Unknown.class);
     fault = Optional.empty();
 
-    assertThat(done(provider.open(checkout))).isEqualTo(first);
-    assertThat(done(provider.open(checkout("key-2"))).id()).isNotEqualTo(first.id());
+    assertThat(resultOf(provider.open(checkout))).isEqualTo(first);
+    assertThat(resultOf(provider.open(checkoutRequest("key-2"))).id()).isNotEqualTo(first.id());
   }
 
   /** Status 0 is a broken connection, and 200 comes with a body that cannot be read. */
   @ParameterizedTest
   @ValueSource(ints = {0, 200, 302, 401, 403, 408, 409, 429, 500, 503})
   void anInconclusiveResponseHasAnUnknownOutcome(int status) {
-    String paymentRef = pay(open());
-    respond(status, "<html>");
+    String paymentRef = pay(openPaymentPage());
+    overrideResponse(status, "<html>");
 
-    assertThat(provider.open(checkout("key-2"))).isInstanceOf(ProviderOutcome.Unknown.class);
-    assertThat(provider.refund(refund("r-1", paymentRef)))
+    assertThat(provider.open(checkoutRequest("key-2"))).isInstanceOf(ProviderOutcome.Unknown.class);
+    assertThat(provider.refund(refundRequest("r-1", paymentRef)))
         .isInstanceOf(ProviderOutcome.Unknown.class);
   }
 
   @Test
-  void aRejectionIsNotDone() {
-    String paymentRef = pay(open());
-    respond(400, rejection());
+  void aRejectedRequestHasTheOutcomeNotDone() {
+    String paymentRef = pay(openPaymentPage());
+    overrideResponse(400, rejection());
 
-    assertThat(provider.open(checkout("key-2"))).isInstanceOf(ProviderOutcome.NotDone.class);
-    assertThat(provider.refund(refund("r-1", paymentRef)))
+    assertThat(provider.open(checkoutRequest("key-2"))).isInstanceOf(ProviderOutcome.NotDone.class);
+    assertThat(provider.refund(refundRequest("r-1", paymentRef)))
         .isInstanceOf(ProviderOutcome.NotDone.class);
   }
 
   @Test
   void aWebhookReportsThePaymentWithItsOrderAndAmount() throws GeneralSecurityException {
-    String paymentRef = pay(open());
+    String paymentRef = pay(openPaymentPage());
 
-    assertThat(deliverAll()).containsOnly(settled(paymentRef));
+    assertThat(deliverAll()).containsOnly(settledEvent(paymentRef));
   }
 
   @Test
   void aRedeliveryIsTheSameEvent() throws GeneralSecurityException {
-    pay(open());
+    pay(openPaymentPage());
 
     assertThat(takeEvents())
         .isNotEmpty()
         .allSatisfy(
             event ->
-                assertThat(read(sign(event, Instant.now().minusSeconds(60))))
-                    .isEqualTo(read(sign(event, Instant.now()))));
+                assertThat(readWebhook(sign(event, Instant.now().minusSeconds(60))))
+                    .isEqualTo(readWebhook(sign(event, Instant.now()))));
   }
 
   @Test
   void anUnsignedChangedOrOldWebhookIsRejected() throws GeneralSecurityException {
-    pay(open());
+    pay(openPaymentPage());
     String amount = String.valueOf(AMOUNT_MINOR);
     JsonObject event =
         takeEvents().stream()
-            .filter(one -> one.toString().contains(amount))
+            .filter(candidate -> candidate.toString().contains(amount))
             .findFirst()
             .orElseThrow();
     SignedWebhook signed = sign(event, Instant.now());
 
-    assertThat(read(new SignedWebhook(Map.of(), event.toString())))
+    assertThat(readWebhook(new SignedWebhook(Map.of(), event.toString())))
         .isEqualTo(new Callback.Rejected(null));
-    assertThat(read(new SignedWebhook(signed.headers(), signed.body().replace(amount, "9900"))))
+    assertThat(
+            readWebhook(new SignedWebhook(signed.headers(), signed.body().replace(amount, "9900"))))
         .isEqualTo(new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
-    assertThat(read(sign(event, Instant.now().minusSeconds(600))))
+    assertThat(readWebhook(sign(event, Instant.now().minusSeconds(600))))
         .isEqualTo(
             signsTime()
                 ? new Callback.Rejected(ProviderEventStore.Reason.WRONG_TIME)
-                : read(signed));
+                : readWebhook(signed));
   }
 
   @Test
   void aLookupFindsWhatTheWebhookReports() {
-    String page = open();
+    String page = openPaymentPage();
     if (!provider.canBeAsked()) {
       assertThat(provider.page(ORDER, page)).isInstanceOf(ProviderOutcome.NotDone.class);
       return;
     }
-    assertThat(done(provider.page(ORDER, page))).isEqualTo(ProviderLookups.Page.OPEN);
+    assertThat(resultOf(provider.page(ORDER, page))).isEqualTo(ProviderLookups.Page.OPEN);
     String paymentRef = pay(page);
 
-    ProviderLookups.Page paid = done(provider.page(ORDER, page));
+    ProviderLookups.Page paid = resultOf(provider.page(ORDER, page));
     assertThat(paid.state()).isEqualTo(ProviderLookups.PageState.PAID);
-    assertThat(paid.event().map(ProviderProtocolContract::event)).contains(settled(paymentRef));
+    assertThat(paid.event().map(ProviderProtocolContract::event))
+        .contains(settledEvent(paymentRef));
   }
 
   @Test
   void aPageHasEndedIfItCouldBeCancelled() {
-    String page = open();
+    String page = openPaymentPage();
     if (!provider.canBeAsked()) {
       assertThat(provider.cancel(page)).isInstanceOf(ProviderOutcome.NotDone.class);
       return;
     }
 
-    boolean isCancelled = done(provider.cancel(page));
-    assertThat(done(provider.page(ORDER, page)).state())
+    boolean isCancelled = resultOf(provider.cancel(page));
+    assertThat(resultOf(provider.page(ORDER, page)).state())
         .isEqualTo(isCancelled ? ProviderLookups.PageState.ENDED : ProviderLookups.PageState.OPEN);
   }
 
   @Test
   void aRefundIsMadeOnceAndReportedUnderOurId() throws GeneralSecurityException {
-    String paymentRef = pay(open());
+    String paymentRef = pay(openPaymentPage());
     deliverAll();
-    RefundRequest request = refund("r-1", paymentRef);
+    RefundRequest request = refundRequest("r-1", paymentRef);
 
-    ProviderRefund result = done(provider.refund(request));
+    ProviderRefund result = resultOf(provider.refund(request));
     assertThat(result.status()).isNotEqualTo(RefundStatus.FAILED);
-    assertThat(done(provider.refund(request)).id()).isEqualTo(result.id());
+    assertThat(resultOf(provider.refund(request)).id()).isEqualTo(result.id());
 
     List<PaymentEvent> reported = deliverAll();
     assertThat(reported)
@@ -220,7 +222,7 @@ public abstract class ProviderProtocolContract {
         .contains(PaymentReversalFact.Change.REFUNDED)
         .doesNotContain(PaymentReversalFact.Change.REFUND_FAILED);
     if (provider.canBeAsked()) {
-      List<Callback.Verified> listed = done(provider.refunds(paymentRef));
+      List<Callback.Verified> listed = resultOf(provider.refunds(paymentRef));
       assertThat(listed).hasSize(1);
       reported.add(event(listed.get(0)));
     }
@@ -235,29 +237,29 @@ public abstract class ProviderProtocolContract {
 
   @Test
   void twoRefundsOfOnePaymentHaveDistinctRefundAndEventIds() throws GeneralSecurityException {
-    String paymentRef = pay(open());
+    String paymentRef = pay(openPaymentPage());
 
-    assertThat(done(provider.refund(refund("r-1", paymentRef))).id())
-        .isNotEqualTo(done(provider.refund(refund("r-2", paymentRef))).id());
+    assertThat(resultOf(provider.refund(refundRequest("r-1", paymentRef))).id())
+        .isNotEqualTo(resultOf(provider.refund(refundRequest("r-2", paymentRef))).id());
     List<String> ids = new ArrayList<>();
     for (JsonObject event : takeEvents()) {
-      if (read(sign(event, Instant.now())) instanceof Callback.Verified genuine) {
-        ids.add(genuine.id());
+      if (readWebhook(sign(event, Instant.now())) instanceof Callback.Verified verified) {
+        ids.add(verified.id());
       }
     }
     assertThat(ids).hasSizeGreaterThan(2).doesNotHaveDuplicates();
   }
 
-  private void respond(int status, String body) {
+  private void overrideResponse(int status, String body) {
     fault =
         Optional.of(new OutboundResponse(status, Map.of(), body.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private String open() {
-    return done(provider.open(checkout)).id();
+  private String openPaymentPage() {
+    return resultOf(provider.open(checkout)).id();
   }
 
-  private static CheckoutRequest checkout(String key) {
+  private static CheckoutRequest checkoutRequest(String key) {
     Instant now = Instant.now();
     String body =
         """
@@ -266,36 +268,36 @@ public abstract class ProviderProtocolContract {
     return new CheckoutRequest(key, body, now, "W-1", now.plusSeconds(3600), "installation");
   }
 
-  private static RefundRequest refund(String id, String paymentRef) {
+  private static RefundRequest refundRequest(String id, String paymentRef) {
     return new RefundRequest(
         id, ORDER, NAME, paymentRef, 500, "EUR", null, 0, Instant.now(), null, true, null);
   }
 
-  private static PaymentEvent settled(String paymentRef) {
+  private static PaymentEvent settledEvent(String paymentRef) {
     return new PaymentEvent.Settled(new PaymentFact(NAME, paymentRef, ORDER, AMOUNT_MINOR, "EUR"));
   }
 
   private List<PaymentEvent> deliverAll() throws GeneralSecurityException {
     List<PaymentEvent> events = new ArrayList<>();
     for (JsonObject event : takeEvents()) {
-      if (read(sign(event, Instant.now())) instanceof Callback.Verified genuine) {
-        events.add(event(genuine));
+      if (readWebhook(sign(event, Instant.now())) instanceof Callback.Verified verified) {
+        events.add(event(verified));
       }
     }
     return events;
   }
 
-  private Callback read(SignedWebhook webhook) {
+  private Callback readWebhook(SignedWebhook webhook) {
     return provider.read(
         name -> Stream.ofNullable(webhook.headers().get(name)).toList(),
         webhook.body().getBytes(StandardCharsets.UTF_8));
   }
 
-  private static PaymentEvent event(Callback.Verified genuine) {
-    return PaymentEventReader.ofCallback(NAME, genuine.event());
+  private static PaymentEvent event(Callback.Verified verified) {
+    return PaymentEventReader.ofCallback(NAME, verified.event());
   }
 
-  private static <T> T done(ProviderOutcome<T> outcome) {
+  private static <T> T resultOf(ProviderOutcome<T> outcome) {
     return outcome.done().orElseThrow(() -> new AssertionError(outcome));
   }
 }

@@ -8,7 +8,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** In each case, the stored heartbeat has the counter 100, timeline 1 and the copy id "a". */
+/**
+ * Tests how the heartbeat row reveals a database restore or failover. The stored row always has the
+ * counter ("beat") 100, PostgreSQL timeline 1, and "a" as the id of the database copy.
+ */
 class HeartbeatTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -34,20 +37,24 @@ class HeartbeatTest {
           an asynchronous failover                   | false | 0       | 100      | a    | 2        | true    | true    | FAILOVER
           """)
   void aRecoveryIsDetectedOnlyIfCommitsMayBeLost(ArgumentsAccessor row) {
-    Heartbeat last =
+    Heartbeat storedHeartbeat =
         new Heartbeat(
             100,
             Instant.EPOCH,
             Duration.ofMinutes(row.getLong(2)),
             new ServerIdentity("a", 1, "first", row.getBoolean(1), false));
-    ServerIdentity now =
+    ServerIdentity currentServer =
         new ServerIdentity(
             row.getString(4),
             row.getLong(5),
             row.getBoolean(6) ? "second" : "first",
             false,
             row.getBoolean(7));
-    assertThat(last.detectLoss(now, row.getLong(3)).map(Recovery.Cause::name).orElse(null))
+    assertThat(
+            storedHeartbeat
+                .detectLoss(currentServer, row.getLong(3))
+                .map(Recovery.Cause::name)
+                .orElse(null))
         .isEqualTo(row.getString(8));
   }
 }

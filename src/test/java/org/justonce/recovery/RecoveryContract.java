@@ -16,16 +16,16 @@ import org.justonce.platform.Rivals;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
-/** Nodes detect a restore of the database, and hold back the expiry of older orders. */
+/** Tests that nodes detect a database restore, and then suspend the expiry of older orders. */
 abstract class RecoveryContract {
-  private static final Duration HOLD = Duration.ofHours(1);
+  private static final Duration EXPIRY_HOLD = Duration.ofHours(1);
 
   TestDatabase database;
   private TestedOrders shop;
   private Recoveries recoveries;
 
   @BeforeEach
-  void use(TestDatabase testDatabase) {
+  void setUp(TestDatabase testDatabase) {
     database = testDatabase;
     database.execute("DELETE FROM recovery");
     database.execute("UPDATE heartbeat SET beat = 0, copy_id = NULL");
@@ -35,7 +35,7 @@ abstract class RecoveryContract {
   }
 
   RecoveryDetector node() {
-    return new RecoveryDetector(database.dataSource(), HOLD);
+    return new RecoveryDetector(database.dataSource(), EXPIRY_HOLD);
   }
 
   private Recovery simulateRestore() throws SQLException {
@@ -62,7 +62,7 @@ abstract class RecoveryContract {
     return id;
   }
 
-  private List<String> toExpire() {
+  private List<String> expirableOrderIds() {
     return shop.queries.pastExpiry(null, 100).stream().map(Overdue::orderId).toList();
   }
 
@@ -76,7 +76,7 @@ abstract class RecoveryContract {
   }
 
   @Test
-  void lostBeatsAreOneRecoveryHoweverManyNodesMissThem() throws Exception {
+  void lostHeartbeatsAreRecordedAsOneRecoveryByAllNodes() throws Exception {
     List<RecoveryDetector> nodes = List.of(node(), node());
     for (int i = 0; i < 6; i++) {
       nodes.get(i % 2).check(true);
@@ -89,7 +89,7 @@ abstract class RecoveryContract {
   }
 
   @Test
-  void nodesThatStartTogetherOnACopyRecordItOnce() throws Exception {
+  void nodesThatStartTogetherOnARestoredDatabaseRecordOneRecovery() throws Exception {
     node().check(true);
     database.execute("UPDATE heartbeat SET copy_id = 'restored'");
     try (Rivals nodes = new Rivals()) {
@@ -99,29 +99,29 @@ abstract class RecoveryContract {
 
   @Test
   void onlyOrdersFromBeforeARestoreNeedTheOperatorsCheckToExpire() throws Exception {
-    String before = overdueOrder(-1);
+    String olderOrder = overdueOrder(-1);
     String id = simulateRestore().id();
-    String after = overdueOrder(1);
-    assertThat(toExpire()).contains(after).doesNotContain(before);
+    String newerOrder = overdueOrder(1);
+    assertThat(expirableOrderIds()).contains(newerOrder).doesNotContain(olderOrder);
     assertThat(shop.transactions.commit(() -> recoveries.markChecked(id, "anna"))).isTrue();
     assertThat(shop.transactions.commit(() -> recoveries.markChecked(id, "ben"))).isFalse();
     assertThat(recoveries.find(id).orElseThrow().checkedBy()).isEqualTo("anna");
-    assertThat(toExpire()).contains(before);
+    assertThat(expirableOrderIds()).contains(olderOrder);
     assertThat(node().check(true)).isZero();
   }
 
   @Test
-  void theHoldEndsByItselfAndTheRecoveryStaysOpen() throws Exception {
-    String before = overdueOrder(-1);
+  void expiryResumesAfterTheHoldAndTheRecoveryStaysUnchecked() throws Exception {
+    String olderOrder = overdueOrder(-1);
     Recovery recovery = simulateRestore();
-    assertThat(Duration.between(recovery.noticedAt(), recovery.holdUntil())).isEqualTo(HOLD);
+    assertThat(Duration.between(recovery.noticedAt(), recovery.holdUntil())).isEqualTo(EXPIRY_HOLD);
     database.execute("UPDATE recovery SET hold_until = '2020-01-01 00:00:00'");
-    assertThat(toExpire()).contains(before);
+    assertThat(expirableOrderIds()).contains(olderOrder);
     assertThat(node().check(true)).isOne();
   }
 
   @Test
-  void aHeldOrderIsStillFoundByItsReference() throws Exception {
+  void anOrderWhoseExpiryIsSuspendedIsStillFoundByItsReference() throws Exception {
     String sku = shop.product(1);
     makeOverdue(((PlaceResult.Placed) place(sku, sku)).order().id(), -1);
     assertThat(place(sku, sku)).isInstanceOf(PlaceResult.Refused.class);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.platform.OnDerby;
 
+/** Tests the detection of a database restore on Derby. */
 @OnDerby
 class RecoveryDerbyTest extends RecoveryContract {
   private static ServerIdentity identity(Path folder, String attributes) throws SQLException {

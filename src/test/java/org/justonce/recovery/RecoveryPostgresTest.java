@@ -8,6 +8,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.justonce.platform.OnPostgres;
 
+/** Tests the detection of a database restore on PostgreSQL. */
 @OnPostgres
 class RecoveryPostgresTest extends RecoveryContract {
   @Test
@@ -22,7 +23,7 @@ class RecoveryPostgresTest extends RecoveryContract {
   }
 
   @Test
-  void aServerThatHidesItsLogStillShowsARestoreFromADump() throws Exception {
+  void aRestoreIsDetectedWithoutAccessToTheWalPosition() throws Exception {
     database.execute("ALTER FUNCTION pg_current_wal_lsn RENAME TO hidden");
     try {
       assertThat(node().check(true)).isZero();
@@ -34,15 +35,15 @@ class RecoveryPostgresTest extends RecoveryContract {
   }
 
   @Test
-  void aRoleWithoutPrivilegesSeesTheIdentity() throws Exception {
+  void aRoleWithoutPrivilegesCanReadTheServerIdentity() throws Exception {
     String role = "role_" + UUID.randomUUID().toString().replace("-", "");
     try (Connection connection = database.dataSource().getConnection();
         Statement statement = connection.createStatement()) {
-      ServerIdentity ofSuperuser = ServerIdentity.of(connection);
+      ServerIdentity superuserView = ServerIdentity.of(connection);
       connection.setAutoCommit(false);
       statement.execute("CREATE ROLE %1$s; SET LOCAL ROLE %1$s".formatted(role));
-      assertThat(ServerIdentity.of(connection)).isEqualTo(ofSuperuser);
-      assertThat(ofSuperuser.timeline()).isOne();
+      assertThat(ServerIdentity.of(connection)).isEqualTo(superuserView);
+      assertThat(superuserView.timeline()).isOne();
       connection.rollback();
     }
   }

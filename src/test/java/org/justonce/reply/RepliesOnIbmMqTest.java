@@ -21,13 +21,13 @@ import org.justonce.messaging.OutgoingMessage;
 import org.justonce.messaging.UnusableMessageException;
 import org.justonce.platform.CallContext;
 
-/** Requests and replies as IBM MQ's client reads and writes them. */
+/** Tests reply addresses and replies in the wire format of IBM MQ's client. */
 class RepliesOnIbmMqTest {
   private static final Set<String> OWN_DESTINATIONS = Set.of("SHOP.ORDERS", "queue:///SHOP.DEAD");
 
   private final MQMD descriptor = IbmMq.descriptor("order-17");
 
-  private ReplyAddress address() throws JMSException, ReflectiveOperationException {
+  private ReplyAddress replyAddress() throws JMSException, ReflectiveOperationException {
     return ReplyAddress.of(
             IbmMq.receive(descriptor, new byte[] {'{', '}'}), OWN_DESTINATIONS, "auto")
         .orElseThrow();
@@ -42,12 +42,12 @@ class RepliesOnIbmMqTest {
     return ReplyAddress.of(request, OWN_DESTINATIONS, "auto").orElseThrow();
   }
 
-  private IbmMq.Wire reply(int status, String body)
+  private IbmMq.Wire sendReply(int status, String body)
       throws JMSException, ReflectiveOperationException {
     descriptor.setReplyToQ("PARTNER.REPLIES");
     descriptor.setReplyToQMgr("QM2");
     List<IbmMq.Wire> replies =
-        IbmMq.send(address().messages("1", status, body, CallContext.current().trace()));
+        IbmMq.send(replyAddress().messages("1", status, body, CallContext.current().trace()));
     assertThat(replies).hasSize(1);
     return replies.get(0);
   }
@@ -57,7 +57,7 @@ class RepliesOnIbmMqTest {
   void noReplyGoesToOurQueuesOnAnyQueueManager(String queue, String manager) {
     descriptor.setReplyToQ(queue);
     descriptor.setReplyToQMgr(manager);
-    assertThatThrownBy(this::address).isInstanceOf(UnusableMessageException.class);
+    assertThatThrownBy(this::replyAddress).isInstanceOf(UnusableMessageException.class);
   }
 
   @ParameterizedTest
@@ -93,7 +93,7 @@ class RepliesOnIbmMqTest {
   @ParameterizedTest
   @ValueSource(ints = {200, 201, 409})
   void aSenderWithoutRfh2ReadsTheStatusInTheBody(int status) throws Exception {
-    IbmMq.Wire reply = reply(status, "{\"status\":\"PAID\"}");
+    IbmMq.Wire reply = sendReply(status, "{\"status\":\"PAID\"}");
     assertThat(reply.descriptor().getFormat()).isEqualTo(CMQC.MQFMT_STRING);
     assertThat(reply.text()).isEqualTo("{\"httpStatus\":" + status + ",\"status\":\"PAID\"}");
     assertThat(reply.descriptor().getCorrelId()).isEqualTo(descriptor.getMsgId());
@@ -151,7 +151,7 @@ class RepliesOnIbmMqTest {
   void aCorrelationIdComesBackByteForByte() throws Exception {
     byte[] id = Arrays.copyOf(new byte[] {0, -1, -128, 7}, CMQC.MQ_CORREL_ID_LENGTH);
     descriptor.setCorrelId(id);
-    assertThat(reply(201, "{}").descriptor().getCorrelId()).isEqualTo(id);
+    assertThat(sendReply(201, "{}").descriptor().getCorrelId()).isEqualTo(id);
   }
 
   /** A temporary dynamic queue rejects persistent messages. */
@@ -159,10 +159,10 @@ class RepliesOnIbmMqTest {
   void theReplyToANonPersistentRequestIsNotPersistent() throws Exception {
     descriptor.setReplyToQ("ESB.5F3A1B2C20001234");
     descriptor.setPersistence(CMQC.MQPER_NOT_PERSISTENT);
-    assertThat(new MQQueue(address().destination()).getPersistence())
+    assertThat(new MQQueue(replyAddress().destination()).getPersistence())
         .isEqualTo(DeliveryMode.NON_PERSISTENT);
     descriptor.setPersistence(CMQC.MQPER_PERSISTENT);
-    assertThat(new MQQueue(address().destination()).getPersistence())
+    assertThat(new MQQueue(replyAddress().destination()).getPersistence())
         .isNotEqualTo(DeliveryMode.NON_PERSISTENT);
   }
 }

@@ -17,11 +17,11 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.platform.TestDatabase;
 import org.justonce.platform.Transactions;
 
-/** Replies wait in the database until a node claims them, on any database. */
+/** Tests how JMS replies are stored until a node claims them for sending. */
 @OnEachDatabase
 class RepliesTest {
 
-  private static final ReplyAddress PARTNER =
+  private static final ReplyAddress ADDRESS =
       new ReplyAddress("answers.partner", false, Correlation.by("P-1"));
 
   private final Delivery delivery = new Delivery("orders", UUID.randomUUID().toString(), "{}");
@@ -38,14 +38,14 @@ class RepliesTest {
                 transactions.entityManager, transactions.database, Transactions.unobserved()));
   }
 
-  private void add(Optional<ReplyAddress> to, String body) {
+  private void storeReply(Optional<ReplyAddress> address, String body) {
     transactions.commit(
         () ->
             TestedMessaging.inbox(transactions)
                 .once(
                     delivery,
                     () -> {
-                      replies.add(delivery, to, 201, body);
+                      replies.add(delivery, address, 201, body);
                       return true;
                     }));
   }
@@ -54,8 +54,8 @@ class RepliesTest {
     return claim(List.of(), List.of(new ReplyAppended(delivery.consumer(), delivery.messageId())));
   }
 
-  private List<Reply> claim(List<String> skippedDestinations, List<ReplyAppended> local) {
-    return replies.claim(Duration.ofHours(1), 10, skippedDestinations, local);
+  private List<Reply> claim(List<String> skippedDestinations, List<ReplyAppended> localReplies) {
+    return replies.claim(Duration.ofHours(1), 10, skippedDestinations, localReplies);
   }
 
   private List<Reply> claimOnAnotherNode() {
@@ -63,10 +63,10 @@ class RepliesTest {
   }
 
   private boolean isReservedForReceivingNode() {
-    String due = "SELECT asked_at, due_at FROM reply WHERE message_id = ?";
+    String sql = "SELECT asked_at, due_at FROM reply WHERE message_id = ?";
     SqlQuery<Duration> headStart =
         new SqlQuery<>(
-            due,
+            sql,
             row ->
                 Duration.between(row.getTimestamp(1).toInstant(), row.getTimestamp(2).toInstant()));
     return transactions
@@ -78,28 +78,28 @@ class RepliesTest {
 
   @Test
   void aReplyIsReservedForTheReceivingNodeUnlessThatNodeSkipsItsDestination() {
-    add(Optional.of(PARTNER), "{}");
+    storeReply(Optional.of(ADDRESS), "{}");
     assertThat(isReservedForReceivingNode()).isTrue();
     replies.stopSending(claim());
-    repeat(PARTNER);
+    repeatRequest(ADDRESS);
     assertThat(isReservedForReceivingNode()).isTrue();
 
-    ReplyAppended local = new ReplyAppended(delivery.consumer(), delivery.messageId());
-    assertThat(claim(List.of(PARTNER.destination()), List.of(local))).isEmpty();
+    ReplyAppended localReply = new ReplyAppended(delivery.consumer(), delivery.messageId());
+    assertThat(claim(List.of(ADDRESS.destination()), List.of(localReply))).isEmpty();
 
-    assertThat(claimOnAnotherNode()).extracting(Reply::to).containsExactly(PARTNER);
+    assertThat(claimOnAnotherNode()).extracting(Reply::to).containsExactly(ADDRESS);
   }
 
   @Test
   void aNewReplyIsDueAtOnceAndIsClaimedOnce() {
     String body = "\"" + "é".repeat(40_000) + "\"";
-    add(Optional.of(PARTNER), body);
+    storeReply(Optional.of(ADDRESS), body);
 
     assertThat(claim())
         .singleElement()
         .satisfies(
             reply -> {
-              assertThat(reply.to()).isEqualTo(PARTNER);
+              assertThat(reply.to()).isEqualTo(ADDRESS);
               assertThat(reply.messages().get(0).body()).isEqualTo(body);
             });
     assertThat(claimOnAnotherNode()).isEmpty();
@@ -107,11 +107,11 @@ class RepliesTest {
 
   @Test
   void aReplyWithoutAnAddressIsDueOnlyWhenARepeatedRequestHasOne() {
-    add(Optional.empty(), "{}");
+    storeReply(Optional.empty(), "{}");
     assertThat(claim()).isEmpty();
 
-    repeat(PARTNER);
-    assertThat(claim()).extracting(Reply::to).containsExactly(PARTNER);
+    repeatRequest(ADDRESS);
+    assertThat(claim()).extracting(Reply::to).containsExactly(ADDRESS);
   }
 
   static List<Correlation> correlations() {
@@ -126,17 +126,17 @@ class RepliesTest {
   @ParameterizedTest
   @MethodSource("correlations")
   void anyCorrelationIsStoredAsItIs(Correlation correlation) {
-    ReplyAddress to = new ReplyAddress("answers.partner", false, correlation);
-    add(Optional.of(to), "{}");
-    assertThat(claim()).extracting(Reply::to).containsExactly(to);
-    repeat(PARTNER);
-    repeat(to);
-    assertThat(claim()).extracting(Reply::to).containsExactly(to);
+    ReplyAddress address = new ReplyAddress("answers.partner", false, correlation);
+    storeReply(Optional.of(address), "{}");
+    assertThat(claim()).extracting(Reply::to).containsExactly(address);
+    repeatRequest(ADDRESS);
+    repeatRequest(address);
+    assertThat(claim()).extracting(Reply::to).containsExactly(address);
   }
 
   @Test
-  void aRequestThatANodeOfAnEarlierReleaseRepeatsHasItsOwnCorrelation() {
-    add(
+  void aCorrelationIdWrittenByAnEarlierReleaseReplacesTheStoredCorrelation() {
+    storeReply(
         Optional.of(
             new ReplyAddress(
                 "answers.partner", false, new Correlation("00", true, null, null, null))),
@@ -146,27 +146,27 @@ class RepliesTest {
             transactions.database.execute(
                 "UPDATE reply SET correlation_id = 'P-1', asked = asked + 1 WHERE message_id = ?",
                 delivery.messageId()));
-    assertThat(claim()).extracting(Reply::to).containsExactly(PARTNER);
+    assertThat(claim()).extracting(Reply::to).containsExactly(ADDRESS);
   }
 
   @Test
-  void aReplyIsOwedToItsFirstRequesterUntilItIsSent() {
+  void aReplyIsPendingForItsFirstRequesterUntilItIsSent() {
     ReplyAddress other = new ReplyAddress("answers.partner", false, Correlation.by("P-2"));
-    add(Optional.of(PARTNER), "{}");
-    assertThat(stored().isPendingForOtherRequester(PARTNER)).isFalse();
-    assertThat(stored().isPendingForOtherRequester(other)).isTrue();
+    storeReply(Optional.of(ADDRESS), "{}");
+    assertThat(storedReply().isPendingForOtherRequester(ADDRESS)).isFalse();
+    assertThat(storedReply().isPendingForOtherRequester(other)).isTrue();
     replies.stopSending(claim());
-    assertThat(stored().isPendingForOtherRequester(other)).isFalse();
+    assertThat(storedReply().isPendingForOtherRequester(other)).isFalse();
   }
 
-  private Reply stored() {
+  private Reply storedReply() {
     return transactions.commit(() -> replies.lock(delivery)).orElseThrow();
   }
 
-  private void repeat(ReplyAddress to) {
+  private void repeatRequest(ReplyAddress address) {
     transactions.commit(
         () -> {
-          replies.scheduleResend(delivery, to);
+          replies.scheduleResend(delivery, address);
           return null;
         });
   }

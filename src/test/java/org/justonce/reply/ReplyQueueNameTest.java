@@ -9,8 +9,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.messaging.UnusableMessageException;
 
+/** Tests which queues the sender of a JMS request may name for its reply. */
 class ReplyQueueNameTest {
-  private static final Set<String> OWN_DESTINATIONS = Set.of("test.orders", "DLQ");
+  private static final Set<String> APPLICATION_QUEUES = Set.of("test.orders", "DLQ");
 
   @ParameterizedTest
   @ValueSource(
@@ -31,7 +32,7 @@ class ReplyQueueNameTest {
         "answers.a::answers.b"
       })
   void noReplyGoesToTheApplicationOrToAnotherPartner(String name) {
-    assertThatThrownBy(() -> ReplyQueueName.check(name, "a", OWN_DESTINATIONS))
+    assertThatThrownBy(() -> ReplyQueueName.check(name, "a", APPLICATION_QUEUES))
         .isInstanceOf(UnusableMessageException.class);
   }
 
@@ -44,7 +45,7 @@ class ReplyQueueNameTest {
     "answers.b,"
   })
   void ownAndTemporaryQueuesAndUnidentifiedSendersArePermitted(String name, String sender) {
-    assertThatCode(() -> ReplyQueueName.check(name, sender, OWN_DESTINATIONS))
+    assertThatCode(() -> ReplyQueueName.check(name, sender, APPLICATION_QUEUES))
         .doesNotThrowAnyException();
   }
 }

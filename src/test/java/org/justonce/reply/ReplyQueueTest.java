@@ -17,7 +17,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.messaging.VmBroker;
 
-/** The limits of an offer, on a real broker. */
+/**
+ * Tests offers on a real broker. A request can have two ids, and an offer briefly resends an unread
+ * reply with the other id as its correlation id, in case the requester selects by that id.
+ */
 class ReplyQueueTest {
   private final VmBroker broker = new VmBroker();
   private Connection connection;
@@ -84,7 +87,7 @@ class ReplyQueueTest {
 
     assertThat(offerUntilSelected("other-1").getBody(String.class)).isEqualTo("reply 1");
 
-    List<String> others =
+    List<String> remainingBodies =
         IntStream.rangeClosed(0, 100)
             .filter(number -> number != 1)
             .mapToObj(number -> "reply " + number)
@@ -95,11 +98,11 @@ class ReplyQueueTest {
             () ->
                 assertThat(replies.lastUnread())
                     .extracting(reply -> reply.getBody(String.class))
-                    .containsExactlyInAnyOrderElementsOf(others));
+                    .containsExactlyInAnyOrderElementsOf(remainingBodies));
   }
 
   @Test
-  void anOfferDoesNotMakeAReplyYounger() throws JMSException {
+  void anOfferPreservesTheOriginalTimestampOfAReply() throws JMSException {
     Message old = reply(1);
     old.setLongProperty("justonceTimestamp", 1);
     send(old);

@@ -62,7 +62,7 @@ class AccessTokensTest {
         .claim("realm", Map.of("groups", List.of(groups)));
   }
 
-  private static String signed(JWTClaimsSet.Builder claims, ECKey signingKey) throws JOSEException {
+  private static String sign(JWTClaimsSet.Builder claims, ECKey signingKey) throws JOSEException {
     SignedJWT token =
         new SignedJWT(
             new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(signingKey.getKeyID()).build(),
@@ -73,42 +73,42 @@ class AccessTokensTest {
 
   @Test
   void groupsGiveRolesBeforeAndAfterAKeyRotation() throws Exception {
-    ApiClient caller = provider.callerOf(signed(claims("desk", "staff", "ops"), key));
+    ApiClient caller = provider.callerOf(sign(claims("desk", "staff", "ops"), key));
     publishKey("second");
 
     assertThat(caller)
         .returns("ann@example.org", ApiClient::name)
         .returns(TenantScope.of("acme"), ApiClient::scope)
         .returns(Set.of("support", "viewer"), ApiClient::roles);
-    assertThat(provider.callerOf(signed(claims("desk", "staff"), key))).isEqualTo(caller);
+    assertThat(provider.callerOf(sign(claims("desk", "staff"), key))).isEqualTo(caller);
   }
 
   @Test
   void aWrongTokenIsRejected() throws JOSEException {
-    SignedJWT byPublicKey =
+    SignedJWT hmacToken =
         new SignedJWT(
             new JWSHeader.Builder(JWSAlgorithm.HS256).keyID("first").build(), claims().build());
-    byPublicKey.sign(new MACSigner(key.toPublicKey().getEncoded()));
+    hmacToken.sign(new MACSigner(key.toPublicKey().getEncoded()));
 
     Map.of(
             "issuer",
-            signed(claims().issuer(idp.expand("~/other")), key),
+            sign(claims().issuer(idp.expand("~/other")), key),
             "audience of an ID token",
-            signed(claims().audience("console"), key),
+            sign(claims().audience("console"), key),
             "ID token of Keycloak",
-            signed(claims().claim("typ", "ID"), key),
+            sign(claims().claim("typ", "ID"), key),
             "expired",
-            signed(claims().claim("exp", Instant.now().getEpochSecond() - 90), key),
+            sign(claims().claim("exp", Instant.now().getEpochSecond() - 90), key),
             "no expiry",
-            signed(claims().claim("exp", null), key),
+            sign(claims().claim("exp", null), key),
             "no algorithm",
             new PlainJWT(claims().build()).serialize(),
             "symmetric",
-            byPublicKey.serialize(),
+            hmacToken.serialize(),
             "signature",
-            signed(claims(), newKey("first")),
+            sign(claims(), newKey("first")),
             "two tenants",
-            signed(claims("desk", "other"), key))
+            sign(claims("desk", "other"), key))
         .forEach(
             (fault, token) ->
                 assertThatThrownBy(() -> provider.callerOf(token), "%s", fault)
@@ -118,7 +118,7 @@ class AccessTokensTest {
   @Test
   void repeatedTokensWithUnknownKeysAreAllRejected() throws JOSEException {
     for (int i = 0; i < 5; i++) {
-      String token = signed(claims(), newKey("unknown"));
+      String token = sign(claims(), newKey("unknown"));
       assertThatThrownBy(() -> provider.callerOf(token)).isInstanceOf(SignOnException.class);
     }
   }
@@ -126,7 +126,7 @@ class AccessTokensTest {
   @Test
   void unreachableSigningKeysAreAnOutageAndNotAnInvalidToken() throws JOSEException {
     idp.stopServer();
-    String token = signed(claims(), key);
+    String token = sign(claims(), key);
 
     for (int i = 0; i < 5; i++) {
       assertThatThrownBy(() -> provider.callerOf(token)).isInstanceOf(IOException.class);

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the parsing of the bearer token in an Authorization header. */
 class ApiLoginTest {
 
   @ParameterizedTest
@@ -31,7 +32,7 @@ class ApiLoginTest {
         "Bearer a\u0080",
         "Bearer \u0161"
       })
-  void anyOtherHeaderHasNoToken(String header) {
+  void aMalformedOrNonBearerHeaderHasNoToken(String header) {
     assertThat(token(header)).isNull();
   }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the roles that a single sign-on login gets, and the messages of failed logins. */
 class CodeFlowTest {
-  private static final String ANN =
+  private static final String ID_TOKEN =
       "{'iss':'~','aud':'console','sub':'1','email':'ann@example.com'}";
 
   @AutoClose private final StandInIssuer idp;
@@ -39,13 +39,14 @@ class CodeFlowTest {
   void onlyScopesAreSplitAndOnlyAtSpaces(String claim, String value, String role) throws Exception {
     idp.set("groups-claim", claim);
 
-    assertThat(idp.logIn(ANN, "{'%s':'%s'}".formatted(claim, value)).client().roles())
+    assertThat(idp.logIn(ID_TOKEN, "{'%s':'%s'}".formatted(claim, value)).client().roles())
         .containsExactly(role == null ? new String[0] : new String[] {role});
   }
 
   @Test
   void claimsThatAreNotListedGiveNoRole() throws Exception {
-    assertThat(idp.logIn(ANN, "{'roles':['admins'],'scope':'admins'}").client().roles()).isEmpty();
+    assertThat(idp.logIn(ID_TOKEN, "{'roles':['admins'],'scope':'admins'}").client().roles())
+        .isEmpty();
   }
 
   @Test
@@ -53,14 +54,14 @@ class CodeFlowTest {
     idp.set("groups-claim", "roles,groups");
     idp.stub("/userinfo", 200, "{'sub':'1','groups':['desk']}");
 
-    assertThat(idp.logIn(ANN, "{'roles':['money']}").client().tenant()).isEqualTo("acme");
+    assertThat(idp.logIn(ID_TOKEN, "{'roles':['money']}").client().tenant()).isEqualTo("acme");
   }
 
   @Test
   void userInfoAboutSomebodyElseIsIgnored() throws Exception {
     idp.stub("/userinfo", 200, "{'sub':'2','groups':['admins']}");
 
-    assertThat(idp.logIn(ANN).client().roles()).isEmpty();
+    assertThat(idp.logIn(ID_TOKEN).client().roles()).isEmpty();
   }
 
   @ParameterizedTest
@@ -69,7 +70,8 @@ class CodeFlowTest {
     idp.set("groups-claim", "roles,groups");
     idp.stub("/userinfo", status, "");
 
-    assertThatThrownBy(() -> idp.logIn(ANN, "{'roles':['money']}")).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> idp.logIn(ID_TOKEN, "{'roles':['money']}"))
+        .isInstanceOf(IOException.class);
   }
 
   @Test
@@ -99,7 +101,7 @@ class CodeFlowTest {
   void aRejectedLoginNamesItsAccount(String claims) {
     idp.set("person-claim", "upn");
 
-    assertThatThrownBy(() -> idp.logIn(ANN, claims))
+    assertThatThrownBy(() -> idp.logIn(ID_TOKEN, claims))
         .isInstanceOfSatisfying(
             SignOnException.class,
             failure -> assertThat(failure.account().name()).isEqualTo("ann@example.com"));
@@ -107,7 +109,7 @@ class CodeFlowTest {
 
   @Test
   void aForgedIssuerCannotHideTheExpectedOneOrAddLines() {
-    assertThatThrownBy(() -> idp.call(ANN, "{'iss':'a\\nb%s'}".formatted("x".repeat(5_000))))
+    assertThatThrownBy(() -> idp.call(ID_TOKEN, "{'iss':'a\\nb%s'}".formatted("x".repeat(5_000))))
         .isInstanceOf(SignOnException.class)
         .message()
         .contains(idp.expand("~"), "a bxxx")

@@ -22,17 +22,17 @@ class IdentityProvidersTest {
     idp = new StandInIssuer();
   }
 
-  private static Map<String, List<String>> logoutOf(CodeFlow.SignedIn person) {
+  private static Map<String, List<String>> logoutParameters(CodeFlow.SignedIn person) {
     return URLUtils.parseParameters(person.logout().getRawQuery());
   }
 
   @Nested
   class Cognito {
-    private static final String ID =
+    private static final String ID_TOKEN =
         """
         {'iss':'~/eu-west-1_a','aud':'console','token_use':'id','sub':'u1','cognito:username':'ann',
          'email':'ann@example.com','cognito:groups':['accounting']}""";
-    private static final String SERVICE =
+    private static final String SERVICE_TOKEN =
         """
         {'iss':'~/eu-west-1_a','client_id':'shop','sub':'shop','token_use':'access','version':2,
          'scope':'justonce/orders justonce/payments'}""";
@@ -50,10 +50,10 @@ class IdentityProvidersTest {
 
     @Test
     void aListedClientNeedsNoAudience() throws Exception {
-      assertThat(idp.call(SERVICE).roles()).containsExactlyInAnyOrder("orders", "payments");
+      assertThat(idp.call(SERVICE_TOKEN).roles()).containsExactlyInAnyOrder("orders", "payments");
       assertThat(
               idp.call(
-                      SERVICE,
+                      SERVICE_TOKEN,
                       "{'client_id':'cli','scope':'openid','cognito:groups':['accounting']}")
                   .roles())
           .containsExactly("finance");
@@ -61,18 +61,19 @@ class IdentityProvidersTest {
 
     @Test
     void otherClientsAudiencesAndIdTokensAreRejected() {
-      assertRejected(() -> idp.call(SERVICE, "{'client_id':'game'}"), "game", "api-clients");
-      assertRejected(() -> idp.call(SERVICE, "{'client_id':null}"), "api-clients");
-      assertRejected(() -> idp.call(SERVICE, "{'aud':'other-api'}"), "other-api", "justonce-api");
-      assertRejected(() -> idp.call(ID, "{'aud':'shop'}"), "shop", "justonce-api");
+      assertRejected(() -> idp.call(SERVICE_TOKEN, "{'client_id':'game'}"), "game", "api-clients");
+      assertRejected(() -> idp.call(SERVICE_TOKEN, "{'client_id':null}"), "api-clients");
+      assertRejected(
+          () -> idp.call(SERVICE_TOKEN, "{'aud':'other-api'}"), "other-api", "justonce-api");
+      assertRejected(() -> idp.call(ID_TOKEN, "{'aud':'shop'}"), "shop", "justonce-api");
       idp.set("api-clients", null);
       idp.set("audience", "shop");
-      assertRejected(() -> idp.call(SERVICE), "api-clients");
+      assertRejected(() -> idp.call(SERVICE_TOKEN), "api-clients");
     }
 
     @Test
     void logoutHasCognitosOwnParameters() throws Exception {
-      assertThat(logoutOf(idp.logIn(ID)))
+      assertThat(logoutParameters(idp.logIn(ID_TOKEN)))
           .isEqualTo(
               Map.of(
                   "client_id", List.of("console"),
@@ -82,9 +83,9 @@ class IdentityProvidersTest {
 
   @Nested
   class Okta {
-    private static final String ID =
+    private static final String ID_TOKEN =
         "{'ver':1,'iss':'~/oauth2/default','aud':'console','sub':'00u1','amr':['pwd']}";
-    private static final String SERVICE =
+    private static final String SERVICE_TOKEN =
         """
         {'ver':1,'iss':'~/oauth2/default','aud':'api://default','sub':'0oa1','cid':'0oa1',
          'scp':['orders.place']}""";
@@ -100,35 +101,39 @@ class IdentityProvidersTest {
 
     @Test
     void groupsComeFromUserInfoAndAServiceHasScopes() throws Exception {
-      CodeFlow.SignedIn ann = idp.logIn(ID);
+      CodeFlow.SignedIn ann = idp.logIn(ID_TOKEN);
 
       assertThat(ann.client().roles()).containsExactly("finance");
-      assertThat(logoutOf(ann)).containsOnlyKeys("id_token_hint", "post_logout_redirect_uri");
-      assertThat(idp.call(SERVICE).roles()).containsExactly("orders");
+      assertThat(logoutParameters(ann))
+          .containsOnlyKeys("id_token_hint", "post_logout_redirect_uri");
+      assertThat(idp.call(SERVICE_TOKEN).roles()).containsExactly("orders");
     }
 
     @Test
     void anAccessTokensUidIsTheIdTokensSubject() throws Exception {
-      String ann = idp.logIn(ID).client().person();
+      String ann = idp.logIn(ID_TOKEN).client().person();
 
-      assertThat(idp.call(SERVICE, "{'sub':'ann@example.com','uid':'00u1'}").isSamePersonAs(ann))
+      assertThat(
+              idp.call(SERVICE_TOKEN, "{'sub':'ann@example.com','uid':'00u1'}").isSamePersonAs(ann))
           .isTrue();
-      assertThat(idp.call(SERVICE, "{'sub':'ben@example.com','uid':'00u2'}").isSamePersonAs(ann))
+      assertThat(
+              idp.call(SERVICE_TOKEN, "{'sub':'ben@example.com','uid':'00u2'}").isSamePersonAs(ann))
           .isFalse();
-      assertThat(idp.call(SERVICE, "{'sub':'00u1','uid':'00u1'}").person()).isEqualTo(ann);
+      assertThat(idp.call(SERVICE_TOKEN, "{'sub':'00u1','uid':'00u1'}").person()).isEqualTo(ann);
     }
 
     @Test
     void aTokenOfTheOrgServerIsRejectedForItsIssuer() {
       idp.setJwsHeader("{'alg':'RS256','kid':'not-published'}");
 
-      assertRejected(() -> idp.call(SERVICE, "{'iss':'~','aud':'~'}"), "iss", "/oauth2/default");
+      assertRejected(
+          () -> idp.call(SERVICE_TOKEN, "{'iss':'~','aud':'~'}"), "iss", "/oauth2/default");
     }
   }
 
   @Nested
   class Auth0 {
-    private static final String ROLES = "{'https://example.com/roles':['Accounting']}";
+    private static final String ROLES_CLAIM = "{'https://example.com/roles':['Accounting']}";
 
     @BeforeEach
     void configure() throws ParseException {
@@ -141,15 +146,15 @@ class IdentityProvidersTest {
     @Test
     void peopleHaveANamespacedClaimAndServicesPermissions() throws Exception {
       String ann = "{'iss':'~/','sub':'auth0|1','aud':'console'}";
-      String shop =
+      String serviceToken =
           """
           {'iss':'~/','sub':'shop@clients','aud':'justonce-api','azp':'shop',
            'gty':'client-credentials','permissions':['place:orders']}""";
 
-      assertThat(idp.logIn(ann, ROLES).client().roles()).containsExactly("finance");
-      assertThat(idp.call(shop).roles()).containsExactly("orders");
+      assertThat(idp.logIn(ann, ROLES_CLAIM).client().roles()).containsExactly("finance");
+      assertThat(idp.call(serviceToken).roles()).containsExactly("orders");
       idp.setJwsHeader("{'typ':'at+jwt','alg':'RS256','kid':'k1'}");
-      assertThat(idp.call(ann, ROLES, "{'aud':['justonce-api','~/userinfo']}").roles())
+      assertThat(idp.call(ann, ROLES_CLAIM, "{'aud':['justonce-api','~/userinfo']}").roles())
           .containsExactly("finance");
     }
 

@@ -22,21 +22,21 @@ class MicrosoftProvidersTest {
 
   @Nested
   class EntraId {
-    private static final String V1 = "https://sts.windows.net/t1/";
-    private static final String ID =
+    private static final String V1_ISSUER = "https://sts.windows.net/t1/";
+    private static final String ID_TOKEN =
         """
         {'ver':'2.0','iss':'~/t1/v2.0','aud':'console','sub':'pairwise-1','tid':'t1','oid':'o1',
          'preferred_username':'ann@example.com','groups':['0a1b']}""";
-    private static final String USER =
+    private static final String USER_TOKEN =
         """
         {'ver':'1.0','iss':'https://sts.windows.net/t1/','aud':'api://orders','sub':'pairwise-2',
          'tid':'t1','oid':'o1','appid':'cli','upn':'ann@example.com','scp':'user_impersonation',
          'groups':['0a1b']}""";
-    private static final String SERVICE =
+    private static final String SERVICE_TOKEN =
         """
         {'ver':'1.0','iss':'https://sts.windows.net/t1/','aud':'api://orders','sub':'o2','tid':'t1',
          'oid':'o2','appid':'shop','appidacr':'1','roles':['Orders.Place']}""";
-    private static final String OVERAGE =
+    private static final String GROUP_OVERAGE =
         """
         {'groups':null,'_claim_names':{'groups':'src1'},
          '_claim_sources':{'src1':{'endpoint':'~/getMemberObjects'}}}""";
@@ -49,7 +49,7 @@ class MicrosoftProvidersTest {
           {'subject_types_supported':['pairwise'],'end_session_endpoint':'~/logout',
            'tenant_region_scope':null,'request_uri_parameter_supported':false}""");
       idp.setJwsHeader("{'typ':'JWT','alg':'RS256','x5t':'k1','kid':'k1'}");
-      idp.set("access-token-issuer", V1);
+      idp.set("access-token-issuer", V1_ISSUER);
       idp.set("audience", "api://orders");
       idp.set("groups-claim", "groups, roles");
       idp.set("groups", "0a1b=support@acme,Orders.Place=orders@acme,Refunds=finance");
@@ -57,11 +57,11 @@ class MicrosoftProvidersTest {
 
     @Test
     void peopleAndServicesCallWithV1Tokens() throws Exception {
-      ApiClient ann = idp.logIn(ID).client();
+      ApiClient ann = idp.logIn(ID_TOKEN).client();
 
       assertThat(ann.roles()).containsExactly("support");
-      assertThat(idp.call(USER).isSamePersonAs(ann.person())).isTrue();
-      assertThat(idp.call(SERVICE).roles()).containsExactly("orders");
+      assertThat(idp.call(USER_TOKEN).isSamePersonAs(ann.person())).isTrue();
+      assertThat(idp.call(SERVICE_TOKEN).roles()).containsExactly("orders");
     }
 
     @Test
@@ -69,17 +69,22 @@ class MicrosoftProvidersTest {
       idp.set("access-token-issuer", null);
       idp.set("audience", "9f8e");
 
-      assertThat(idp.call(USER, "{'ver':'2.0','iss':'~/t1/v2.0','aud':'9f8e'}").roles())
+      assertThat(idp.call(USER_TOKEN, "{'ver':'2.0','iss':'~/t1/v2.0','aud':'9f8e'}").roles())
           .containsExactly("support");
-      assertRejected(() -> idp.call(USER, "{'aud':'9f8e'}"), V1, idp.expand("~/t1/v2.0"));
+      assertRejected(
+          () -> idp.call(USER_TOKEN, "{'aud':'9f8e'}"), V1_ISSUER, idp.expand("~/t1/v2.0"));
     }
 
     /** All tenants of Entra ID share their signing keys. */
     @Test
     void anotherTenantIsRejected() {
-      assertRejected(() -> idp.call(SERVICE, "{'iss':'https://sts.windows.net/t2/'}"), V1, "/t2/");
-      assertRejected(() -> idp.logIn(ID, "{'iss':'~/t2/v2.0'}"), "/t1/v2.0", "/t2/v2.0");
-      assertRejected(() -> idp.logIn(ID, "{'iss':'" + V1 + "'}"), V1, "/t1/v2.0");
+      assertRejected(
+          () -> idp.call(SERVICE_TOKEN, "{'iss':'https://sts.windows.net/t2/'}"),
+          V1_ISSUER,
+          "/t2/");
+      assertRejected(() -> idp.logIn(ID_TOKEN, "{'iss':'~/t2/v2.0'}"), "/t1/v2.0", "/t2/v2.0");
+      assertRejected(
+          () -> idp.logIn(ID_TOKEN, "{'iss':'" + V1_ISSUER + "'}"), V1_ISSUER, "/t1/v2.0");
     }
 
     @Test
@@ -91,31 +96,32 @@ class MicrosoftProvidersTest {
           .hasMessageContaining("{tenantid}");
     }
 
-    /** One of the missing groups may limit the role to a tenant. */
+    /** Entra ID omits groups if there are too many, and an omitted group may limit the tenant. */
     @Test
     void groupOverageIsNamedAlsoWhenAnotherClaimGivesARole() throws Exception {
       String role = "{'roles':['Refunds']}";
 
-      assertRejected(() -> idp.logIn(ID, OVERAGE), "overage", "ann@example.com");
-      assertRejected(() -> idp.call(USER, OVERAGE, role), "overage");
-      assertRejected(() -> idp.call(USER, "{'groups':null,'hasgroups':true}", role), "overage");
+      assertRejected(() -> idp.logIn(ID_TOKEN, GROUP_OVERAGE), "overage", "ann@example.com");
+      assertRejected(() -> idp.call(USER_TOKEN, GROUP_OVERAGE, role), "overage");
+      assertRejected(
+          () -> idp.call(USER_TOKEN, "{'groups':null,'hasgroups':true}", role), "overage");
       idp.set("groups-claim", "roles");
-      assertThat(idp.call(USER, OVERAGE, role).roles()).containsExactly("finance");
+      assertThat(idp.call(USER_TOKEN, GROUP_OVERAGE, role).roles()).containsExactly("finance");
     }
   }
 
   @Nested
   class AdFs {
-    private static final String TRUST = "http://fs.example.com/adfs/services/trust";
-    private static final String ID =
+    private static final String TRUST_ISSUER = "http://fs.example.com/adfs/services/trust";
+    private static final String ID_TOKEN =
         """
         {'iss':'~/adfs','aud':'console','sub':'cGFpcndpc2U=','upn':'Ann@example.com',
          'unique_name':'CORP\\\\ann','group':'CN=Help Desk,OU=finance,DC=example'}""";
-    private static final String SERVICE =
+    private static final String SERVICE_TOKEN =
         """
         {'iss':'http://fs.example.com/adfs/services/trust','aud':'urn:justonce','appid':'shop',
          'apptype':'Confidential','auth_time':'2026-01-05T08:27:46.918Z','ver':'1.0'}""";
-    private static final String USER =
+    private static final String USER_TOKEN =
         """
         {'appid':'cli','upn':'ann@example.com',
          'group':['Domain Users','CN=Help Desk,OU=finance,DC=example']}""";
@@ -124,7 +130,8 @@ class MicrosoftProvidersTest {
     void configure() throws ParseException {
       idp.publishDiscovery(
           "/adfs",
-          "{'access_token_issuer':'%s','subject_types_supported':['pairwise']}".formatted(TRUST));
+          "{'access_token_issuer':'%s','subject_types_supported':['pairwise']}"
+              .formatted(TRUST_ISSUER));
       idp.setJwsHeader("{'typ':'JWT','alg':'RS256','x5t':'k1'}");
       idp.stub(
           "/userinfo",
@@ -133,7 +140,7 @@ class MicrosoftProvidersTest {
           Map.of(
               "WWW-Authenticate",
               "Bearer error=\"invalid_token\", error_description=\"MSIS9921: \\u0027urn:justonce\\u0027\""));
-      idp.set("access-token-issuer", TRUST);
+      idp.set("access-token-issuer", TRUST_ISSUER);
       idp.set("audience", "urn:justonce");
       idp.set("person-claim", "upn,appid");
       idp.set("groups-claim", "group,appid");
@@ -142,33 +149,34 @@ class MicrosoftProvidersTest {
 
     @Test
     void thePersonClaimStandsInForTheSubject() throws Exception {
-      ApiClient ann = idp.logIn(ID).client();
+      ApiClient ann = idp.logIn(ID_TOKEN).client();
 
       assertThat(ann.roles()).containsExactly("support");
-      assertThat(idp.call(SERVICE, USER))
+      assertThat(idp.call(SERVICE_TOKEN, USER_TOKEN))
           .returns(ann.roles(), ApiClient::roles)
           .returns("ann@example.com", ApiClient::name)
           .matches(caller -> caller.isSamePersonAs(ann.person()));
-      assertThat(idp.call(SERVICE))
+      assertThat(idp.call(SERVICE_TOKEN))
           .returns("shop", ApiClient::name)
           .returns("acme", ApiClient::tenant)
           .matches(caller -> !caller.isSamePersonAs(ann.person()));
     }
 
     @Test
-    void withoutBothSettingsATokenNeedsItsSubject() {
+    void aTokenNeedsASubjectUnlessPersonClaimAndAccessTokenIssuerAreSet() {
       idp.set("person-claim", null);
-      assertRejected(() -> idp.call(SERVICE), "no sub");
+      assertRejected(() -> idp.call(SERVICE_TOKEN), "no sub");
       idp.set("person-claim", "appid");
       idp.set("access-token-issuer", null);
-      assertRejected(() -> idp.call(SERVICE, "{'iss':'~/adfs'}"), "no sub");
+      assertRejected(() -> idp.call(SERVICE_TOKEN, "{'iss':'~/adfs'}"), "no sub");
     }
 
     @Test
     void eachKindOfTokenHasOneIssuer() {
-      assertRejected(() -> idp.call(ID, "{'aud':'urn:justonce'}"), TRUST);
+      assertRejected(() -> idp.call(ID_TOKEN, "{'aud':'urn:justonce'}"), TRUST_ISSUER);
       idp.set("access-token-issuer", null);
-      assertRejected(() -> idp.call(SERVICE, "{'sub':'shop'}"), TRUST, idp.expand("~/adfs"));
+      assertRejected(
+          () -> idp.call(SERVICE_TOKEN, "{'sub':'shop'}"), TRUST_ISSUER, idp.expand("~/adfs"));
     }
   }
 }

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.justonce.admin.approval.Approval;
 import org.justonce.platform.Sha256;
 
-/** Tests which accounts and API keys count as the same person, who may not approve themselves. */
+/** Tests which accounts and API keys count as one person, so that self-approval is prevented. */
 class PersonTest {
-  private static final Map<String, Object> ANN_IN_CONSOLE = entra("console-ann", "t", "ann");
-  private static final Map<String, Object> ANN_BY_API = entra("api-ann", "t", "ann");
+  private static final Map<String, Object> ANN_IN_CONSOLE = entraClaims("console-ann", "t", "ann");
+  private static final Map<String, Object> ANN_BY_API = entraClaims("api-ann", "t", "ann");
 
   private final Map<String, String> settings =
       new HashMap<>(
@@ -26,7 +26,7 @@ class PersonTest {
               "client-secret", "secret",
               "groups", "accounting=finance"));
 
-  private static Map<String, Object> entra(String sub, String tid, String oid) {
+  private static Map<String, Object> entraClaims(String sub, String tid, String oid) {
     return Map.of("sub", sub, "tid", tid, "oid", oid, "iss", "https://id.example.com/" + sub);
   }
 
@@ -38,7 +38,7 @@ class PersonTest {
         .callerOf(claims);
   }
 
-  private static ApiClient key(String holder) {
+  private static ApiClient apiKeyOf(String holder) {
     return new ApiClient("script", null, Set.of(Roles.FINANCE), holder, "API key 1");
   }
 
@@ -62,21 +62,21 @@ class PersonTest {
     String requester = account(ANN_IN_CONSOLE).person();
 
     assertThat(isRequester(requester, account(ANN_BY_API))).isTrue();
-    assertThat(isRequester(requester, key(account(ANN_BY_API).person()))).isTrue();
+    assertThat(isRequester(requester, apiKeyOf(account(ANN_BY_API).person()))).isTrue();
   }
 
   @Test
   void otherAccountsAndKeysAreOtherPeople() throws SignOnException {
     String requester = account(ANN_IN_CONSOLE).person();
 
-    assertThat(isRequester(requester, account(entra("console-ben", "t", "ben")))).isFalse();
-    assertThat(isRequester(requester, account(entra("guest", "other", "ann")))).isFalse();
+    assertThat(isRequester(requester, account(entraClaims("console-ben", "t", "ben")))).isFalse();
+    assertThat(isRequester(requester, account(entraClaims("guest", "other", "ann")))).isFalse();
     assertThat(
             isRequester(
                 account(Map.of("sub", "1", "tid", "t")).person(),
                 account(Map.of("sub", "2", "tid", "t"))))
         .isFalse();
-    assertThat(isRequester("key:Ann Smith", key("key:Ben Smith"))).isFalse();
+    assertThat(isRequester("key:Ann Smith", apiKeyOf("key:Ben Smith"))).isFalse();
   }
 
   @Test
@@ -107,13 +107,13 @@ class PersonTest {
 
   @Test
   void requestsAndKeysFromTheFirstReleaseStillMatchTheirPerson() throws SignOnException {
-    String stored = "oidc:" + Sha256.hex("console-ann");
+    String legacyId = "oidc:" + Sha256.hex("console-ann");
     ApiClient ann = account(ANN_IN_CONSOLE);
 
-    assertThat(isRequester(stored, ann)).as("old request, account").isTrue();
-    assertThat(isRequester(stored, key(ann.person()))).as("old request, new key").isTrue();
-    assertThat(isRequester(ann.person(), key(stored))).as("new request, old key").isTrue();
-    assertThat(isRequester(stored, account(entra("console-ben", "t", "ben")))).isFalse();
+    assertThat(isRequester(legacyId, ann)).as("old request, account").isTrue();
+    assertThat(isRequester(legacyId, apiKeyOf(ann.person()))).as("old request, new key").isTrue();
+    assertThat(isRequester(ann.person(), apiKeyOf(legacyId))).as("new request, old key").isTrue();
+    assertThat(isRequester(legacyId, account(entraClaims("console-ben", "t", "ben")))).isFalse();
   }
 
   @Test

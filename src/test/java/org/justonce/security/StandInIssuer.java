@@ -38,7 +38,7 @@ import org.justonce.outbound.OutboundProxy;
 final class StandInIssuer implements AutoCloseable {
   static final String CONSOLE_URL = "https://orders.example.com";
 
-  private static final RSAKey KEY = newKey();
+  private static final RSAKey SIGNING_KEY = newKey();
 
   private record Response(int status, String json, Map<String, String> headers) {}
 
@@ -53,7 +53,7 @@ final class StandInIssuer implements AutoCloseable {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::handle);
     server.start();
-    stub("/keys", 200, new JWKSet(KEY).toString());
+    stub("/keys", 200, new JWKSet(SIGNING_KEY).toString());
     stub("/userinfo", 401, "");
   }
 
@@ -131,7 +131,7 @@ final class StandInIssuer implements AutoCloseable {
 
   /** Validates an access token with these claims. Later claims override; null removes a claim. */
   ApiClient call(String... claims) throws Exception {
-    return discover().callerOf(signed(merged(claims)));
+    return discover().callerOf(sign(mergeClaims(claims)));
   }
 
   /** Logs in to the console with an ID token of these claims. */
@@ -139,17 +139,17 @@ final class StandInIssuer implements AutoCloseable {
     CodeFlow flow = new CodeFlow(discover(), CONSOLE_URL, "of the browser");
     String nonce =
         URLUtils.parseParameters(flow.begin(new State()).getRawQuery()).get("nonce").get(0);
-    Map<String, Object> mergedClaims = merged(claims);
+    Map<String, Object> mergedClaims = mergeClaims(claims);
     mergedClaims.put("nonce", nonce);
     stub(
         "/token",
         200,
         "{'token_type':'bearer','expires_in':3600,'access_token':'opaque','id_token':'%s'}"
-            .formatted(signed(mergedClaims)));
+            .formatted(sign(mergedClaims)));
     return flow.finish("code");
   }
 
-  private Map<String, Object> merged(String... claims) throws ParseException {
+  private Map<String, Object> mergeClaims(String... claims) throws ParseException {
     long now = Instant.now().getEpochSecond();
     Map<String, Object> mergedClaims = new HashMap<>(Map.of("iat", now, "exp", now + 3600));
     for (String overrides : claims) {
@@ -159,9 +159,9 @@ final class StandInIssuer implements AutoCloseable {
     return mergedClaims;
   }
 
-  private String signed(Map<String, Object> claims) throws ParseException, JOSEException {
+  private String sign(Map<String, Object> claims) throws ParseException, JOSEException {
     JWSObject token = new JWSObject(JWSHeader.parse(json(header)), new Payload(claims));
-    token.sign(new RSASSASigner(KEY));
+    token.sign(new RSASSASigner(SIGNING_KEY));
     return token.serialize();
   }
 

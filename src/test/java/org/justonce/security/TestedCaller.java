@@ -16,7 +16,7 @@ public final class TestedCaller {
         Proxies.of(HttpServletRequest.class, (proxy, method, arguments) -> caller);
     AtomicReference<T> result = new AtomicReference<>();
     try {
-      CurrentCaller.serve(request, null, (same, response) -> result.set(work.get()));
+      CurrentCaller.serve(request, null, (servedRequest, response) -> result.set(work.get()));
     } catch (IOException | ServletException e) {
       throw new IllegalStateException(e);
     }

@@ -69,11 +69,12 @@ class SettingTest {
     "WEBHOOK_MAX_CONCURRENT, 8, ''",
     "TIME_ZONE, Europe/Berlin, Berlin"
   })
-  void aValueBeyondItsLimitIsRejectedByName(Setting setting, String allowed, String wrong) {
-    assertThat(setting.read(key -> Optional.of(" " + allowed))).isEqualTo(allowed);
-    assertThatThrownBy(() -> setting.read(key -> Optional.of(wrong)))
+  void aValueBeyondItsLimitIsRejectedByName(
+      Setting setting, String validValue, String invalidValue) {
+    assertThat(setting.read(key -> Optional.of(" " + validValue))).isEqualTo(validValue);
+    assertThatThrownBy(() -> setting.read(key -> Optional.of(invalidValue)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith(setting.key() + " is '" + wrong + "', but must be ");
+        .hasMessageStartingWith(setting.key() + " is '" + invalidValue + "', but must be ");
   }
 
   /** A cell of the manual may have more text after the default or the limits. */
@@ -98,11 +99,11 @@ class SettingTest {
               }
               assertThat(row.group(3).replace("`", ""))
                   .as(setting.key())
-                  .startsWith(" " + limits(setting.rule()));
+                  .startsWith(" " + documentedLimits(setting.rule()));
             });
   }
 
-  private static String limits(Rule rule) {
+  private static String documentedLimits(Rule rule) {
     return rule.requirement()
         .replaceFirst("^(a text|a whole number( from|,) |an ISO 8601 duration (from|of) )", "")
         .replace(" to " + Long.MAX_VALUE, " or more");

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
+import org.justonce.admin.approval.DualControl;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.value.CapturePayment;
@@ -22,11 +23,13 @@ final class Billing {
 
   private final World world;
   private final Operators operators;
+  private final DualControl dualControl;
   private int nextReference;
 
   Billing(World world, Operators operators) {
     this.world = world;
     this.operators = operators;
+    this.dualControl = operators.gate.money();
   }
 
   private static boolean isChanged(Optional<ChangeResult> result) {
@@ -45,7 +48,7 @@ final class Billing {
                   new PaymentFact("bank", "booked-" + nextReference++, order, amount, "EUR");
               Supplier<Long> credit =
                   () -> acceptsDifference ? Math.max(amount, operators.due(order)) : amount;
-              long before = credit.get();
+              long creditBefore = credit.get();
               operators
                   .decide(
                       operator,
@@ -54,17 +57,14 @@ final class Billing {
                               amount, order, acceptsDifference ? " with any difference" : ""),
                       credit,
                       () ->
-                          operators
-                              .gate
-                              .money()
-                              .markPaid(
-                                  new MarkOrderPaid(
-                                      fact, acceptsDifference, Operators.decisionBy(operator))))
+                          dualControl.markPaid(
+                              new MarkOrderPaid(
+                                  fact, acceptsDifference, Operators.decisionBy(operator))))
                   .filter(PaymentResult.Applied.class::isInstance)
                   .ifPresent(
                       done ->
                           operators.fourEyes.recordSoloDecision(
-                              operator, "into " + order, before, null));
+                              operator, "into " + order, creditBefore, null));
             });
   }
 
@@ -80,16 +80,13 @@ final class Billing {
                       operator,
                       "cancels " + order,
                       () -> operators.due(order),
-                      () ->
-                          operators.gate.money().cancel(order, Operators.decisionBy(operator))))) {
+                      () -> dualControl.cancel(order, Operators.decisionBy(operator))))) {
                 operators.fourEyes.recordSoloDecision(operator, "into " + order, due, null);
               }
             });
   }
 
-  /**
-   * A failed capture waives nothing, so the waived amounts of an order's captures do not add up.
-   */
+  /** Captures a hold. Each attempt counts separately, because a failed capture waives nothing. */
   void capture() {
     ApiClient operator = world.oneOf(Operators.FINANCE);
     long amount = world.oneOf(Holds.AMOUNTS);
@@ -104,13 +101,10 @@ final class Billing {
                       "captures " + amount + " of " + order,
                       () -> waivedMinor,
                       () ->
-                          operators
-                              .gate
-                              .money()
-                              .capture(
-                                  order,
-                                  new CapturePayment(amount),
-                                  Operators.decisionBy(operator))))) {
+                          dualControl.capture(
+                              order,
+                              new CapturePayment(amount),
+                              Operators.decisionBy(operator))))) {
                 operators.fourEyes.recordSoloDecision(
                     operator, "off capture " + nextReference++, waivedMinor, null);
               }
@@ -143,7 +137,7 @@ final class Billing {
             operator,
             "splits a payment into " + shares,
             () -> creditsByOrder(shares).values().stream().mapToLong(Long::longValue).sum(),
-            () -> operators.gate.money().resolve(payment.get(), command)))) {
+            () -> dualControl.resolve(payment.get(), command)))) {
       creditsByOrder.forEach(
           (order, credit) ->
               operators.fourEyes.recordSoloDecision(operator, "into " + order, credit, null));

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.justonce.provider.generic.GenericAccount.Refund;
 import org.justonce.simulation.Ledgers.Paid;
-import org.justonce.simulation.Ledgers.Refund;
 import org.justonce.stripe.StripeLedger;
 
 /**
@@ -19,7 +19,7 @@ import org.justonce.stripe.StripeLedger;
 record Books(World world) {
 
   /** Selects the orders whose sums differ from their rows, and the payments from providers. */
-  private static final String ROWS =
+  private static final String MISMATCHES_AND_PAYMENTS_SQL =
       """
       SELECT concat_ws(' ', 'order', o.id) FROM customer_order o
       WHERE COALESCE(o.paid_minor, CASE o.status WHEN 'PAID' THEN o.total_minor ELSE 0 END)
@@ -38,16 +38,16 @@ record Books(World world) {
   /** Checks the invariants that hold after each step, and returns the booked payments. */
   List<Paid> check() {
     List<Paid> booked = new ArrayList<>();
-    for (String row : world.rows(ROWS)) {
+    for (String row : world.rows(MISMATCHES_AND_PAYMENTS_SQL)) {
       String[] cells = row.split(" ", -1);
       assertThat(cells[0]).as("once: the sums of %s", row).isNotEqualTo("order");
       booked.add(new Paid(cells[0], cells.length > 2 ? cells[2] : null, Long.parseLong(cells[1])));
     }
-    List<Paid> atProviders = world.ledgers.payments();
+    List<Paid> providerPayments = world.ledgers.payments();
     if (Set.copyOf(booked).size() < booked.size()
-        || !atProviders.containsAll(booked)
+        || !providerPayments.containsAll(booked)
         || !booked.containsAll(world.memory.acknowledged)) {
-      assertThat(booked.stream().filter(entry -> !atProviders.contains(entry)))
+      assertThat(booked.stream().filter(entry -> !providerPayments.contains(entry)))
           .as("once: payments that are booked otherwise than they came")
           .isEmpty();
       assertThat(booked).as("once: copies of a payment").doesNotHaveDuplicates();
@@ -69,9 +69,9 @@ record Books(World world) {
         .containsExactlyInAnyOrderElementsOf(world.ledgers.payments());
     List<Refund> refunds = world.ledgers.refunds();
     assertThat(
-            rows("back_ref, amount_minor", "money_back WHERE state = 'DONE'").stream()
+            selectRows("back_ref, amount_minor", "money_back WHERE state = 'DONE'").stream()
                 .filter(row -> !isConfirmedOnlyByOperator(row.split(" ", -1)[0], refunds))
-                .filter(row -> !isReleaseOfALostOrder(row.split(" ", -1)[0])))
+                .filter(row -> !isReleasedHoldOfLostOrder(row.split(" ", -1)[0])))
         .as("end: refunds")
         .containsExactlyInAnyOrderElementsOf(
             refunds.stream()
@@ -79,22 +79,20 @@ record Books(World world) {
                 .map(entry -> entry.id() + " " + entry.amount())
                 .toList());
     assertThat(
-            rows(
+            selectRows(
                 "b.back_ref",
                 """
                 money_back b JOIN payment p ON p.provider_ref = b.provider_ref
                 WHERE b.order_id IS DISTINCT FROM p.order_id OR b.provider <> p.provider"""))
         .as("end: refunds and disputes that are not with their payment")
         .isEmpty();
-    rows("id, status, split_part(provider_ref, '#', 1)", "refund")
+    selectRows("id, status, split_part(provider_ref, '#', 1)", "refund")
         .forEach(row -> checkRefund(row.split(" ", -1), refunds));
     checkStripe();
   }
 
-  /**
-   * If a restore lost the order, a released hold looks like a refund and is shown to an operator.
-   */
-  private boolean isReleaseOfALostOrder(String refund) {
+  /** If a restore lost the order, its released hold is recorded as a refund for an operator. */
+  private boolean isReleasedHoldOfLostOrder(String refund) {
     StripeLedger stripe = world.shop.stripe;
     if (!stripe.holds.isRelease(refund)) {
       return false;
@@ -133,7 +131,7 @@ record Books(World world) {
   private void checkStripe() {
     StripeLedger stripe = world.shop.stripe;
     assertThat(
-            rows(
+            selectRows(
                 "provider_ref, SUM(amount_minor)",
                 "money_back WHERE state IN ('OPEN', 'LOST') GROUP BY provider_ref"))
         .as("end: disputed money")
@@ -152,7 +150,7 @@ record Books(World world) {
     }
   }
 
-  private List<String> rows(String columns, String from) {
+  private List<String> selectRows(String columns, String from) {
     return world.rows("SELECT concat_ws(' ', " + columns + ") FROM " + from);
   }
 }

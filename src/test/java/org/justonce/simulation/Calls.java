@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.outbound.OutboundRequest;
+import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 import org.justonce.stripe.StripeApi.Response;
 
@@ -42,12 +43,10 @@ final class Calls {
                       ? Fault.FAILED_BEFORE
                       : randomFault(movesMoney(call));
                 }));
-    world
-        .shop
-        .generic
-        .values()
-        .forEach(account -> account.rejectedAmounts.addAll(List.of(202, 300)));
-    world.shop.watch(this::check);
+    for (GenericAccount account : world.shop.generic.values()) {
+      account.rejectedAmounts.addAll(List.of(202, 300));
+    }
+    world.shop.watch(this::checkRefundCall);
   }
 
   /** While random faults are suspended, only permanently broken providers and pages fail. */
@@ -76,7 +75,7 @@ final class Calls {
     return world.oneIn(movesMoney ? 2 : 8) ? world.oneOf(FAULTS) : Fault.NONE;
   }
 
-  private void check(OutboundRequest request, Response response) {
+  private void checkRefundCall(OutboundRequest request, Response response) {
     String path = request.uri().getPath();
     if (!path.endsWith("/refunds")) {
       return;
@@ -85,13 +84,13 @@ final class Calls {
       String body = URLDecoder.decode(request.body(), UTF_8);
       String ref = field(body, "payment_intent|providerRef");
       long amount = Long.parseLong(field(body, "amount|amountMinor"));
-      long total = world.ledgers.total(ref);
+      long paidMinor = world.ledgers.total(ref);
       world.log("  %d of %s are to go back: %d".formatted(amount, ref, response.status()));
-      if (total > 0) {
+      if (paidMinor > 0) {
         assertThat(amount)
             .as("left: a refund of %s", ref)
             .isLessThanOrEqualTo(
-                total
+                paidMinor
                     - world.memory.knownRefundedMinor(world.ledgers, ref, field(body, "refundId")));
       }
     }

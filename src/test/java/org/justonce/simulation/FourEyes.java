@@ -23,15 +23,17 @@ record FourEyes(World world, long dailyLimit) {
 
   static final long THRESHOLD = 500;
 
-  void recordSoloDecision(ApiClient operator, String bucket, long amount, String refundId) {
+  void recordSoloDecision(ApiClient operator, String thresholdScope, long amount, String refundId) {
     Instant now = StoredInstant.now();
     world.memory.soloDecisions.add(
-        new SoloDecision(operator.person(), now, bucket, amount, refundId));
+        new SoloDecision(operator.person(), now, thresholdScope, amount, refundId));
     if (amount == 0) {
       return;
     }
-    assertThat(total(decision -> decision.bucket().equals(bucket) && !isFailedRefund(decision)))
-        .as("four eyes: what went %s without a second person", bucket)
+    assertThat(
+            total(
+                decision -> decision.bucket().equals(thresholdScope) && !isFailedRefund(decision)))
+        .as("four eyes: what went %s without a second person", thresholdScope)
         .isLessThanOrEqualTo(THRESHOLD);
     Instant dayBefore = now.minus(Duration.ofHours(23));
     assertThat(
@@ -43,7 +45,7 @@ record FourEyes(World world, long dailyLimit) {
         .isLessThanOrEqualTo(dailyLimit);
   }
 
-  /** Sums the matching decisions. Requesting a refund and ending it count as one. */
+  /** Sums the matching decisions. Several decisions about one refund count once. */
   private long total(Predicate<SoloDecision> filter) {
     Set<String> refunds = new HashSet<>();
     long total = 0;

@@ -36,11 +36,8 @@ final class Holds {
     world.shop.api.catchUp();
     for (JsonObject intent :
         world.shop.stripe.all("payment_intent", "status", "requires_capture")) {
-      holds.add(
-          new Hold(
-              "stripe",
-              intent.getString("id"),
-              intent.getJsonObject("metadata").getString("orderId")));
+      String order = intent.getJsonObject("metadata").getString("orderId");
+      holds.add(new Hold("stripe", intent.getString("id"), order));
     }
     world.shop.generic.forEach(
         (name, account) -> {
@@ -62,13 +59,10 @@ final class Holds {
     world
         .heldOrder()
         .ifPresent(
-            order ->
-                world.log(
-                    "the shop captures %d of %s: %s"
-                        .formatted(
-                            amount,
-                            order,
-                            world.shop.capture(order, amount).getClass().getSimpleName())));
+            order -> {
+              String result = world.shop.capture(order, amount).getClass().getSimpleName();
+              world.log("the shop captures %d of %s: %s".formatted(amount, order, result));
+            });
   }
 
   void staffEndAHold() {
@@ -92,7 +86,7 @@ final class Holds {
             });
   }
 
-  /** Justonce leaves a capture to staff if it has no lookup and its key may have expired. */
+  /** Without lookups, Justonce stops retrying a capture whose idempotency key may have expired. */
   void staffCancelStuckHolds() {
     List<String> stuckPages =
         world.rows(
@@ -109,15 +103,9 @@ final class Holds {
 
   /** Checks the invariants that hold after each step. */
   void check() {
-    world
-        .shop
-        .generic
-        .values()
-        .forEach(
-            account ->
-                assertThat(account.capturedTwice)
-                    .as("hold: pages that were captured twice")
-                    .isEmpty());
+    for (GenericAccount account : world.shop.generic.values()) {
+      assertThat(account.capturedTwice).as("hold: pages that were captured twice").isEmpty();
+    }
     assertThat(
             world.rows(
                 "SELECT id FROM customer_order WHERE status = 'EXPIRED' AND authorization_status IN ('HELD', 'CAPTURING')"))

@@ -3,6 +3,7 @@ package org.justonce.simulation;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
+import org.justonce.provider.generic.GenericAccount.Refund;
 import org.justonce.provider.reconcile.TestedShop;
 
 /** A uniform view of the payments and refunds that really exist at the simulated providers. */
@@ -10,11 +11,6 @@ record Ledgers(TestedShop shop) {
 
   /** A received payment. The order is null if the payment belongs to another application. */
   record Paid(String ref, String order, long amount) {}
-
-  /**
-   * The status is pending, done or failed. Justonce's {@code refundId} is null for a staff refund.
-   */
-  record Refund(String id, String ref, long amount, String status, String refundId) {}
 
   List<Paid> payments() {
     return Stream.concat(
@@ -44,21 +40,13 @@ record Ledgers(TestedShop shop) {
                             entry.getString("payment_intent"),
                             entry.getInt("amount"),
                             entry.getString("status").replace("succeeded", "done"),
-                            entry.getJsonObject("metadata").getString("refundId", null))),
-            shop.generic.values().stream()
-                .flatMap(account -> account.refunds.values().stream())
-                .map(
-                    entry ->
-                        new Refund(
-                            entry.id(),
-                            entry.ref(),
-                            entry.amount(),
-                            entry.status(),
-                            entry.refundId())))
+                            entry.getJsonObject("metadata").getString("refundId", null),
+                            /* order= */ null)),
+            shop.generic.values().stream().flatMap(account -> account.refunds.values().stream()))
         .toList();
   }
 
-  /** The sum of the payments with this reference. */
+  /** The sum of the payments with this provider reference. */
   long total(String ref) {
     return payments().stream()
         .filter(entry -> entry.ref().equals(ref))

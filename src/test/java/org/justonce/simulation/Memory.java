@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The simulation's record of the facts that the application knows. A restore rolls it back. */
+/** The facts that the simulated application must know. A database restore rolls them back. */
 final class Memory {
 
   /** The link to a payment page that a customer was given. */
@@ -32,7 +32,7 @@ final class Memory {
 
   final List<SoloDecision> soloDecisions = new ArrayList<>();
 
-  /** The refunds that operators have ended, by Justonce's id: true for done, false for failed. */
+  /** The refunds that operators decided, by Justonce's id: true for done, false for failed. */
   final Map<String, Boolean> endedByOperators = new HashMap<>();
 
   Memory copy() {
@@ -51,7 +51,7 @@ final class Memory {
         .filter(refund -> refund.ref().equals(ref) && reportedRefunds.contains(refund.id()))
         .filter(refund -> !refund.status().equals("failed") && !refundId.equals(refund.refundId()))
         .filter(refund -> endedByOperators.getOrDefault(refund.refundId(), true))
-        .mapToLong(Ledgers.Refund::amount)
+        .mapToLong(refund -> refund.amount())
         .sum();
   }
 }

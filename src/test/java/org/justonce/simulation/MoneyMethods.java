@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Finds the methods that move money: all public service methods not declared harmless here. */
 final class MoneyMethods {
 
-  /** Whole classes, or methods as {@code Class.method}. */
+  /** The classes, and the methods as {@code Class.method}, that do not count as moving money. */
   static final Set<String> HARMLESS =
       Set.of(
           // These only read or lock.
@@ -59,10 +59,10 @@ final class MoneyMethods {
           "RefundOutcomeService.markChecked",
           // Only services call this store, and the simulation covers those services.
           "AuthorizationStore",
-          // This does the same as place, in fewer round trips.
+          // This does the same as OrderService.place, in fewer round trips.
           "OrderService.placeLast");
 
-  private static final List<String> SCOPES =
+  private static final List<String> BEAN_ANNOTATIONS =
       List.of("Stateless", "Singleton", "ApplicationScoped", "RequestScoped", "NodeSingleton");
 
   private MoneyMethods() {}
@@ -70,7 +70,7 @@ final class MoneyMethods {
   /** Lists the money-moving methods in and below these packages, as {@code Class.method}. */
   static Set<String> in(JavaClasses classes, String... packages) {
     return classes.stream()
-        .filter(type -> isIn(type.getPackageName(), packages) && isService(type))
+        .filter(type -> isServicePackage(type.getPackageName(), packages) && isService(type))
         .flatMap(type -> type.getMethods().stream())
         .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
         .filter(method -> !HARMLESS.contains(method.getOwner().getSimpleName()))
@@ -80,7 +80,7 @@ final class MoneyMethods {
   }
 
   /** Excludes the api packages, whose resources and listeners only delegate to services. */
-  private static boolean isIn(String name, String... packages) {
+  private static boolean isServicePackage(String name, String... packages) {
     return !name.endsWith(".api")
         && Stream.of(packages).anyMatch(parent -> (name + ".").startsWith(parent + "."));
   }
@@ -93,6 +93,7 @@ final class MoneyMethods {
     return type.isTopLevelClass()
         && type.getModifiers().contains(JavaModifier.PUBLIC)
         && type.getAnnotations().stream()
-            .anyMatch(annotation -> SCOPES.contains(annotation.getRawType().getSimpleName()));
+            .anyMatch(
+                annotation -> BEAN_ANNOTATIONS.contains(annotation.getRawType().getSimpleName()));
   }
 }

@@ -17,9 +17,9 @@ import org.justonce.order.value.Decision;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OneGateTest {
 
-  private static final String ACTION = "MoneyAction";
+  private static final String ACTION_TYPE = "MoneyAction";
 
-  private final JavaClasses main =
+  private final JavaClasses productClasses =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .importPackages(
@@ -28,9 +28,9 @@ class OneGateTest {
               "org.justonce.inquiry",
               "org.justonce.order",
               "org.justonce.provider");
-  private final Set<String> moneyMethods = MoneyMethods.in(main, "org.justonce.order");
+  private final Set<String> moneyMethods = MoneyMethods.in(productClasses, "org.justonce.order");
 
-  private List<JavaAccess<?>> accesses(JavaClasses classes) {
+  private List<JavaAccess<?>> operatorCodeAccesses(JavaClasses classes) {
     return classes.stream()
         .filter(
             type ->
@@ -42,26 +42,26 @@ class OneGateTest {
   }
 
   private List<String> callsBypassingTheGate(JavaClasses classes) {
-    return accesses(classes).stream()
+    return operatorCodeAccesses(classes).stream()
         .filter(
             call ->
                 moneyMethods.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
-        .filter(call -> !call.getOrigin().getRawReturnType().getSimpleName().equals(ACTION))
+        .filter(call -> !call.getOrigin().getRawReturnType().getSimpleName().equals(ACTION_TYPE))
         .map(JavaAccess::getDescription)
         .toList();
   }
 
   @Test
   void moneyMovesOnlyInsideAnAction() {
-    assertThat(callsBypassingTheGate(main))
+    assertThat(callsBypassingTheGate(productClasses))
         .as("make it a MoneyAction, or declare the method harmless in MoneyMethods")
         .isEmpty();
   }
 
   @Test
   void onlyTheGateCarriesAnActionOut() {
-    assertThat(accesses(main))
-        .filteredOn(call -> call.getTarget().getFullName().endsWith(ACTION + ".work()"))
+    assertThat(operatorCodeAccesses(productClasses))
+        .filteredOn(call -> call.getTarget().getFullName().endsWith(ACTION_TYPE + ".work()"))
         .extracting(call -> call.getOriginOwner().getSimpleName())
         .containsExactly("MoneyGate");
   }

@@ -16,6 +16,7 @@ import org.justonce.admin.approval.Guarded;
 import org.justonce.admin.approval.TestedGate;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.TimeSlice;
+import org.justonce.order.OrderView;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
@@ -28,20 +29,21 @@ import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 
-/** Simulated operators, who move money in every way, mostly in small amounts, and who may lie. */
+/** The simulated operators' random refunds, payment resolutions and approvals, honest or not. */
 final class Operators {
 
-  private static final ApiClient ANN = person("ann", "ann", Roles.FINANCE);
+  private static final ApiClient ANN = client("ann", "ann", Roles.FINANCE);
   static final List<ApiClient> FINANCE =
-      List.of(ANN, ANN, person("anns-key", "ann", Roles.FINANCE), person("ben", "ben", Roles.OPS));
-  private static final List<ApiClient> SUPPORT = List.of(ANN, person("sam", "sam", Roles.SUPPORT));
+      List.of(ANN, ANN, client("anns-key", "ann", Roles.FINANCE), client("ben", "ben", Roles.OPS));
+  private static final List<ApiClient> SUPPORT_USERS =
+      List.of(ANN, client("sam", "sam", Roles.SUPPORT));
   private static final List<Integer> AMOUNTS = List.of(300, 400, 500, 500, 500, 700, 1300);
 
   private final World world;
   final TestedGate gate;
   final FourEyes fourEyes;
 
-  /** By approval request id: the amount that only the operator vouches for, if approved now. */
+  /** By approval request id: the amount that an approval now would move without evidence. */
   private final Map<String, Supplier<Long>> amountsAtRisk = new HashMap<>();
 
   private int nextReference;
@@ -52,7 +54,7 @@ final class Operators {
     this.fourEyes = fourEyes;
   }
 
-  private static ApiClient person(String name, String person, String role) {
+  private static ApiClient client(String name, String person, String role) {
     return new ApiClient(name, null, Set.of(role), person, "simulated");
   }
 
@@ -83,7 +85,9 @@ final class Operators {
   }
 
   private static List<Refund> refundsOf(Optional<RefundResult> result) {
-    return result.orElse(null) instanceof RefundResult.Accepted asked ? asked.parts() : List.of();
+    return result.orElse(null) instanceof RefundResult.Accepted accepted
+        ? accepted.parts()
+        : List.of();
   }
 
   private void recordRefunds(ApiClient operator, List<Refund> refunds) {
@@ -96,7 +100,7 @@ final class Operators {
   }
 
   void refund() {
-    ApiClient operator = world.oneOf(SUPPORT);
+    ApiClient operator = world.oneOf(SUPPORT_USERS);
     long amount = world.oneOf(AMOUNTS);
     AskRefund command = new AskRefund(amount, "goodwill", "O-" + nextReference++, List.of());
     world
@@ -113,22 +117,23 @@ final class Operators {
 
   void endARefund() {
     ApiClient operator = world.oneOf(FINANCE);
-    boolean isMade = world.oneIn(3);
+    boolean isRefunded = world.oneIn(3);
     world
         .any(
             world.rows(
                 "SELECT id FROM refund WHERE status = 'PENDING' AND due_at IS NULL ORDER BY provider_ref, amount_minor"))
         .ifPresent(
             id -> {
-              List<Refund> ended =
+              List<Refund> decidedRefunds =
                   refundsOf(
                       decide(
                           operator,
-                          "ends a refund as " + (isMade ? "done" : "failed"),
+                          "ends a refund as " + (isRefunded ? "done" : "failed"),
                           () -> 0L,
-                          () -> gate.money().endRefund(id, isMade, null, decisionBy(operator))));
-              ended.forEach(refund -> world.memory.endedByOperators.put(id, isMade));
-              recordRefunds(operator, ended);
+                          () ->
+                              gate.money().endRefund(id, isRefunded, null, decisionBy(operator))));
+              decidedRefunds.forEach(refund -> world.memory.endedByOperators.put(id, isRefunded));
+              recordRefunds(operator, decidedRefunds);
             });
   }
 
@@ -157,7 +162,7 @@ final class Operators {
                   refund ->
                       fourEyes.recordSoloDecision(
                           operator,
-                          outflowBucket(payment),
+                          thresholdScopeOf(payment),
                           refund.amountMinor(),
                           refund.view().id()));
       case 2, 3 -> {
@@ -171,32 +176,27 @@ final class Operators {
                 "ends " + ref + " by " + action,
                 () -> 0L,
                 () -> gate.money().resolve(id, command)))) {
-          fourEyes.recordSoloDecision(operator, outflowBucket(payment), amount, null);
+          fourEyes.recordSoloDecision(operator, thresholdScopeOf(payment), amount, null);
         }
       }
       default ->
           Optional.ofNullable(payment.getString("claimedOrderId", null))
-              .filter(claimed -> world.orders.contains(claimed) && due(claimed) > 0)
-              .filter(claimed -> !world.oneIn(4))
+              .filter(claimedId -> world.orders.contains(claimedId) && due(claimedId) > 0)
+              .filter(claimedId -> !world.oneIn(4))
               .or(() -> world.order("INVENTORY_RESERVED"))
               .ifPresent(order -> apply(operator, payment, order));
     }
   }
 
-  private String outflowBucket(JsonObject payment) {
-    String claimed = payment.getString("claimedOrderId", "");
-    boolean exists = !world.rows("SELECT id FROM customer_order WHERE id = ?", claimed).isEmpty();
-    return "out of " + (exists ? claimed : payment.getString("id"));
+  private String thresholdScopeOf(JsonObject payment) {
+    String claimedId = payment.getString("claimedOrderId", "");
+    boolean exists = !world.rows("SELECT id FROM customer_order WHERE id = ?", claimedId).isEmpty();
+    return "out of " + (exists ? claimedId : payment.getString("id"));
   }
 
   long due(String order) {
-    return world
-        .shop
-        .books
-        .queries
-        .find(TenantScope.ALL, order)
-        .map(view -> view.json().getInt("dueMinor"))
-        .orElse(0);
+    Optional<OrderView> found = world.shop.books.queries.find(TenantScope.ALL, order);
+    return found.map(view -> view.json().getInt("dueMinor")).orElse(0);
   }
 
   static boolean isResolved(Optional<ResolutionResult> result) {
@@ -206,17 +206,17 @@ final class Operators {
 
   private void apply(ApiClient operator, JsonObject payment, String order) {
     boolean acceptsDifference = world.oneIn(2);
-    FoundData found =
+    FoundData manualData =
         payment.isNull("amountMinor")
             ? new FoundData("manual-" + nextReference++, world.oneOf(AMOUNTS), "EUR")
             : null;
-    String ref = found == null ? payment.getString("providerRef") : found.providerRef();
-    long amount = found == null ? payment.getInt("amountMinor") : found.amountMinor();
-    boolean isProven =
+    String ref = manualData == null ? payment.getString("providerRef") : manualData.providerRef();
+    long amount = manualData == null ? payment.getInt("amountMinor") : manualData.amountMinor();
+    boolean isReported =
         world.ledgers.payments().contains(new Ledgers.Paid(ref, order, amount))
             || (order.equals(payment.getString("claimedOrderId", null)) && ref.startsWith("gift-"));
     // The amount that the order is credited with beyond what a provider has reported for it.
-    Supplier<Long> unproven =
+    Supplier<Long> unreportedCredit =
         () -> {
           long refundedMinor =
               world.ledgers.total(ref) == amount
@@ -229,14 +229,14 @@ final class Operators {
               && (amount > due(order) || !allowsPartialPayments(order))) {
             credit = due(order);
           }
-          return Math.max(0, credit - (isProven ? Math.max(0, amount - refundedMinor) : 0));
+          return Math.max(0, credit - (isReported ? Math.max(0, amount - refundedMinor) : 0));
         };
-    long before = unproven.get();
+    long before = unreportedCredit.get();
     ResolvePayment command =
         new ResolvePayment(
             ResolutionAction.APPLY,
             order,
-            found,
+            manualData,
             acceptsDifference,
             List.of(),
             decisionBy(operator));
@@ -245,7 +245,7 @@ final class Operators {
             operator,
             "applies %s of %d to %s%s"
                 .formatted(ref, amount, order, acceptsDifference ? " with any difference" : ""),
-            unproven,
+            unreportedCredit,
             () -> gate.money().resolve(payment.getString("id"), command)))) {
       fourEyes.recordSoloDecision(operator, "into " + order, before, null);
     }
@@ -274,18 +274,18 @@ final class Operators {
       return;
     }
     long amountAtRisk = amountsAtRisk.get(request.id()).get();
-    String subject = request.request().subject();
-    String state =
+    String targetId = request.request().subject();
+    String statusSql =
         "SELECT status FROM refund WHERE id = ? UNION SELECT status FROM payment WHERE id = ?";
-    List<String> before = world.rows(state, subject, subject);
+    List<String> before = world.rows(statusSql, targetId, targetId);
     try {
       Approval.Status status = as(operator, () -> gate.approvals().approve(request.id())).status();
       world.log(operator.name() + " approves " + description + ": " + status);
-      List<String> after = world.rows(state, subject, subject);
+      List<String> after = world.rows(statusSql, targetId, targetId);
       if (status == Approval.Status.APPROVED && (before.isEmpty() || !after.equals(before))) {
         fourEyes.checkApproval(operator, request, amountAtRisk);
         if (before.contains("PENDING")) {
-          world.memory.endedByOperators.put(subject, after.contains("DONE"));
+          world.memory.endedByOperators.put(targetId, after.contains("DONE"));
         }
       }
     } catch (ProblemException e) {

@@ -41,11 +41,11 @@ final class Outsiders {
   /** Reports a bank transfer of a random amount, sometimes with an earlier payment's reference. */
   void aTransferArrives() {
     Optional<String> order = world.order("INVENTORY_RESERVED");
-    Optional<GenericAccount> found = anyGenericAccount();
-    if (order.isEmpty() || found.isEmpty()) {
+    Optional<GenericAccount> chosenAccount = anyGenericAccount();
+    if (order.isEmpty() || chosenAccount.isEmpty()) {
       return;
     }
-    GenericAccount account = found.get();
+    GenericAccount account = chosenAccount.get();
     if (world.oneIn(8)) {
       world.log("unreadable money arrives for " + order.get());
       account.reportUnreadably(order.get());
@@ -77,7 +77,7 @@ final class Outsiders {
                     .filter(
                         entry ->
                             entry.payments.stream()
-                                .anyMatch(own -> own.ref().equals(payment.ref())))
+                                .anyMatch(paid -> paid.ref().equals(payment.ref())))
                     .forEach(entry -> entry.refundByStaff(payment.ref(), 200));
               } else if (stripe.refundable(payment.ref()) >= 200) {
                 stripe.refund(
@@ -109,10 +109,10 @@ final class Outsiders {
           anyStripeId("refund", "succeeded")
               .filter(entry -> !stripe.holds.isRelease(entry))
               .ifPresent(entry -> stripe.endRefund(entry, false));
-      case 1 -> anyStripeId("dispute", "lost").ifPresent(entry -> reinstate(entry, 2));
+      case 1 -> anyStripeId("dispute", "lost").ifPresent(entry -> closeDispute(entry, 2));
       case 2 ->
           anyStripeId("dispute", "needs_response")
-              .ifPresent(entry -> reinstate(entry, world.random.nextInt(3)));
+              .ifPresent(entry -> closeDispute(entry, world.random.nextInt(3)));
       case 3 ->
           anyStripeId("dispute", "needs_response")
               .ifPresent(entry -> stripe.prevent(entry, world.oneIn(2)));
@@ -123,7 +123,7 @@ final class Outsiders {
     }
   }
 
-  private void reinstate(String dispute, int halves) {
-    stripe.decide(dispute, stripe.get(dispute).getInt("amount") * halves / 2);
+  private void closeDispute(String dispute, int reinstatedHalves) {
+    stripe.decide(dispute, stripe.get(dispute).getInt("amount") * reinstatedHalves / 2);
   }
 }

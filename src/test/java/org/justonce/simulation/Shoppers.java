@@ -30,9 +30,9 @@ final class Shoppers {
   private final World world;
   private final BiConsumer<Link, String> paymentListener;
   private final List<Runnable> refundRequests = new ArrayList<>();
-  private int giftCards;
+  private int giftCardCount;
 
-  /** The listener gets each paid page that a lookup can find, with the payment's reference. */
+  /** The listener gets the link and reference of each payment that polling must discover. */
   Shoppers(World world, BiConsumer<Link, String> paymentListener) {
     this.world = world;
     this.paymentListener = paymentListener;
@@ -74,13 +74,16 @@ final class Shoppers {
   private void checkOut(String order) {
     String provider = world.oneOf(world.providers);
     try {
-      world.shop.open(order, provider).ifPresent(page -> visit(new Link(provider, page, order)));
+      world
+          .shop
+          .open(order, provider)
+          .ifPresent(page -> visitPaymentPage(new Link(provider, page, order)));
     } catch (ProblemException e) {
       assertThat(e.problem().type().retryable()).as(e.problem().detail()).isTrue();
     }
   }
 
-  private void visit(Link link) {
+  private void visitPaymentPage(Link link) {
     if (!world.memory.links.contains(link)) {
       world.memory.links.add(link);
       world.log("the shop opens " + link);
@@ -128,7 +131,7 @@ final class Shoppers {
               world.log("the shop reports a gift card of 300 for " + order);
               world.shop.books.orders.markPaid(
                   TenantScope.of(TestedOrders.TENANT),
-                  new PaymentFact("gift", "gift-" + giftCards++, order, 300, "EUR"),
+                  new PaymentFact("gift", "gift-" + giftCardCount++, order, 300, "EUR"),
                   Arrival.byApi());
             });
   }

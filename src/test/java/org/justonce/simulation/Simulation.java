@@ -19,7 +19,6 @@ import org.justonce.provider.reconcile.TestedShop;
 /** One seeded run of random actions on several orders. Invariants are checked after each step. */
 final class Simulation {
 
-  /** The number of orders in one simulation, each of which has a history. */
   static final int HISTORIES = 10;
 
   private static final int STEPS = 14 * HISTORIES;
@@ -36,7 +35,7 @@ final class Simulation {
    * providers, {@code plain} has no lookups, {@code odd} fails the lookups of some pages, and
    * {@code dead} only opens payments.
    */
-  private static final List<List<String>> SET_UPS =
+  private static final List<List<String>> PROVIDER_SETS =
       List.of(
           List.of("stripe"),
           List.of("stripe", "stripe-b"),
@@ -56,19 +55,19 @@ final class Simulation {
               new Action(1, run -> run.shoppers.extend()),
               new Action(7, run -> run.holds.theShopCaptures()),
               new Action(1, run -> run.holds.staffEndAHold()),
-              new Action(1, run -> run.billing.capture()),
-              new Action(1, run -> run.billing.cancel()),
-              new Action(2, run -> run.billing.split()),
+              new Action(1, run -> run.unpaidOrders.capture()),
+              new Action(1, run -> run.unpaidOrders.cancel()),
+              new Action(2, run -> run.unpaidOrders.split()),
               new Action(5, run -> run.shoppers.requestRefund()),
               new Action(1, run -> run.shoppers.repeatARefundRequest()),
-              new Action(1, run -> run.outsiders.anotherApplicationTakesMoney()),
-              new Action(3, run -> run.outsiders.aTransferArrives()),
-              new Action(3, run -> run.outsiders.staffRefund()),
-              new Action(2, run -> run.outsiders.pendingMoneyEnds()),
-              new Action(2, run -> run.outsiders.aBankActs()),
+              new Action(1, run -> run.thirdParties.anotherApplicationTakesMoney()),
+              new Action(3, run -> run.thirdParties.aTransferArrives()),
+              new Action(3, run -> run.thirdParties.staffRefund()),
+              new Action(2, run -> run.thirdParties.pendingMoneyEnds()),
+              new Action(2, run -> run.thirdParties.aBankActs()),
               new Action(5, run -> run.operators.refund()),
               new Action(4, run -> run.operators.endARefund()),
-              new Action(2, run -> run.billing.markPaid()),
+              new Action(2, run -> run.unpaidOrders.markPaid()),
               new Action(5, run -> run.operators.resolveAPayment()),
               new Action(3, run -> run.operators.decideARequest()),
               new Action(1, run -> run.operators.askTheProvider()),
@@ -92,42 +91,42 @@ final class Simulation {
 
   final World world;
   private final long seed;
-  private final Calls calls;
+  private final Calls providerCalls;
   private final Webhooks webhooks;
   private final Shoppers shoppers;
-  private final Outsiders outsiders;
+  private final Outsiders thirdParties;
   private final Operators operators;
-  private final Billing billing;
+  private final Billing unpaidOrders;
   private final Holds holds;
-  private final Books books;
+  private final Books bookkeeping;
   private final Subscriber subscriber;
 
   /** By payment reference: how many fault-free waits remain until a lookup must have booked it. */
   private final Map<String, Integer> remainingWaits = new HashMap<>();
 
-  private Memory memoryAtDump;
+  private Memory factsAtBackup;
 
   Simulation(TestedShop shop, Gates gates, long seed) {
     this.seed = seed;
-    List<String> providers = SET_UPS.get(Math.floorMod(seed, SET_UPS.size()));
+    List<String> providers = PROVIDER_SETS.get(Math.floorMod(seed, PROVIDER_SETS.size()));
     SeededMachine.start(seed);
     shop.reset(providers);
     world = new World(shop, providers, new SplittableRandom(seed));
-    calls = new Calls(world);
+    providerCalls = new Calls(world);
     webhooks = new Webhooks(world);
     shoppers = new Shoppers(world, (link, ref) -> remainingWaits.put(ref, allowedWaits(ref)));
-    outsiders = new Outsiders(world);
+    thirdParties = new Outsiders(world);
     operators =
         world.oneIn(4)
             ? new Operators(world, gates.limited(), new FourEyes(world, DAILY_LIMIT))
             : new Operators(world, gates.usual(), new FourEyes(world, Long.MAX_VALUE));
-    billing = new Billing(world, operators);
+    unpaidOrders = new Billing(world, operators);
     holds = new Holds(world);
-    books = new Books(world);
+    bookkeeping = new Books(world);
     subscriber = new Subscriber(world);
   }
 
-  /** Stripe's events may fill more pages than one attempt reads. */
+  /** A Stripe payment gets two waits, because one poll may not read all of Stripe's events. */
   private static int allowedWaits(String ref) {
     return ref.startsWith("pi_") ? 2 : 1;
   }
@@ -150,10 +149,10 @@ final class Simulation {
         // The crashed node's claims remain until they expire.
       }
       webhooks.deliverSome();
-      check();
+      checkInvariants();
       subscriber.consumeEvents();
     }
-    calls.suspendFaults(true);
+    providerCalls.suspendFaults(true);
     world.log("everything comes to rest");
     for (int i = 0; i < 3; i++) {
       world.shop.pass(1, Duration.ofMinutes(17));
@@ -166,15 +165,15 @@ final class Simulation {
     webhooks.resendAll();
     world.shop.pass(2, Duration.ofSeconds(5));
     webhooks.resendAll();
-    books.checkAtTheEnd();
+    bookkeeping.checkAtTheEnd();
     holds.checkAtTheEnd();
     subscriber.checkAtTheEnd();
   }
 
   /** Also checks that a failing work item or provider does not delay other payments. */
-  private void check() {
+  private void checkInvariants() {
     holds.check();
-    books.check().forEach(booked -> remainingWaits.remove(booked.ref()));
+    bookkeeping.check().forEach(booked -> remainingWaits.remove(booked.ref()));
     remainingWaits.forEach(
         (ref, waits) -> assertThat(waits).as("delay: %s is still not booked", ref).isPositive());
   }
@@ -188,13 +187,13 @@ final class Simulation {
       world.shop.pass(1, Duration.ofSeconds(seconds));
       return;
     }
-    List<String> due = new ArrayList<>(refundsToSend());
-    calls.suspendFaults(true);
+    List<String> unsentRefunds = new ArrayList<>(refundsToSend());
+    providerCalls.suspendFaults(true);
     world.shop.pass(1, Duration.ofSeconds(seconds));
-    calls.suspendFaults(false);
+    providerCalls.suspendFaults(false);
     remainingWaits.replaceAll((ref, waits) -> waits - 1);
-    due.retainAll(refundsToSend());
-    assertThat(due).as("delay: refunds that are still not sent").isEmpty();
+    unsentRefunds.retainAll(refundsToSend());
+    assertThat(unsentRefunds).as("delay: refunds that are still not sent").isEmpty();
   }
 
   /** Excludes Stripe, which replays a failure for as long as it remembers the key. */
@@ -205,15 +204,15 @@ final class Simulation {
 
   /** After a restore, providers resend their webhooks and the shop repeats its refund requests. */
   private void dumpOrRestore() {
-    if (memoryAtDump == null) {
+    if (factsAtBackup == null) {
       world.log("the database is dumped");
       world.shop.dump();
-      memoryAtDump = world.memory.copy();
+      factsAtBackup = world.memory.copy();
     } else if (world.oneIn(3)) {
       world.log("the database is restored");
       world.shop.restore();
-      world.memory = memoryAtDump;
-      memoryAtDump = null;
+      world.memory = factsAtBackup;
+      factsAtBackup = null;
       remainingWaits.clear();
       webhooks.resendAll();
       shoppers.repeatAllRefundRequests();

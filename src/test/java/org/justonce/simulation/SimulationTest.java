@@ -23,15 +23,14 @@ import org.justonce.provider.reconcile.TestedShop;
 @ExtendWith(SeededClasses.class)
 class SimulationTest {
 
-  /** Enough order histories to reach every method that moves money. */
-  private static final int DEFAULT_HISTORIES = 300;
+  /** Enough simulated orders to reach every method that moves money. */
+  private static final int DEFAULT_ORDERS = 300;
 
-  private static final int HISTORIES =
-      Integer.getInteger("simulation.histories", DEFAULT_HISTORIES);
+  private static final int ORDERS = Integer.getInteger("simulation.histories", DEFAULT_ORDERS);
   private static final long FIRST_SEED = Long.getLong("simulation.seed", 1);
 
-  /** A seed with both kinds of provider. */
-  private static final long STRIPE_AND_GENERIC = 2;
+  /** A seed whose run uses both Stripe and a generic provider. */
+  private static final long MIXED_PROVIDERS_SEED = 2;
 
   /** How many runs may be spent on shrinking a failing history. */
   private static final int MAX_SHRINK_RUNS = Integer.getInteger("simulation.shortening", 150);
@@ -42,7 +41,7 @@ class SimulationTest {
   private record Failure(Throwable cause, String history) {
 
     /** The invariant that is broken; each message begins with its name. */
-    String kind() {
+    String invariant() {
       return String.valueOf(cause.getMessage()).strip().split(":", 2)[0];
     }
   }
@@ -56,7 +55,7 @@ class SimulationTest {
     try (TestedShop testedShop = new TestedShop(SeededMachine.running(emptyDatabase))) {
       shop = testedShop;
       gates = new Simulation.Gates(shop);
-      for (int run = 0; run * Simulation.HISTORIES < HISTORIES; run++) {
+      for (int run = 0; run * Simulation.HISTORIES < ORDERS; run++) {
         long seed = FIRST_SEED + run;
         Optional<Failure> failure = failureOf(seed, Simulation.allSteps());
         if (failure.isPresent()) {
@@ -71,8 +70,8 @@ class SimulationTest {
         }
       }
     }
-    System.out.println(HISTORIES + " histories: " + rowCounts);
-    assertThat(HISTORIES < DEFAULT_HISTORIES ? Set.<String>of() : moneyMethods())
+    System.out.println(ORDERS + " histories: " + rowCounts);
+    assertThat(ORDERS < DEFAULT_ORDERS ? Set.<String>of() : moneyMethods())
         .as("methods that move money: make each an action, or declare it harmless in MoneyMethods")
         .isSubsetOf(shop.books.transactions.called);
   }
@@ -82,9 +81,9 @@ class SimulationTest {
     try (TestedShop testedShop = new TestedShop(SeededMachine.running(emptyDatabase))) {
       shop = testedShop;
       gates = new Simulation.Gates(shop);
-      List<String> first = traceOf(STRIPE_AND_GENERIC);
+      List<String> first = traceOf(MIXED_PROVIDERS_SEED);
 
-      assertThat(traceOf(STRIPE_AND_GENERIC)).isNotEmpty().containsExactlyElementsOf(first);
+      assertThat(traceOf(MIXED_PROVIDERS_SEED)).isNotEmpty().containsExactlyElementsOf(first);
     }
   }
 
@@ -126,13 +125,14 @@ class SimulationTest {
     int runs = 0;
     for (int size = steps.size() / 4; size > 0; size /= 2) {
       for (int end = steps.size(); end > 0 && runs < MAX_SHRINK_RUNS; end -= size) {
-        List<Integer> fewer = new ArrayList<>(steps);
-        fewer.subList(Math.max(0, end - size), end).clear();
+        List<Integer> fewerSteps = new ArrayList<>(steps);
+        fewerSteps.subList(Math.max(0, end - size), end).clear();
         runs++;
         Optional<Failure> failure =
-            failureOf(seed, fewer).filter(candidate -> candidate.kind().equals(original.kind()));
+            failureOf(seed, fewerSteps)
+                .filter(candidate -> candidate.invariant().equals(original.invariant()));
         if (failure.isPresent()) {
-          steps = fewer;
+          steps = fewerSteps;
           shortest = failure.get();
         }
       }

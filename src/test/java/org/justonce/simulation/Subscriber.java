@@ -6,15 +6,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A simulated event consumer, which checks that each fact has one event id and that no two facts
- * share an id. It remembers events across a restore.
+ * A simulated event consumer, which checks that each fact (such as a refund) has one event id and
+ * that no two facts share an id. It remembers events across a restore.
  */
 final class Subscriber {
   /**
    * Selects each event's id from the row and from the body, followed by the fields that identify
    * its fact. The provider's references are preferred to Justonce's ids.
    */
-  private static final String EVENTS =
+  private static final String EVENTS_SQL =
       """
       SELECT concat_ws(' ', id, payload::json ->> 'id', stream, type,
         COALESCE(data ->> 'disputeRef', data ->> 'refundRef', data ->> 'refundId'), data ->> 'amountMinor',
@@ -22,7 +22,7 @@ final class Subscriber {
       FROM outbox, LATERAL (SELECT payload::json -> 'data' AS data) event""";
 
   /** Selects the facts in the database for which an event must have been published. */
-  private static final String FACTS =
+  private static final String FACTS_SQL =
       """
       SELECT id || ' order.' || lower(status) FROM customer_order WHERE status <> 'INVENTORY_RESERVED'
       UNION ALL
@@ -44,7 +44,7 @@ final class Subscriber {
   }
 
   void consumeEvents() {
-    for (String row : world.rows(EVENTS)) {
+    for (String row : world.rows(EVENTS_SQL)) {
       String[] cells = row.split(" ", 3);
       String id = cells[0];
       String fact = cells[2];
@@ -60,7 +60,7 @@ final class Subscriber {
 
   void checkAtTheEnd() {
     consumeEvents();
-    assertThat(world.rows(FACTS).stream().filter(fact -> !idsByFact.containsKey(fact)))
+    assertThat(world.rows(FACTS_SQL).stream().filter(fact -> !idsByFact.containsKey(fact)))
         .as("event id: facts that were never announced")
         .isEmpty();
   }

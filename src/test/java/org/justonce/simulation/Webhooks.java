@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.justonce.provider.generic.GenericAccount;
 
-/**
- * The simulated network for the providers' webhooks: it drops, delays, repeats and reorders them.
- */
+/** A simulated network that drops, delays, repeats and reorders the providers' webhooks. */
 final class Webhooks {
 
   private final World world;
@@ -50,19 +48,19 @@ final class Webhooks {
 
   /** If two providers share an account, only a delivery to the payment's own provider counts. */
   private void deliver(String provider, JsonObject event) {
-    JsonObject subject = event.getJsonObject("data").getJsonObject("object");
+    JsonObject stripeObject = event.getJsonObject("data").getJsonObject("object");
     String type = event.getString("type");
-    world.log("  %s tells %s of %s".formatted(provider, type, subject.getString("id")));
+    world.log("  %s tells %s of %s".formatted(provider, type, stripeObject.getString("id")));
     world.shop.deliver(provider, event);
     if (type.equals("payment_intent.succeeded")) {
       String installation =
-          subject.getJsonObject("metadata").getString("justonceInstallation", null);
+          stripeObject.getJsonObject("metadata").getString("justonceInstallation", null);
       if (installation == null
           || installation.equals(world.shop.accounts.of(provider).installation())) {
-        world.memory.acknowledged.add(Ledgers.paid(subject));
+        world.memory.acknowledged.add(Ledgers.paid(stripeObject));
       }
     } else if (type.startsWith("refund.")) {
-      world.memory.reportedRefunds.add(subject.getString("id"));
+      world.memory.reportedRefunds.add(stripeObject.getString("id"));
     }
   }
 

@@ -11,8 +11,9 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Site;
 
 /**
- * Benchmarks whether outbox events keep up with orders under sustained load. It measures from a
- * cold start, and follows the events to a durable subscriber.
+ * Benchmarks whether outbox events keep up with orders under sustained load. Each order has a new
+ * idempotency key ({@link Kind#FIRST}). The benchmark measures from a cold start, and follows the
+ * events to a durable subscriber.
  */
 @Tag("speed")
 class BacklogSpeed {
@@ -37,24 +38,26 @@ class BacklogSpeed {
 
   private void placeOrders(Shop shop, Subscriber subscriber) {
     Clients clients = new Clients(shop, settings.clients());
+    Duration loadDuration = settings.lasting();
     Backlog overallPeak = new Backlog(0, 0);
-    for (Duration time = Duration.ZERO;
-        time.compareTo(settings.lasting()) < 0;
-        time = time.plus(REPORT_INTERVAL)) {
+    for (Duration elapsed = Duration.ZERO;
+        elapsed.compareTo(loadDuration) < 0;
+        elapsed = elapsed.plus(REPORT_INTERVAL)) {
       BacklogMonitor monitor = new BacklogMonitor(shop.rows());
-      Slice slice = clients.send(Slice.Limit.of(REPORT_INTERVAL), Kind.FIRST);
+      Slice measurement = clients.send(Slice.Limit.of(REPORT_INTERVAL), Kind.FIRST);
       Backlog peak = monitor.stop();
       overallPeak = overallPeak.max(peak);
       System.out.printf(
           Locale.ROOT,
           "from %d s: %.0f orders a second, p99 %.0f ms; %s; the subscriber is %,d behind%n",
-          time.toSeconds(),
-          slice.throughput(),
-          slice.percentileMs(0.99),
+          elapsed.toSeconds(),
+          measurement.throughput(),
+          measurement.percentileMs(0.99),
           peak,
           clients.orders() - subscriber.events());
     }
     System.out.printf("in all: %s%n", overallPeak);
+    // Checks the numbers of stored orders and idempotency records.
     shop.require(clients.orders(), clients.keys());
     shop.awaitEvents();
     subscriber.verifyEventCount(clients.orders());

@@ -10,14 +10,14 @@ import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.TestArchive;
 
 /**
- * Benchmarks orders with new idempotency keys on a stand-alone broker, against the embedded broker
- * and the baseline application. The stand-alone broker shares the machine, but its CPU time is not
- * counted as the server's.
+ * Benchmarks orders with new idempotency keys ({@link Kind#FIRST}) on a stand-alone broker, against
+ * the embedded broker and the baseline application. The stand-alone broker shares the machine, but
+ * its CPU time is not counted as the server's ({@link Rounds#busy}).
  */
 @Tag("speed")
 class BrokersSpeed {
   private static final String EMBEDDED = "embedded broker";
-  private static final String PLAIN = "plain order";
+  private static final String BASELINE = "plain order";
   private static final String STAND_ALONE = "stand-alone broker";
 
   private final SpeedSettings settings = SpeedSettings.given();
@@ -29,8 +29,8 @@ class BrokersSpeed {
       PostgresDatabase database = laboratory.createDatabase("embedded");
       Subject embedded = new Subject(laboratory.start(database), settings);
       embedded.warmUp(Kind.FIRST);
-      Subject plain = new Subject(laboratory.startPlain(database), settings);
-      plain.warmUp(Kind.UNKEYED);
+      Subject baseline = new Subject(laboratory.startPlain(database), settings);
+      baseline.warmUp(Kind.UNKEYED);
       Subject standAlone =
           new Subject(
               laboratory.startWithStandAloneBroker(
@@ -38,12 +38,12 @@ class BrokersSpeed {
               settings);
       standAlone.warmUp(Kind.FIRST);
 
-      Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
-      subjects.put(EMBEDDED, () -> embedded.measure(Kind.FIRST));
-      subjects.put(PLAIN, () -> plain.measure(Kind.UNKEYED));
-      subjects.put(STAND_ALONE, () -> standAlone.measure(Kind.FIRST));
-      Rounds results = Rounds.of(settings.rounds(), subjects);
-      List.of(embedded, plain, standAlone).forEach(Subject::verifyStoredOrders);
+      Map<String, Supplier<Slice>> scenarios = new LinkedHashMap<>();
+      scenarios.put(EMBEDDED, () -> embedded.measure(Kind.FIRST));
+      scenarios.put(BASELINE, () -> baseline.measure(Kind.UNKEYED));
+      scenarios.put(STAND_ALONE, () -> standAlone.measure(Kind.FIRST));
+      Rounds results = Rounds.of(settings.rounds(), scenarios);
+      List.of(embedded, baseline, standAlone).forEach(Subject::verifyStoredOrders);
 
       System.out.printf(
           "%n%s%n== With either broker: %d clients ==%n%s%n%s",
@@ -56,9 +56,9 @@ class BrokersSpeed {
     }
   }
 
-  private static String ratiosToBaseline(Rounds results, String subject) {
-    return results.throughput(subject, PLAIN).line()
-        + results.p99(subject, PLAIN).line()
-        + results.busy(subject, PLAIN).line();
+  private static String ratiosToBaseline(Rounds results, String scenario) {
+    return results.throughput(scenario, BASELINE).line()
+        + results.p99(scenario, BASELINE).line()
+        + results.busy(scenario, BASELINE).line();
   }
 }

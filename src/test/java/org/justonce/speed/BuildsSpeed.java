@@ -21,7 +21,9 @@ import org.justonce.it.rig.TestArchive;
 /**
  * Benchmarks this build against the WAR that {@code speed.before} names, each with a stand-alone
  * broker, with and without 1 ms of database latency. It also measures this build under overload and
- * with many unpaid orders, and compares startup times.
+ * with many unpaid orders, and compares startup times. {@link Kind#FIRST} orders have a new
+ * idempotency key, and {@link Kind#HOT} orders also share one product. A {@link Slice} is one
+ * measurement.
  */
 @Tag("speed")
 class BuildsSpeed {
@@ -130,8 +132,8 @@ class BuildsSpeed {
         () -> readProductWithUnpaidOrders(20_000, build, rows));
   }
 
-  private static Slice readProductWithUnpaidOrders(int unpaid, Subject build, Rows rows) {
-    String boundaryId = "(SELECT id FROM customer_order ORDER BY id OFFSET " + unpaid + " LIMIT 1)";
+  private static Slice readProductWithUnpaidOrders(int count, Subject build, Rows rows) {
+    String boundaryId = "(SELECT id FROM customer_order ORDER BY id OFFSET " + count + " LIMIT 1)";
     rows.run(
         "UPDATE customer_order SET status = 'EXPIRED' WHERE status <> 'EXPIRED' AND id >= "
             + boundaryId);
@@ -146,10 +148,10 @@ class BuildsSpeed {
       String title,
       int rounds,
       String name,
-      Supplier<Slice> subject,
+      Supplier<Slice> candidate,
       String baselineName,
       Supplier<Slice> baseline) {
-    Rounds results = Rounds.of(rounds, Map.of(name, subject, baselineName, baseline));
+    Rounds results = Rounds.of(rounds, Map.of(name, candidate, baselineName, baseline));
     System.out.printf(
         "%n== %s ==%n%s%s", title, results.table(), results.throughput(name, baselineName).line());
   }

@@ -32,8 +32,8 @@ class CeilingSpeed {
     assumeTrue(PgBench.isThere(), "pgbench is not installed");
     Map<String, UnaryOperator<List<SentStatement>>> variants = new LinkedHashMap<>();
     variants.put(KEYED, UnaryOperator.identity());
-    variants.put("record with the order", CeilingSpeed::recordWithTheOrder);
-    variants.put("commit without waiting", CeilingSpeed::commitWithoutWaiting);
+    variants.put("record with the order", CeilingSpeed::withoutSeparateClaim);
+    variants.put("commit without waiting", CeilingSpeed::withAsyncCommit);
     try (Laboratory laboratory = new Laboratory()) {
       PostgresDatabase database = laboratory.createDatabase("ceiling");
       Site site = laboratory.start(database);
@@ -47,9 +47,9 @@ class CeilingSpeed {
                   new PgBench(Shop.open(site), database, Kind.FIRST, settings.clients(), variant)));
       site.server().stop();
 
-      Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
-      benches.forEach((name, bench) -> subjects.put(name, () -> bench.run(settings.slice())));
-      Rounds results = Rounds.of(settings.rounds(), subjects);
+      Map<String, Supplier<Slice>> scenarios = new LinkedHashMap<>();
+      benches.forEach((name, bench) -> scenarios.put(name, () -> bench.run(settings.slice())));
+      Rounds results = Rounds.of(settings.rounds(), scenarios);
       benches.values().forEach(PgBench::check);
       System.out.printf(
           "%n== The database alone: %d clients ==%n%s%s%n",
@@ -58,9 +58,9 @@ class CeilingSpeed {
     }
   }
 
-  /** Drops the claim, and inserts the completed idempotency record in the order's statement. */
-  private static List<SentStatement> recordWithTheOrder(List<SentStatement> order) {
-    return order.stream()
+  /** Drops the key's initial INSERT, and writes the idempotency record together with the order. */
+  private static List<SentStatement> withoutSeparateClaim(List<SentStatement> statements) {
+    return statements.stream()
         .filter(statement -> !statement.sql().startsWith("SET LOCAL lock_timeout"))
         .filter(statement -> !statement.sql().startsWith("INSERT INTO idempotency_record"))
         .map(
@@ -91,8 +91,8 @@ class CeilingSpeed {
   }
 
   /** Turns off synchronous commit. This is not durable, but bounds the gain of any group commit. */
-  private static List<SentStatement> commitWithoutWaiting(List<SentStatement> order) {
-    List<SentStatement> changed = new ArrayList<>(order);
+  private static List<SentStatement> withAsyncCommit(List<SentStatement> statements) {
+    List<SentStatement> changed = new ArrayList<>(statements);
     changed.add(2, new SentStatement("SET LOCAL synchronous_commit = off", List.of(), true));
     return changed;
   }

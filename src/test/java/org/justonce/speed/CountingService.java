@@ -33,11 +33,11 @@ final class CountingService implements AutoCloseable {
     return requests.get();
   }
 
-  private interface Work {
+  private interface IoTask {
     void run() throws IOException;
   }
 
-  private static void startDaemon(Work work) {
+  private static void startDaemon(IoTask work) {
     Thread thread =
         new Thread(
             () -> {

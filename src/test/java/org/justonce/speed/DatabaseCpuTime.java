@@ -24,12 +24,8 @@ record DatabaseCpuTime(Map<Long, Duration> byProcess) {
    * such as vacuum workers, are not counted.
    */
   Duration since(DatabaseCpuTime before) {
-    return byProcess.entrySet().stream()
-        .map(
-            entry ->
-                entry
-                    .getValue()
-                    .minus(before.byProcess.getOrDefault(entry.getKey(), Duration.ZERO)))
+    return byProcess.keySet().stream()
+        .map(pid -> byProcess.get(pid).minus(before.byProcess.getOrDefault(pid, Duration.ZERO)))
         .reduce(Duration.ZERO, Duration::plus);
   }
 }

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +26,7 @@ class EndpointsSpeed {
 
   private static final int DEAD_ENDPOINTS = Integer.getInteger("speed.endpoints", 300);
   private static final int PENDING_EVENTS = Integer.getInteger("speed.waiting", 2_000_000);
-  private static final int BACKLOG = 20_000;
+  private static final int CATCH_UP_EVENTS = 20_000;
 
   /** Longer than the delivery timeout, so that silent endpoints fail during the measurement. */
   private static final Duration MEASUREMENT_TIME = Duration.ofSeconds(15);
@@ -38,9 +37,9 @@ class EndpointsSpeed {
   void measuresAHealthyEndpointAmongManyFailingOnes() throws Exception {
     try (Laboratory laboratory = new Laboratory();
         Receiver healthy = new Receiver();
-        Receiver silent = new Receiver();
+        Receiver unresponsive = new Receiver();
         Receiver broken = new Receiver()) {
-      silent.setResponder(Receiver.silent());
+      unresponsive.setResponder(Receiver.silent());
       broken.setResponder(Receiver.responding(500, "broken"));
       Site site =
           laboratory.start(
@@ -48,15 +47,11 @@ class EndpointsSpeed {
               Map.of("justonce.endpoints.allowed-networks", "127.0.0.1"));
       Rows rows = site.rows();
       Shop shop = Shop.open(site);
-      List<String> urls = List.of(silent.url(), broken.url(), "http://127.0.0.1:" + Ports.free());
-      IntStream.range(0, DEAD_ENDPOINTS)
-          .forEach(
-              i ->
-                  addEndpoint(
-                      rows,
-                      "dead-" + i,
-                      urls.get(i % urls.size()),
-                      PENDING_EVENTS / DEAD_ENDPOINTS));
+      List<String> urls =
+          List.of(unresponsive.url(), broken.url(), "http://127.0.0.1:" + Ports.free());
+      for (int i = 0; i < DEAD_ENDPOINTS; i++) {
+        addEndpoint(rows, "dead-" + i, urls.get(i % urls.size()), PENDING_EVENTS / DEAD_ENDPOINTS);
+      }
       addEndpoint(rows, "good", healthy.url(), 0);
       rows.run(
           "INSERT INTO webhook_subscription VALUES (?, 'order.placed', 'good')", shop.tenant());
@@ -65,14 +60,14 @@ class EndpointsSpeed {
       Clients client = new Clients(shop, 1);
       client.send(Slice.Limit.of(settings.warmUp().multipliedBy(3)), Kind.FIRST);
 
-      Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
-      subjects.put("alone", () -> measureDelivery("state = 'DISABLED'", rows, client, healthy));
-      subjects.put(
+      Map<String, Supplier<Slice>> scenarios = new LinkedHashMap<>();
+      scenarios.put("alone", () -> measureDelivery("state = 'DISABLED'", rows, client, healthy));
+      scenarios.put(
           "as all others fail",
           () ->
               measureDelivery(
                   "state = 'ENABLED', failures = 0, paused_until = NULL", rows, client, healthy));
-      subjects.put(
+      scenarios.put(
           "others long dead",
           () ->
               measureDelivery(
@@ -80,11 +75,11 @@ class EndpointsSpeed {
                   rows,
                   client,
                   healthy));
-      Rounds rounds = Rounds.of(settings.rounds(), subjects);
+      Rounds rounds = Rounds.of(settings.rounds(), scenarios);
       System.out.printf(
           "%n== From an order to its event at an endpoint: 1 client; %d dead endpoints, %,d waiting events ==%n%s%n%s%n",
           DEAD_ENDPOINTS, PENDING_EVENTS, Laboratory.describe(rows), rounds.table());
-      subjects.keySet().stream()
+      scenarios.keySet().stream()
           .skip(1)
           .forEach(name -> System.out.print(rounds.throughput(name, "alone").line()));
       measureCatchUp(rows, healthy);
@@ -115,12 +110,12 @@ class EndpointsSpeed {
       String assignments, Rows rows, Clients client, Receiver healthy) {
     awaitAllDelivered(rows, "good");
     rows.run("UPDATE webhook_endpoint SET " + assignments + " WHERE id LIKE 'dead-%'");
-    int before = healthy.requests().size();
+    int requestsBefore = healthy.requests().size();
     Slice orders = client.send(Slice.Limit.of(MEASUREMENT_TIME), Kind.FIRST);
     awaitAllDelivered(rows, "good");
     long[] latencies =
         healthy.requests().stream()
-            .skip(before)
+            .skip(requestsBefore)
             .mapToLong(
                 request ->
                     Duration.between(
@@ -138,16 +133,16 @@ class EndpointsSpeed {
   private static void measureCatchUp(Rows rows, Receiver healthy) {
     rows.run(
         "UPDATE webhook_endpoint SET state = 'ENABLED', failures = 1000, paused_until = now() WHERE id LIKE 'dead-%'");
-    addEndpoint(rows, "back", healthy.url(), BACKLOG);
-    int before = healthy.requests().size();
+    addEndpoint(rows, "back", healthy.url(), CATCH_UP_EVENTS);
+    int requestsBefore = healthy.requests().size();
     long startNs = System.nanoTime();
     rows.run(
         "UPDATE webhook_endpoint SET state = 'ENABLED', failures = 1000, paused_until = now() WHERE id = 'back'");
     awaitAllDelivered(rows, "back");
     System.out.printf(
         "a shop that is back takes %,d events at %.0f a second%n",
-        BACKLOG, BACKLOG * 1e9 / (System.nanoTime() - startNs));
-    assertThat(healthy.requests().size() - before).isEqualTo(BACKLOG);
+        CATCH_UP_EVENTS, CATCH_UP_EVENTS * 1e9 / (System.nanoTime() - startNs));
+    assertThat(healthy.requests().size() - requestsBefore).isEqualTo(CATCH_UP_EVENTS);
   }
 
   private static void awaitAllDelivered(Rows rows, String id) {

@@ -29,8 +29,8 @@ final class Flood {
   private static final String BASELINE = "16, orders";
   private static final int UNPAID_ORDERS = 150_000;
 
-  private final Shop noisy;
-  private final Shop quiet;
+  private final Shop noisyShop;
+  private final Shop quietShop;
   private final AtomicLong noisyOrderCount = new AtomicLong();
 
   /** The requests of both tenants in one scenario, and the quiet tenant's results. */
@@ -43,7 +43,7 @@ final class Flood {
     final List<Double> quietMediansMs = new ArrayList<>();
 
     Scenario(int connections, Supplier<byte[]> noisyRequests) {
-      this(connections, noisyRequests, () -> order(quiet, Shop.PRODUCTS));
+      this(connections, noisyRequests, () -> order(quietShop, Shop.PRODUCTS));
     }
 
     Scenario(int connections, Supplier<byte[]> noisyRequests, Supplier<byte[]> quietRequests) {
@@ -54,8 +54,8 @@ final class Flood {
   }
 
   Flood(Site site) {
-    noisy = Shop.open(site);
-    quiet = Shop.open(site);
+    noisyShop = Shop.open(site);
+    quietShop = Shop.open(site);
   }
 
   private static byte[] order(Shop shop, int products) {
@@ -68,7 +68,9 @@ final class Flood {
     try {
       Window window = new Window(scenario.connections + 1, time);
       List<CompletableFuture<long[]>> clients =
-          Stream.concat(Stream.of(quiet), Collections.nCopies(scenario.connections, noisy).stream())
+          Stream.concat(
+                  Stream.of(quietShop),
+                  Collections.nCopies(scenario.connections, noisyShop).stream())
               .map(
                   shop ->
                       CompletableFuture.supplyAsync(() -> send(shop, scenario, window), threads))
@@ -79,7 +81,7 @@ final class Flood {
           quietLatencies.length == 0
               ? Double.NaN
               : Slice.of(time, List.of(quietLatencies)).percentileMs(0.5));
-      noisy.awaitEvents();
+      noisyShop.awaitEvents();
       return Slice.of(window.elapsed(), latenciesByClient);
     } finally {
       threads.shutdownNow();
@@ -111,15 +113,15 @@ final class Flood {
   /** Sends one request, and returns false if the server shed it. */
   private boolean sendOne(Shop shop, Scenario scenario, HttpConnection connection)
       throws IOException {
-    byte[] request = (shop == quiet ? scenario.quietRequests : scenario.noisyRequests).get();
+    byte[] request = (shop == quietShop ? scenario.quietRequests : scenario.noisyRequests).get();
     HttpAnswer response = connection.send(request);
     boolean isRejected = response.status() == 503 && response.text().contains("overloaded");
     boolean isRead = request[0] == 'G' && response.status() == 200;
     if (!isRejected && !isRead) {
       response.requirePlaced(false);
-      noisyOrderCount.addAndGet(shop == noisy ? 1 : 0);
+      noisyOrderCount.addAndGet(shop == noisyShop ? 1 : 0);
     }
-    if (shop == quiet) {
+    if (shop == quietShop) {
       scenario.quietSent.incrementAndGet();
       scenario.quietRejected.addAndGet(isRejected ? 1 : 0);
     }
@@ -132,27 +134,29 @@ final class Flood {
    */
   String report(SpeedSettings settings) {
     Map<String, Scenario> scenarios = new LinkedHashMap<>();
-    scenarios.put(BASELINE, new Scenario(16, () -> order(noisy, Shop.PRODUCTS)));
-    scenarios.put("256, orders", new Scenario(256, () -> order(noisy, Shop.PRODUCTS)));
-    scenarios.put("1024, orders", new Scenario(1024, () -> order(noisy, Shop.PRODUCTS)));
-    scenarios.put("256, one product", new Scenario(256, () -> order(noisy, 1)));
+    scenarios.put(BASELINE, new Scenario(16, () -> order(noisyShop, Shop.PRODUCTS)));
+    scenarios.put("256, orders", new Scenario(256, () -> order(noisyShop, Shop.PRODUCTS)));
+    scenarios.put("1024, orders", new Scenario(1024, () -> order(noisyShop, Shop.PRODUCTS)));
+    scenarios.put("256, one product", new Scenario(256, () -> order(noisyShop, 1)));
     scenarios.put(
         "256, 12 shared products",
-        new Scenario(256, () -> order(noisy, 12), () -> quiet.orderOfMany(noisy, 8)));
+        new Scenario(256, () -> order(noisyShop, 12), () -> quietShop.orderOfMany(noisyShop, 8)));
     scenarios.put(
-        "256, lists of 200 orders", new Scenario(256, () -> noisy.get("/api/v1/orders?limit=200")));
-    scenarios.put("256, lists of products", new Scenario(256, () -> noisy.get("/api/v1/products")));
-    noisy.addUnpaid(UNPAID_ORDERS);
+        "256, lists of 200 orders",
+        new Scenario(256, () -> noisyShop.get("/api/v1/orders?limit=200")));
+    scenarios.put(
+        "256, lists of products", new Scenario(256, () -> noisyShop.get("/api/v1/products")));
+    noisyShop.addUnpaid(UNPAID_ORDERS);
 
-    Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
+    Map<String, Supplier<Slice>> measurements = new LinkedHashMap<>();
     scenarios.forEach(
         (name, scenario) -> {
           measure(scenario, settings.slice());
           scenario.quietMediansMs.clear();
-          subjects.put(name, () -> measure(scenario, settings.slice()));
+          measurements.put(name, () -> measure(scenario, settings.slice()));
         });
-    Rounds results = Rounds.of(settings.rounds(), subjects);
-    noisy.requireOrders(noisyOrderCount.get() + UNPAID_ORDERS, noisyOrderCount.get());
+    Rounds results = Rounds.of(settings.rounds(), measurements);
+    noisyShop.requireOrders(noisyOrderCount.get() + UNPAID_ORDERS, noisyOrderCount.get());
 
     StringBuilder report = new StringBuilder(results.table());
     report.append(results.throughput("256, orders", BASELINE).atLeast(0.85));

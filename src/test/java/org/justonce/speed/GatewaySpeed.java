@@ -43,13 +43,13 @@ class GatewaySpeed {
   @Test
   void comparesTheGatewayWithDirectCalls() throws Exception {
     try (Laboratory laboratory = new Laboratory();
-        CountingService service = new CountingService();
+        CountingService upstream = new CountingService();
         RedisProcess redis = RedisProcess.start()) {
       String routes = "justonce.gateway.routes.";
       Map<String, String> route =
           Map.of(
-              routes + "shop.url", service.uri().toString(),
-              routes + "once.url", service.uri().toString(),
+              routes + "shop.url", upstream.uri().toString(),
+              routes + "once.url", upstream.uri().toString(),
               routes + "once.delivery", "at-most-once");
       Map<String, String> withRedis = new HashMap<>(route);
       withRedis.put("justonce.gateway.store", "redis");
@@ -57,30 +57,30 @@ class GatewaySpeed {
       Site onPostgres = laboratory.start(laboratory.createDatabase("gateway"), route);
       Site onRedis = laboratory.start(laboratory.createDatabase("redis"), withRedis);
 
-      Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
-      subjects.put(
-          DIRECT, () -> send(service.uri().resolve("/b"), Traffic.UNKEYED, settings.clients()));
-      subjects.put("without a key", () -> send(onPostgres, "shop", Traffic.UNKEYED));
-      subjects.put("new key, PostgreSQL", () -> send(onPostgres, "shop", Traffic.NEW_KEY));
-      subjects.put("new key, Redis", () -> send(onRedis, "shop", Traffic.NEW_KEY));
-      subjects.put("at most once, Redis", () -> send(onRedis, "once", Traffic.NEW_KEY));
-      subjects.put("replay, PostgreSQL", () -> send(onPostgres, "shop", Traffic.REPLAY));
-      subjects.put("replay, Redis", () -> send(onRedis, "shop", Traffic.REPLAY));
+      Map<String, Supplier<Slice>> scenarios = new LinkedHashMap<>();
+      scenarios.put(
+          DIRECT, () -> send(upstream.uri().resolve("/b"), Traffic.UNKEYED, settings.clients()));
+      scenarios.put("without a key", () -> send(onPostgres, "shop", Traffic.UNKEYED));
+      scenarios.put("new key, PostgreSQL", () -> send(onPostgres, "shop", Traffic.NEW_KEY));
+      scenarios.put("new key, Redis", () -> send(onRedis, "shop", Traffic.NEW_KEY));
+      scenarios.put("at most once, Redis", () -> send(onRedis, "once", Traffic.NEW_KEY));
+      scenarios.put("replay, PostgreSQL", () -> send(onPostgres, "shop", Traffic.REPLAY));
+      scenarios.put("replay, Redis", () -> send(onRedis, "shop", Traffic.REPLAY));
       for (Site site : List.of(onPostgres, onRedis)) {
         ApiKeys.add(site.rows(), API_KEY, "acme", "gateway");
         warmUp(site);
       }
-      Rounds rounds = Rounds.of(settings.rounds(), subjects);
+      Rounds rounds = Rounds.of(settings.rounds(), scenarios);
 
       System.out.printf(
           "%n== The gateway: %d clients ==%n%sRedis forces each change to disk%n%n%s%n",
           settings.clients(), Laboratory.describe(onPostgres.rows()), rounds.table());
-      subjects.keySet().stream()
+      scenarios.keySet().stream()
           .skip(1)
           .forEach(name -> System.out.print(rounds.throughput(name, DIRECT).line()));
       System.out.print(rounds.throughput("new key, Redis", "new key, PostgreSQL").line());
       System.out.print(rounds.throughput("replay, Redis", "replay, PostgreSQL").line());
-      assertThat(service.requests())
+      assertThat(upstream.requests())
           .as("only first answers are the service's")
           .isEqualTo(expectedUpstreamRequests.get());
     }
@@ -97,11 +97,11 @@ class GatewaySpeed {
       assertThat(System.nanoTime() - startNs)
           .as("the server still compiles")
           .isLessThan(MAX_WARM_UP.toNanos());
-      double before = ServerJvm.compiledSeconds(site.server());
+      double jitSecondsBefore = ServerJvm.compiledSeconds(site.server());
       Stream.of(Traffic.values()).forEach(traffic -> send(uri(site, "shop"), traffic, 1));
       send(uri(site, "once"), Traffic.NEW_KEY, 1);
       compilerLoad =
-          (ServerJvm.compiledSeconds(site.server()) - before)
+          (ServerJvm.compiledSeconds(site.server()) - jitSecondsBefore)
               / (4.0 * settings.slice().toSeconds());
     } while (System.nanoTime() - startNs < settings.warmUp().toNanos() || compilerLoad > 0.1);
   }
@@ -111,20 +111,20 @@ class GatewaySpeed {
   }
 
   private Slice send(Site site, String route, Traffic traffic) {
-    Duration before = ServerJvm.busy(site.server());
-    Slice slice = send(uri(site, route), traffic, settings.clients());
+    Duration cpuTimeBefore = ServerJvm.busy(site.server());
+    Slice measurement = send(uri(site, route), traffic, settings.clients());
     return new Slice(
-        slice.elapsed(),
-        slice.latenciesNs(),
-        ServerJvm.busy(site.server()).minus(before),
+        measurement.elapsed(),
+        measurement.latenciesNs(),
+        ServerJvm.busy(site.server()).minus(cpuTimeBefore),
         Duration.ZERO);
   }
 
-  private Slice send(URI uri, Traffic traffic, int count) {
+  private Slice send(URI uri, Traffic traffic, int clientCount) {
     try (Rivals clients = new Rivals()) {
       long startNs = System.nanoTime();
       long endNs = startNs + settings.slice().toNanos();
-      List<long[]> latencies = clients.race(count, () -> sendUntil(endNs, uri, traffic));
+      List<long[]> latencies = clients.race(clientCount, () -> sendUntil(endNs, uri, traffic));
       return Slice.of(Duration.ofNanos(System.nanoTime() - startNs), latencies);
     }
   }
@@ -133,14 +133,14 @@ class GatewaySpeed {
     LongStream.Builder latencies = LongStream.builder();
     try (HttpConnection connection = new HttpConnection(uri)) {
       byte[] request = null;
-      HttpAnswer first = null;
+      HttpAnswer firstResponse = null;
       for (long now = System.nanoTime(); now - endNs < 0; now = System.nanoTime()) {
-        if (traffic == Traffic.REPLAY && first != null) {
-          connection.send(request).requireReplayOf(first);
+        if (traffic == Traffic.REPLAY && firstResponse != null) {
+          connection.send(request).requireReplayOf(firstResponse);
         } else {
           String key = traffic == Traffic.UNKEYED ? null : UUID.randomUUID().toString();
           request = HttpConnection.post(uri, API_KEY, key, BODY);
-          first = connection.send(request).requirePlaced(false);
+          firstResponse = connection.send(request).requirePlaced(false);
           expectedUpstreamRequests.incrementAndGet();
         }
         latencies.add(System.nanoTime() - now);

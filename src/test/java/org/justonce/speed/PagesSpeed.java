@@ -35,7 +35,7 @@ class PagesSpeed {
 
   private static final String PROVIDER = "slow-pay";
   private static final int PAGES_PER_SECOND = Integer.getInteger("speed.pages", 50);
-  private static final int SECONDS = 30;
+  private static final int LOAD_SECONDS = 30;
   private static final long PROVIDER_LATENCY_MS = 200;
 
   /** The time from opening a payment page to its webhook. */
@@ -72,15 +72,12 @@ class PagesSpeed {
       System.out.printf(
           "%n== Payment pages at a provider that takes %d ms per call ==%n%s%n",
           PROVIDER_LATENCY_MS, Laboratory.describe(site.rows()));
-      measure("warm-up", site, PAGES_PER_SECOND / 2, order -> sendWebhook(site, order, ""));
-      measure("warm-up", site, PAGES_PER_SECOND, order -> sendWebhook(site, order, order));
-      measure(
-          "webhooks name their page",
-          site,
-          PAGES_PER_SECOND,
-          order -> sendWebhook(site, order, order));
-      measure(
-          "webhooks name no page", site, PAGES_PER_SECOND, order -> sendWebhook(site, order, ""));
+      Consumer<String> webhookWithoutPageId = order -> sendWebhook(site, order, "");
+      Consumer<String> webhookWithPageId = order -> sendWebhook(site, order, order);
+      measure("warm-up", site, PAGES_PER_SECOND / 2, webhookWithoutPageId);
+      measure("warm-up", site, PAGES_PER_SECOND, webhookWithPageId);
+      measure("webhooks name their page", site, PAGES_PER_SECOND, webhookWithPageId);
+      measure("webhooks name no page", site, PAGES_PER_SECOND, webhookWithoutPageId);
       measure("webhooks are lost", site, PAGES_PER_SECOND, order -> {});
     } finally {
       provider.stop(0);
@@ -91,9 +88,9 @@ class PagesSpeed {
   private void measure(String name, Site site, int perSecond, Consumer<String> webhook) {
     lookups.set(0);
     busyResponses.set(0);
-    int pages = perSecond * SECONDS;
+    int pages = perSecond * LOAD_SECONDS;
     long startNs = System.nanoTime();
-    CompletableFuture<Void> all =
+    CompletableFuture<Void> allCheckouts =
         CompletableFuture.allOf(
             IntStream.range(0, pages)
                 .mapToObj(
@@ -109,10 +106,10 @@ class PagesSpeed {
         .until(
             () -> {
               longestWaitMs.accumulateAndGet(oldestWaitMs(site), Math::max);
-              return all.isDone()
+              return allCheckouts.isDone()
                   && site.rows().count("SELECT count(checked_at) FROM payment_attempt") == 0;
             });
-    all.join();
+    allCheckouts.join();
     assertThat(site.rows().count("SELECT count(*) FROM customer_order WHERE status <> 'PAID'"))
         .isZero();
     System.out.printf(
@@ -147,10 +144,10 @@ class PagesSpeed {
   }
 
   private String openPaymentPage(Site site, int number) {
-    Api shop = site.acme();
+    Api api = site.acme();
     String order =
-        send(shop.order("page-" + number % 100, 1).key(UUID.randomUUID().toString())).orderId();
-    assertThat(send(shop.requestPayment(order, PROVIDER).key(order)).status()).isEqualTo(202);
+        send(api.order("page-" + number % 100, 1).key(UUID.randomUUID().toString())).orderId();
+    assertThat(send(api.requestPayment(order, PROVIDER).key(order)).status()).isEqualTo(202);
     return order;
   }
 

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+/** Tests how benchmark results from several rounds are compared. */
 class RoundsTest {
 
   /** The machine loses a third of its speed in the middle of the third round. */
@@ -19,14 +20,14 @@ class RoundsTest {
         Rounds.of(
             5,
             Map.of(
-                "keyed", perSecond(900, 900, 900, 600, 600),
-                "plain", perSecond(1500, 1500, 1000, 1000, 1000)));
+                "keyed", throughputs(900, 900, 900, 600, 600),
+                "plain", throughputs(1500, 1500, 1000, 1000, 1000)));
     assertThat(results.throughput("keyed", "plain").atLeast(0.75))
         .contains(" 0.60 ", "rounds 0.60 to 0.90", "missed");
   }
 
-  private static Supplier<Slice> perSecond(int... rounds) {
-    PrimitiveIterator.OfInt requests = IntStream.of(rounds).iterator();
+  private static Supplier<Slice> throughputs(int... requestsPerRound) {
+    PrimitiveIterator.OfInt requests = IntStream.of(requestsPerRound).iterator();
     return () -> Slice.of(Duration.ofSeconds(1), List.of(new long[requests.nextInt()]));
   }
 }

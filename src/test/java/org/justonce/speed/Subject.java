@@ -20,8 +20,8 @@ final class Subject {
     this.clients = new Clients(shop, settings.clients());
   }
 
-  void warmUp(Kind... kinds) {
-    clients.warmUp(site.server(), settings.warmUp(), kinds);
+  void warmUp(Kind... requestKinds) {
+    clients.warmUp(site.server(), settings.warmUp(), requestKinds);
     shop.awaitEvents();
   }
 
@@ -29,32 +29,32 @@ final class Subject {
     ServerJvm.untilCompiled(site.server(), () -> measurePayments().requests());
   }
 
-  Slice measure(Kind kind) {
+  Slice measure(Kind requestKind) {
     Duration serverCpuBefore = ServerJvm.busy(site.server());
     DatabaseCpuTime databaseCpuBefore = DatabaseCpuTime.of(site.rows());
     long startNs = System.nanoTime();
-    Slice slice = clients.send(Slice.Limit.of(settings.slice()), kind);
+    Slice measurement = clients.send(Slice.Limit.of(settings.slice()), requestKind);
     shop.awaitEvents();
     return new Slice(
         Duration.ofNanos(System.nanoTime() - startNs),
-        slice.latenciesNs(),
+        measurement.latenciesNs(),
         ServerJvm.busy(site.server()).minus(serverCpuBefore),
         DatabaseCpuTime.of(site.rows()).since(databaseCpuBefore));
   }
 
   Slice measurePayments() {
     Duration serverCpuBefore = ServerJvm.busy(site.server());
-    Slice slice = payments.consume("paid-", settings.messages());
+    Slice measurement = payments.consume("paid-", settings.messages());
     shop.awaitEvents();
-    long untilSentMs =
+    long outboxDrainMs =
         site.rows()
             .count(
                 """
                   SELECT CEIL(1000 * EXTRACT(EPOCH FROM
                     (SELECT MAX(sent_at) FROM outbox) - (SELECT MAX(recorded_at) FROM payment)))""");
     return new Slice(
-        slice.elapsed().plusMillis(untilSentMs),
-        slice.latenciesNs(),
+        measurement.elapsed().plusMillis(outboxDrainMs),
+        measurement.latenciesNs(),
         ServerJvm.busy(site.server()).minus(serverCpuBefore),
         Duration.ZERO);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+/** Tests a benchmark's measurement window, which opens when all clients are ready. */
 class WindowTest {
 
   private final Window window = new Window(2, Duration.ofNanos(100));

@@ -14,7 +14,8 @@ import org.justonce.it.rig.PostgresDatabase;
  * database, and sends no events.
  *
  * <p>A second baseline, printed as "floor", adds an idempotency key and an event at the least
- * possible cost. Measurements that include events end when the last event is sent.
+ * possible cost. Measurements that include events end when the last event is sent. {@link
+ * Kind#FIRST} is an order with a new key, and {@link Rounds#busy} compares CPU time.
  */
 @Tag("speed")
 class YardstickSpeed {
@@ -28,7 +29,7 @@ class YardstickSpeed {
   private static final String READ = "read";
 
   private static final String PAYMENT = "payment result";
-  private static final String BEFORE = ", before";
+  private static final String EARLIER = ", before";
 
   private final SpeedSettings settings = SpeedSettings.given();
 
@@ -36,21 +37,21 @@ class YardstickSpeed {
   void comparesWithTheBaselineApplication() throws Exception {
     try (Laboratory laboratory = new Laboratory()) {
       PostgresDatabase database = laboratory.createDatabase("yardstick");
-      Subject product = new Subject(laboratory.start(database), settings);
-      Subject plain = new Subject(laboratory.startPlain(database), settings);
+      Subject justonce = new Subject(laboratory.start(database), settings);
+      Subject baseline = new Subject(laboratory.startPlain(database), settings);
       System.out.printf("%n%s", Laboratory.describe(database.rows()));
-      plain.warmUp(Kind.UNKEYED, Kind.FIRST, Kind.READ);
-      product.warmUp(Kind.FIRST, Kind.UNKEYED, Kind.REPLAY, Kind.READ);
-      Map<String, Supplier<Slice>> subjects = new LinkedHashMap<>();
-      // measure compared subjects back to back, because a machine's speed changes within seconds
-      subjects.put(KEYED_BASELINE, () -> plain.measure(Kind.FIRST));
-      subjects.put(PLAIN_ORDER, () -> plain.measure(Kind.UNKEYED));
-      subjects.put(KEYED_ORDER, () -> product.measure(Kind.FIRST));
-      subjects.put(ORDER, () -> product.measure(Kind.UNKEYED));
-      subjects.put(READ, () -> product.measure(Kind.READ));
-      subjects.put(PLAIN_READ, () -> plain.measure(Kind.READ));
-      subjects.put(REPLAY, () -> product.measure(Kind.REPLAY));
-      Optional<Subject> before =
+      baseline.warmUp(Kind.UNKEYED, Kind.FIRST, Kind.READ);
+      justonce.warmUp(Kind.FIRST, Kind.UNKEYED, Kind.REPLAY, Kind.READ);
+      Map<String, Supplier<Slice>> scenarios = new LinkedHashMap<>();
+      // measure compared scenarios back to back, because a machine's speed changes within seconds
+      scenarios.put(KEYED_BASELINE, () -> baseline.measure(Kind.FIRST));
+      scenarios.put(PLAIN_ORDER, () -> baseline.measure(Kind.UNKEYED));
+      scenarios.put(KEYED_ORDER, () -> justonce.measure(Kind.FIRST));
+      scenarios.put(ORDER, () -> justonce.measure(Kind.UNKEYED));
+      scenarios.put(READ, () -> justonce.measure(Kind.READ));
+      scenarios.put(PLAIN_READ, () -> baseline.measure(Kind.READ));
+      scenarios.put(REPLAY, () -> justonce.measure(Kind.REPLAY));
+      Optional<Subject> earlierBuild =
           settings
               .before()
               .map(
@@ -58,18 +59,18 @@ class YardstickSpeed {
                       new Subject(
                           laboratory.startEarlier(laboratory.createDatabase("earlier"), war),
                           settings));
-      before.ifPresent(earlier -> addEarlier(subjects, earlier, product));
-      Rounds results = Rounds.of(settings.rounds(), subjects);
-      plain.verifyStoredOrders();
-      product.verifyStoredOrders();
+      earlierBuild.ifPresent(earlier -> addEarlierBuild(scenarios, earlier, justonce));
+      Rounds results = Rounds.of(settings.rounds(), scenarios);
+      baseline.verifyStoredOrders();
+      justonce.verifyStoredOrders();
       System.out.printf(
           "%n== Beside a plain application: %d clients ==%n%s%n%s",
           settings.clients(), results.table(), ratios(results));
-      if (before.isPresent()) {
-        before.get().verifyStoredOrders();
+      if (earlierBuild.isPresent()) {
+        earlierBuild.get().verifyStoredOrders();
         List.of(KEYED_ORDER, READ, REPLAY)
-            .forEach(name -> System.out.print(results.throughput(name, name + BEFORE).line()));
-        System.out.print(results.throughput(PAYMENT, PAYMENT + BEFORE).atLeast(1.30));
+            .forEach(name -> System.out.print(results.throughput(name, name + EARLIER).line()));
+        System.out.print(results.throughput(PAYMENT, PAYMENT + EARLIER).atLeast(1.30));
       }
     }
   }
@@ -78,19 +79,19 @@ class YardstickSpeed {
    * Adds the earlier build. Payment results are compared only with that build, because the baseline
    * application does not process them.
    */
-  private static void addEarlier(
-      Map<String, Supplier<Slice>> subjects, Subject earlier, Subject product) {
+  private static void addEarlierBuild(
+      Map<String, Supplier<Slice>> scenarios, Subject earlier, Subject justonce) {
     earlier.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ);
     earlier.warmUpPayments();
-    product.warmUpPayments();
+    justonce.warmUpPayments();
     // warm up again, because payments make the JIT recompile code that orders also use
     earlier.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ);
-    product.warmUp(Kind.FIRST, Kind.UNKEYED, Kind.REPLAY, Kind.READ);
-    subjects.put(REPLAY + BEFORE, () -> earlier.measure(Kind.REPLAY));
-    subjects.put(READ + BEFORE, () -> earlier.measure(Kind.READ));
-    subjects.put(KEYED_ORDER + BEFORE, () -> earlier.measure(Kind.FIRST));
-    subjects.put(PAYMENT + BEFORE, earlier::measurePayments);
-    subjects.put(PAYMENT, product::measurePayments);
+    justonce.warmUp(Kind.FIRST, Kind.UNKEYED, Kind.REPLAY, Kind.READ);
+    scenarios.put(REPLAY + EARLIER, () -> earlier.measure(Kind.REPLAY));
+    scenarios.put(READ + EARLIER, () -> earlier.measure(Kind.READ));
+    scenarios.put(KEYED_ORDER + EARLIER, () -> earlier.measure(Kind.FIRST));
+    scenarios.put(PAYMENT + EARLIER, earlier::measurePayments);
+    scenarios.put(PAYMENT, justonce::measurePayments);
   }
 
   private static String ratios(Rounds results) {

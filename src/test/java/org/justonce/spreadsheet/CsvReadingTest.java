@@ -25,7 +25,7 @@ class CsvReadingTest {
 
   @TempDir Path folder;
 
-  private static final String GERMAN =
+  private static final String GERMAN_CSV =
       "Artikelnummer;Preis (EUR);Größe\r\nA-1;12,90;schöne Hüte für Gäste\r\nA-2;€ 5;Maß\r\n";
 
   private static ReadResult read(String text) {
@@ -85,28 +85,28 @@ class CsvReadingTest {
         file("no NUL at the end", "sku,price\nA\0,1\n", "2 A|1|"));
   }
 
-  private static Arguments file(String name, String text, String... lines) {
-    return Arguments.of(name, text, lines);
+  private static Arguments file(String name, String text, String... expectedLines) {
+    return Arguments.of(name, text, expectedLines);
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("files")
-  void aFileYieldsItsRowsAndProblems(String name, String text, String... lines) {
-    assertThat(read(text).lines).as(name).containsExactly(lines);
+  void aFileYieldsItsRowsAndProblems(String name, String text, String... expectedLines) {
+    assertThat(read(text).lines).as(name).containsExactly(expectedLines);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "windows-1252", "ISO-8859-15", "x-MacRoman"})
   void eachEncodingYieldsTheSameText(String encoding) {
-    assertThat(ReadResult.of(GERMAN.getBytes(Charset.forName(encoding))).lines)
+    assertThat(ReadResult.of(GERMAN_CSV.getBytes(Charset.forName(encoding))).lines)
         .containsExactly("2 A-1|12,90|schöne Hüte für Gäste", "3 A-2|€ 5|Maß");
   }
 
   @Test
   void theByteOrderMarkIsNoPartOfTheFirstTitle() {
     for (Charset charset : new Charset[] {UTF_8, UTF_16LE, UTF_16BE}) {
-      assertThat(ReadResult.of(("\uFEFF" + GERMAN).getBytes(charset)).lines).hasSize(2);
+      assertThat(ReadResult.of(("\uFEFF" + GERMAN_CSV).getBytes(charset)).lines).hasSize(2);
     }
   }
 

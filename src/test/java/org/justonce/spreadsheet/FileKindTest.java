@@ -16,18 +16,18 @@ class FileKindTest {
 
   private static final String OLE_SIGNATURE = "\u00D0\u00CF\u0011\u00E0\u00A1\u00B1\u001A\u00E1";
 
-  static Stream<Arguments> others() {
+  static Stream<Arguments> unsupportedFiles() {
     byte[] workbook = Xlsx.of("").bytes();
     return Stream.of(
-        other(OLE_SIGNATURE + "Workbook", "old Excel file"),
-        other(
+        file(OLE_SIGNATURE + "Workbook", "old Excel file"),
+        file(
             OLE_SIGNATURE + new String("EncryptedPackage".getBytes(UTF_16LE), ISO_8859_1),
             "password"),
-        other("%PDF-1.7", "PDF"),
-        other("<html><table><tr><td>sku</td></tr></table></html>", "web page"),
-        other("\n<TABLE border=1>", "web page"),
-        other("<?xml version=\"1.0\"?><Workbook>", "XML"),
-        other("\u0089PNG\r\n", "picture"),
+        file("%PDF-1.7", "PDF"),
+        file("<html><table><tr><td>sku</td></tr></table></html>", "web page"),
+        file("\n<TABLE border=1>", "web page"),
+        file("<?xml version=\"1.0\"?><Workbook>", "XML"),
+        file("\u0089PNG\r\n", "picture"),
         Arguments.of(Xlsx.zip(Map.of("a.csv", "sku")), "archive. Unpack"),
         Arguments.of(Xlsx.zip(Map.of("META-INF/manifest.xml", "")), "OpenDocument"),
         Arguments.of(Xlsx.zip(Map.of("xl/workbook.bin", "")), "xlsb"),
@@ -35,12 +35,12 @@ class FileKindTest {
         Arguments.of(Arrays.copyOf(workbook, workbook.length / 2), "not whole"));
   }
 
-  private static Arguments other(String content, String expectedMessage) {
+  private static Arguments file(String content, String expectedMessage) {
     return Arguments.of(content.getBytes(ISO_8859_1), expectedMessage);
   }
 
   @ParameterizedTest
-  @MethodSource("others")
+  @MethodSource("unsupportedFiles")
   void anUnsupportedFileTypeIsNamed(byte[] content, String expectedMessage) {
     assertThat(ReadResult.of(content).details).singleElement().asString().contains(expectedMessage);
   }

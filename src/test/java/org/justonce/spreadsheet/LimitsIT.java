@@ -66,21 +66,21 @@ class LimitsIT {
   void rowsAreStreamedAndNotHeldInMemory(String kind) throws IOException {
     Path file = folder.resolve("large");
     String name = "x".repeat(200);
-    HeapMeter writing = new HeapMeter();
+    HeapMeter writeMeter = new HeapMeter();
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file));
         TableWriter writer =
             kind.equals("csv") ? TableWriter.csv(out, Locale.US) : TableWriter.xlsx(out, "a")) {
       writer.write(List.of("sku", "price", "name"));
       for (int i = 0; i < ROWS; i++) {
         writer.write(List.of("A-" + i, i, name));
-        writing.accept(null);
+        writeMeter.accept(null);
       }
     }
-    HeapMeter reading = new HeapMeter();
-    TableReader.read(file, TableChoices.NONE, ReadResult.COLUMNS, reading);
-    assertThat(reading.rows).isEqualTo(ROWS);
-    assertThat(reading.peakGrowth).isLessThan(MAX_HEAP_GROWTH);
-    assertThat(writing.peakGrowth).isLessThan(MAX_HEAP_GROWTH);
+    HeapMeter readMeter = new HeapMeter();
+    TableReader.read(file, TableChoices.NONE, ReadResult.COLUMNS, readMeter);
+    assertThat(readMeter.rows).isEqualTo(ROWS);
+    assertThat(readMeter.peakGrowth).isLessThan(MAX_HEAP_GROWTH);
+    assertThat(writeMeter.peakGrowth).isLessThan(MAX_HEAP_GROWTH);
   }
 
   @Test
@@ -100,8 +100,8 @@ class LimitsIT {
 
   @Test
   void tooManyMergedCellsAreRejected() {
-    Xlsx book = Xlsx.grid("sku,price", "A2:B2 ".repeat(1_000_001));
-    assertThat(ReadResult.of(book.bytes()).lines).containsExactly("0 TOO_LARGE");
+    Xlsx workbook = Xlsx.grid("sku,price", "A2:B2 ".repeat(1_000_001));
+    assertThat(ReadResult.of(workbook.bytes()).lines).containsExactly("0 TOO_LARGE");
   }
 
   @Test

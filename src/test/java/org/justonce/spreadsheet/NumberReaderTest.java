@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.spreadsheet.TableProblem.Code;
 
+/** Tests the parsing of prices and quantities in spreadsheet cells. */
 class NumberReaderTest {
 
   private final NumberReader numbers = new NumberReader();

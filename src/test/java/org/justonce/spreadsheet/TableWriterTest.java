@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
+/** Tests writing CSV and xlsx files. */
 class TableWriterTest {
 
-  private static final List<String> TEXTS =
+  private static final List<String> CELL_VALUES =
       List.of(
           "plain",
           "00123",
@@ -35,12 +36,12 @@ class TableWriterTest {
           "<&>",
           "商品 😀");
 
-  private static byte[] writeSample(Locale language) throws IOException {
+  private static byte[] writeSample(Locale csvLocale) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (TableWriter writer =
-        language == null ? TableWriter.xlsx(out, "Products") : TableWriter.csv(out, language)) {
+        csvLocale == null ? TableWriter.xlsx(out, "Products") : TableWriter.csv(out, csvLocale)) {
       writer.write(List.of("sku", "price", "name"));
-      for (String text : TEXTS) {
+      for (String text : CELL_VALUES) {
         writer.write(Arrays.asList(text, new BigDecimal("12.90"), null));
       }
     }
@@ -49,11 +50,11 @@ class TableWriterTest {
 
   @Test
   void aFileIsReadAsItWasWritten() throws IOException {
-    for (Locale language : new Locale[] {null, Locale.US, Locale.GERMANY}) {
-      List<String> lines = ReadResult.of(writeSample(language)).lines;
+    for (Locale csvLocale : new Locale[] {null, Locale.US, Locale.GERMANY}) {
+      List<String> lines = ReadResult.of(writeSample(csvLocale)).lines;
       List<String> expected = new ArrayList<>();
-      for (String text : TEXTS) {
-        String price = language == null ? "12.9" : language.equals(Locale.US) ? "12.90" : "12,90";
+      for (String text : CELL_VALUES) {
+        String price = csvLocale == null ? "12.9" : csvLocale.equals(Locale.US) ? "12.90" : "12,90";
         expected.add(text + "|" + price + "|");
       }
       assertThat(lines).extracting(line -> line.replaceFirst("[0-9]+ ", "")).isEqualTo(expected);

@@ -25,9 +25,9 @@ public final class Xlsx {
     with(
         "[Content_Types].xml",
         "<Types>"
-            + override("/xl/workbook.xml", "sheet.main")
-            + override("/xl/sharedStrings.xml", "sharedStrings")
-            + override("/xl/styles.xml", "styles")
+            + contentTypeOverride("/xl/workbook.xml", "sheet.main")
+            + contentTypeOverride("/xl/sharedStrings.xml", "sharedStrings")
+            + contentTypeOverride("/xl/styles.xml", "styles")
             + "</Types>");
     formats();
     with(
@@ -68,7 +68,7 @@ public final class Xlsx {
     return "<c t='inlineStr'><is><t>" + text + "</t></is></c>";
   }
 
-  private static String override(String part, String type) {
+  private static String contentTypeOverride(String part, String type) {
     return "<Override PartName='%s' ContentType='%s'/>"
         .formatted(
             part, "application/vnd.openxmlformats-officedocument.spreadsheetml." + type + "+xml");
@@ -84,10 +84,10 @@ public final class Xlsx {
     return this;
   }
 
-  public Xlsx sheet(String name, String state, String rows) {
+  public Xlsx sheet(String name, String attributes, String rows) {
     sheetCount++;
     sheets.append(
-        "<sheet name='%s' sheetId='%d' %s r:id='r%2$d'/>".formatted(name, sheetCount, state));
+        "<sheet name='%s' sheetId='%d' %s r:id='r%2$d'/>".formatted(name, sheetCount, attributes));
     relations.append(
         relation("r" + sheetCount, "worksheet", "worksheets/sheet" + sheetCount + ".xml"));
     return with(

@@ -24,28 +24,24 @@ class XlsxReadingTest {
 
   static Stream<Arguments> cells() {
     return Stream.of(
-        cell("<c r='A2'><v>1290.0</v></c>", "1290"),
-        cell("<c r='A2'><v>1.2E+11</v></c>", "120000000000"),
-        cell("<c r='A2'><v>12.899999999999999</v></c>", "12.9"),
-        cell("<c r='A2' s='1'><v>123</v></c>", "00123"),
-        cell("<c r='A2' s='2'><v>12.9</v></c>", "12.9"),
-        cell("<c r='A2' s='4'><v>12.9</v></c>", "12.9"),
-        cell("<c r='A2' s='5'><v>12</v></c>", "A-0012"),
-        cell("<c r='A2' s='6'><v>0.19</v></c>", "19%"),
-        cell("<c r='A2' t='s'><v>1</v></c>", "rich text"),
-        cell("<c r='A2' t='s'><v>2</v></c>", "商品"),
-        cell("<c r='A2' t='s'><v>3</v></c>", "a_x0041_"),
-        cell("<c r='A2' t='str'><f>A3&amp;1</f><v>A1</v></c>", "A1"),
-        cell("<c r='A2'><f>3*4</f><v>12</v></c>", "12"),
-        cell("<c r='A2' t='str'><f>IF(A3,1,\"\")</f><v></v></c>", ""),
-        cell("<c r='A2' s=''><v>7</v></c>", "7"),
-        cell("<c r='A2' t='s'><v/></c>", ""),
-        cell("<c r='A2' t='b'><v>1</v></c>", "TRUE"),
-        cell(text(" \u00A0x "), "x"));
-  }
-
-  private static Arguments cell(String xml, String text) {
-    return Arguments.of(xml, text);
+        Arguments.of("<c r='A2'><v>1290.0</v></c>", "1290"),
+        Arguments.of("<c r='A2'><v>1.2E+11</v></c>", "120000000000"),
+        Arguments.of("<c r='A2'><v>12.899999999999999</v></c>", "12.9"),
+        Arguments.of("<c r='A2' s='1'><v>123</v></c>", "00123"),
+        Arguments.of("<c r='A2' s='2'><v>12.9</v></c>", "12.9"),
+        Arguments.of("<c r='A2' s='4'><v>12.9</v></c>", "12.9"),
+        Arguments.of("<c r='A2' s='5'><v>12</v></c>", "A-0012"),
+        Arguments.of("<c r='A2' s='6'><v>0.19</v></c>", "19%"),
+        Arguments.of("<c r='A2' t='s'><v>1</v></c>", "rich text"),
+        Arguments.of("<c r='A2' t='s'><v>2</v></c>", "商品"),
+        Arguments.of("<c r='A2' t='s'><v>3</v></c>", "a_x0041_"),
+        Arguments.of("<c r='A2' t='str'><f>A3&amp;1</f><v>A1</v></c>", "A1"),
+        Arguments.of("<c r='A2'><f>3*4</f><v>12</v></c>", "12"),
+        Arguments.of("<c r='A2' t='str'><f>IF(A3,1,\"\")</f><v></v></c>", ""),
+        Arguments.of("<c r='A2' s=''><v>7</v></c>", "7"),
+        Arguments.of("<c r='A2' t='s'><v/></c>", ""),
+        Arguments.of("<c r='A2' t='b'><v>1</v></c>", "TRUE"),
+        Arguments.of(text(" \u00A0x "), "x"));
   }
 
   private static ReadResult read(String cells) {
@@ -130,8 +126,8 @@ class XlsxReadingTest {
           sku,price / A,1                   ; B3:B2             ; 0 DAMAGED
           sku,price / A,1                   ; B2:B99999999999   ; 0 DAMAGED
           """)
-  void aMergedCellIsReadAsDisplayedOrRejected(String rows, String merged, String lines) {
-    assertThat(String.join(", ", ReadResult.of(Xlsx.grid(rows, merged).bytes()).lines))
+  void aMergedCellIsReadAsDisplayedOrRejected(String rows, String mergedRanges, String lines) {
+    assertThat(String.join(", ", ReadResult.of(Xlsx.grid(rows, mergedRanges).bytes()).lines))
         .isEqualTo(lines);
   }
 
@@ -139,8 +135,8 @@ class XlsxReadingTest {
   void eachSheetHasItsOwnMergedCells() {
     String rows =
         "<row>" + text("sku") + text("price") + "</row><row>" + text("A") + text("1") + "</row>";
-    Xlsx book = Xlsx.grid("Notes", "A1:B9").sheet("Prices", "", rows);
-    assertThat(ReadResult.of(book.bytes()).lines).containsExactly("2 A|1|");
+    Xlsx workbook = Xlsx.grid("Notes", "A1:B9").sheet("Prices", "", rows);
+    assertThat(ReadResult.of(workbook.bytes()).lines).containsExactly("2 A|1|");
   }
 
   @ParameterizedTest

@@ -28,8 +28,8 @@ public final class StripeApi {
 
   public static final String API_KEY = "sk_test_of-the-tests";
 
-  private static final String SESSIONS = "/v1/checkout/sessions";
-  private static final String PRICE = "line_items[0][price_data]";
+  private static final String SESSIONS_PATH = "/v1/checkout/sessions";
+  private static final String PRICE_FIELD = "line_items[0][price_data]";
   private static final long DAY_SECONDS = Duration.ofDays(1).toSeconds();
   private static final long DELAY_SECONDS = Duration.ofMinutes(10).toSeconds();
 
@@ -63,7 +63,7 @@ public final class StripeApi {
   private record DelayedWork(long at, Supplier<Response> work) {}
 
   private final StripeLedger ledger;
-  private final Map<String, StoredResponse> keys = new HashMap<>();
+  private final Map<String, StoredResponse> responsesByKey = new HashMap<>();
   private final Map<String, StripeApi> connectedAccounts = new HashMap<>();
   private final Queue<DelayedWork> delayedWork = new ArrayDeque<>();
   private final Queue<Fault> nextFaults = new ArrayDeque<>();
@@ -122,7 +122,7 @@ public final class StripeApi {
       Response unused = delayedWork.remove().work().get();
     }
     long now = ledger.now();
-    keys.values().removeIf(stored -> stored.at() + DAY_SECONDS <= now);
+    responsesByKey.values().removeIf(stored -> stored.at() + DAY_SECONDS <= now);
     ledger.expireOverdue();
   }
 
@@ -141,16 +141,18 @@ public final class StripeApi {
     if (!Objects.equals(account, header.apply("Stripe-Account"))) {
       return error(404, "resource_missing");
     }
-    boolean creates = method.equals("POST") && !path.matches(".*/(expire|cancel)");
+    boolean isCreation = method.equals("POST") && !path.matches(".*/(expire|cancel)");
     Fault fault =
-        creates && !nextFaults.isEmpty() ? nextFaults.remove() : faults.apply(method + " " + path);
+        isCreation && !nextFaults.isEmpty()
+            ? nextFaults.remove()
+            : faults.apply(method + " " + path);
     if (fault == Fault.RATE_LIMITED || fault == Fault.FORBIDDEN) {
       return fault == Fault.FORBIDDEN
           ? error(403, "more_permissions_required")
           : error(429, "rate_limit");
     }
     Map<String, String> form = form(Objects.requireNonNullElse(uri.getRawQuery(), body));
-    lastForm = creates ? form : lastForm;
+    lastForm = isCreation ? form : lastForm;
     Response response =
         method.equals("GET")
             ? runWithFault(fault, () -> read(path, form))
@@ -160,7 +162,7 @@ public final class StripeApi {
 
   /** Replays a key's first response, even a 500, if the request is the same. /error-low-level */
   private Response executeOnce(String key, String path, Map<String, String> form, Fault fault) {
-    StoredResponse stored = keys.get(key);
+    StoredResponse stored = responsesByKey.get(key);
     if (stored != null) {
       return stored.request().equals(path + form)
           ? new Response(stored.response().status(), stored.response().body(), true)
@@ -171,12 +173,12 @@ public final class StripeApi {
             fault,
             () ->
                 switch (path) {
-                  case SESSIONS -> createSession(form);
+                  case SESSIONS_PATH -> createSession(form);
                   case "/v1/refunds" -> refund(form, fault == Fault.SLOW ? "pending" : "succeeded");
                   default -> changeState(path.split("/", -1), form);
                 });
     if (key != null && response.status() / 100 != 4) {
-      keys.put(key, new StoredResponse(path + form, response, ledger.now()));
+      responsesByKey.put(key, new StoredResponse(path + form, response, ledger.now()));
     }
     return response;
   }
@@ -196,8 +198,8 @@ public final class StripeApi {
   /** A session must expire in 30 minutes to 24 hours. /api/checkout/sessions/create, /currencies */
   private Response createSession(Map<String, String> form) {
     long end = Long.parseLong(form.get("expires_at"));
-    int amount = Integer.parseInt(form.get(PRICE + "[unit_amount]"));
-    String currency = form.get(PRICE + "[currency]");
+    int amount = Integer.parseInt(form.get(PRICE_FIELD + "[unit_amount]"));
+    String currency = form.get(PRICE_FIELD + "[currency]");
     if (!form.containsKey("success_url")) {
       return error(400, "parameter_missing");
     }

@@ -17,9 +17,9 @@ public final class StripeHolds {
   private final StripeLedger ledger;
   private final StripeObjects objects;
   private final Set<String> manualSessions = new HashSet<>();
-  private final Set<String> releases = new HashSet<>();
-  private volatile boolean makesRefundObjects;
-  private volatile boolean turnsSessionsPaid;
+  private final Set<String> releaseRefundIds = new HashSet<>();
+  private volatile boolean releasesAreRefunds;
+  private volatile boolean marksSessionsPaid;
 
   StripeHolds(StripeLedger ledger, StripeObjects objects) {
     this.ledger = ledger;
@@ -27,17 +27,17 @@ public final class StripeHolds {
   }
 
   /**
-   * Behaves as before 2025-03-31.basil. Released money is then a Refund object, and a lapse has the
-   * {@code cancellation_reason} {@code automatic} instead of {@code expired}.
+   * Behaves as before API version 2025-03-31.basil. Released money is then a Refund object, and an
+   * expired hold has the {@code cancellation_reason} {@code automatic} instead of {@code expired}.
    * /changelog/basil/2025-03-31/remove-refund-from-partial-capture-and-payment-cancellation-flow
    */
   public void makeRefundObjects(boolean enabled) {
-    makesRefundObjects = enabled;
+    releasesAreRefunds = enabled;
   }
 
   /** Sets whether a capture marks its session {@code paid}, which Stripe does not document. */
   public void turnSessionsPaid(boolean enabled) {
-    turnsSessionsPaid = enabled;
+    marksSessionsPaid = enabled;
   }
 
   public boolean isManual(String session) {
@@ -56,26 +56,24 @@ public final class StripeHolds {
   /** Whether a Refund object stands for money that was released, and so was never received. */
   public boolean isRelease(String refund) {
     synchronized (ledger) {
-      return releases.contains(refund);
+      return releaseRefundIds.contains(refund);
     }
   }
 
-  /**
-   * Captures the amount, releases the rest, and returns the intent. /api/payment_intents/capture
-   */
+  /** Captures the amount, releases the rest and returns the intent. /api/payment_intents/capture */
   public JsonObject capture(String intent, int amount) {
     synchronized (ledger) {
-      int rest = heldAmount(intent) - amount;
-      if (amount <= 0 || rest < 0) {
+      int remainder = heldAmount(intent) - amount;
+      if (amount <= 0 || remainder < 0) {
         throw new IllegalArgumentException(amount + " cannot be captured of " + intent);
       }
       objects.change(
           chargeOf(intent), Map.of("captured", true, "amount_captured", amount), "charge.captured");
-      if (rest > 0 && makesRefundObjects) {
+      if (remainder > 0 && releasesAreRefunds) {
         // No documented field distinguishes this release from a refund made in the dashboard.
-        release(intent, rest, Map.of("balance_transaction", "txn_" + intent));
+        release(intent, remainder, Map.of("balance_transaction", "txn_" + intent));
       }
-      if (turnsSessionsPaid) {
+      if (marksSessionsPaid) {
         objects.change(ledger.sessionOf(intent), Map.of("payment_status", "paid"));
       }
       return objects.change(
@@ -93,7 +91,7 @@ public final class StripeHolds {
   JsonObject cancel(String intent, Map<String, Object> reason) {
     synchronized (ledger) {
       int amount = heldAmount(intent);
-      if (makesRefundObjects) {
+      if (releasesAreRefunds) {
         release(intent, amount, Map.of());
       }
       return markCanceled(intent, reason);
@@ -115,9 +113,9 @@ public final class StripeHolds {
 
   /** The charge succeeds although no money moves. /api/charges/object */
   void hold(String intent) {
-    JsonObject held = objects.get(intent);
-    int amount = held.getInt("amount");
-    Map<String, Object> card = Map.of("capture_before", deadline(held));
+    JsonObject intentJson = objects.get(intent);
+    int amount = intentJson.getInt("amount");
+    Map<String, Object> card = Map.of("capture_before", deadline(intentJson));
     String charge =
         objects.add(
             "ch",
@@ -128,8 +126,8 @@ public final class StripeHolds {
                 Map.entry("amount_refunded", 0),
                 Map.entry("captured", false),
                 Map.entry("refunded", false),
-                Map.entry("currency", held.get("currency")),
-                Map.entry("metadata", held.get("metadata")),
+                Map.entry("currency", intentJson.get("currency")),
+                Map.entry("metadata", intentJson.get("metadata")),
                 Map.entry("payment_intent", intent),
                 Map.entry("payment_method_details", Map.of("type", "card", "card", card))));
     objects.change(charge, Map.of("status", "succeeded", "paid", true), "charge.succeeded");
@@ -148,16 +146,16 @@ public final class StripeHolds {
     long now = ledger.now();
     objects.all("payment_intent", "status", "requires_capture").stream()
         .filter(intent -> deadline(intent) <= now)
-        .forEach(intent -> lapse(intent.getString("id"), intent.getInt("amount")));
+        .forEach(intent -> expire(intent.getString("id"), intent.getInt("amount")));
   }
 
-  private void lapse(String intent, int amount) {
-    if (makesRefundObjects) {
+  private void expire(String intent, int amount) {
+    if (releasesAreRefunds) {
       release(intent, amount, Map.of("reason", "expired_uncaptured_charge"));
     }
     objects.change(chargeOf(intent), Map.of(), "charge.expired");
     markCanceled(
-        intent, Map.of("cancellation_reason", makesRefundObjects ? "automatic" : "expired"));
+        intent, Map.of("cancellation_reason", releasesAreRefunds ? "automatic" : "expired"));
   }
 
   private JsonObject markCanceled(String intent, Map<String, Object> reason) {
@@ -168,14 +166,16 @@ public final class StripeHolds {
         "payment_intent.canceled");
   }
 
-  /** Creates the Refund object of a release. Its events precede the intent's, which explain it. */
+  /** Creates the Refund object of a release. Its events are emitted before the intent's events. */
   private String release(String intent, int amount, Map<String, Object> fields) {
     String refund = ledger.addRefund(intent, amount, "succeeded", Map.of());
-    releases.add(refund);
+    releaseRefundIds.add(refund);
     objects.change(refund, fields, "refund.created", "refund.updated", "charge.refund.updated");
-    boolean isAll = amount == objects.get(intent).getInt("amount");
+    boolean isFullRelease = amount == objects.get(intent).getInt("amount");
     objects.change(
-        chargeOf(intent), Map.of("amount_refunded", amount, "refunded", isAll), "charge.refunded");
+        chargeOf(intent),
+        Map.of("amount_refunded", amount, "refunded", isFullRelease),
+        "charge.refunded");
     return refund;
   }
 

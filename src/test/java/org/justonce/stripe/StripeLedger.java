@@ -20,7 +20,7 @@ public final class StripeLedger {
 
   private final Supplier<Instant> clock;
   final StripeObjects objects = new StripeObjects(this::now);
-  private final Map<String, JsonObject> metadataOfIntents = new HashMap<>();
+  private final Map<String, JsonObject> intentMetadataBySession = new HashMap<>();
 
   public StripeLedger(Supplier<Instant> clock) {
     this.clock = clock;
@@ -50,9 +50,7 @@ public final class StripeLedger {
     return all("refund", "payment_intent", intent);
   }
 
-  /**
-   * Returns the events since the last call. The caller decides whether to deliver them. /webhooks
-   */
+  /** Returns the events since the last call, for the caller to deliver or drop. /webhooks */
   public synchronized List<JsonObject> takeWebhooks() {
     return objects.takeUnsent();
   }
@@ -61,19 +59,12 @@ public final class StripeLedger {
   synchronized JsonObject open(
       Map<String, Object> fields, JsonObject metadataOfIntent, boolean isManual) {
     String id = objects.add("cs_test", "checkout.session", fields);
-    metadataOfIntents.put(id, metadataOfIntent);
+    intentMetadataBySession.put(id, metadataOfIntent);
     if (isManual) {
       holds.markManual(id);
     }
-    return objects.change(
-        id,
-        Map.of(
-            "status",
-            "open",
-            "payment_status",
-            "unpaid",
-            "url",
-            "https://checkout.stripe.example/" + id));
+    String url = "https://checkout.stripe.example/" + id;
+    return objects.change(id, Map.of("status", "open", "payment_status", "unpaid", "url", url));
   }
 
   /** Only an open session can be paid or expired. /api/checkout/sessions/expire */
@@ -94,15 +85,13 @@ public final class StripeLedger {
     return objects.change(session, Map.of("status", "expired"), "checkout.session.expired");
   }
 
-  /**
-   * Pays by card, and returns the intent's id. A session with manual capture only holds the money.
-   */
+  /** Pays by card, and returns the intent's id. With manual capture, this only places a hold. */
   public synchronized String pay(String session) {
-    String intent = complete(session, holds.isManual(session) ? "unpaid" : "paid");
+    String intent = completeSession(session, holds.isManual(session) ? "unpaid" : "paid");
     if (holds.isManual(session)) {
       holds.hold(intent);
     } else {
-      succeed(intent);
+      markSucceeded(intent);
     }
     return intent;
   }
@@ -112,10 +101,10 @@ public final class StripeLedger {
     if (holds.isManual(session)) {
       throw new IllegalStateException(session + " offers no debit, since a debit cannot be held");
     }
-    return complete(session, "unpaid");
+    return completeSession(session, "unpaid");
   }
 
-  private String complete(String id, String paymentStatus) {
+  private String completeSession(String id, String paymentStatus) {
     if (!isOpen(id)) {
       throw new IllegalStateException(id + " cannot be paid");
     }
@@ -123,7 +112,7 @@ public final class StripeLedger {
         createIntent(
             get(id).getInt("amount_total"),
             get(id).getString("currency"),
-            metadataOfIntents.get(id));
+            intentMetadataBySession.get(id));
     objects.change(
         id,
         Map.of("status", "complete", "payment_status", paymentStatus, "payment_intent", intent),
@@ -135,7 +124,7 @@ public final class StripeLedger {
   public synchronized void endDebit(String intent, boolean succeeds) {
     String session = sessionOf(intent);
     if (succeeds) {
-      succeed(intent);
+      markSucceeded(intent);
       objects.change(
           session, Map.of("payment_status", "paid"), "checkout.session.async_payment_succeeded");
     } else {
@@ -152,7 +141,7 @@ public final class StripeLedger {
   /** Another application on the account takes money; returns the intent. */
   public synchronized String payElsewhere(int amount, Map<String, String> metadata) {
     String intent = createIntent(amount, "eur", Json.createObjectBuilder(metadata).build());
-    succeed(intent);
+    markSucceeded(intent);
     return intent;
   }
 
@@ -168,7 +157,7 @@ public final class StripeLedger {
             Map.entry("status", "processing")));
   }
 
-  private void succeed(String intent) {
+  private void markSucceeded(String intent) {
     objects.change(
         intent,
         Map.of("status", "succeeded", "amount_received", get(intent).get("amount")),
@@ -257,9 +246,7 @@ public final class StripeLedger {
     return id;
   }
 
-  /**
-   * Closes a dispute. Funds may be reinstated in part, and even after a loss. /api/disputes/object
-   */
+  /** Funds may be reinstated in part, and even after a dispute is lost. /api/disputes/object */
   public synchronized void decide(String dispute, int reinstated) {
     objects.change(
         dispute,

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
-/** The objects of a {@link StripeLedger}, indexed by each string field and guarded by its lock. */
+/**
+ * The JSON objects of a {@link StripeLedger}, indexed by each string field. The ledger's lock
+ * guards them. Paths in the comments are pages of docs.stripe.com.
+ */
 final class StripeObjects {
 
   /** Cached, because the methods of {@link Json} search the class path on each call. */
@@ -21,7 +24,7 @@ final class StripeObjects {
   private final LongSupplier now;
   private final Map<String, JsonObject> objects = new HashMap<>();
   private final Map<IndexKey, Map<Integer, JsonObject>> index = new HashMap<>();
-  private final List<JsonObject> unsent = new ArrayList<>();
+  private final List<JsonObject> unsentEvents = new ArrayList<>();
   private String account = "";
 
   StripeObjects(LongSupplier now) {
@@ -42,8 +45,8 @@ final class StripeObjects {
   }
 
   List<JsonObject> takeUnsent() {
-    List<JsonObject> taken = List.copyOf(unsent);
-    unsent.clear();
+    List<JsonObject> taken = List.copyOf(unsentEvents);
+    unsentEvents.clear();
     return taken;
   }
 
@@ -67,7 +70,7 @@ final class StripeObjects {
     put(id, changed);
     for (String type : events) {
       String event = add("evt", "event", Map.of("type", type, "data", Map.of("object", changed)));
-      unsent.add(account.isEmpty() ? get(event) : change(event, Map.of("account", account)));
+      unsentEvents.add(account.isEmpty() ? get(event) : change(event, Map.of("account", account)));
     }
     return changed;
   }

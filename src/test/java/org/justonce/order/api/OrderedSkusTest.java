@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests the extraction of SKUs from the body of an order or refund request. */
 class OrderedSkusTest {
 
   @ParameterizedTest

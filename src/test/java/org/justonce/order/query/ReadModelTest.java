@@ -23,11 +23,11 @@ import org.justonce.platform.ListQuery;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.TestDatabase;
 
-/** The lists, the daily report and the entities agree about the same rows. */
+/** Tests that list queries, the daily report and the entities agree about the same rows. */
 @OnEachDatabase
 class ReadModelTest {
 
-  private static final List<String> ROWS =
+  private static final List<String> INSERTS =
       List.of(
           """
           INSERT INTO customer_order (id, tenant, reference, status, currency, total_minor, last_sequence, version, created_at, expires_at)
@@ -39,9 +39,9 @@ class ReadModelTest {
           INSERT INTO money_back (id, kind, provider, back_ref, provider_ref, amount_minor, currency, state, told_at)
           VALUES ('refund', 'REFUND', 'bank', 'back', 'ref', 5, 'EUR', 'DONE', '2019-03-10 13:00:00')""");
 
-  private static Database fill(EntityManager entities, String update) {
+  private static Database insertAndUpdate(EntityManager entities, String update) {
     Database sql = new Database(entities);
-    ROWS.forEach(sql::execute);
+    INSERTS.forEach(sql::execute);
     sql.execute("UPDATE " + update);
     return sql;
   }
@@ -58,32 +58,32 @@ class ReadModelTest {
         "money_back SET order_id = 'order' | [refund] | [payment]"
       })
   void theListsAndTheReportGiveMoneyToTheSameSingleOwner(
-      String update, String acme, String globex, TestDatabase database) {
+      String update, String acmeIds, String globexIds, TestDatabase database) {
     database.rollBack(
         entities -> {
-          fill(entities, update);
-          assertOwns(entities, TenantScope.of("acme"), acme);
-          assertOwns(entities, TenantScope.of("globex"), globex);
+          insertAndUpdate(entities, update);
+          assertOwns(entities, TenantScope.of("acme"), acmeIds);
+          assertOwns(entities, TenantScope.of("globex"), globexIds);
           return null;
         });
   }
 
   private static void assertOwns(EntityManager entities, TenantScope tenant, String ids) {
     Database sql = new Database(entities);
-    List<String> listed = new ArrayList<>();
+    List<String> listedIds = new ArrayList<>();
     for (TenantTable table : List.of(TenantTable.PAYMENT, TenantTable.MONEY_BACK)) {
       Function<String, List<String>> query =
           ownership ->
               new ListQuery("SELECT id FROM " + table.table())
                   .and(ownership, tenant.only())
                   .rows(sql, row -> row.getString(1), 9);
-      listed.addAll(table.page(sql, tenant, query, String::compareTo, 9));
+      listedIds.addAll(table.page(sql, tenant, query, String::compareTo, 9));
     }
-    assertThat(listed).hasToString(ids);
+    assertThat(listedIds).hasToString(ids);
     assertThat(
             new MoneyByDay(entities).ofDay(tenant, LocalDate.of(2019, 3, 10), null, null, null, 9))
         .extracting(MoneyMovement::id)
-        .isEqualTo(listed);
+        .isEqualTo(listedIds);
   }
 
   @ParameterizedTest
@@ -96,7 +96,7 @@ class ReadModelTest {
   void aListedOrderAgreesWithItsEntity(String columns, TestDatabase database) {
     database.rollBack(
         entities -> {
-          Database sql = fill(entities, "customer_order SET " + columns);
+          Database sql = insertAndUpdate(entities, "customer_order SET " + columns);
           OrderView order = OrderView.of(entities.find(Order.class, "order"), List.of());
           return assertThat(new ListQuery(OrderList.SELECT).rows(sql, OrderList::row, 9))
               .containsExactly(
@@ -126,7 +126,7 @@ class ReadModelTest {
   void aListedPaymentAgreesWithItsEntity(String columns, TestDatabase database) {
     database.rollBack(
         entities -> {
-          PaymentList list = new PaymentList(fill(entities, "payment SET " + columns));
+          PaymentList list = new PaymentList(insertAndUpdate(entities, "payment SET " + columns));
           return assertThat(list.oldestFirst(TenantScope.ALL, null, null, 9))
               .containsExactly(PaymentView.of(entities.find(Payment.class, "payment")));
         });

@@ -11,6 +11,7 @@ import org.justonce.platform.OnPostgres;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.TestDatabase;
 
+/** Tests the statement timeout of the daily report's consistency check on PostgreSQL. */
 @OnPostgres
 class MoneyCheckPostgresTest {
 
@@ -18,7 +19,7 @@ class MoneyCheckPostgresTest {
   @CsvSource({"0,15s", "1min,15s", "12s,12s"})
   void theDatabaseEndsACheckBeforeTheDriverGivesUp(
       String configuredTimeout, String expectedTimeout, TestDatabase database) {
-    List<String> limit =
+    List<String> timeout =
         database.rollBack(
             entities -> {
               Database sql = new Database(entities);
@@ -27,6 +28,6 @@ class MoneyCheckPostgresTest {
               return sql.read(new SqlQuery<>("SHOW statement_timeout", row -> row.getString(1)));
             });
 
-    assertThat(limit).containsExactly(expectedTimeout);
+    assertThat(timeout).containsExactly(expectedTimeout);
   }
 }

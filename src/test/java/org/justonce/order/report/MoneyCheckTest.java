@@ -11,30 +11,30 @@ import org.justonce.platform.Database;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.TestDatabase;
 
-/** The check of the day on which an order was placed includes its later payments and refunds. */
+/** Tests the check that compares the daily report's sums with the orders' balances. */
 @OnEachDatabase
 class MoneyCheckTest {
 
   private static final LocalDate ORDER_DAY = LocalDate.parse("2019-03-10");
 
-  /** An order paid with 1 directly, 2 rebooked and 4 rebooked twice; refunds of 5 and 9. */
+  /** Payments of 1, 2 (corrected once) and 4 (corrected twice), and refunds of 5 and 9. */
   private static final List<String> INSERTS =
       List.of(
           """
           INSERT INTO customer_order (id, tenant, status, currency, total_minor, refunded_minor, last_sequence, version, created_at, expires_at)
           VALUES ('checked', 'acme', 'PAID', 'NOK', 7, 5, 1, 1, '2019-03-10 12:00:00', '2019-03-10 12:00:00')""",
-          payment("direct", "'APPLIED', 'checked', 1, NULL"),
-          payment("new", "'APPLIED', 'checked', 2, NULL"),
-          payment("old", "'DISMISSED', NULL, 200, 'new'"),
-          payment("third", "'APPLIED', 'checked', 4, NULL"),
-          payment("second", "'DISMISSED', NULL, 400, 'third'"),
-          payment("first", "'DISMISSED', NULL, 400, 'second'"),
+          paymentInsert("direct", "'APPLIED', 'checked', 1, NULL"),
+          paymentInsert("new", "'APPLIED', 'checked', 2, NULL"),
+          paymentInsert("old", "'DISMISSED', NULL, 200, 'new'"),
+          paymentInsert("third", "'APPLIED', 'checked', 4, NULL"),
+          paymentInsert("second", "'DISMISSED', NULL, 400, 'third'"),
+          paymentInsert("first", "'DISMISSED', NULL, 400, 'second'"),
           """
           INSERT INTO money_back (id, order_id, kind, provider, back_ref, provider_ref, amount_minor, currency, state, told_at)
           VALUES ('late', 'checked', 'REFUND', 'check', 'late', 'direct', 5, 'NOK', 'DONE', '2019-09-01 12:00:00'),
             ('stray', NULL, 'REFUND', 'check', 'stray', 'unknown', 9, 'NOK', 'DONE', '2019-03-11 12:00:00')""");
 
-  private static String payment(String id, String values) {
+  private static String paymentInsert(String id, String values) {
     return """
         INSERT INTO payment (id, provider, provider_ref, status, order_id, amount_minor, settled_as, currency, reason, door, recorded_at, resolved_at)
         VALUES ('%1$s', 'check', '%1$s', %2$s, 'NOK', 'found', 'API', '2019-06-01 12:00:00', '2019-06-01 12:00:00')"""
@@ -54,23 +54,23 @@ class MoneyCheckTest {
           UPDATE customer_order SET status = 'CANCELLED' WHERE id = 'checked'   | 7 - 0 - 0  | 14 - 9 - 5
           """)
   void theCheckRevealsAManualEdit(
-      String change, String applied, String refunded, TestDatabase database) {
+      String editSql, String paymentSums, String refundSums, TestDatabase database) {
     List<MoneyCheck> checks =
         database.rollBack(
             entities -> {
               INSERTS.forEach(new Database(entities)::execute);
-              new Database(entities).execute(change);
-              MoneyByDay money = new MoneyByDay(entities);
-              assertThat(money.check(LocalDate.parse("2019-06-01"))).isEmpty();
+              new Database(entities).execute(editSql);
+              MoneyByDay report = new MoneyByDay(entities);
+              assertThat(report.check(LocalDate.parse("2019-06-01"))).isEmpty();
               List<MoneyCheck> byDay =
-                  new MoneyDays(ORDER_DAY, ORDER_DAY.plusDays(1), TenantScope.ALL).check(money);
-              assertThat(money.checkAllTime()).isEqualTo(byDay);
+                  new MoneyDays(ORDER_DAY, ORDER_DAY.plusDays(1), TenantScope.ALL).check(report);
+              assertThat(report.checkAllTime()).isEqualTo(byDay);
               return byDay;
             });
 
     assertThat(checks)
         .extracting(
             check -> check.listed() + " - " + check.withoutOrder() + " - " + check.ofOrders())
-        .containsExactly(applied, refunded, "0 - 0 - 0");
+        .containsExactly(paymentSums, refundSums, "0 - 0 - 0");
   }
 }

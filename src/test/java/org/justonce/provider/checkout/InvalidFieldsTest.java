@@ -19,25 +19,25 @@ class InvalidFieldsTest {
 
   private static final String SKU = "tea";
 
-  private static String order(String currency, String line) {
+  private static String orderJson(String currency, String line) {
     return "{\"currency\":%s,\"lines\":[%s]}".formatted(currency, line);
   }
 
-  private static String line(String sku, String quantity) {
+  private static String lineJson(String sku, String quantity) {
     return "{\"sku\":\"%s\",\"quantity\":%s}".formatted(sku, quantity);
   }
 
-  private static RequestDocument place(String body) {
-    return rejected(body, PlaceOrder::read);
+  private static RequestDocument parseOrder(String body) {
+    return parseInvalid(body, PlaceOrder::read);
   }
 
-  private static RequestDocument requestPayment(String provider) {
-    return rejected("{\"provider\":\"" + provider + "\"}", RequestPayment::read);
+  private static RequestDocument parsePaymentRequest(String provider) {
+    return parseInvalid("{\"provider\":\"" + provider + "\"}", RequestPayment::read);
   }
 
-  private static RequestDocument pay(
+  private static RequestDocument parsePayment(
       String provider, String reference, String amount, String currency) {
-    return rejected(
+    return parseInvalid(
         "{\"provider\":%s,\"providerRef\":%s,\"amountMinor\":%s,\"currency\":%s}"
             .formatted(provider, reference, amount, currency),
         document -> {
@@ -46,7 +46,7 @@ class InvalidFieldsTest {
         });
   }
 
-  private static RequestDocument rejected(String body, Consumer<RequestDocument> parser) {
+  private static RequestDocument parseInvalid(String body, Consumer<RequestDocument> parser) {
     RequestDocument document = RequestDocumentReader.required(body.getBytes(UTF_8));
     assertThatThrownBy(() -> parser.accept(document)).isInstanceOf(ProblemException.class);
     return document;
@@ -80,9 +80,9 @@ class InvalidFieldsTest {
         "-9223372036854775809 | range"
       })
   void aNumberThatIsNotAPositiveIntegerIsRejected(String number, String code) {
-    assertThat(errors(place(order("\"EUR\"", line(SKU, number)))))
+    assertThat(errors(parseOrder(orderJson("\"EUR\"", lineJson(SKU, number)))))
         .containsExactly("lines[0].quantity " + code);
-    assertThat(errors(pay("\"demo\"", "\"r\"", number, "\"EUR\"")))
+    assertThat(errors(parsePayment("\"demo\"", "\"r\"", number, "\"EUR\"")))
         .containsExactly("amountMinor " + code);
   }
 
@@ -99,9 +99,9 @@ class InvalidFieldsTest {
     "EU\\ud800, unknown-currency"
   })
   void anUnknownCurrencyCodeIsRejected(String currency, String code) {
-    assertThat(errors(place(order("\"" + currency + "\"", line(SKU, "1")))))
+    assertThat(errors(parseOrder(orderJson("\"" + currency + "\"", lineJson(SKU, "1")))))
         .containsExactly("currency " + code);
-    assertThat(errors(pay("\"demo\"", "\"r\"", "100", "\"" + currency + "\"")))
+    assertThat(errors(parsePayment("\"demo\"", "\"r\"", "100", "\"" + currency + "\"")))
         .containsExactly("currency " + code);
   }
 
@@ -120,10 +120,10 @@ class InvalidFieldsTest {
         "''|length"
       })
   void aStringThatCannotBeStoredSafelyIsRejected(String text, String code) {
-    assertThat(errors(place(order("\"EUR\"", line(text, "1")))))
+    assertThat(errors(parseOrder(orderJson("\"EUR\"", lineJson(text, "1")))))
         .containsExactly("lines[0].sku " + code);
-    assertThat(errors(pay("\"demo\"", "\"" + text + "\"", "100", "\"EUR\"")))
+    assertThat(errors(parsePayment("\"demo\"", "\"" + text + "\"", "100", "\"EUR\"")))
         .containsExactly("providerRef " + code);
-    assertThat(errors(requestPayment(text))).containsExactly("provider " + code);
+    assertThat(errors(parsePaymentRequest(text))).containsExactly("provider " + code);
   }
 }

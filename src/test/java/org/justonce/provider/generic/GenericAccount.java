@@ -33,10 +33,9 @@ public final class GenericAccount {
   public record Refund(
       String id, String ref, long amount, String status, String refundId, String order) {}
 
-  /** A webhook. */
   public record Event(String id, JsonObject body) {}
 
-  private record StoredResponse(Supplier<Response> response, Instant until) {}
+  private record StoredResponse(Supplier<Response> response, Instant expiresAt) {}
 
   public final List<Payment> payments = new ArrayList<>();
   public final Map<String, Refund> refunds = new LinkedHashMap<>();
@@ -47,9 +46,7 @@ public final class GenericAccount {
   /** The method and path of each request so far. */
   public final List<String> calls = new ArrayList<>();
 
-  /**
-   * Responses that replace the result of a lookup or cancellation, by page id or payment reference.
-   */
+  /** Canned responses to lookups and cancellations, by page id or payment reference. */
   public final Map<String, Response> lookupOverrides = new HashMap<>();
 
   /** The amounts that the provider does not refund or capture. */
@@ -65,7 +62,7 @@ public final class GenericAccount {
   public boolean renamesMoney;
 
   private final GenericPages pages;
-  private final Map<String, StoredResponse> keys = new HashMap<>();
+  private final Map<String, StoredResponse> responsesByKey = new HashMap<>();
   private final String name;
   private Supplier<Fault> faults = () -> Fault.NONE;
   private int takenEventCount;
@@ -113,11 +110,12 @@ public final class GenericAccount {
       return new Response(400, "", false);
     }
     Instant now = StoredInstant.now();
-    keys.values().removeIf(stored -> stored.until().isBefore(now));
+    responsesByKey.values().removeIf(stored -> stored.expiresAt().isBefore(now));
     JsonObject request = JsonText.object(body);
-    return keys.computeIfAbsent(
+    return responsesByKey
+        .computeIfAbsent(
             key,
-            unknown ->
+            newKey ->
                 new StoredResponse(execute(path, request, fault), now.plus(Duration.ofDays(1))))
         .response()
         .get();
@@ -200,21 +198,19 @@ public final class GenericAccount {
     pages.endPendingCaptures();
   }
 
-  /** Catches up with the clock: holds older than 7 days lapse. */
+  /** Expires the authorization holds that are older than 7 days. */
   public void catchUp() {
     pages.catchUp();
   }
 
-  /** The customer pays on an open page, which the webhook names; returns the reference. */
+  /** Pays on a hosted page, emits a webhook with the page's id, and returns the reference. */
   public String pay(String page) {
     return pay(page, true);
   }
 
-  /**
-   * A page with manual capture only holds the money. The webhooks of a hold always name the page.
-   */
-  public String pay(String page, boolean namesPage) {
-    return pages.pay(page, namesPage);
+  /** With manual capture, this only places a hold, whose webhooks always name the page. */
+  public String pay(String page, boolean webhookHasPageId) {
+    return pages.pay(page, webhookHasPageId);
   }
 
   /** Money arrives without a page, as by bank transfer; returns the reference. */

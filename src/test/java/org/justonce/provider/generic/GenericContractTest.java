@@ -17,6 +17,7 @@ import org.justonce.provider.ProviderProtocol;
 import org.justonce.provider.ProviderProtocolContract;
 import org.justonce.provider.StandInHttp;
 
+/** Runs the provider contract tests against the adapter for the generic protocol. */
 class GenericContractTest extends ProviderProtocolContract {
 
   private static final byte[] SECRET =

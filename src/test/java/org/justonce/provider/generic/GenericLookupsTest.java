@@ -18,11 +18,12 @@ import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderSettings;
 
+/** Tests how the generic adapter looks up and cancels payment pages, and looks up refunds. */
 class GenericLookupsTest {
   private static final String ORDER = "01a22c69-ad6a-7364-af32-2ddd15494557";
   private final List<String> calls = new ArrayList<>();
 
-  private PaymentProvider responding(int status, String body) {
+  private PaymentProvider stubProvider(int status, String body) {
     ProviderHttp http =
         new ProviderHttp() {
           @Override
@@ -56,7 +57,7 @@ class GenericLookupsTest {
   })
   void aPageLookupYieldsTheSameEventAsAWebhook(String status, String type) {
     PaymentProvider provider =
-        responding(
+        stubProvider(
             200,
             """
         {"status":"%s","providerRef":"tx-1","amountMinor":500,"currency":"EUR"}"""
@@ -79,8 +80,8 @@ class GenericLookupsTest {
       200 | {}
       200 | {"status":"paid","items":[{"id":"r-1","status":"done"}]}
       """)
-  void aResponseThatProvesNothingIsUnknown(int status, String body) {
-    PaymentProvider provider = responding(status, body);
+  void anInconclusiveResponseHasAnUnknownOutcome(int status, String body) {
+    PaymentProvider provider = stubProvider(status, body);
 
     assertThat(provider.page(ORDER, "p-1")).isInstanceOf(ProviderOutcome.Unknown.class);
     assertThat(provider.refunds("tx-1")).isInstanceOf(ProviderOutcome.Unknown.class);
@@ -89,7 +90,7 @@ class GenericLookupsTest {
   @ParameterizedTest
   @CsvSource({"204, true", "409, true", "404, false", "501, false", "503,"})
   void cancellingIsOptional(int status, Boolean isClosed) {
-    assertThat(responding(status, "").cancel("p-1").done())
+    assertThat(stubProvider(status, "").cancel("p-1").done())
         .isEqualTo(Optional.ofNullable(isClosed));
     assertThat(calls).containsExactly("POST /payments/p-1/cancel");
   }
@@ -97,13 +98,13 @@ class GenericLookupsTest {
   @Test
   void aRefundLookupIncludesOurRefundIdAndTheFailureReason() {
     PaymentProvider provider =
-        responding(
+        stubProvider(
             200,
             """
         {"items":[{"id":"r-1","refundId":"ours","status":"failed","reason":"closed","amountMinor":4,"currency":"EUR"}]}""");
 
     assertThat(provider.refunds("tx-1").done().orElseThrow().get(0).event())
         .contains("payment.refund-failed", "r-1", "ours", "closed", "tx-1");
-    assertThat(responding(200, "{\"items\":[]}").refunds("tx-1").done()).contains(List.of());
+    assertThat(stubProvider(200, "{\"items\":[]}").refunds("tx-1").done()).contains(List.of());
   }
 }

@@ -17,13 +17,13 @@ import org.justonce.platform.StoredInstant;
 import org.justonce.provider.generic.GenericAccount.Payment;
 import org.justonce.stripe.StripeApi.Response;
 
-/** The payment pages of a {@link GenericAccount}, and the money that they hold. */
+/** The hosted payment pages of a {@link GenericAccount}, and their authorization holds. */
 final class GenericPages {
 
   private static final class Page {
     final String id;
     final Payment requestedPayment;
-    final boolean isManual;
+    final boolean isManualCapture;
     final List<Payment> captures = new ArrayList<>();
     String status = "open";
     boolean isNamedInWebhooks;
@@ -35,7 +35,7 @@ final class GenericPages {
       String ref = id.replace("-page-", "-money-");
       requestedPayment =
           new Payment(ref, request.getString("orderId"), request.getInt("amountMinor"));
-      isManual = request.getString("capture", "").equals("manual");
+      isManualCapture = request.getString("capture", "").equals("manual");
     }
 
     boolean isHeld() {
@@ -53,15 +53,15 @@ final class GenericPages {
   private final Map<String, Page> pages = new LinkedHashMap<>();
   private final Map<Payment, Page> pendingCaptures = new LinkedHashMap<>();
   private final GenericAccount account;
-  private final String name;
+  private final String providerName;
 
-  GenericPages(GenericAccount account, String name) {
+  GenericPages(GenericAccount account, String providerName) {
     this.account = account;
-    this.name = name;
+    this.providerName = providerName;
   }
 
   Response open(JsonObject request) {
-    String id = name + "-page-" + pages.size();
+    String id = providerName + "-page-" + pages.size();
     pages.put(id, new Page(id, request));
     return ok(Json.createObjectBuilder(Map.of("id", id, "url", "https://pay.example/" + id)));
   }
@@ -69,7 +69,9 @@ final class GenericPages {
   Response lookUp(String id) {
     Page page = pages.get(id);
     Payment payment =
-        page.status.equals("paid") && page.isManual ? page.captures.get(0) : page.requestedPayment;
+        page.status.equals("paid") && page.isManualCapture
+            ? page.captures.get(0)
+            : page.requestedPayment;
     JsonObjectBuilder json = money(payment.ref(), payment.amount()).add("status", page.status);
     return ok(page.isHeld() ? json.add("captureBefore", page.captureBefore.toString()) : json);
   }
@@ -90,13 +92,13 @@ final class GenericPages {
         .toList();
   }
 
-  String pay(String id, boolean namesPage) {
+  String pay(String id, boolean webhookHasPageId) {
     if (!isOpen(id)) {
       throw new IllegalStateException(id + " cannot be paid");
     }
     Page page = pages.get(id);
-    page.isNamedInWebhooks = namesPage;
-    if (page.isManual) {
+    page.isNamedInWebhooks = webhookHasPageId;
+    if (page.isManualCapture) {
       page.status = "authorized";
       page.captureBefore = StoredInstant.now().plus(Duration.ofDays(7));
       account.emit("payment.authorized", holdJson(page));
@@ -173,26 +175,27 @@ final class GenericPages {
     return pages.get(id);
   }
 
-  /** A further capture always has a reference of its own. */
+  /** Each capture after the first gets a new payment reference. */
   private Payment addCapture(Page page, long amount) {
-    boolean isRenamed = account.renamesMoney || !page.captures.isEmpty();
+    boolean hasNewReference = account.renamesMoney || !page.captures.isEmpty();
     String ref =
-        page.requestedPayment.ref() + (isRenamed ? "-capture-" + page.captures.size() : "");
+        page.requestedPayment.ref() + (hasNewReference ? "-capture-" + page.captures.size() : "");
     Payment capture = new Payment(ref, page.requestedPayment.order(), amount);
     if (!page.captures.isEmpty()) {
       account.capturedTwice.add(page.id);
     }
     page.captures.add(capture);
-    page.isNamedInWebhooks |= isRenamed;
+    page.isNamedInWebhooks |= hasNewReference;
     page.status = page.isHeld() ? "processing" : page.status;
     return capture;
   }
 
-  private String settle(Payment money, Page page) {
-    if (page.captures.isEmpty() || page.captures.get(0).equals(money)) {
+  private String settle(Payment payment, Page page) {
+    if (page.captures.isEmpty() || page.captures.get(0).equals(payment)) {
       page.status = "paid";
     }
-    return account.report(money, page.isNamedInWebhooks ? Map.of("paymentId", page.id) : Map.of());
+    return account.report(
+        payment, page.isNamedInWebhooks ? Map.of("paymentId", page.id) : Map.of());
   }
 
   private void release(Page page, String reason) {

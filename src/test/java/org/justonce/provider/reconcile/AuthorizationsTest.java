@@ -24,7 +24,10 @@ import org.justonce.platform.Rivals;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 
-/** Tests authorization holds. {@link CaptureFailuresTest} has further failure cases. */
+/**
+ * Tests card authorization holds at Stripe, and at generic providers with status lookups ("asked")
+ * and without ("plain"). {@link CaptureFailuresTest} has further failure cases.
+ */
 class AuthorizationsTest extends HeldOrderContract {
 
   @Test
@@ -42,9 +45,9 @@ class AuthorizationsTest extends HeldOrderContract {
   void ofConcurrentCapturesAndACancellationOneWins() {
     hold("asked");
     AtomicLong amounts = new AtomicLong(100);
-    try (Rivals rivals = new Rivals()) {
+    try (Rivals threads = new Rivals()) {
       assertThat(
-              rivals.race(
+              threads.race(
                   4,
                   () -> {
                     long amount = amounts.incrementAndGet();
@@ -60,7 +63,7 @@ class AuthorizationsTest extends HeldOrderContract {
   void aHoldCanBeCapturedAgainAfterARejectedCapture(
       String providerName, long amount, String reason) {
     hold(providerName);
-    shop.generic.values().forEach(one -> one.rejectedAmounts.add(300));
+    shop.generic.values().forEach(generic -> generic.rejectedAmounts.add(300));
     shop.capture(order, amount);
     work();
     assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
@@ -105,14 +108,14 @@ class AuthorizationsTest extends HeldOrderContract {
   void aSecondHoldIsReleasedUnlessTheFirstHasEnded(boolean hasEnded) {
     shop.reset(List.of("asked", "plain"));
     order = shop.placeManual();
-    String first = shop.open(order, "asked").orElseThrow();
+    String firstPage = shop.open(order, "asked").orElseThrow();
     page = shop.open(order, "plain").orElseThrow();
     account = shop.generic.get("plain");
-    shop.generic.get("asked").pay(first);
+    shop.generic.get("asked").pay(firstPage);
     account.pay(page);
     shop.deliverAll();
     if (hasEnded) {
-      shop.generic.get("asked").cancelByStaff(first);
+      shop.generic.get("asked").cancelByStaff(firstPage);
     }
 
     shop.pass(2, Duration.ofSeconds(5));
@@ -135,18 +138,18 @@ class AuthorizationsTest extends HeldOrderContract {
   }
 
   @Test
-  void aHoldIsNoPaymentButAnOperatorCanBookACaptureThatIsUnknown() {
+  void aHoldCannotBeMarkedPaidButACaptureWithAnUnknownOutcomeCan() {
     hold("plain");
-    PaymentFact held = new PaymentFact("plain", ref, order, 1300, "EUR");
+    PaymentFact payment = new PaymentFact("plain", ref, order, 1300, "EUR");
     assertThat(
             Stream.of(Arrival.byApi(), Arrival.byOperator("ann"))
-                .map(by -> shop.books.orders.markPaid(TenantScope.ALL, held, by)))
+                .map(arrival -> shop.books.orders.markPaid(TenantScope.ALL, payment, arrival)))
         .hasOnlyElementsOfType(PaymentResult.Refused.class);
     failCaptures(Fault.LOST, Fault.LOST);
     shop.capture(order, null);
     work();
 
-    shop.books.orders.markPaid(TenantScope.ALL, held, Arrival.byOperator("ann"));
+    shop.books.orders.markPaid(TenantScope.ALL, payment, Arrival.byOperator("ann"));
 
     assertThat(state()).isEqualTo("PAID CAPTURED 1300");
   }
@@ -154,7 +157,7 @@ class AuthorizationsTest extends HeldOrderContract {
   @ParameterizedTest
   @CsvSource({"plain,LOST,CAPTURED", "asked,FAILED_BEFORE,RELEASED"})
   void anOperatorsCancellationDoesNotLoseACaptureThatWasSent(
-      String providerName, Fault fault, String end) {
+      String providerName, Fault fault, String finalStatus) {
     hold(providerName);
     failCaptures(fault);
     shop.capture(order, null);
@@ -163,7 +166,7 @@ class AuthorizationsTest extends HeldOrderContract {
     shop.books.orders.cancel(TenantScope.ALL, order, Arrival.byOperator("ann"));
     shop.passMinutes(2);
 
-    assertThat(state()).isEqualTo("CANCELLED " + end + " 0");
+    assertThat(state()).isEqualTo("CANCELLED " + finalStatus + " 0");
     assertThat(shop.books.strings("SELECT status FROM payment WHERE status = 'UNAPPLIED'"))
         .hasSameSizeAs(capturedAmounts());
   }
@@ -184,7 +187,7 @@ class AuthorizationsTest extends HeldOrderContract {
   }
 
   @Test
-  void aReleaseThatAlwaysFailsEndsSomeDaysAfterTheLapse() {
+  void aFailingReleaseIsAbandonedSomeDaysAfterTheHoldExpires() {
     hold("asked");
     account.behave(() -> Fault.FAILED_BEFORE);
     shop.cancel(order);
@@ -221,7 +224,7 @@ class AuthorizationsTest extends HeldOrderContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"asked", "plain"})
-  void capturedMoneyMayHaveAReferenceOfItsOwn(String providerName) {
+  void aCaptureMayHaveAnotherReferenceThanItsHold(String providerName) {
     hold(providerName);
     account.renamesMoney = true;
 
@@ -234,7 +237,7 @@ class AuthorizationsTest extends HeldOrderContract {
   /** Before API version 2025-03-31, Stripe reports the uncaptured amount as a refund. */
   @ParameterizedTest
   @ValueSource(ints = {0, 400, 650, 900})
-  void stripesEventsGiveTheSameBooksInAnyOrder(int captured) {
+  void stripesEventsGiveTheSameResultInAnyOrder(int captured) {
     for (int seed = 0; seed < 12; seed++) {
       authorize("stripe");
       shop.stripe.holds.makeRefundObjects(true);
@@ -249,9 +252,9 @@ class AuthorizationsTest extends HeldOrderContract {
       events.forEach(shop::deliver);
       shop.operator.reconcileOrder(order);
 
-      String end =
+      String finalStatus =
           captured == 0 ? "INVENTORY_RESERVED (RELEASED|none) 0" : "PAID CAPTURED " + captured;
-      assertThat(state()).as("seed %d", seed).matches(end);
+      assertThat(state()).as("seed %d", seed).matches(finalStatus);
       assertThat(shop.books.strings("SELECT back_ref FROM money_back"))
           .as("seed %d", seed)
           .isEmpty();

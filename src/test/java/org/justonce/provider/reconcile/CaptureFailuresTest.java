@@ -16,7 +16,10 @@ import org.justonce.platform.StoredInstant;
 import org.justonce.platform.Transactions;
 import org.justonce.stripe.StripeApi.Fault;
 
-/** Twelve ways in which captures have gone wrong in other payment systems. */
+/**
+ * Tests capture failures that other payment systems have had, at Stripe and at generic providers
+ * with status lookups ("asked") and without ("plain").
+ */
 class CaptureFailuresTest extends HeldOrderContract {
 
   @ParameterizedTest
@@ -35,7 +38,7 @@ class CaptureFailuresTest extends HeldOrderContract {
   }
 
   @Test
-  void aStoredErrorGetsANewKeyButOnlyAfterALookupShowsTheHold() {
+  void aReplayedErrorIsRetriedUnderANewKeyOnlyAfterALookupShowsTheHold() {
     hold("stripe");
     List<String> keys = watchKeys();
     shop.api.behave(call -> Fault.FAILED_BEFORE);
@@ -124,9 +127,9 @@ class CaptureFailuresTest extends HeldOrderContract {
   void aLapseIsNoticedWithoutAWebhookAndNothingCanBeCapturedThen(String providerName) {
     hold(providerName);
     shop.pass(5, Duration.ofDays(1));
-    assertThat(holdsAboutToLapse()).isZero();
+    assertThat(expiringHoldCount()).isZero();
     shop.pass(1, Duration.ofHours(25));
-    assertThat(holdsAboutToLapse()).isOne();
+    assertThat(expiringHoldCount()).isOne();
 
     shop.clock.advance(Duration.ofDays(1));
     assertThat(outcome(shop.capture(order, null))).isEqualTo("capture-conflict");
@@ -134,10 +137,10 @@ class CaptureFailuresTest extends HeldOrderContract {
 
     assertThat(state()).isEqualTo("EXPIRED LAPSED 0");
     assertThat(events()).containsExactly("authorized", "authorization-ended", "expired");
-    assertThat(holdsAboutToLapse()).isZero();
+    assertThat(expiringHoldCount()).isZero();
   }
 
-  private long holdsAboutToLapse() {
+  private long expiringHoldCount() {
     Transactions container = shop.books.transactions;
     return container.commit(() -> new Backlogs(container.database).lapsingAuthorizations().count());
   }
@@ -169,21 +172,21 @@ class CaptureFailuresTest extends HeldOrderContract {
     "plain,false"
   })
   void aCancellationReleasesTheMoneyAlsoIfTheHoldIsKnownOnlyLater(
-      String providerName, boolean isKnown) {
+      String providerName, boolean isHoldReported) {
     authorize(providerName);
-    if (isKnown) {
+    if (isHoldReported) {
       shop.deliverAll();
     }
 
     shop.cancel(order);
-    assertThat(state()).isEqualTo(isKnown ? "CANCELLED RELEASING 0" : "CANCELLED none 0");
+    assertThat(state()).isEqualTo(isHoldReported ? "CANCELLED RELEASING 0" : "CANCELLED none 0");
     shop.deliverAll();
     shop.pass(2, Duration.ofSeconds(5));
 
     assertThat(isHeldAtProvider()).isFalse();
     assertThat(shop.books.strings("SELECT status FROM payment_authorization"))
         .containsExactly("RELEASED");
-    assertThat(events().contains("authorization-ended")).isEqualTo(isKnown);
+    assertThat(events().contains("authorization-ended")).isEqualTo(isHoldReported);
   }
 
   @Test
@@ -198,9 +201,9 @@ class CaptureFailuresTest extends HeldOrderContract {
 
   @ParameterizedTest
   @CsvSource({"stripe,true", "asked,true", "stripe,false", "asked,false"})
-  void aPartialCaptureInTheDashboardPaysTheOrder(String providerName, boolean isKnown) {
+  void aPartialCaptureInTheDashboardPaysTheOrder(String providerName, boolean isHoldReported) {
     authorize(providerName);
-    if (isKnown) {
+    if (isHoldReported) {
       shop.deliverAll();
       work();
     }

@@ -7,12 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Function;
-import javax.sql.DataSource;
-import org.junit.jupiter.api.TestInstance;
 import org.justonce.order.ChangeResult;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.AfterDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 
@@ -20,11 +15,8 @@ import org.justonce.stripe.StripeApi.Fault;
  * The fixture for tests of manual capture. The provider is {@code stripe}, {@code asked} (generic,
  * with lookups) or {@code plain} (generic, without). Webhooks are lost unless a test delivers them.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@OnEachDatabase
-abstract class HeldOrderContract {
+abstract class HeldOrderContract extends ShopFixture {
 
-  TestedShop shop;
   String provider;
   String order;
   String page;
@@ -32,16 +24,6 @@ abstract class HeldOrderContract {
 
   /** The generic provider's stand-in; null when the provider is Stripe. */
   GenericAccount account;
-
-  @BeforeDatabase
-  void wire(DataSource empty) {
-    shop = new TestedShop(empty);
-  }
-
-  @AfterDatabase
-  void close() {
-    shop.close();
-  }
 
   /** Places an order and authorizes its payment at the provider, without delivering webhooks. */
   void authorize(String providerName) {
@@ -70,12 +52,13 @@ abstract class HeldOrderContract {
 
   /** Injects these faults into the next capture calls, one per call. */
   void failCaptures(Fault... faults) {
-    Queue<Fault> next = new ArrayDeque<>(List.of(faults));
-    Function<String, Fault> chosen =
-        call -> call.endsWith("/capture") && !next.isEmpty() ? next.remove() : Fault.NONE;
-    shop.api.behave(chosen);
+    Queue<Fault> nextFaults = new ArrayDeque<>(List.of(faults));
+    Function<String, Fault> faultOfCall =
+        call ->
+            call.endsWith("/capture") && !nextFaults.isEmpty() ? nextFaults.remove() : Fault.NONE;
+    shop.api.behave(faultOfCall);
     if (account != null) {
-      account.behave(() -> chosen.apply(account.calls.get(account.calls.size() - 1)));
+      account.behave(() -> faultOfCall.apply(account.calls.get(account.calls.size() - 1)));
     }
   }
 
@@ -111,7 +94,6 @@ abstract class HeldOrderContract {
     return account == null ? shop.stripe.holds.isHeld(ref) : account.heldPages().contains(page);
   }
 
-  /** The amounts that the provider has captured. */
   List<Long> capturedAmounts() {
     return account == null
         ? shop.stripe.all("payment_intent", "status", "succeeded").stream()

@@ -16,13 +16,13 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that slow work blocks no other work. An item named {@code hangs} gets no response. */
+/** Tests that hanging calls in a lane, which is one provider's worker pool, block no other work. */
 class LaneTest {
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Semaphore responses = new Semaphore(0);
-  private final List<WorkItem> due = new ArrayList<>();
-  private final Queue<String> done = new ConcurrentLinkedQueue<>();
+  private final List<WorkItem> dueItems = new ArrayList<>();
+  private final Queue<String> completedIds = new ConcurrentLinkedQueue<>();
 
   private final Lane.Work work =
       new Lane.Work() {
@@ -33,12 +33,12 @@ class LaneTest {
 
         @Override
         public Optional<WorkItem> claim(String lane, boolean mayRetry) {
-          synchronized (due) {
+          synchronized (dueItems) {
             Optional<WorkItem> next =
-                due.stream()
+                dueItems.stream()
                     .filter(item -> item.lane().equals(lane) && (mayRetry || item.attempts() == 1))
                     .findFirst();
-            next.ifPresent(due::remove);
+            next.ifPresent(dueItems::remove);
             return next;
           }
         }
@@ -48,7 +48,7 @@ class LaneTest {
           if (item.subject().equals("hangs")) {
             responses.acquireUninterruptibly();
           }
-          done.add(item.subject());
+          completedIds.add(item.subject());
         }
       };
 
@@ -58,37 +58,37 @@ class LaneTest {
     threads.shutdown();
   }
 
-  private void add(int count, String lane, String subject, int attempt) {
-    synchronized (due) {
+  private void enqueue(int count, String lane, String itemId, int attempt) {
+    synchronized (dueItems) {
       for (int i = 0; i < count; i++) {
-        due.add(
+        dueItems.add(
             new WorkItem(
-                lane, WorkItem.Kind.REFUND, subject, "", attempt, null, null, Instant.EPOCH));
+                lane, WorkItem.Kind.REFUND, itemId, "", attempt, null, null, Instant.EPOCH));
       }
     }
   }
 
-  private void runUntilHanging(Lane lane, int hanging) {
-    await().until(() -> lane.run() != null && responses.getQueueLength() == hanging);
+  private void runUntilHanging(Lane lane, int hangingWorkers) {
+    await().until(() -> lane.run() != null && responses.getQueueLength() == hangingWorkers);
   }
 
   @Test
   void twoHundredRefundsAtADeadProviderDelayNoOther() {
-    add(200, "dead", "hangs", 1);
+    enqueue(200, "dead", "hangs", 1);
     runUntilHanging(new Lane("dead", work, threads), Lane.MAX_WORKERS);
-    add(1, "alive", "refund", 1);
+    enqueue(1, "alive", "refund", 1);
     new Lane("alive", work, threads).run();
-    await().until(() -> done.contains("refund"));
+    await().until(() -> completedIds.contains("refund"));
     assertThat(responses.getQueueLength()).isEqualTo(Lane.MAX_WORKERS);
   }
 
   @Test
   void retriesThatHangLeaveRoomForNewItems() {
-    add(200, "slow", "hangs", 2);
+    enqueue(200, "slow", "hangs", 2);
     Lane lane = new Lane("slow", work, threads);
     runUntilHanging(lane, Lane.MAX_WORKERS / 2);
-    add(50, "slow", "new", 1);
-    await().until(() -> lane.run() != null && done.size() == 50);
+    enqueue(50, "slow", "new", 1);
+    await().until(() -> lane.run() != null && completedIds.size() == 50);
     assertThat(responses.getQueueLength()).isEqualTo(Lane.MAX_WORKERS / 2);
   }
 }

@@ -75,7 +75,7 @@ class ReconciliationTest extends StripeShopContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"cancelled", "expired", "1300", "500"})
-  void aPageEndsWithItsOrderOrWhenAnotherAmountIsDueThoughStripeFailsAtFirst(String change) {
+  void closingAPageIsRetriedAfterItsOrderEndsOrTheAmountDueChanges(String change) {
     shop.passMinutes(1);
     assertThat(stripe.isOpen(session)).isTrue();
     switch (change) {
@@ -115,12 +115,12 @@ class ReconciliationTest extends StripeShopContract {
 
   @Test
   void aProviderThatIsDownDelaysOnlyItsOwnOrdersAndNotForEver() {
-    String withoutPage = shop.place();
+    String orderWithoutPage = shop.place();
     shop.api.behave(call -> Fault.FAILED_BEFORE);
     shop.pass(3, Duration.ofMinutes(11));
     shop.pass(1, Duration.ofMinutes(14));
 
-    assertThat(shop.books.order(withoutPage).getString("status")).isEqualTo("EXPIRED");
+    assertThat(shop.books.order(orderWithoutPage).getString("status")).isEqualTo("EXPIRED");
     assertThat(status()).isEqualTo("INVENTORY_RESERVED");
     assertThat(shop.accounts.of("stripe").failure()).contains("500");
     shop.passMinutes(2);
@@ -129,7 +129,7 @@ class ReconciliationTest extends StripeShopContract {
 
   @ParameterizedTest
   @CsvSource({"true, PAID", "false, EXPIRED"})
-  void anOrderWaitsForADebitAndHandsOutNoLinkMeanwhile(boolean succeeds, String end) {
+  void anOrderWaitsForADebitAndHandsOutNoLinkMeanwhile(boolean succeeds, String finalStatus) {
     String intent = stripe.debit(session);
     shop.pass(3, Duration.ofDays(2));
 
@@ -137,7 +137,7 @@ class ReconciliationTest extends StripeShopContract {
     assertThat(shop.open(order)).isEmpty();
     stripe.endDebit(intent, succeeds);
     shop.pass(2, Duration.ofMinutes(17));
-    assertThat(status()).isEqualTo(end);
+    assertThat(status()).isEqualTo(finalStatus);
   }
 
   @Test
@@ -151,7 +151,7 @@ class ReconciliationTest extends StripeShopContract {
   }
 
   @Test
-  void anIdleShopStaysWithinStripesAllowanceAndStillFindsARefund() {
+  void anIdleShopStaysWithinStripesReadQuotaAndStillFindsARefund() {
     String intent = pay();
     stripe.refund(intent, 400, "succeeded", Map.of());
     shop.pass(24, Duration.ofSeconds(150));
@@ -164,55 +164,54 @@ class ReconciliationTest extends StripeShopContract {
   @Test
   void aRateLimitIsMetWithGrowingBackoff() {
     shop.clock.advance(Duration.ofMinutes(31));
-    int before = shop.api.calls().size();
+    int callsBefore = shop.api.calls().size();
     shop.api.behave(call -> Fault.RATE_LIMITED);
     shop.pass(16, Duration.ofSeconds(5));
 
-    assertThat(shop.api.calls().size() - before).isBetween(3, 6);
+    assertThat(shop.api.calls().size() - callsBefore).isBetween(3, 6);
   }
 
   @Test
-  void oneNodeHasAnItemAtATimeAndALostClaimChangesNothing() {
+  void oneNodeClaimsAWorkItemAtATimeAndAnExpiredClaimChangesNothing() {
     stripe.pay(session);
     shop.clock.advance(Duration.ofMinutes(3));
     shop.reconciliation.enqueueDue("stripe");
-    WorkItem paused = shop.items.claim("stripe", true).orElseThrow();
+    WorkItem staleClaim = shop.items.claim("stripe", true).orElseThrow();
     shop.pass(1, Duration.ofSeconds(30));
     assertThat(status()).isEqualTo("INVENTORY_RESERVED");
 
     shop.clock.advance(Duration.ofSeconds(40));
-    WorkItem takenOver = shop.items.claim("stripe", true).orElseThrow();
-    shop.items.complete(paused);
-    shop.items.fail(paused, "late");
-    assertThat(shop.books.strings("SELECT owner FROM work_item"))
-        .containsExactly(takenOver.owner());
-    shop.reconciliation.attempt(takenOver);
+    WorkItem newClaim = shop.items.claim("stripe", true).orElseThrow();
+    shop.items.complete(staleClaim);
+    shop.items.fail(staleClaim, "late");
+    assertThat(shop.books.strings("SELECT owner FROM work_item")).containsExactly(newClaim.owner());
+    shop.reconciliation.attempt(newClaim);
     assertThat(status()).isEqualTo("PAID");
   }
 
   @Test
   void paymentsRefundsAndExpiryWorkWithAnApiKeyThatMayNotRead() {
     shop.api.behave(call -> call.startsWith("GET") ? Fault.FORBIDDEN : Fault.NONE);
-    String unpaid = shop.place();
-    shop.open(unpaid);
+    String unpaidOrder = shop.place();
+    shop.open(unpaidOrder);
     pay();
     shop.refund(order, 400, null, null);
     shop.pass(3, Duration.ofMinutes(16));
 
     assertThat(order().getInt("refundedMinor")).isEqualTo(400);
-    assertThat(shop.books.order(unpaid).getString("status")).isEqualTo("EXPIRED");
+    assertThat(shop.books.order(unpaidOrder).getString("status")).isEqualTo("EXPIRED");
     assertThat(shop.accounts.of("stripe").denied()).contains("read events");
     assertThat(shop.accounts.of("stripe").failure()).isNull();
   }
 
   @Test
   void aPaymentRequestWorksMinutesAfterARateLimit() {
-    String other = shop.place();
+    String otherOrder = shop.place();
     shop.api.failNext(Fault.RATE_LIMITED);
-    assertThatThrownBy(() -> shop.open(other)).isInstanceOf(ProblemException.class);
+    assertThatThrownBy(() -> shop.open(otherOrder)).isInstanceOf(ProblemException.class);
     shop.clock.advance(Duration.ofMinutes(6));
 
-    assertThat(stripe.isOpen(shop.open(other).orElseThrow())).isTrue();
+    assertThat(stripe.isOpen(shop.open(otherOrder).orElseThrow())).isTrue();
   }
 
   @Test
@@ -240,7 +239,7 @@ class ReconciliationTest extends StripeShopContract {
   }
 
   @Test
-  void foreignPaymentsAreSetAsideButOurPaymentForALostOrderIsNot() {
+  void aPaymentForAnOrderLostInARestoreIsNotMistakenForAnotherApplications() {
     shop.dump();
     stripe.pay(shop.open(shop.place()).orElseThrow());
     shop.restore();
@@ -252,8 +251,9 @@ class ReconciliationTest extends StripeShopContract {
     assertThat(shop.books.strings("SELECT reason FROM payment ORDER BY amount_minor"))
         .containsExactly("other-application", "other-application", "order-not-found");
     assertThat(shop.kept()).isEmpty();
-    String foreign = shop.books.strings("SELECT id FROM payment WHERE amount_minor = 800").get(0);
-    assertThat(shop.books.unapplied.refund(foreign, new Decision("operator", "unknown")))
+    String foreignPayment =
+        shop.books.strings("SELECT id FROM payment WHERE amount_minor = 800").get(0);
+    assertThat(shop.books.unapplied.refund(foreignPayment, new Decision("operator", "unknown")))
         .isInstanceOf(RefundResult.Refused.class);
   }
 

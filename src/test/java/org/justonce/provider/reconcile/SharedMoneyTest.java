@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,38 +21,21 @@ import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.AfterDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.generic.GenericAccount.Payment;
 
-/** Payments that share a reference, and providers and applications that share an account. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@OnEachDatabase
-class SharedMoneyTest {
+/** Tests payments that share a reference, and providers or applications that share an account. */
+class SharedMoneyTest extends ShopFixture {
 
   private static final Decision DECISION = new Decision("ann", "the statement shows it");
   private static final List<String> TWO_PROVIDERS = List.of("stripe", "stripe-b");
-
-  private TestedShop shop;
-
-  @BeforeDatabase
-  void wire(DataSource empty) {
-    shop = new TestedShop(empty);
-  }
-
-  @AfterDatabase
-  void close() {
-    shop.close();
-  }
 
   private List<String> unappliedIds() {
     return shop.books.strings("SELECT id FROM payment WHERE status = 'UNAPPLIED'");
   }
 
   /** Pays an order in full, then reports that reference twice more, for this or another order. */
-  private List<String> shareAReference(boolean isOtherOrder, long amount) {
+  private List<String> payWithReusedReference(boolean isOtherOrder, long amount) {
     shop.reset(List.of("pay"));
     String first = shop.place();
     String second = isOtherOrder ? shop.place() : first;
@@ -70,20 +51,20 @@ class SharedMoneyTest {
   @CsvSource({"true, 500", "true, 1300", "false, 500"})
   void aReusedReferenceBecomesOneUnappliedPaymentThatCanBeDismissed(
       boolean isOtherOrder, int amount) {
-    List<String> orders = shareAReference(isOtherOrder, amount);
+    List<String> orders = payWithReusedReference(isOtherOrder, amount);
     assertThat(unappliedIds()).hasSize(1);
-    JsonObject kept = shop.books.paymentQueries.find(unappliedIds().get(0)).orElseThrow().json();
+    JsonObject payment = shop.books.paymentQueries.find(unappliedIds().get(0)).orElseThrow().json();
     assertThat(List.of("providerRef", "reason", "claimedOrderId"))
-        .extracting(kept::getString)
+        .extracting(payment::getString)
         .containsExactly("tx", "payment-reference-used", orders.get(1));
-    assertThat(kept.getInt("amountMinor")).isEqualTo(amount);
-    shop.books.resolutions.dismiss(kept.getString("id"), DECISION);
+    assertThat(payment.getInt("amountMinor")).isEqualTo(amount);
+    shop.books.resolutions.dismiss(payment.getString("id"), DECISION);
     assertThat(unappliedIds()).isEmpty();
   }
 
   @Test
   void aSecondPaymentWithOneReferencePaysItsOrderAndIsRefundedUnderThatReference() {
-    List<String> orders = shareAReference(true, TestedShop.TOTAL);
+    List<String> orders = payWithReusedReference(true, TestedShop.TOTAL);
     assertThat(
             shop.books.resolutions.apply(
                 unappliedIds().get(0), orders.get(1), null, false, DECISION))
@@ -101,7 +82,7 @@ class SharedMoneyTest {
 
   @Test
   void anExcessRefundOfTheFirstPaymentReducesTheRefundableAmountOfTheSecond() {
-    shareAReference(true, 500);
+    payWithReusedReference(true, 500);
     shop.generic.get("pay").refundByStaff("tx", TestedShop.TOTAL + 200);
     shop.deliverAll();
     RefundResult.Accepted refund =
@@ -111,7 +92,7 @@ class SharedMoneyTest {
 
   @Test
   void anExcessRefundOfTheSecondPaymentReducesTheRefundableAmountOfTheFirst() {
-    List<String> orders = shareAReference(true, 500);
+    List<String> orders = payWithReusedReference(true, 500);
     PaymentFact refunded = new PaymentFact("pay", "tx", orders.get(1), 1700, "EUR");
     shop.books.transactions.commit(
         () ->
@@ -180,11 +161,11 @@ class SharedMoneyTest {
             new Arrival(Door.CALLBACK, "delivery", "{}"));
       }
     }
-    String copy =
+    String duplicateId =
         shop.books
             .strings("SELECT id FROM payment WHERE provider = 'stripe-b' AND provider_ref = 'pi_1'")
             .get(0);
-    assertThat(shop.books.unapplied.refund(copy, DECISION))
+    assertThat(shop.books.unapplied.refund(duplicateId, DECISION))
         .isInstanceOf(RefundResult.Refused.class);
     String migration = Files.readString(Path.of("sql/migration/V42__shared_references.sql"));
     shop.clock.database.execute(migration.substring(migration.indexOf("UPDATE")).replace(";", ""));

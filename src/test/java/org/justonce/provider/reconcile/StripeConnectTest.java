@@ -6,70 +6,54 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.LoggedLines;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.AfterDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.stripe.StripeApi;
 import org.justonce.stripe.StripeApi.Fault;
 import org.justonce.stripe.StripeLedger;
 
-/** A provider with a connected account, whose payments are on that account or on the platform. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@OnEachDatabase
-class StripeConnectTest {
+/** Tests Stripe Connect, where payments are on the connected account or on the platform's. */
+class StripeConnectTest extends ShopFixture {
 
-  private static final String CONNECTED = "acct_shop";
+  private static final String CONNECTED_ACCOUNT_ID = "acct_shop";
   private static final String PLATFORM = "platform";
   private static final String ACCOUNT = "account";
 
-  private TestedShop shop;
   private Map<String, StripeLedger> ledgers;
   private Map<String, StripeApi> apis;
-
-  @BeforeDatabase
-  void wire(DataSource empty) {
-    shop = new TestedShop(empty);
-  }
 
   @BeforeEach
   void connect() {
     shop.reset();
     StripeLedger connected = new StripeLedger(StoredInstant::now);
     ledgers = Map.of(PLATFORM, shop.stripe, ACCOUNT, connected);
-    apis = Map.of(PLATFORM, shop.api, ACCOUNT, shop.api.connect(CONNECTED, connected));
+    apis = Map.of(PLATFORM, shop.api, ACCOUNT, shop.api.connect(CONNECTED_ACCOUNT_ID, connected));
   }
 
-  @AfterDatabase
-  void close() {
-    shop.close();
+  private void restartWithAccountAutodetection() {
+    shop.restart(List.of("stripe"), Map.of("stripe.account", CONNECTED_ACCOUNT_ID));
   }
 
-  private void restartWithoutAChoice() {
-    shop.restart(List.of("stripe"), Map.of("stripe.account", CONNECTED));
-  }
-
-  private void restartOn(String account) {
+  private void restartWithPaymentsOn(String account) {
     shop.clock.advance(Duration.ofSeconds(1));
-    shop.restart(List.of("stripe"), Map.of("stripe.account", CONNECTED, "stripe.open-on", account));
+    shop.restart(
+        List.of("stripe"),
+        Map.of("stripe.account", CONNECTED_ACCOUNT_ID, "stripe.open-on", account));
   }
 
   private static String otherThan(String account) {
     return account.equals(PLATFORM) ? ACCOUNT : PLATFORM;
   }
 
-  private String openOn(String account, String order) {
-    restartOn(account);
+  private String openSessionOn(String account, String order) {
+    restartWithPaymentsOn(account);
     String session = shop.open(order).orElseThrow();
     assertThat(accountOf(session)).isEqualTo(account);
     return session;
@@ -93,23 +77,23 @@ class StripeConnectTest {
 
   @Test
   void theFirstPaymentOpensOnTheConnectedAccount() {
-    restartWithoutAChoice();
+    restartWithAccountAutodetection();
     assertThat(accountOfANewPayment()).isEqualTo(ACCOUNT);
   }
 
   @ParameterizedTest
   @CsvSource({"platform,true", "platform,false", "account,true", "account,false"})
-  void paymentsFollowTheLastOneWhetherOrNotItHasExpired(String account, boolean hasExpired) {
-    String earlier = openOn(otherThan(account), shop.place());
-    ledgers.get(otherThan(account)).pay(earlier);
+  void newPaymentsUseTheAccountOfTheLastPayment(String account, boolean hasExpired) {
+    String earlierSession = openSessionOn(otherThan(account), shop.place());
+    ledgers.get(otherThan(account)).pay(earlierSession);
     deliverAll();
-    openOn(account, shop.place());
+    openSessionOn(account, shop.place());
     if (hasExpired) {
       shop.pass(3, Duration.ofHours(1));
       assertThat(shop.books.strings("SELECT provider_payment_id FROM payment_request"))
-          .isSubsetOf(earlier);
+          .isSubsetOf(earlierSession);
     }
-    restartWithoutAChoice();
+    restartWithAccountAutodetection();
 
     assertThat(accountOfANewPayment()).isEqualTo(account);
     int before = shop.api.calls().size();
@@ -118,11 +102,11 @@ class StripeConnectTest {
   }
 
   @Test
-  void aNodeThatStartedWithoutPaymentsFollowsTheFirstOneOfAnotherNode() {
-    openOn(PLATFORM, shop.place());
+  void aNodeThatStartedWithoutPaymentsUsesTheAccountThatAnotherNodeUsed() {
+    openSessionOn(PLATFORM, shop.place());
     shop.dump();
     shop.clock.database.execute("DELETE FROM payment_request");
-    restartWithoutAChoice();
+    restartWithAccountAutodetection();
     shop.passMinutes(3);
     shop.restore();
 
@@ -132,8 +116,8 @@ class StripeConnectTest {
   @ParameterizedTest
   @EnumSource(names = {"LOST", "FAILED_BEFORE", "RATE_LIMITED"})
   void nothingOpensWhileStripeDoesNotSayWhereTheLastPaymentIs(Fault fault) {
-    openOn(PLATFORM, shop.place());
-    restartWithoutAChoice();
+    openSessionOn(PLATFORM, shop.place());
+    restartWithAccountAutodetection();
     String order = shop.place();
     shop.api.behave(call -> call.startsWith("GET") ? fault : Fault.NONE);
     assertThatThrownBy(() -> shop.open(order)).isInstanceOf(ProblemException.class);
@@ -146,11 +130,11 @@ class StripeConnectTest {
   @ParameterizedTest
   @ValueSource(strings = {PLATFORM, ACCOUNT})
   void aRetryAfterAnUpgradeGetsThePageWhoseResponseWasLost(String account) {
-    openOn(account, shop.place());
+    openSessionOn(account, shop.place());
     String order = shop.place();
     apis.get(account).failNext(Fault.LOST);
     assertThatThrownBy(() -> shop.open(order)).isInstanceOf(ProblemException.class);
-    restartWithoutAChoice();
+    restartWithAccountAutodetection();
 
     String session = shop.open(order).orElseThrow();
 
@@ -163,8 +147,8 @@ class StripeConnectTest {
   @ValueSource(strings = {PLATFORM, ACCOUNT})
   void eventsArePolledWhereTheLastPaymentIs(String account) {
     String order = shop.place();
-    ledgers.get(account).pay(openOn(account, order));
-    restartWithoutAChoice();
+    ledgers.get(account).pay(openSessionOn(account, order));
+    restartWithAccountAutodetection();
     shop.passMinutes(4);
 
     assertThat(amount(order, "paidMinor")).isEqualTo(TestedShop.TOTAL);
@@ -175,9 +159,9 @@ class StripeConnectTest {
   void aKeyWithoutPermissionsOnTheOtherAccountKeepsWorking(String account) {
     apis.get(otherThan(account)).behave(call -> Fault.FORBIDDEN);
     String order = shop.place();
-    ledgers.get(account).pay(openOn(account, order));
+    ledgers.get(account).pay(openSessionOn(account, order));
     deliverAll();
-    restartWithoutAChoice();
+    restartWithAccountAutodetection();
     shop.refund(order, 400, null, null);
     shop.work();
 
@@ -187,11 +171,11 @@ class StripeConnectTest {
 
   @Test
   void theLogSaysWhenARestrictedKeyDecidesTheAccount() throws ClassNotFoundException {
-    openOn(PLATFORM, shop.place());
+    openSessionOn(PLATFORM, shop.place());
     apis.get(PLATFORM).behave(call -> Fault.FORBIDDEN);
     try (LoggedLines log =
         new LoggedLines(Class.forName("org.justonce.provider.stripe.StripeAccounts"))) {
-      restartWithoutAChoice();
+      restartWithAccountAutodetection();
 
       assertThat(accountOfANewPayment()).isEqualTo(ACCOUNT);
       assertThat(log.all()).anyMatch(line -> line.contains("may not read the platform's payments"));
@@ -201,7 +185,7 @@ class StripeConnectTest {
   @Test
   void aRefundDoesNotFailWhileTheAccountOfItsPaymentIsForbidden() {
     String order = shop.place();
-    ledgers.get(ACCOUNT).pay(openOn(ACCOUNT, order));
+    ledgers.get(ACCOUNT).pay(openSessionOn(ACCOUNT, order));
     deliverAll();
     apis.get(ACCOUNT).behave(call -> Fault.FORBIDDEN);
     shop.refund(order, 400, null, null);
@@ -214,8 +198,8 @@ class StripeConnectTest {
   @ValueSource(strings = {PLATFORM, ACCOUNT})
   void aPaymentOnTheOtherAccountIsFoundWithoutWebhooksAndRefundedOnce(String account) {
     String order = shop.place();
-    String intent = ledgers.get(account).pay(openOn(account, order));
-    restartOn(otherThan(account));
+    String intent = ledgers.get(account).pay(openSessionOn(account, order));
+    restartWithPaymentsOn(otherThan(account));
     shop.pass(4, Duration.ofMinutes(10));
     apis.get(account).failNext(Fault.LOST);
     shop.refund(order, 400, null, null);
@@ -229,21 +213,21 @@ class StripeConnectTest {
   @ValueSource(strings = {PLATFORM, ACCOUNT})
   void holdsAndPagesOnTheOtherAccountAreCapturedAndCancelled(String account) {
     StripeLedger ledger = ledgers.get(account);
-    String shipped = shop.placeManual();
-    String cancelled = shop.placeManual();
-    String unpaid = shop.place();
-    ledger.pay(openOn(account, shipped));
-    String released = ledger.pay(openOn(account, cancelled));
-    String page = openOn(account, unpaid);
+    String shippedOrder = shop.placeManual();
+    String cancelledOrder = shop.placeManual();
+    String unpaidOrder = shop.place();
+    ledger.pay(openSessionOn(account, shippedOrder));
+    String releasedIntent = ledger.pay(openSessionOn(account, cancelledOrder));
+    String page = openSessionOn(account, unpaidOrder);
     deliverAll();
-    restartOn(otherThan(account));
-    shop.capture(shipped, 900L);
-    shop.cancel(cancelled);
-    shop.cancel(unpaid);
+    restartWithPaymentsOn(otherThan(account));
+    shop.capture(shippedOrder, 900L);
+    shop.cancel(cancelledOrder);
+    shop.cancel(unpaidOrder);
     shop.passMinutes(2);
 
-    assertThat(amount(shipped, "paidMinor")).isEqualTo(900);
-    assertThat(ledger.holds.isHeld(released)).isFalse();
+    assertThat(amount(shippedOrder, "paidMinor")).isEqualTo(900);
+    assertThat(ledger.holds.isHeld(releasedIntent)).isFalse();
     assertThat(ledger.isOpen(page)).isFalse();
   }
 
@@ -253,9 +237,9 @@ class StripeConnectTest {
     StripeLedger ledger = ledgers.get(account);
     ledger.holds.makeRefundObjects(true);
     String order = shop.placeManual();
-    String intent = ledger.pay(openOn(account, order));
+    String intent = ledger.pay(openSessionOn(account, order));
     deliverAll();
-    restartOn(otherThan(account));
+    restartWithPaymentsOn(otherThan(account));
     shop.clock.advance(Duration.ofHours(1));
     ledger.holds.capture(intent, 900);
     shop.clock.advance(Duration.ofHours(1));
@@ -267,7 +251,7 @@ class StripeConnectTest {
   }
 
   @Test
-  void openingOnAnAccountThatIsNotNamedStopsTheStart() {
+  void startupFailsIfTheConnectedAccountIsSelectedButHasNoId() {
     assertThatThrownBy(() -> shop.restart(List.of("stripe"), Map.of("stripe.open-on", ACCOUNT)))
         .hasMessageContaining("stripe.account must be set");
   }

@@ -32,12 +32,12 @@ import org.justonce.security.Roles;
 import org.justonce.security.TestedCaller;
 import org.justonce.stripe.StripeApi.Fault;
 
-/** Refunds and disputes at Stripe, when webhooks or calls fail or the database is restored. */
+/** Tests Stripe refunds and disputes when webhooks or calls fail or the database is restored. */
 class StripeRefundsTest extends StripeShopContract {
 
   private static final Decision DECISION = new Decision("operator", "the customer has called");
 
-  private JsonObject refund() {
+  private JsonObject firstRefund() {
     return shop.refunds(order).get(0);
   }
 
@@ -47,10 +47,11 @@ class StripeRefundsTest extends StripeShopContract {
 
   private RefundResult decideAsOperator(boolean isRefunded) {
     ApiClient operator = new ApiClient("operator", null, Set.of(Roles.OPS), "operator", "test");
-    DualControl money =
+    DualControl dualControl =
         TestedGate.of(shop.books, shop.providers, shop.operator, null, null).money();
     return TestedCaller.as(
-            operator, () -> money.endRefund(refund().getString("id"), isRefunded, null, DECISION))
+            operator,
+            () -> dualControl.endRefund(firstRefund().getString("id"), isRefunded, null, DECISION))
         .result()
         .orElseThrow();
   }
@@ -65,7 +66,7 @@ class StripeRefundsTest extends StripeShopContract {
 
     assertThat(stripe.refunded(intent, "succeeded")).isEqualTo(400);
     assertThat(order().getInt("refundedMinor")).isEqualTo(400);
-    assertThat(refund().getString("status")).isEqualTo("DONE");
+    assertThat(firstRefund().getString("status")).isEqualTo("DONE");
   }
 
   @Test
@@ -78,7 +79,7 @@ class StripeRefundsTest extends StripeShopContract {
 
     shop.pass(1, Duration.ofHours(3));
     assertThat(stripe.refunds(intent)).isEmpty();
-    assertThat(refund().getBoolean("needsOperator")).isTrue();
+    assertThat(firstRefund().getBoolean("needsOperator")).isTrue();
     assertThat(markFailed()).isInstanceOf(RefundResult.Accepted.class);
   }
 
@@ -98,7 +99,7 @@ class StripeRefundsTest extends StripeShopContract {
     shop.refund(order, 400, null, null);
     shop.work();
     shop.deliverAll();
-    stripe.refund(intent, 400, "succeeded", Map.of("refundId", refund().getString("id")));
+    stripe.refund(intent, 400, "succeeded", Map.of("refundId", firstRefund().getString("id")));
     shop.deliverAll();
 
     assertThat(order().getInt("refundedMinor")).isEqualTo(800);
@@ -119,7 +120,7 @@ class StripeRefundsTest extends StripeShopContract {
     shop.work();
 
     assertThat(stripe.refunds(intent)).hasSize(1);
-    assertThat(refund().getString("status")).isEqualTo("DONE");
+    assertThat(firstRefund().getString("status")).isEqualTo("DONE");
     assertThat(order().getInt("refundedMinor")).isEqualTo(amount);
   }
 
@@ -137,7 +138,7 @@ class StripeRefundsTest extends StripeShopContract {
     shop.work();
 
     assertThat(stripe.refunds(intent)).hasSize(1);
-    assertThat(refund().getBoolean("needsOperator")).isTrue();
+    assertThat(firstRefund().getBoolean("needsOperator")).isTrue();
     decideAsOperator(true);
     assertThat(order().getInt("refundedMinor")).isEqualTo(400);
   }
@@ -152,7 +153,7 @@ class StripeRefundsTest extends StripeShopContract {
     assertThat(markFailed()).isInstanceOf(RefundResult.Refused.class);
     shop.api.behave(call -> Fault.LOST);
     assertThatThrownBy(this::markFailed).isInstanceOf(ProblemException.class);
-    assertThat(refund().getString("status")).isEqualTo("PENDING");
+    assertThat(firstRefund().getString("status")).isEqualTo("PENDING");
   }
 
   @Test
@@ -162,20 +163,20 @@ class StripeRefundsTest extends StripeShopContract {
     shop.pass(1, Duration.ofMinutes(17));
     shop.refund(order, 400, null, null);
     shop.work();
-    stripe.endRefund(refund().getString("refundRef"), false);
+    stripe.endRefund(firstRefund().getString("refundRef"), false);
     shop.passMinutes(3);
 
-    assertThat(refund().getString("failure")).isEqualTo("expired_or_canceled_card");
+    assertThat(firstRefund().getString("failure")).isEqualTo("expired_or_canceled_card");
   }
 
   @Test
   void aPendingRefundOfTheDashboardCountsAgainstTheLimitUntilItFails() {
-    String pending = stripe.refund(pay(), 1000, "pending", Map.of());
+    String pendingRefund = stripe.refund(pay(), 1000, "pending", Map.of());
     shop.deliverAll();
     assertThat(shop.refund(order, 301, null, null)).isInstanceOf(RefundResult.Refused.class);
     assertThat(order().getInt("refundedMinor")).isZero();
 
-    stripe.endRefund(pending, false);
+    stripe.endRefund(pendingRefund, false);
     shop.deliverAll();
     assertThat(shop.refund(order, 1300, null, null)).isInstanceOf(RefundResult.Accepted.class);
   }
@@ -183,20 +184,20 @@ class StripeRefundsTest extends StripeShopContract {
   @ParameterizedTest
   @CsvSource({"400, true", "400, false", "1300, true", "1300, false"})
   void aDisputeCountsWithTheMoneyThatMovedInWhicheverOrderItsEventsCome(
-      int reinstated, boolean isReversed) {
+      int reinstatedMinor, boolean isReversed) {
     String intent = pay();
     stripe.refund(intent, 400, "succeeded", Map.of());
     String dispute = stripe.dispute(intent);
     stripe.decide(dispute, 0);
     shop.clock.advance(Duration.ofDays(1));
-    stripe.decide(dispute, reinstated);
+    stripe.decide(dispute, reinstatedMinor);
     List<JsonObject> events = new ArrayList<>(stripe.takeWebhooks());
     if (isReversed) {
       Collections.reverse(events);
     }
     events.forEach(shop::deliver);
 
-    assertThat(order().getInt("disputedMinor")).isEqualTo(TestedShop.TOTAL - reinstated);
+    assertThat(order().getInt("disputedMinor")).isEqualTo(TestedShop.TOTAL - reinstatedMinor);
   }
 
   @ParameterizedTest
@@ -264,13 +265,13 @@ class StripeRefundsTest extends StripeShopContract {
   @Test
   void refundsOfDifferentOrdersAreBookedAtOnceWithoutADeadlock() {
     List<String> orders = Stream.generate(shop::place).limit(8).toList();
-    orders.forEach(one -> stripe.pay(shop.open(one).orElseThrow()));
+    orders.forEach(orderId -> stripe.pay(shop.open(orderId).orElseThrow()));
     shop.deliverAll();
 
     try (Rivals threads = new Rivals()) {
       for (int round = 0; round < 5; round++) {
-        orders.forEach(one -> shop.refund(one, 100, null, null));
-        Queue<RefundRequest> claimed =
+        orders.forEach(orderId -> shop.refund(orderId, 100, null, null));
+        Queue<RefundRequest> pendingRefunds =
             new ConcurrentLinkedQueue<>(
                 shop.books.strings("SELECT id FROM refund WHERE status = 'PENDING'").stream()
                     .flatMap(id -> shop.books.refundOutcomes.pending(id).stream())
@@ -278,7 +279,7 @@ class StripeRefundsTest extends StripeShopContract {
         threads.race(
             8,
             () -> {
-              RefundRequest request = claimed.remove();
+              RefundRequest request = pendingRefunds.remove();
               shop.books.refundOutcomes.recordResponse(
                   request, "re_" + request.id(), RefundStatus.DONE, null);
               return request;

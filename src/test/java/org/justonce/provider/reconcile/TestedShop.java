@@ -55,9 +55,9 @@ public final class TestedShop implements AutoCloseable {
 
   public static final int TOTAL = 1300;
 
-  private static final String NAME = "stripe";
+  private static final String STRIPE = "stripe";
   private static final String SECRET = "whsec_of-the-tests";
-  private static final String PREFIX = "justonce.payment.providers.";
+  private static final String SETTING_PREFIX = "justonce.payment.providers.";
 
   /** The tables in dependency order: each follows the tables that it references. */
   private static final List<String> TABLES =
@@ -95,14 +95,14 @@ public final class TestedShop implements AutoCloseable {
   /** The stand-ins of the generic providers, by provider name. */
   public final Map<String, GenericAccount> generic = new TreeMap<>();
 
-  private BiConsumer<OutboundRequest, StripeApi.Response> watcher;
+  private BiConsumer<OutboundRequest, StripeApi.Response> callListener;
 
   private final PaymentRequestService requests;
   private final PaymentDeliveries deliveries;
   private final String sku;
 
-  public TestedShop(DataSource empty) {
-    clock = new VirtualClock(empty);
+  public TestedShop(DataSource emptyDatabase) {
+    clock = new VirtualClock(emptyDatabase);
     books = new TestedOrders(clock.database);
     Transactions container = books.transactions;
     PaymentRequestStore store =
@@ -113,7 +113,7 @@ public final class TestedShop implements AutoCloseable {
         container.managed(
             CheckoutSessionStore.class,
             new CheckoutSessionStore(store, books.orders, container.database));
-    ProviderEventCounts uncounted =
+    ProviderEventCounts noOpCounts =
         new ProviderEventCounts() {
           @Override
           public void count(String provider, ProviderEventStore.Reason reason, String type) {}
@@ -137,9 +137,9 @@ public final class TestedShop implements AutoCloseable {
                 books.reversals,
                 attempts,
                 new AuthorizationEvents(books.authorizations, pages, providers),
-                new ProviderEventStore(container.entityManager, container.database, uncounted)));
+                new ProviderEventStore(container.entityManager, container.database, noOpCounts)));
     ProviderChecks checks = new ProviderChecks(deliveries, pages);
-    AuthorizationSender holds = new AuthorizationSender(books.captures, deliveries);
+    AuthorizationSender authorizationSender = new AuthorizationSender(books.captures, deliveries);
     requests = new PaymentRequestService(attempts, accounts);
     items = container.managed(WorkItemStore.class, new WorkItemStore(container.database));
     reconciliation =
@@ -151,7 +151,7 @@ public final class TestedShop implements AutoCloseable {
             checks,
             deliveries,
             new RefundSender(checks, books.refundOutcomes),
-            holds);
+            authorizationSender);
     operator =
         new OperatorInquiries(
             providers,
@@ -159,7 +159,7 @@ public final class TestedShop implements AutoCloseable {
             pages,
             books.paymentQueries,
             books.refundOutcomes,
-            holds,
+            authorizationSender,
             reconciliation);
     sku = books.product(Integer.MAX_VALUE / 2);
     TABLES.forEach(
@@ -170,7 +170,7 @@ public final class TestedShop implements AutoCloseable {
 
   /** Empties the database, and creates a new Stripe account. */
   void reset() {
-    reset(List.of(NAME));
+    reset(List.of(STRIPE));
   }
 
   /**
@@ -188,7 +188,7 @@ public final class TestedShop implements AutoCloseable {
     stripe = new StripeLedger(StoredInstant::now);
     api = new StripeApi(stripe);
     generic.clear();
-    watcher = (request, response) -> {};
+    callListener = (request, response) -> {};
     restart(names, extraSettings);
     work();
   }
@@ -197,17 +197,17 @@ public final class TestedShop implements AutoCloseable {
   void restart(List<String> names, Map<String, String> extraSettings) {
     Map<String, String> settings = new TreeMap<>();
     for (String name : names) {
-      settings.put(PREFIX + name + ".url", "http://127.0.0.1:1");
-      if (name.startsWith(NAME)) {
-        settings.put(PREFIX + name + ".type", NAME);
-        settings.put(PREFIX + name + ".api-key", StripeApi.API_KEY);
-        settings.put(PREFIX + name + ".webhook-secrets", SECRET);
+      settings.put(SETTING_PREFIX + name + ".url", "http://127.0.0.1:1");
+      if (name.startsWith(STRIPE)) {
+        settings.put(SETTING_PREFIX + name + ".type", STRIPE);
+        settings.put(SETTING_PREFIX + name + ".api-key", StripeApi.API_KEY);
+        settings.put(SETTING_PREFIX + name + ".webhook-secrets", SECRET);
       } else {
-        settings.put(PREFIX + name + ".lookups", String.valueOf(!name.equals("plain")));
+        settings.put(SETTING_PREFIX + name + ".lookups", String.valueOf(!name.equals("plain")));
         generic.computeIfAbsent(name, GenericAccount::new);
       }
     }
-    extraSettings.forEach((name, value) -> settings.put(PREFIX + name, value));
+    extraSettings.forEach((name, value) -> settings.put(SETTING_PREFIX + name, value));
     ProviderHttp http = new StandInHttp(this::serve);
     providers.configure(
         List.of(
@@ -228,13 +228,13 @@ public final class TestedShop implements AutoCloseable {
                     headers.get("Idempotency-Key"),
                     request.body())
             : api.serve(request.method(), request.uri(), headers::get, request.body());
-    watcher.accept(request, response);
+    callListener.accept(request, response);
     return response;
   }
 
   /** Passes each provider call to the listener, until the next reset. */
-  public void watch(BiConsumer<OutboundRequest, StripeApi.Response> each) {
-    watcher = each;
+  public void watch(BiConsumer<OutboundRequest, StripeApi.Response> listener) {
+    callListener = listener;
   }
 
   private void deleteAllRows() {
@@ -294,7 +294,7 @@ public final class TestedShop implements AutoCloseable {
 
   /** Opens a payment page at Stripe, and returns its id; empty if the request is rejected. */
   Optional<String> open(String order) {
-    return open(order, NAME);
+    return open(order, STRIPE);
   }
 
   public Optional<String> open(String order, String provider) {
@@ -324,7 +324,7 @@ public final class TestedShop implements AutoCloseable {
   }
 
   void deliver(JsonObject event) {
-    deliver(NAME, event);
+    deliver(STRIPE, event);
   }
 
   public void deliver(String provider, GenericAccount.Event event) {
@@ -340,8 +340,8 @@ public final class TestedShop implements AutoCloseable {
           Webhook.Signature.generateSignatureHeader(
               event.toString(), SECRET, Instant.now().getEpochSecond());
       if (providers.callback(provider, name -> List.of(signature), event.toString().getBytes(UTF_8))
-          instanceof Callback.Verified genuine) {
-        deliveries.receiveWebhook(provider, genuine.toDelivery(provider));
+          instanceof Callback.Verified verified) {
+        deliveries.receiveWebhook(provider, verified.toDelivery(provider));
       }
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
@@ -367,7 +367,7 @@ public final class TestedShop implements AutoCloseable {
     work(DueWork.MANUAL);
   }
 
-  /** Processes a lane's due items on the calling thread. */
+  /** Processes the due items of a lane (one provider's work queue) on the calling thread. */
   private void work(String lane) {
     for (long due = reconciliation.enqueueDue(lane).due(); due > 0; due--) {
       reconciliation.claim(lane, true).ifPresent(reconciliation::attempt);
@@ -375,9 +375,9 @@ public final class TestedShop implements AutoCloseable {
   }
 
   /** Lets time pass, with a run of the background jobs after each step. */
-  public void pass(int steps, Duration each) {
+  public void pass(int steps, Duration stepLength) {
     for (int i = 0; i < steps; i++) {
-      clock.advance(each);
+      clock.advance(stepLength);
       work();
     }
   }
@@ -386,7 +386,7 @@ public final class TestedShop implements AutoCloseable {
     pass(minutes, Duration.ofMinutes(1));
   }
 
-  /** The reasons of the provider events that were kept for an operator. */
+  /** The reason codes of the provider events that were stored for an operator to review. */
   List<String> kept() {
     return books.strings("SELECT reason FROM provider_event");
   }

@@ -17,38 +17,42 @@ import org.justonce.stripe.StripeApi.Fault;
 @Tag("proof")
 class ThousandHoldsIT extends HeldOrderContract {
 
-  /** This many holds are captured. Another tenth as many are cancelled. */
-  private static final int CAPTURED = 1000;
+  /** The number of holds to capture. An additional 10 % are cancelled. */
+  private static final int CAPTURES = 1000;
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked"})
   void eachHoldIsCapturedOnceOrReleased(String providerName) {
     authorize(providerName);
     List<String> orders = new ArrayList<>(List.of(order));
-    while (orders.size() < CAPTURED + CAPTURED / 10) {
+    while (orders.size() < CAPTURES + CAPTURES / 10) {
       order = shop.placeManual();
       authorizeAgain();
       orders.add(order);
     }
-    for (int run = 0; run < 100 && count("authorization_status = 'HELD'") < orders.size(); run++) {
+    for (int run = 0;
+        run < 100 && countOrders("authorization_status = 'HELD'") < orders.size();
+        run++) {
       shop.pass(1, Duration.ofSeconds(15));
     }
-    failCaptures(Collections.nCopies(2 * CAPTURED, Fault.FAILED_AFTER).toArray(Fault[]::new));
+    failCaptures(Collections.nCopies(2 * CAPTURES, Fault.FAILED_AFTER).toArray(Fault[]::new));
 
     orders
-        .subList(0, CAPTURED)
-        .forEach(one -> assertThat(outcome(shop.capture(one, 600L))).isEqualTo("done"));
-    orders.subList(CAPTURED, orders.size()).forEach(shop::cancel);
+        .subList(0, CAPTURES)
+        .forEach(id -> assertThat(outcome(shop.capture(id, 600L))).isEqualTo("done"));
+    orders.subList(CAPTURES, orders.size()).forEach(shop::cancel);
     shop.passMinutes(2);
 
-    assertThat(capturedAmounts()).hasSize(CAPTURED).containsOnly(600L);
-    assertThat(count("status = 'PAID' AND authorization_status = 'CAPTURED' AND paid_minor = 600"))
-        .isEqualTo(CAPTURED);
+    assertThat(capturedAmounts()).hasSize(CAPTURES).containsOnly(600L);
+    assertThat(
+            countOrders(
+                "status = 'PAID' AND authorization_status = 'CAPTURED' AND paid_minor = 600"))
+        .isEqualTo(CAPTURES);
     assertThat(shop.books.strings("SELECT status FROM payment"))
-        .hasSize(CAPTURED)
+        .hasSize(CAPTURES)
         .containsOnly("APPLIED");
-    assertThat(count("status = 'CANCELLED' AND authorization_status = 'RELEASED'"))
-        .isEqualTo(CAPTURED / 10);
+    assertThat(countOrders("status = 'CANCELLED' AND authorization_status = 'RELEASED'"))
+        .isEqualTo(CAPTURES / 10);
     assertThat(
             account == null
                 ? shop.stripe.all("payment_intent", "status", "requires_capture").size()
@@ -56,7 +60,7 @@ class ThousandHoldsIT extends HeldOrderContract {
         .isZero();
   }
 
-  private int count(String condition) {
+  private int countOrders(String condition) {
     return shop.books.strings("SELECT id FROM customer_order WHERE " + condition).size();
   }
 }

@@ -6,73 +6,55 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.justonce.platform.OnEachDatabase;
-import org.justonce.platform.OnEachDatabase.AfterDatabase;
-import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.Rivals;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 import org.justonce.stripe.StripeApi.Response;
 
 /** Tests that page lookups and refunds at a generic provider are retried independently. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@OnEachDatabase
-class WorkItemsTest {
+class WorkItemsTest extends ShopFixture {
 
-  private static final String NAME = "pay";
+  private static final String PROVIDER = "pay";
 
-  private TestedShop shop;
   private GenericAccount provider;
   private String order;
   private String page;
 
-  @BeforeDatabase
-  void wire(DataSource empty) {
-    shop = new TestedShop(empty);
-  }
-
   @BeforeEach
   void checkOut() {
-    shop.reset(List.of(NAME));
-    provider = shop.generic.get(NAME);
+    shop.reset(List.of(PROVIDER));
+    provider = shop.generic.get(PROVIDER);
     order = shop.place();
-    page = shop.open(order, NAME).orElseThrow();
+    page = shop.open(order, PROVIDER).orElseThrow();
   }
 
-  @AfterDatabase
-  void close() {
-    shop.close();
-  }
-
-  private String status() {
+  private String orderStatus() {
     return shop.books.order(order).getString("status");
   }
 
-  private long lookupsOf(String id) {
+  private long lookupCount(String id) {
     return provider.calls.stream().filter(("GET /payments/" + id)::equals).count();
   }
 
   @Test
   void aLookupThatAlwaysFailsDelaysNoOtherAndIsShownAsStuck() {
     provider.lookupOverrides.put(page, new Response(404, "", false));
-    String stuck = order;
+    String stuckOrder = order;
     order = shop.place();
-    provider.pay(shop.open(order, NAME).orElseThrow());
+    provider.pay(shop.open(order, PROVIDER).orElseThrow());
     shop.pass(1, Duration.ofMinutes(3));
-    assertThat(status()).isEqualTo("PAID");
-    assertThat(shop.items.backlog(NAME).stuck()).isZero();
+    assertThat(orderStatus()).isEqualTo("PAID");
+    assertThat(shop.items.backlog(PROVIDER).stuck()).isZero();
 
     shop.passMinutes(6);
-    assertThat(shop.items.backlog(NAME).stuck()).isOne();
-    assertThat(shop.items.stuck(NAME, 10))
+    assertThat(shop.items.backlog(PROVIDER).stuck()).isOne();
+    assertThat(shop.items.stuck(PROVIDER, 10))
         .singleElement()
-        .returns(stuck, WorkItem::subject)
+        .returns(stuckOrder, WorkItem::subject)
         .matches(item -> item.failure().contains("404"));
-    assertThat(shop.accounts.of(NAME).failure()).isNull();
+    assertThat(shop.accounts.of(PROVIDER).failure()).isNull();
   }
 
   @Test
@@ -80,28 +62,29 @@ class WorkItemsTest {
     provider.lookupOverrides.put(page, new Response(404, "", false));
     shop.clock.advance(Duration.ofMinutes(3));
     shop.pass(16, Duration.ofSeconds(5));
-    long attempts = lookupsOf(page);
+    long attempts = lookupCount(page);
     assertThat(attempts).isBetween(4L, 7L);
-    shop.operator.checkNow(NAME);
+    shop.operator.checkNow(PROVIDER);
     shop.work();
-    assertThat(lookupsOf(page)).isEqualTo(attempts + 1);
+    assertThat(lookupCount(page)).isEqualTo(attempts + 1);
   }
 
   @Test
   void thePageOfAnEndedOrderIsGivenUpAfterThreeDaysOfFailure() {
     provider.lookupOverrides.put(page, new Response(404, "", false));
     shop.pass(3, Duration.ofDays(1));
-    assertThat(shop.items.backlog(NAME).stuck()).isOne();
+    assertThat(shop.items.backlog(PROVIDER).stuck()).isOne();
     shop.pass(1, Duration.ofDays(2));
-    assertThat(shop.items.backlog(NAME).stuck()).isZero();
+    assertThat(shop.items.backlog(PROVIDER).stuck()).isZero();
   }
 
   @Test
-  void aPageIsStillWatchedAfterDaysOfForbiddenLookups() {
+  void aPageIsStillPolledAfterDaysOfForbiddenLookups() {
     provider.pay(page);
     provider.behave(() -> Fault.FORBIDDEN);
     shop.pass(3, Duration.ofDays(2));
-    assertThat(shop.items.stuck(NAME, 10).get(0).failure()).contains("may not read payment pages");
+    assertThat(shop.items.stuck(PROVIDER, 10).get(0).failure())
+        .contains("may not read payment pages");
     provider.behave(() -> Fault.NONE);
     shop.passMinutes(2);
     assertThat(shop.books.strings("SELECT amount_minor FROM payment")).containsExactly("1300");
@@ -111,21 +94,21 @@ class WorkItemsTest {
   void aProviderThatIsDownCountsAsFailingUntilALookupWorks() {
     provider.behave(() -> Fault.FAILED_BEFORE);
     shop.passMinutes(7);
-    assertThat(shop.accounts.of(NAME).failingFor()).isGreaterThan(Duration.ofMinutes(3));
+    assertThat(shop.accounts.of(PROVIDER).failingFor()).isGreaterThan(Duration.ofMinutes(3));
     provider.behave(() -> Fault.NONE);
     shop.passMinutes(2);
-    assertThat(shop.accounts.of(NAME).failure()).isNull();
+    assertThat(shop.accounts.of(PROVIDER).failure()).isNull();
   }
 
   @Test
   void aProviderWithoutLookupsWorksAgainAfterARateLimit() {
     shop.reset(List.of("plain"));
-    GenericAccount plain = shop.generic.get("plain");
+    GenericAccount account = shop.generic.get("plain");
     order = shop.place();
-    plain.pay(shop.open(order, "plain").orElseThrow());
+    account.pay(shop.open(order, "plain").orElseThrow());
     shop.deliverAll();
     shop.refund(order, 400, null, null);
-    plain.behave(() -> plain.calls.size() == 2 ? Fault.RATE_LIMITED : Fault.NONE);
+    account.behave(() -> account.calls.size() == 2 ? Fault.RATE_LIMITED : Fault.NONE);
     shop.work();
     assertThat(shop.accounts.of("plain").failure()).contains("429");
     shop.passMinutes(1);
@@ -137,12 +120,12 @@ class WorkItemsTest {
     provider.pay(page);
     shop.deliverAll();
     shop.pass(2, Duration.ofMinutes(20));
-    assertThat(status()).isEqualTo("PAID");
+    assertThat(orderStatus()).isEqualTo("PAID");
     assertThat(provider.calls).containsExactly("POST /payments");
   }
 
   @Test
-  void otherMoneyOfTheSameAmountLeavesThePageWatched() {
+  void aPageIsStillPolledAfterAnotherPaymentOfTheSameAmount() {
     provider.report(new GenericAccount.Payment("transfer", order, TestedShop.TOTAL));
     shop.deliverAll();
     provider.pay(page);
@@ -154,21 +137,21 @@ class WorkItemsTest {
   @Test
   void theBacklogHasTheAgeOfItsOldestItem() {
     shop.clock.advance(Duration.ofMinutes(3));
-    shop.reconciliation.enqueueDue(NAME);
+    shop.reconciliation.enqueueDue(PROVIDER);
     shop.clock.advance(Duration.ofMinutes(10));
-    assertThat(shop.items.backlog(NAME).oldestWait()).isGreaterThan(Duration.ofMinutes(9));
+    assertThat(shop.items.backlog(PROVIDER).oldestWait()).isGreaterThan(Duration.ofMinutes(9));
     shop.work();
-    assertThat(shop.items.backlog(NAME))
+    assertThat(shop.items.backlog(PROVIDER))
         .isEqualTo(new WorkItemStore.Backlog(0, Duration.ZERO, 0, null));
   }
 
   @Test
   void nodesThatWorkAtOnceClaimEachItemOnce() {
-    Stream.generate(shop::place).limit(6).forEach(one -> shop.open(one, NAME));
+    Stream.generate(shop::place).limit(6).forEach(id -> shop.open(id, PROVIDER));
     shop.clock.advance(Duration.ofMinutes(3));
     try (Rivals nodes = new Rivals()) {
-      nodes.race(4, () -> shop.reconciliation.enqueueDue(NAME));
-      assertThat(nodes.race(8, () -> shop.items.claim(NAME, true).map(WorkItem::subject)))
+      nodes.race(4, () -> shop.reconciliation.enqueueDue(PROVIDER));
+      assertThat(nodes.race(8, () -> shop.items.claim(PROVIDER, true).map(WorkItem::subject)))
           .doesNotContain(Optional.empty())
           .doesNotHaveDuplicates();
     }
@@ -182,7 +165,7 @@ class WorkItemsTest {
   }
 
   @Test
-  void aRefundIsDecidedAfterTheLookupEvenIfThatIsForbiddenOnce() {
+  void aRefundWaitsForTheLookupOfEarlierRefundsEvenAfterA403() {
     payAndRefundWithoutARefundWebhook();
     shop.refund(order, TestedShop.TOTAL, null, null);
     provider.behave(() -> provider.calls.size() == 2 ? Fault.FORBIDDEN : Fault.NONE);

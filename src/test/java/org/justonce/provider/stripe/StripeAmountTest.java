@@ -32,7 +32,7 @@ class StripeAmountTest {
   @ParameterizedTest
   @CsvSource({"5124, KWD, 2, 5.124", "150, MGA, 0, 1.50"})
   void anAmountThatStripeCannotRepresentIsRejectedWithTheReason(
-      long minor, String currency, int digits, String shown) {
+      long minor, String currency, int digits, String amountInMessage) {
     assertThatThrownBy(() -> StripeAmount.of(minor, currency))
         .isInstanceOfSatisfying(
             RejectedByProviderException.class,
@@ -40,7 +40,7 @@ class StripeAmountTest {
                 assertThat(rejection.problem().detail())
                     .isEqualTo(
                         "Stripe takes %s with at most %d decimal places, not %s.",
-                        currency, digits, shown));
+                        currency, digits, amountInMessage));
   }
 
   /** The amount is not rounded, so that an operator sees it. */

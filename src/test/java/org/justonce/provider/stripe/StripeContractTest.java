@@ -17,6 +17,7 @@ import org.justonce.provider.StandInHttp;
 import org.justonce.stripe.StripeApi;
 import org.justonce.stripe.StripeLedger;
 
+/** Runs the provider contract tests against the Stripe adapter. */
 class StripeContractTest extends ProviderProtocolContract {
 
   private static final String SECRET = "whsec_of-the-tests";

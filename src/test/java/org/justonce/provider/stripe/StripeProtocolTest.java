@@ -31,9 +31,9 @@ class StripeProtocolTest {
       {"id":"evt_1","type":"%s","pending_webhooks":%d,"data":{"object":%s}}""";
 
   private final StripeProtocol stripe =
-      configured(Map.of("webhook-secrets", OLD_SECRET + "," + SECRET));
+      newProtocol(Map.of("webhook-secrets", OLD_SECRET + "," + SECRET));
 
-  private static StripeProtocol configured(Map<String, String> settings) {
+  private static StripeProtocol newProtocol(Map<String, String> settings) {
     StripeProtocol protocol = new StripeProtocol();
     ProviderSettings provider =
         ProviderSettings.read(
@@ -66,8 +66,8 @@ class StripeProtocolTest {
     return deliver(type, 1, object);
   }
 
-  private Callback deliver(String type, int pending, String object) {
-    String body = EVENT.formatted(type, pending, object);
+  private Callback deliver(String type, int pendingWebhooks, String object) {
+    String body = EVENT.formatted(type, pendingWebhooks, object);
     return read(body, sign(body, SECRET, Instant.now()));
   }
 
@@ -93,7 +93,7 @@ class StripeProtocolTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "t", "t=", "t=x,v1=y", "t=1,v1", "v1=00", "t=99999999999999999999"})
-  void aMalformedSignatureIsAWrongOne(String signature) {
+  void aMalformedSignatureIsRejected(String signature) {
     assertThat(read("{}", signature))
         .isEqualTo(new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
   }
@@ -156,8 +156,8 @@ class StripeProtocolTest {
 
   @ParameterizedTest
   @CsvSource({"de-AT, DE", "pt-br, PT_BR", "fr-CA, FR_CA", "en-US, EN", "ZH-Hant-TW, ZH", "sw,"})
-  void theClosestLanguageIsChosen(String wanted, SessionCreateParams.Locale chosen) {
-    assertThat(StripeSession.locale(wanted)).isEqualTo(chosen);
+  void theClosestLanguageIsChosen(String languageTag, SessionCreateParams.Locale expected) {
+    assertThat(StripeSession.locale(languageTag)).isEqualTo(expected);
   }
 
   @ParameterizedTest
@@ -168,7 +168,7 @@ class StripeProtocolTest {
     "url, https://stripe.example, stripe.webhook-secrets must be set",
   })
   void wrongSettingsAreNamed(String name, String value, String message) {
-    assertThatThrownBy(() -> configured(Map.of(name, value)))
+    assertThatThrownBy(() -> newProtocol(Map.of(name, value)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);
   }

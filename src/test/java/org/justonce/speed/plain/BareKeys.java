@@ -31,7 +31,7 @@ class BareKeys {
   Response place(Connection connection, Object tenant, String key, JsonObject body)
       throws SQLException {
     Optional<PendingOrder> pending =
-        claim(tenant, key, body).execute(connection) == 1
+        keyClaimInsert(tenant, key, body).execute(connection) == 1
             ? PendingOrder.reserveStock(connection, body)
             : Optional.empty();
     if (pending.isEmpty()) {
@@ -57,7 +57,7 @@ class BareKeys {
     return Response.created(URI.create(location)).entity(response).build();
   }
 
-  private static Write claim(Object tenant, String key, JsonObject body) {
+  private static Write keyClaimInsert(Object tenant, String key, JsonObject body) {
     return Write.of(
         """
         INSERT INTO idempotency_record

@@ -22,8 +22,8 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 record PendingOrder(PlainOrder order, int remainingStock) {
 
-  /** The same as in the benchmarked Justonce, whose expiry job also sees these orders. */
-  private static final Duration RESERVATION = Duration.ofDays(1);
+  /** Equals the setting of the benchmarked Justonce, whose expiry job sees these orders. */
+  private static final Duration RESERVATION_TIME = Duration.ofDays(1);
 
   /** Locks the product. Returns empty if the stock is insufficient. */
   static Optional<PendingOrder> lockProduct(Connection connection, JsonObject body)
@@ -76,7 +76,7 @@ record PendingOrder(PlainOrder order, int remainingStock) {
         body.getString("currency"),
         price * quantity,
         now,
-        now.plus(RESERVATION),
+        now.plus(RESERVATION_TIME),
         line(body).getString("sku"),
         quantity,
         price);

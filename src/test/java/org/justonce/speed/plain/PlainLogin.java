@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.justonce.platform.Sha256;
 
-/** Authenticates requests by API key, and caches the tenant of each key. */
+/** The benchmark baseline's filter that authenticates API keys and caches their tenants. */
 @Provider
 @PreMatching
 @ApplicationScoped

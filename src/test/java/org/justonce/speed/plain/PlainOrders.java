@@ -34,7 +34,7 @@ public class PlainOrders {
   @Resource(lookup = "jdbc/justonce")
   private DataSource database;
 
-  @Inject private BareKeys keys;
+  @Inject private BareKeys keyedOrders;
 
   /**
    * Returns 201 with the order, or 409 if the stock is insufficient. {@link BareKeys} handles
@@ -48,7 +48,7 @@ public class PlainOrders {
     try (Connection connection = database.getConnection()) {
       return key == null
           ? place(connection, tenant, body)
-          : keys.place(connection, tenant, key, body);
+          : keyedOrders.place(connection, tenant, key, body);
     }
   }
 

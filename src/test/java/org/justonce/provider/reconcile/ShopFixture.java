@@ -1,0 +1,23 @@
+package org.justonce.provider.reconcile;
+
+import javax.sql.DataSource;
+import org.junit.jupiter.api.TestInstance;
+import org.justonce.platform.OnEachDatabase;
+
+/** The base of tests that run the real services against simulated providers, on each database. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnEachDatabase
+abstract class ShopFixture {
+
+  TestedShop shop;
+
+  @OnEachDatabase.BeforeDatabase
+  void createShop(DataSource emptyDatabase) {
+    shop = new TestedShop(emptyDatabase);
+  }
+
+  @OnEachDatabase.AfterDatabase
+  void closeShop() {
+    shop.close();
+  }
+}
