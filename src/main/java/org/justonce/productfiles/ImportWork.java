@@ -37,24 +37,24 @@ public class ImportWork {
           "state NOT IN ('READING', 'APPLYING')");
 
   @Inject private ImportStore store;
-  @Inject private StagedRowStore rows;
+  @Inject private StagedRowStore stagedRows;
   @Inject private ProductFileReader reader;
   @Inject private ImportApplier applier;
   @Inject private MeasuredPurge purge;
 
-  private final ConcurrentLinkedDeque<ReceivedFile> files = new ConcurrentLinkedDeque<>();
+  private final ConcurrentLinkedDeque<ReceivedFile> unreadFiles = new ConcurrentLinkedDeque<>();
   private final WakeUp wakeUp = new WakeUp();
 
   void schedule(@Observes JobSchedule jobs) {
-    jobs.every(INTERVAL, "Import of products", this::run, wakeUp);
+    jobs.every(INTERVAL, "Import of products", this::readAndApply, wakeUp);
     jobs.every(
         HEARTBEAT_INTERVAL,
         "Care for imports",
         () -> {
-          store.keepAlive(files.stream().map(ReceivedFile::id).toList());
+          store.keepAlive(unreadFiles.stream().map(ReceivedFile::id).toList());
           store.markExpiredLost();
-          while (rows.purgeBatch() && !Thread.currentThread().isInterrupted()) {
-            // one batch after another
+          while (stagedRows.purgeBatch() && !Thread.currentThread().isInterrupted()) {
+            // The condition deletes one batch of rows each time.
           }
         });
     jobs.every(
@@ -64,7 +64,7 @@ public class ImportWork {
   }
 
   void onCommit(@Observes(during = TransactionPhase.AFTER_SUCCESS) ReceivedFile file) {
-    files.add(file);
+    unreadFiles.add(file);
     wakeUp.now();
   }
 
@@ -72,12 +72,12 @@ public class ImportWork {
     delete(file);
   }
 
-  private void run() {
-    for (ReceivedFile file = files.peek(); file != null; file = files.peek()) {
+  private void readAndApply() {
+    for (ReceivedFile file = unreadFiles.peek(); file != null; file = unreadFiles.peek()) {
       try {
         read(file);
       } finally {
-        files.remove(file);
+        unreadFiles.remove(file);
         delete(file);
       }
       // Apply now, so that the next file is compared with the updated products.

@@ -94,7 +94,7 @@ record PriceTitle(List<String> currencies, boolean isInCents) {
   }
 
   /** Rejects the price if the title contradicts the given currency or unit. */
-  void check(Cell price, Currency currency, boolean isMinor) {
+  void check(Cell price, Currency currency, boolean isInMinorUnits) {
     if (!currencies.stream().allMatch(sign -> CurrencySigns.matches(sign, currency))
         || (isInCents && currency.getDefaultFractionDigits() != 2)) {
       throw price.problem(
@@ -102,7 +102,7 @@ record PriceTitle(List<String> currencies, boolean isInCents) {
           "The product is sold in %s, and the title of the column, the sheet or the text above names another currency."
               .formatted(currency));
     }
-    if (!isMinor && (isInCents || Column.normalize(price.column()).contains("minor"))) {
+    if (!isInMinorUnits && (isInCents || Column.normalize(price.column()).contains("minor"))) {
       throw price.problem(
           Code.UNCLEAR_COLUMN,
           "The title or the text above says that these are minor units. Map priceMinor to this column, not price.");

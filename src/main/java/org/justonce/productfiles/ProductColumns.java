@@ -6,7 +6,10 @@ import java.util.Optional;
 import org.justonce.spreadsheet.Column;
 import org.justonce.spreadsheet.NumberReader;
 
-/** The columns of a file of products. */
+/**
+ * The columns of a product file. Stock counts the available units; on hand includes the reserved
+ * units. A handle is the key by which a shop's export groups the variants of a product.
+ */
 final class ProductColumns {
 
   static final String SKU = "sku";
@@ -181,7 +184,7 @@ final class ProductColumns {
 
   private ProductColumns() {}
 
-  /** Returns the column that excludes this column: price or priceMinor, stock or onHand. */
+  /** The counterpart in the mutually exclusive pairs price/priceMinor and stock/onHand. */
   static Optional<String> alternative(String key) {
     return Optional.ofNullable(
         Map.of(PRICE, PRICE_MINOR, PRICE_MINOR, PRICE, STOCK, ON_HAND, ON_HAND, STOCK).get(key));

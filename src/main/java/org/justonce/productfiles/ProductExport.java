@@ -40,12 +40,11 @@ public class ProductExport {
   @Inject private ProductQueries products;
 
   /**
-   * Writes the export file.
+   * Writes the export to a temporary file, which the caller deletes.
    *
-   * <p>Transaction: none; each page is read in its own transaction, so the file is no snapshot.
+   * <p>Transaction: none; each page is read in its own transaction, so the file is not a snapshot.
    *
    * @param language determines the decimal mark and separator of a CSV file
-   * @return a temporary file, to be deleted by the caller
    */
   public Path write(TableFormat format, Locale language) throws IOException {
     return format.write("Products", language, this::writeTo);

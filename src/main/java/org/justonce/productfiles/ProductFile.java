@@ -2,9 +2,5 @@ package org.justonce.productfiles;
 
 import java.nio.file.Path;
 
-/**
- * An uploaded product file with its import options.
- *
- * @param path a temporary file, which the import deletes after reading it
- */
+/** An uploaded product file and its options. The import deletes the file after reading it. */
 public record ProductFile(Path path, ImportOptions options) {}

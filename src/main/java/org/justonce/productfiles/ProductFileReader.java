@@ -21,24 +21,20 @@ import org.justonce.spreadsheet.TableSummary;
 class ProductFileReader {
 
   private ImportStore store;
-  private StagedRowStore rows;
+  private StagedRowStore stagedRows;
   private ProductQueries products;
 
   /** For the container. */
   ProductFileReader() {}
 
   @Inject
-  ProductFileReader(ImportStore store, StagedRowStore rows, ProductQueries products) {
+  ProductFileReader(ImportStore store, StagedRowStore stagedRows, ProductQueries products) {
     this.store = store;
-    this.rows = rows;
+    this.stagedRows = stagedRows;
     this.products = products;
   }
 
-  /**
-   * Reads the file to its end, unless it cannot be read at all.
-   *
-   * <p>Transaction: none; each batch of rows has its own.
-   */
+  /** Reads the whole file, even after invalid rows. Transaction: one for each batch of rows. */
   ImportReport read(String importId, ProductFile file) throws IOException {
     ImportReport report = new ImportReport();
     try {
@@ -52,7 +48,7 @@ class ProductFileReader {
       String stockTitle = table.columns().getOrDefault(ProductColumns.STOCK, "");
       if (Column.normalize(stockTitle).equals("instock")
           && table.rows() > 0
-          && !firstPass.hasNonBinaryStock().get()
+          && !firstPass.hasStockOtherThan0Or1().get()
           && !options.table().titles().containsKey(ProductColumns.STOCK)) {
         report.addProblem(
             new TableProblem(
@@ -71,7 +67,7 @@ class ProductFileReader {
                 + TableProblem.quoted(table.textAbove())
                 + " does not change what the columns mean.");
       }
-      RowStager staging =
+      RowStager stager =
           new RowStager(
               products,
               new ProductRowParser(numbers, title, options.currency()),
@@ -82,9 +78,9 @@ class ProductFileReader {
               options,
               report,
               lines -> store.stage(importId, lines));
-      TableReader.read(file.path(), options.table(), ProductColumns.ALL, staging);
-      staging.flush();
-      rows.findDuplicateSkus(importId).forEach(report::addProblem);
+      TableReader.read(file.path(), options.table(), ProductColumns.ALL, stager);
+      stager.flush();
+      stagedRows.findDuplicateSkus(importId).forEach(report::addProblem);
       if (report.createsProducts() && !options.allowsSimilarSkus()) {
         rejectSimilarSkus(importId, report);
       }
@@ -94,14 +90,14 @@ class ProductFileReader {
     return report;
   }
 
-  /** Rejects two price or two stock columns, and warns if only an ignored title mentions either. */
+  /** Rejects duplicate price or stock columns, and warns if one may have been overlooked. */
   private static void checkColumns(TableSummary table, TableChoices choices, ImportReport report) {
     for (Column column : ProductColumns.ALL) {
       String key = column.key();
       if (key.equals(ProductColumns.PRICE) || key.equals(ProductColumns.STOCK)) {
+        String alternativeKey = ProductColumns.alternative(key).orElseThrow();
         String mainTitle = table.columns().get(key);
-        String alternativeTitle =
-            table.columns().get(ProductColumns.alternative(key).orElseThrow());
+        String alternativeTitle = table.columns().get(alternativeKey);
         if (mainTitle != null && alternativeTitle != null) {
           throw new TableException(
               new TableProblem(
@@ -113,7 +109,7 @@ class ProductFileReader {
                           TableProblem.quoted(mainTitle),
                           TableProblem.quoted(alternativeTitle),
                           key,
-                          ProductColumns.alternative(key).orElseThrow())));
+                          alternativeKey)));
         }
         if (mainTitle == null
             && alternativeTitle == null
@@ -138,19 +134,19 @@ class ProductFileReader {
     for (List<String> page = products.skus("", RowStager.BATCH_SIZE);
         !page.isEmpty();
         page = products.skus(page.get(page.size() - 1), RowStager.BATCH_SIZE)) {
-      rows.findSimilarSkus(importId, page).forEach(report::addProblem);
+      stagedRows.findSimilarSkus(importId, page).forEach(report::addProblem);
     }
   }
 
   /** Scans all numbers first, because any row may reveal the decimal mark of the whole file. */
-  private record FirstPass(NumberReader numbers, AtomicBoolean hasNonBinaryStock)
+  private record FirstPass(NumberReader numbers, AtomicBoolean hasStockOtherThan0Or1)
       implements RowConsumer {
 
     @Override
     public void accept(Row row) {
       numbers.learnDecimalMark(ProductRowParser.priceCell(row));
       numbers.learnDecimalMark(ProductRowParser.stockCell(row));
-      hasNonBinaryStock.compareAndSet(
+      hasStockOtherThan0Or1.compareAndSet(
           false, !List.of("", "0", "1").contains(ProductRowParser.stockCell(row).text()));
     }
 

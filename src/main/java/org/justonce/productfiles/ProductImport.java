@@ -51,7 +51,7 @@ public class ProductImport {
   /**
    * @param actor the user who uploaded the file
    * @param dryRun whether the import stops at a preview until it is confirmed
-   * @param aliveUntil when the import counts as lost, unless the reading node renews this lease
+   * @param aliveUntil when the import is given up, unless the reading node renews this lease
    */
   ProductImport(String actor, boolean dryRun, Instant aliveUntil) {
     this.id = Identifiers.next();

@@ -38,7 +38,7 @@ public class ProductImports {
     return productImport;
   }
 
-  /** The import with this id, if there is one. Transaction: required. */
+  /** Transaction: required. */
   public Optional<ProductImport> find(String id) {
     return store.find(id);
   }

@@ -49,7 +49,6 @@ final class ProductRowParser {
         defaultCurrency == null ? priceTitle.currencyCode().orElse(null) : defaultCurrency;
   }
 
-  /** The SKU of the row, not validated. */
   static String rawSku(Row row) {
     return row.text(ProductColumns.SKU);
   }
@@ -61,22 +60,20 @@ final class ProductRowParser {
    * @throws TableException when the row cannot be applied
    */
   ProductLine parse(Row row, Product existing, StockLevel level) {
+    Cell sku = row.cell(ProductColumns.SKU);
     if (row.isMergedFromAbove(ProductColumns.SKU)) {
-      throw row.cell(ProductColumns.SKU)
-          .problem(
-              Code.MERGED_CELL,
-              "The sku is merged with the row above, but this row has values of its own. Give each product one row, and each row its own sku.");
+      throw sku.problem(
+          Code.MERGED_CELL,
+          "The sku is merged with the row above, but this row has values of its own. Give each product one row, and each row its own sku.");
     }
-    requireText(row.cell(ProductColumns.SKU), ProductColumns.SKU, PutProduct.MAX_SKU_LENGTH);
-    if (!row.cell(ProductColumns.SKU).unit().isEmpty()) {
-      throw row.cell(ProductColumns.SKU)
-          .problem(
-              Code.SIMILAR_SKU,
-              "The cell shows more than its number. Format it as text, and type the sku again.");
+    requireText(sku, ProductColumns.SKU, PutProduct.MAX_SKU_LENGTH);
+    if (!sku.unit().isEmpty()) {
+      throw sku.problem(
+          Code.SIMILAR_SKU,
+          "The cell shows more than its number. Format it as text, and type the sku again.");
     }
     if (PutProduct.isReserved(rawSku(row))) {
-      throw row.cell(ProductColumns.SKU)
-          .problem(Code.RESERVED, "No product can be called import or export. Rename it.");
+      throw sku.problem(Code.RESERVED, "No product can be called import or export. Rename it.");
     }
     String currency = currency(row, existing);
     Cell name = toSingleLine(row.cell(ProductColumns.NAME));
@@ -91,7 +88,7 @@ final class ProductRowParser {
             name.isEmpty() ? null : name.text(),
             currency,
             priceMinor(row, existing, Currency.getInstance(currency)),
-            count(row, existing, level),
+            parseStockCount(row, existing, level),
             parseYesNo(row.cell(ProductColumns.WITHDRAWN)),
             parseYesNo(row.cell(ProductColumns.TRACK_STOCK))));
   }
@@ -116,9 +113,10 @@ final class ProductRowParser {
       }
       return null;
     }
-    boolean isMinor = row.has(ProductColumns.PRICE_MINOR);
-    priceTitle.check(price, currency, isMinor);
-    long amountMinor = isMinor ? numbers.quantity(price) : numbers.minorUnits(price, currency);
+    boolean isInMinorUnits = row.has(ProductColumns.PRICE_MINOR);
+    priceTitle.check(price, currency, isInMinorUnits);
+    long amountMinor =
+        isInMinorUnits ? numbers.quantity(price) : numbers.minorUnits(price, currency);
     if (amountMinor > PutProduct.MAX_PRICE_MINOR
         && (existing == null || existing.priceMinor() != amountMinor)) {
       throw price.problem(Code.TOO_LARGE, "No price can be so large.");
@@ -126,7 +124,7 @@ final class ProductRowParser {
     return amountMinor;
   }
 
-  private ProductChange.Count count(Row row, Product existing, StockLevel level) {
+  private ProductChange.Count parseStockCount(Row row, Product existing, StockLevel level) {
     Cell cell = stockCell(row);
     if (cell.isEmpty()) {
       return null;

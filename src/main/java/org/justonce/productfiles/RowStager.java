@@ -23,7 +23,7 @@ final class RowStager implements RowConsumer {
   private final ProductRowParser parser;
   private final ImportOptions options;
   private final ImportReport report;
-  private final Consumer<List<StagedLine>> store;
+  private final Consumer<List<StagedLine>> batchWriter;
   private final VariantRows variants;
   private final List<Row> rows = new ArrayList<>();
 
@@ -33,13 +33,13 @@ final class RowStager implements RowConsumer {
       VariantRows variants,
       ImportOptions options,
       ImportReport report,
-      Consumer<List<StagedLine>> store) {
+      Consumer<List<StagedLine>> batchWriter) {
     this.products = products;
     this.parser = parser;
     this.variants = variants;
     this.options = options;
     this.report = report;
-    this.store = store;
+    this.batchWriter = batchWriter;
   }
 
   @Override
@@ -66,14 +66,14 @@ final class RowStager implements RowConsumer {
   void flush() {
     Map<String, Product> existing =
         products.findBySkus(rows.stream().map(ProductRowParser::rawSku).toList());
-    List<String> countedSkus =
+    List<String> skusWithStockCount =
         rows.stream()
             .filter(row -> !ProductRowParser.stockCell(row).isEmpty())
             .map(ProductRowParser::rawSku)
             .filter(existing::containsKey)
             .toList();
-    Map<String, StockLevel> levels = products.levels(countedSkus);
-    if (products.findBySkus(countedSkus).values().stream()
+    Map<String, StockLevel> levels = products.levels(skusWithStockCount);
+    if (products.findBySkus(skusWithStockCount).values().stream()
         .anyMatch(current -> current.counted() != existing.get(current.sku()).counted())) {
       // Another stock count was applied between the two reads, so read again.
       flush();
@@ -84,7 +84,8 @@ final class RowStager implements RowConsumer {
       String sku = ProductRowParser.rawSku(row);
       variants.advanceTo(row);
       try {
-        read(row, existing.get(sku), levels.getOrDefault(sku, NO_STOCK)).ifPresent(validLines::add);
+        validate(row, existing.get(sku), levels.getOrDefault(sku, NO_STOCK))
+            .ifPresent(validLines::add);
       } catch (TableException e) {
         TableProblem problem = e.problem();
         report.addProblem(
@@ -97,11 +98,11 @@ final class RowStager implements RowConsumer {
                     problem.detail() + " Its sku is " + TableProblem.quoted(sku) + "."));
       }
     }
-    store.accept(validLines);
+    batchWriter.accept(validLines);
     rows.clear();
   }
 
-  private Optional<StagedLine> read(Row row, Product existing, StockLevel level) {
+  private Optional<StagedLine> validate(Row row, Product existing, StockLevel level) {
     boolean isEmpty = row.isEmptyExcept(ProductColumns.NAME, ProductColumns.HANDLE);
     if (isEmpty
         || (options.skipsUnpriced()

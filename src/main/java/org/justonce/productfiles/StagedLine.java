@@ -1,8 +1,4 @@
 package org.justonce.productfiles;
 
-/**
- * A valid row of a product file that waits to be applied.
- *
- * @param isChanging whether the row differed from its product when the file was read
- */
+/** A valid row that waits to be applied. The flags hold for the time when the file was read. */
 record StagedLine(ProductLine line, boolean isNew, boolean isChanging) {}

@@ -153,11 +153,8 @@ class StagedRowStore {
   }
 
   /**
-   * Deletes a batch of the rows of finished imports and expired previews.
-   *
-   * <p>Transaction: a new one.
-   *
-   * @return whether more rows may be left
+   * Deletes a batch of the rows of finished imports and expired previews, and returns whether more
+   * rows may be left. Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   boolean purgeBatch() {
@@ -181,12 +178,12 @@ class StagedRowStore {
   /** Reports the new SKUs that resemble one of the existing SKUs. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   List<TableProblem> findSimilarSkus(String importId, List<String> existingSkus) {
-    Map<String, String> skusByLikeness =
+    Map<String, String> skusBySimilarityKey =
         existingSkus.stream()
             .collect(Collectors.toMap(SimilarSkus::likeness, sku -> sku, (one, other) -> one));
     String sql =
         "SELECT line, sku, likeness FROM product_import_row WHERE import_id = ? AND likeness IN (%s) ORDER BY line"
-            .formatted(String.join(", ", Collections.nCopies(skusByLikeness.size(), "?")));
+            .formatted(String.join(", ", Collections.nCopies(skusBySimilarityKey.size(), "?")));
     // An exact match is no problem: another import may have created the product meanwhile.
     SqlQuery<Optional<TableProblem>> query =
         new SqlQuery<>(
@@ -198,9 +195,11 @@ class StagedRowStore {
                         SimilarSkus.problem(
                             row.getInt(1),
                             row.getString(2),
-                            skusByLikeness.get(row.getString(3)))));
+                            skusBySimilarityKey.get(row.getString(3)))));
     return database
-        .read(query, Stream.concat(Stream.of(importId), skusByLikeness.keySet().stream()).toArray())
+        .read(
+            query,
+            Stream.concat(Stream.of(importId), skusBySimilarityKey.keySet().stream()).toArray())
         .stream()
         .flatMap(Optional::stream)
         .toList();

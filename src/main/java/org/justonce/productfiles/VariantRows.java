@@ -8,12 +8,12 @@ import org.justonce.spreadsheet.TableProblem;
 
 /**
  * Fills in product names in shop exports that have one row per variant and the name only in the
- * first row. Shopify and Wix link the rows by a handle. Squarespace and BigCommerce do not, so only
- * the user can tell a variant from a product whose name is missing.
+ * first row. Shopify and Wix link the rows by a shared product key, the handle. Squarespace and
+ * BigCommerce do not, so only the user can tell a variant from a product whose name is missing.
  */
 final class VariantRows {
-  private final boolean isHandleMapped;
-  private final String nameColumn;
+  private final boolean userMappedHandle;
+  private final String nameColumnLabel;
   private final ImportReport report;
   private final BitSet headingRows = new BitSet();
   private String handle = "";
@@ -22,13 +22,10 @@ final class VariantRows {
   private Row lastNamedRow;
   private boolean acceptsVariants;
 
-  /**
-   * @param isHandleMapped whether the user mapped the handle column explicitly
-   * @param nameColumn the label of the name column, for error messages
-   */
-  VariantRows(boolean isHandleMapped, String nameColumn, ImportReport report) {
-    this.isHandleMapped = isHandleMapped;
-    this.nameColumn = nameColumn;
+  /** The label of the name column is used in error messages. */
+  VariantRows(boolean userMappedHandle, String nameColumnLabel, ImportReport report) {
+    this.userMappedHandle = userMappedHandle;
+    this.nameColumnLabel = nameColumnLabel;
     this.report = report;
   }
 
@@ -42,7 +39,7 @@ final class VariantRows {
       handle = row.text(ProductColumns.HANDLE);
       name = row.text(ProductColumns.NAME);
     }
-    if (handle.isEmpty() && !(isHandleMapped && name.isEmpty())) {
+    if (handle.isEmpty() && !(userMappedHandle && name.isEmpty())) {
       return row;
     }
     String sku = row.text(ProductColumns.SKU);
@@ -64,7 +61,7 @@ final class VariantRows {
     boolean hasHandle = !row.text(ProductColumns.HANDLE).isEmpty();
     if (!row.text(ProductColumns.NAME).isEmpty()) {
       lastNamedRow = row;
-      acceptsVariants = isHandleMapped && hasHandle;
+      acceptsVariants = userMappedHandle && hasHandle;
     } else if (hasHandle) {
       acceptsVariants = false;
     }
@@ -87,7 +84,7 @@ final class VariantRows {
       throw nameCell.problem(
           TableProblem.Code.REQUIRED,
           "A product needs a name. Write one. If rows without a name are variants of the product above, here %s, map handle to the column of the name (handleColumn=%s)."
-              .formatted(product, nameColumn));
+              .formatted(product, nameColumnLabel));
     }
     report.warn(row.number(), nameCell.column(), "variant", "Named after " + product + ".");
     return row.with(ProductColumns.NAME, inheritedName);

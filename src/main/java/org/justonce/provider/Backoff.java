@@ -11,7 +11,7 @@ public final class Backoff {
   /** After this many attempts, about an hour, a failure is unlikely to clear soon. */
   private static final int MANY_ATTEMPTS = 60;
 
-  /** This is shorter than the time for which an overdue order waits for its provider. */
+  /** Stays below the time for which an order's expiry is postponed to await a provider lookup. */
   private static final Duration LONG_BACKOFF = Duration.ofMinutes(10);
 
   private Backoff() {}

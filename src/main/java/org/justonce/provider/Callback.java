@@ -17,17 +17,17 @@ public sealed interface Callback {
    * An event that is verified to come from the provider.
    *
    * @param id the same for each delivery of one event, 1 to 255 characters
-   * @param event the body in the generic protocol, the same for each delivery; it may be malformed
+   * @param event provider-neutral JSON, the same for each delivery; it may be malformed
    * @param isText false when the body was not UTF-8, so that characters were lost
    */
   record Verified(String id, String event, boolean isText) implements Callback {
 
-    /** Wraps the result of a lookup as an event. Equal results get the same id. */
+    /** Wraps a status polled from the provider as an event. Equal results get the same id. */
     public static Verified ofLookup(String text) {
       return new Verified("lookup:" + Sha256.hex(text), text, true);
     }
 
-    /** Builds the event that reports a hold as cancelled or expired. */
+    /** Builds the event that reports an authorization hold as cancelled or expired. */
     public static Verified ofEndedHold(AuthorizationRequest hold, boolean isCancelled) {
       JsonObjectBuilder data =
           JSON.createObjectBuilder()
@@ -65,10 +65,6 @@ public sealed interface Callback {
   /** A verified event that is irrelevant here, or that only repeats another type of event. */
   record Ignored() implements Callback {}
 
-  /**
-   * A request that failed verification.
-   *
-   * @param reason null when the request is not recorded: it is unsigned, or its provider is unknown
-   */
+  /** Verification failed. A null reason (no signature, or unknown provider) is not recorded. */
   record Rejected(ProviderEventStore.Reason reason) implements Callback {}
 }

@@ -1,6 +1,5 @@
 package org.justonce.provider;
 
-
 import jakarta.json.JsonObject;
 import java.time.Instant;
 import org.justonce.application.json.StoredJson;
@@ -26,7 +25,6 @@ public record CheckoutRequest(
     Instant orderExpiresAt,
     String installation) {
 
-  /** Parses the body. */
   public JsonObject json() {
     return StoredJson.object(body);
   }

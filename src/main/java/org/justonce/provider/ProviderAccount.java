@@ -5,8 +5,9 @@ import java.time.Instant;
 import org.justonce.platform.StoredInstant;
 
 /**
- * A provider's reconciliation state, shared by all nodes. A field is null until it applies.
+ * A provider's reconciliation state, shared by all nodes. Fields without a value are null.
  *
+ * @param installation the id with which this deployment tags its payments at the provider
  * @param reconciledAt when the last poll ended
  * @param failure why the provider counts as failing
  * @param denied the permissions that the provider's API key lacks

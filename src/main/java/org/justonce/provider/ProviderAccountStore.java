@@ -39,7 +39,7 @@ public class ProviderAccountStore {
                   row.getString(6),
                   StoredInstant.of(row.getTimestamp(7))));
 
-  private static final SqlQuery<Instant> FIRST_ATTEMPT =
+  private static final SqlQuery<Instant> FIRST_ATTEMPT_TIME =
       new SqlQuery<>(
           "SELECT COALESCE(MIN(begun_at), CURRENT_TIMESTAMP) FROM payment_attempt WHERE provider = ?",
           row -> row.getTimestamp(1).toInstant());
@@ -48,7 +48,7 @@ public class ProviderAccountStore {
    * The id of a payment moves to the attempt's row when the attempt ends. Both tables are read
    * backwards along their primary keys, which grow with time.
    */
-  private static final SqlQuery<String> LAST_OPENED =
+  private static final SqlQuery<String> LAST_OPENED_PAYMENT_ID =
       new SqlQuery<>(
           """
           SELECT * FROM (
@@ -71,14 +71,13 @@ public class ProviderAccountStore {
     this.database = database;
   }
 
-  /** Returns the account of a configured provider, and creates it if it is missing. */
   public ProviderAccount of(String provider) {
     return readOrAdd(provider);
   }
 
   /** The provider's id of the payment that was opened there last; empty if there is none. */
   public Optional<String> lastOpenedPaymentId(String provider) {
-    return database.read(LAST_OPENED, provider, provider).stream().findFirst();
+    return database.read(LAST_OPENED_PAYMENT_ID, provider, provider).stream().findFirst();
   }
 
   /** The id with which this installation tags its payments. Transaction: mandatory. */
@@ -87,7 +86,7 @@ public class ProviderAccountStore {
     return readOrAdd(provider).installation();
   }
 
-  /** Like {@link #of}, but in the caller's transaction, which is mandatory. */
+  /** Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
   public ProviderAccount read(String provider) {
     return readOrAdd(provider);
@@ -97,7 +96,7 @@ public class ProviderAccountStore {
   @Transactional(Transactional.TxType.MANDATORY)
   public void lock(String provider) {
     readOrAdd(provider);
-    set(provider, "installation = installation");
+    update(provider, "installation = installation");
   }
 
   /** A new account's event cursor starts at the provider's first payment attempt. */
@@ -110,7 +109,7 @@ public class ProviderAccountStore {
           VALUES (?, ?, ?, ?, CURRENT_TIMESTAMP)""",
           provider,
           Identifiers.next(),
-          String.valueOf(database.read(FIRST_ATTEMPT, provider).get(0).getEpochSecond()),
+          String.valueOf(database.read(FIRST_ATTEMPT_TIME, provider).get(0).getEpochSecond()),
           Timestamp.from(Instant.EPOCH));
       found = database.read(ACCOUNT, provider);
     }
@@ -119,16 +118,16 @@ public class ProviderAccountStore {
 
   /** Moves the cursor past processed events. Moving it back only repeats some events. */
   public void advanceCursor(String provider, String cursor) {
-    set(provider, "event_cursor = ?", cursor);
+    update(provider, "event_cursor = ?", cursor);
   }
 
   /** Records that a poll has read all events, and which permissions the API key lacks. */
-  public void recordPoll(String provider, Duration interval, String denied) {
-    set(
+  public void recordPoll(String provider, Duration interval, String missingPermissions) {
+    update(
         provider,
         "denied = ?, reconciled_at = CURRENT_TIMESTAMP, events_due_at = "
             + database.nowPlus(interval),
-        denied);
+        missingPermissions);
   }
 
   public void clearFailure(String provider) {
@@ -143,7 +142,7 @@ public class ProviderAccountStore {
         isRateLimit
             ? database.nowPlus(Backoff.after(readOrAdd(provider).failingFor()))
             : "CASE WHEN next_run_at > CURRENT_TIMESTAMP THEN next_run_at ELSE CURRENT_TIMESTAMP END";
-    set(
+    update(
         provider,
         (isRateLimit ? "owner = NULL, " : "")
             + "failure = ?, failing_since = COALESCE(failing_since, CURRENT_TIMESTAMP), next_run_at = "
@@ -153,22 +152,22 @@ public class ProviderAccountStore {
 
   /** Makes a poll due now, and ends the backoff after a rate limit. */
   public void pollNow(String provider) {
-    set(
+    update(
         provider,
         "events_due_at = ?, next_run_at = CURRENT_TIMESTAMP",
         Timestamp.from(Instant.EPOCH));
   }
 
-  private void set(String provider, String columns, Object... values) {
+  private void update(String provider, String assignments, Object... values) {
     database.execute(
-        "UPDATE provider_account SET " + columns + " WHERE provider = ?",
+        "UPDATE provider_account SET " + assignments + " WHERE provider = ?",
         Stream.concat(Stream.of(values), Stream.of(provider)).toArray());
   }
 
   public void recordWebhook(String provider, Instant at) {
     Instant last = readOrAdd(provider).lastWebhookAt();
     if (last == null || last.isBefore(at)) {
-      set(provider, "last_webhook_at = ?", Timestamp.from(at));
+      update(provider, "last_webhook_at = ?", Timestamp.from(at));
     }
   }
 }

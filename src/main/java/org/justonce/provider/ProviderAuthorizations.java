@@ -15,8 +15,7 @@ public interface ProviderAuthorizations {
    * Captures the hold, or returns the earlier capture with the same idempotency key, {@link
    * ProviderKeys#ofCapture}.
    *
-   * @return the payment event, with the hold's {@code paymentId}; empty while the capture is
-   *     pending
+   * @return the payment event, with the hold's {@code paymentId}; empty for a pending capture
    */
   Optional<Callback.Verified> capture(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException;

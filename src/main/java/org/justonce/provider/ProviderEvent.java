@@ -30,6 +30,7 @@ public class ProviderEvent {
 
   private String body;
 
+  /** How often the event was received; {@code repeatedAt} is the last time. */
   private int times;
 
   @Column(name = "received_at")

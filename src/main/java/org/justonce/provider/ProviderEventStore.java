@@ -81,14 +81,8 @@ public class ProviderEventStore {
             ? type
             : type.substring(0, MAX_TYPE_LENGTH);
     counts.count(provider, reason, truncatedType);
-    write(
-        provider,
-        delivery.messageId(),
-        reason,
-        truncatedType,
-        delivery.body(),
-        1,
-        delivery.messageId());
+    String deliveryId = delivery.messageId();
+    insertOrIncrement(provider, deliveryId, reason, truncatedType, delivery.body(), 1, deliveryId);
   }
 
   /** Like {@link #record}, but survives the rollback of the event's own transaction. */
@@ -103,20 +97,20 @@ public class ProviderEventStore {
    * <p>Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void recordRejected(String provider, Reason reason, int times) {
+  public void recordRejected(String provider, Reason reason, int occurrences) {
     Instant hour = StoredInstant.now().truncatedTo(ChronoUnit.HOURS);
-    write(provider, null, reason, null, null, times, hour.toString());
+    insertOrIncrement(provider, null, reason, null, null, occurrences, hour.toString());
   }
 
-  private void write(
+  private void insertOrIncrement(
       String provider,
       String deliveryId,
       Reason reason,
       String type,
       String body,
-      int times,
-      String identity) {
-    String name = String.join("\n", provider, reason.name(), identity);
+      int occurrences,
+      String deduplicationKey) {
+    String name = String.join("\n", provider, reason.name(), deduplicationKey);
     String id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
     boolean isNew =
         database.insertIfAbsent(
@@ -129,14 +123,14 @@ public class ProviderEventStore {
             provider,
             deliveryId,
             reason.code(),
-            storable(type),
-            storable(body),
-            times);
+            withoutNul(type),
+            withoutNul(body),
+            occurrences);
     if (!isNew) {
       database.execute(
           "UPDATE provider_event SET times = times + ?, repeated_at = %s WHERE id = ?"
               .formatted(database.now()),
-          times,
+          occurrences,
           id);
     }
   }
@@ -168,7 +162,7 @@ public class ProviderEventStore {
   }
 
   /** Replaces NUL, which PostgreSQL cannot store in a text column. */
-  private static String storable(String text) {
+  private static String withoutNul(String text) {
     return text == null ? null : text.replace('\0', '\uFFFD');
   }
 
@@ -177,8 +171,7 @@ public class ProviderEventStore {
    *
    * <p>Transaction: required.
    *
-   * @param provider null for any
-   * @param reason null for any
+   * @param provider null for any, as with {@code reason}
    * @param after the last event of the previous page; null for the first page
    * @param limit at least 1
    */

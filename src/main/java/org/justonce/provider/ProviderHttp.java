@@ -28,32 +28,32 @@ public class ProviderHttp {
    * <p>The request is retried once after an I/O error, because the network may have silently
    * dropped an idle connection.
    *
-   * @param maxBytes the size limit of the response body
    * @throws TimeoutException when the response is not complete within the provider's timeout
    * @throws IOException when there is no response
    */
-  public OutboundResponse send(ProviderSettings provider, OutboundRequest request, int maxBytes)
+  public OutboundResponse send(
+      ProviderSettings provider, OutboundRequest request, int maxResponseBytes)
       throws IOException, TimeoutException, InterruptedException {
     long deadlineNanos = System.nanoTime() + provider.timeout().toNanos();
     try {
-      return send(request, maxBytes, deadlineNanos);
+      return send(request, maxResponseBytes, deadlineNanos);
     } catch (ContentTooLongException e) {
       throw e;
     } catch (IOException e) {
       LOG.trace("Payment provider " + provider.name() + " is asked once more", e);
-      return send(request, maxBytes, deadlineNanos);
+      return send(request, maxResponseBytes, deadlineNanos);
     }
   }
 
-  private OutboundResponse send(OutboundRequest request, int maxBytes, long deadlineNanos)
+  private OutboundResponse send(OutboundRequest request, int maxResponseBytes, long deadlineNanos)
       throws IOException, TimeoutException, InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    return http.send(request, Duration.ofNanos(deadlineNanos - System.nanoTime()), maxBytes);
+    return http.send(
+        request, Duration.ofNanos(deadlineNanos - System.nanoTime()), maxResponseBytes);
   }
 
-  /** URL-encodes an id for use in a path or query. */
   public static String encoded(String id) {
     return URLEncoder.encode(id, UTF_8).replace("+", "%20");
   }

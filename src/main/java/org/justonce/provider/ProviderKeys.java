@@ -11,7 +11,6 @@ import org.justonce.platform.Sha256;
  * providers accept only an unquoted one.
  *
  * @param length the maximum length of a key, without quotes
- * @param isQuoted whether the key is sent in quotes
  */
 public record ProviderKeys(int length, boolean isQuoted) {
 

@@ -14,7 +14,7 @@ import org.justonce.order.value.AuthorizationRequest;
  */
 public interface ProviderLookups {
 
-  /** The status of a payment page at the provider. */
+  /** The status of a hosted payment page at the provider. */
   enum PageState {
     OPEN,
     PROCESSING,
@@ -46,7 +46,7 @@ public interface ProviderLookups {
       throws IOException, TimeoutException, InterruptedException;
 
   /**
-   * Looks up a hold. The event has the hold's {@code paymentId}. A hold that has ended yields
+   * Looks up an authorization. The event has the hold's {@code paymentId}. An ended hold yields
    * {@link PaymentEventReader#AUTHORIZATION_ENDED}, and a pending capture yields no event.
    */
   Page authorization(AuthorizationRequest hold)

@@ -60,7 +60,6 @@ public sealed interface ProviderOutcome<T> {
     return this instanceof NotDone<T> rejected ? Optional.of(rejected.detail()) : Optional.empty();
   }
 
-  /** The result; empty unless the call succeeded. */
   default Optional<T> done() {
     return this instanceof Done<T> done ? Optional.of(done.result()) : Optional.empty();
   }

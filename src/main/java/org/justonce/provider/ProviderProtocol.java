@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.justonce.order.value.RefundRequest;
 
 /**
- * The adapter for one kind of payment provider. No class outside its package calls the provider.
+ * The adapter for one kind of payment provider. Only the adapter's package calls the provider.
  *
  * <p>To add a provider, copy the package {@code provider.stripe}, or {@code provider.generic} if
  * the provider needs no library. Implement this interface as an {@code ApplicationScoped} bean,
@@ -24,7 +24,7 @@ import org.justonce.order.value.RefundRequest;
  *   <li><b>done</b>: it returns;
  *   <li><b>not done</b>, now or later under this key: {@link RejectedByProviderException};
  *   <li><b>unknown</b>: any other exception; {@link ProviderStatusException} for an HTTP status.
- *       When in doubt, choose this one. The call is then repeated under the same key.
+ *       When in doubt, report an unknown outcome. The call is then repeated under the same key.
  * </ul>
  *
  * <p>One bean serves all configured providers of its kind, from many threads. Transaction: none is
@@ -38,15 +38,14 @@ public interface ProviderProtocol {
   /**
    * Configures the adapter for its providers. It is called once, before the adapter is used.
    *
-   * @param tolerance how old a webhook's signature may be
    * @throws IllegalArgumentException when a setting is wrong; the message names it, not its value
    */
-  void configure(Collection<ProviderSettings> providers, Duration tolerance);
+  void configure(Collection<ProviderSettings> providers, Duration maxSignatureAge);
 
   /** Whether this provider's settings suffice to open payments and make refunds. */
   boolean opensPayments(ProviderSettings provider);
 
-  /** Whether a payment must have an address to which the customer returns. */
+  /** Whether a payment must have a URL to which the customer returns. */
   default boolean needsReturnUrl() {
     return false;
   }
@@ -55,10 +54,7 @@ public interface ProviderProtocol {
   ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
       throws IOException, TimeoutException, InterruptedException;
 
-  /**
-   * Makes a refund, or returns the one that was made before under its key, {@link
-   * ProviderKeys#ofRefund}.
-   */
+  /** Makes a refund, or returns the earlier refund with its {@link ProviderKeys#ofRefund key}. */
   ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
       throws IOException, TimeoutException, InterruptedException;
 
@@ -69,7 +65,7 @@ public interface ProviderProtocol {
    * batches.
    *
    * @param provider the name in the webhook's path
-   * @param headers all values that the request has for a name
+   * @param headers returns all values of the request header with a given name
    * @throws org.justonce.platform.ProblemException 400 when a header cannot be used
    */
   Callback readWebhook(String provider, Function<String, List<String>> headers, byte[] body);
@@ -83,9 +79,9 @@ public interface ProviderProtocol {
   }
 
   /**
-   * Whether other applications may use the same account. Payments and their events must then carry
-   * the installation's id ({@link PaymentEventReader#INSTALLATION}), and references must be unique
-   * across accounts.
+   * Whether payments and their events are tagged with this deployment's id ({@link
+   * PaymentEventReader#INSTALLATION}), because other applications may use the same account. Payment
+   * references must then be unique across accounts.
    */
   default boolean marksPayments() {
     return false;

@@ -8,13 +8,12 @@ public final class ProviderStatusException extends IOException {
   private static final long serialVersionUID = 1L;
 
   private final int status;
-  private final boolean isStored;
+  private final boolean isReplayedForSameKey;
 
-  /** {@code isStored} means that the provider replays this error for the same idempotency key. */
-  public ProviderStatusException(int status, boolean isStored) {
+  public ProviderStatusException(int status, boolean isReplayedForSameKey) {
     super("HTTP status " + status + ".");
     this.status = status;
-    this.isStored = isStored;
+    this.isReplayedForSameKey = isReplayedForSameKey;
   }
 
   public int status() {
@@ -32,6 +31,8 @@ public final class ProviderStatusException extends IOException {
     if (status == 404) {
       return ProviderOutcome.Cause.ITEM_FAILURE;
     }
-    return isStored ? ProviderOutcome.Cause.STORED_FAILURE : ProviderOutcome.Cause.FAILURE;
+    return isReplayedForSameKey
+        ? ProviderOutcome.Cause.STORED_FAILURE
+        : ProviderOutcome.Cause.FAILURE;
   }
 }

@@ -12,8 +12,8 @@ public final class RejectedByProviderException extends ProblemException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * These statuses point to a temporary problem with the route or the API key. An earlier request
-   * with the same idempotency key may still have succeeded.
+   * These statuses point to a temporary problem with the network path or the API key. An earlier
+   * request with the same idempotency key may still have succeeded.
    */
   private static final Set<Integer> INCONCLUSIVE_STATUSES =
       Set.of(401, 403, 404, 407, 408, 409, 425, 429);

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param beat a counter that grows with each renewal
  * @param seenAt the time of the last renewal, by the database's clock
  * @param age the time since the last renewal
- * @param server the server's identity at that time; it has no {@code copyId} before the first beat
+ * @param server the database server at that time; a restored dump has another {@code copyId}, which
+ *     is null before the first renewal
  */
 record Heartbeat(long beat, Instant seenAt, Duration age, ServerIdentity server) {
   /** A failover or a restart takes less time. A longer gap may be due to a restore. */

@@ -30,9 +30,7 @@ public class Recoveries {
     this.database = database;
   }
 
-  /**
-   * Up to 50 recoveries: unchecked ones first, and then the newest first. Transaction: required.
-   */
+  /** Up to 50 recoveries, unchecked before checked and newest first. Transaction: required. */
   @Transactional
   public List<Recovery> list() {
     return new ListQuery(SELECT)
@@ -47,7 +45,7 @@ public class Recoveries {
   }
 
   /**
-   * Records that an operator has checked the recovery, which lets the orders it holds expire.
+   * Records that an operator has checked the recovery, which lets unpaid orders expire again.
    *
    * <p>Transaction: mandatory.
    *
@@ -66,7 +64,7 @@ public class Recoveries {
    *
    * <p>Transaction: mandatory.
    *
-   * @return the epoch if no order is held
+   * @return the epoch if expiry is not suspended
    */
   public Instant ordersHeldUpTo() {
     return new ListQuery("SELECT noticed_at FROM recovery")

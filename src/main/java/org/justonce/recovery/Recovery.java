@@ -14,8 +14,7 @@ import org.justonce.application.json.NullableText;
  * @param noticedAt when the recovery was detected; later commits are not affected
  * @param holdUntil unpaid orders from before {@code noticedAt} do not expire until this time, or
  *     until an operator checks the recovery
- * @param checkedAt when an operator checked the recovery; null while it is open
- * @param checkedBy that operator; null while the recovery is open
+ * @param checkedAt when an operator checked the recovery; null until then, like {@code checkedBy}
  */
 public record Recovery(
     String id,

@@ -19,8 +19,8 @@ import org.justonce.platform.SqlQuery;
 
 /**
  * Compares the heartbeat row with the database server's identity and this node's last beat, and
- * records a recovery when commits may have been lost. If several nodes detect the same recovery,
- * the first insert wins.
+ * records a recovery (a restore or failover) when commits may have been lost. If several nodes
+ * detect the same recovery, the first insert wins.
  *
  * <p>Transaction: none may be active. Each statement commits by itself, so that a node which is
  * paused holds no lock.
@@ -28,9 +28,7 @@ import org.justonce.platform.SqlQuery;
 final class RecoveryDetector {
   private static final Log LOG = Log.of(RecoveryDetector.class);
 
-  /**
-   * After a recovery the counter jumps past every node's last beat, so that none reports it again.
-   */
+  /** A recovery moves the counter past every node's last beat, so no node reports it again. */
   private static final long BEAT_JUMP = 1_000_000_000;
 
   private static final SqlQuery<Heartbeat> READ =
@@ -39,15 +37,13 @@ final class RecoveryDetector {
           RecoveryDetector::heartbeat);
 
   private final DataSource dataSource;
-  private final Duration expiryHold;
+  private final Duration expirySuspension;
   private final AtomicLong ownBeat = new AtomicLong();
 
-  /**
-   * @param expiryHold how long unpaid orders are kept from expiring after a recovery
-   */
-  RecoveryDetector(DataSource dataSource, Duration expiryHold) {
+  /** After a recovery, unpaid orders do not expire for the time {@code expirySuspension}. */
+  RecoveryDetector(DataSource dataSource, Duration expirySuspension) {
     this.dataSource = dataSource;
-    this.expiryHold = expiryHold;
+    this.expirySuspension = expirySuspension;
   }
 
   /**
@@ -86,7 +82,7 @@ final class RecoveryDetector {
           cause.name(),
           Timestamp.from(last.seenAt()),
           Timestamp.from(now),
-          Timestamp.from(now.plus(expiryHold)));
+          Timestamp.from(now.plus(expirySuspension)));
       LOG.warn(
           "The database may have lost what was committed after %s, by a %s. See Recoveries in the console"
               .formatted(last.seenAt(), cause.name().toLowerCase(Locale.ROOT)));

@@ -14,30 +14,30 @@ import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Figures;
 import org.justonce.setting.Setting;
 
-/** Runs this node's {@link RecoveryDetector}, and shows the open recoveries as a metric. */
+/** Checks periodically for recoveries: database restores or failovers that may lose commits. */
 @ApplicationScoped
 public class RecoveryWatch {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  @Inject private Figures figures;
+  @Inject private Figures gauges;
 
   @Resource(name = "jdbc/justonce")
   private DataSource dataSource;
 
   @Inject
   @Configured(Setting.ORDER_RECOVERY_HOLD)
-  private Duration expiryHold;
+  private Duration expirySuspension;
 
   private RecoveryDetector detector;
   private volatile int openCount;
 
   @PostConstruct
   void createDetector() {
-    detector = new RecoveryDetector(dataSource, expiryHold);
+    detector = new RecoveryDetector(dataSource, expirySuspension);
   }
 
   void schedule(@Observes JobSchedule jobs) {
-    figures.show(
+    gauges.show(
         "justonce_recoveries_open",
         "Restores and failovers that may have lost commits, and that no operator has checked.",
         () -> openCount);

@@ -28,9 +28,7 @@ record ServerIdentity(
     String copyId, long timeline, String crashMark, boolean isSynchronous, boolean wasStandby) {
   private static final Log LOG = Log.of(ServerIdentity.class);
 
-  /**
-   * Derby's folder and two catalog files. A single restored file often gets its old inode again.
-   */
+  /** Derby's folder and two catalog files, as one restored file often regains its old inode. */
   private static final List<String> DERBY_FILES = List.of("", "seg0/c10.dat", "seg0/c20.dat");
 
   private static final SqlQuery<String> TABLE_OIDS =

@@ -20,18 +20,18 @@ import org.justonce.messaging.MessageOrigin;
  * <p>There are two conventions [1]: the reply repeats the request's correlation id, or carries its
  * message id. A request with the property {@code messageId} has two message ids, and nothing in it
  * shows which one its sender waits for. Unless the request or a setting chooses one, the request
- * gets one reply, which {@link UnreadReplies} offers under the other id too. That reply has the
- * JMSMessageID if the request expires, as Apache Camel's do. Only a fixed queue gets two replies,
- * for a request that does not expire: senders written for earlier releases consume all replies
- * there, and compare either id.
+ * gets one reply, which {@link UnreadReplies} resends under the other id if it stays unread. That
+ * reply has the JMSMessageID if the request expires, as Apache Camel's do. Only a permanent reply
+ * queue gets two replies, for a request that does not expire: senders written for earlier releases
+ * consume all replies there, and compare either id.
  *
  * <p>Sources: [1] Hohpe, Woolf: Enterprise Integration Patterns, "Correlation Identifier".
  *
  * @param id for {@code JMSCorrelationID}; null for none
  * @param isBytes whether the id is the hexadecimal form of bytes
  * @param secondId the correlation id of a second reply; null for none
- * @param otherId the id under which the single reply is offered if it stays unread; null for none
- * @param messageId the request's property of this name; null for none
+ * @param otherId the id under which the single reply is resent if it stays unread; null for none
+ * @param messageId the request's {@code messageId} property; null for none
  */
 record Correlation(String id, boolean isBytes, String secondId, String otherId, String messageId) {
   /** The property in which a request names the id that its sender waits for. */
@@ -98,7 +98,6 @@ record Correlation(String id, boolean isBytes, String secondId, String otherId, 
     }
   }
 
-  /** Reads what {@link #json} wrote. */
   static Correlation ofJson(String text) {
     try (JsonReader reader = JSON.createReader(new StringReader(text))) {
       JsonObject json = reader.readObject();
@@ -123,7 +122,7 @@ record Correlation(String id, boolean isBytes, String secondId, String otherId, 
         .toString();
   }
 
-  /** The id for the column {@code correlation_id}, which 1.0.0 reads; null if it does not fit. */
+  /** The id for the column {@code correlation_id}, read by release 1.0.0; null if unstorable. */
   String column() {
     return id == null || isBytes || id.length() > Delivery.MAX_ID_LENGTH || id.indexOf(0) >= 0
         ? null

@@ -17,8 +17,8 @@ import org.justonce.platform.Problem;
 import org.justonce.platform.Sha256;
 
 /**
- * Sends replies that cannot be stored for the relay, because the reply table holds only one reply
- * and one address per message id. Each gets one attempt per delivery of its request.
+ * Sends JMS replies at once that cannot be stored for later, because the reply table holds only one
+ * reply and one address per message id. Each gets one attempt per delivery of its request.
  */
 final class DirectReplies {
   private static final Log LOG = Log.of(DirectReplies.class);
@@ -26,15 +26,15 @@ final class DirectReplies {
   private static final int MAX_CACHED_REJECTIONS = 10_000;
 
   private final ScheduledExecutorService timer;
-  private final UnreadReplies unread;
+  private final UnreadReplies unreadReplies;
 
   /** Hashes of the rejections that this node has sent, so that redeliveries do not repeat them. */
   private final Cache<String, Boolean> rejections =
       Caffeine.newBuilder().maximumSize(MAX_CACHED_REJECTIONS).executor(Runnable::run).build();
 
-  DirectReplies(ScheduledExecutorService timer, UnreadReplies unread) {
+  DirectReplies(ScheduledExecutorService timer, UnreadReplies unreadReplies) {
     this.timer = timer;
-    this.unread = unread;
+    this.unreadReplies = unreadReplies;
   }
 
   static String json(Problem problem) {
@@ -72,7 +72,7 @@ final class DirectReplies {
 
   /** Returns whether the broker has stored all the messages. */
   boolean send(ReplyAddress to, List<OutgoingMessage> messages) {
-    return unread.watch(List.of(to), () -> send(messages));
+    return unreadReplies.watch(List.of(to), () -> send(messages));
   }
 
   private boolean send(List<OutgoingMessage> messages) {

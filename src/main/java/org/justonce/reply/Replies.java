@@ -33,45 +33,45 @@ class Replies {
    * How long a reply is reserved for the node that received the request. Another node may have its
    * own broker, which would create the queue and swallow the reply.
    */
-  private static final Duration HEAD_START = Duration.ofSeconds(10);
+  private static final Duration LOCAL_RESERVATION = Duration.ofSeconds(10);
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
 
   @Inject private Database database;
-  @Inject private Event<ReplyAppended> appended;
+  @Inject private Event<ReplyAppended> replyAppended;
 
   /** For the container. */
   Replies() {}
 
-  Replies(EntityManager entityManager, Database database, Event<ReplyAppended> appended) {
+  Replies(EntityManager entityManager, Database database, Event<ReplyAppended> replyAppended) {
     this.entityManager = entityManager;
     this.database = database;
-    this.appended = appended;
+    this.replyAppended = replyAppended;
   }
 
   /**
    * Stores the reply to a message, and schedules its sending if there is a reply address.
    *
-   * <p>Transaction: mandatory, that of the inbox row and of the effect.
+   * <p>Transaction: mandatory, shared with the inbox row and the effect.
    *
    * @param status the equivalent HTTP status
-   * @param body JSON
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  void add(Delivery delivery, Optional<ReplyAddress> to, int status, String body) {
+  void add(Delivery delivery, Optional<ReplyAddress> to, int status, String jsonBody) {
     // The due time comes from the database's clock, which the claim also uses.
     database.execute(
         """
         INSERT INTO reply (id, consumer, message_id, status, body, trace_context,
           destination, topic, correlation_id, correlation, correlation_asked, asked, asked_at, due_at)
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, %s, %s)"""
-            .formatted(database.now(), to.isPresent() ? database.nowPlus(HEAD_START) : "NULL"),
+            .formatted(
+                database.now(), to.isPresent() ? database.nowPlus(LOCAL_RESERVATION) : "NULL"),
         Identifiers.next(),
         delivery.consumer(),
         delivery.messageId(),
         status,
-        body,
+        jsonBody,
         CallContext.current().trace().stored(),
         to.map(ReplyAddress::destination).orElse(null),
         to.filter(ReplyAddress::isTopic).isPresent() ? 1 : 0,
@@ -80,7 +80,7 @@ class Replies {
         1,
         to.isPresent() ? 1 : 0);
     if (to.isPresent()) {
-      appended.fire(new ReplyAppended(delivery.consumer(), delivery.messageId()));
+      replyAppended.fire(new ReplyAppended(delivery.consumer(), delivery.messageId()));
     }
   }
 
@@ -92,14 +92,14 @@ class Replies {
         UPDATE reply SET destination = ?, topic = ?, correlation_id = ?, correlation = ?,
           correlation_asked = asked + 1, asked = asked + 1, asked_at = %1$s, due_at = %2$s, failure = NULL
         WHERE consumer = ? AND message_id = ?"""
-            .formatted(database.now(), database.nowPlus(HEAD_START)),
+            .formatted(database.now(), database.nowPlus(LOCAL_RESERVATION)),
         to.destination(),
         to.isTopic() ? 1 : 0,
         to.correlation().column(),
         to.correlation().json(),
         delivery.consumer(),
         delivery.messageId());
-    appended.fire(new ReplyAppended(delivery.consumer(), delivery.messageId()));
+    replyAppended.fire(new ReplyAppended(delivery.consumer(), delivery.messageId()));
   }
 
   /** Locks and returns the stored reply to a message. Transaction: mandatory. */
@@ -125,7 +125,7 @@ class Replies {
    *
    * <p>Transaction: a new one.
    *
-   * @param duration after which another node may send them; whole seconds
+   * @param duration how long other nodes may not send the claimed replies; whole seconds
    * @param limit above 0
    * @param skippedDestinations destinations whose replies are not claimed
    * @param localReplies the replies that this node stored since its last claim; they become due now
@@ -139,7 +139,7 @@ class Replies {
     database.connect();
     makeDue(localReplies);
     List<Reply> due =
-        due(skippedDestinations).setMaxResults(limit).getResultList().stream()
+        dueQuery(skippedDestinations).setMaxResults(limit).getResultList().stream()
             .sorted(Comparator.comparing(Reply::id))
             .toList();
     List<Reply> claimedReplies = new ArrayList<>();
@@ -174,7 +174,7 @@ class Replies {
     }
   }
 
-  private TypedQuery<Reply> due(Collection<String> skippedDestinations) {
+  private TypedQuery<Reply> dueQuery(Collection<String> skippedDestinations) {
     if (skippedDestinations.isEmpty()) {
       return entityManager.createQuery(DUE + OLDEST_FIRST, Reply.class);
     }

@@ -34,24 +34,26 @@ public class Reply {
   /** The reply queue or topic; null if no request had a reply address. */
   private String destination;
 
+  /** 1 if the destination is a topic, and 0 for a queue. */
   private int topic;
 
   @Column(name = "correlation_id")
   private String correlationId;
 
   /**
-   * The {@link Correlation} as JSON. It is valid while {@code correlationAsked} equals {@code
-   * asked}; a 1.0.0 node that handles a repeated request updates only {@code correlationId}.
+   * The {@link Correlation} as JSON. It is stale if the two request counts below differ, because
+   * release 1.0.0 updates only {@code correlationId} for a repeated request.
    */
   private String correlation;
 
   @Column(name = "correlation_asked")
-  private Integer correlationAsked;
+  private Integer correlationRequestCount;
 
-  private int asked;
+  @Column(name = "asked")
+  private int requestCount;
 
   @Column(name = "asked_at")
-  private Instant askedAt;
+  private Instant requestedAt;
 
   @Column(name = "due_at")
   private Instant dueAt;
@@ -75,19 +77,19 @@ public class Reply {
     return new ReplyAddress(
         destination,
         topic == 1,
-        Objects.equals(correlationAsked, asked)
+        Objects.equals(correlationRequestCount, requestCount)
             ? Correlation.ofJson(correlation)
             : Correlation.by(correlationId));
   }
 
   /** How often the reply was requested. Each repeated request sends it again. */
   int requestCount() {
-    return asked;
+    return requestCount;
   }
 
   /** The time since the reply was last requested. */
   Duration age() {
-    return Duration.between(askedAt, StoredInstant.now());
+    return Duration.between(requestedAt, StoredInstant.now());
   }
 
   boolean hasFailed() {
@@ -104,6 +106,7 @@ public class Reply {
   }
 
   List<OutgoingMessage> messages() {
-    return to().messages(id + "-" + asked, status, body, TraceContext.ofStored(traceContext));
+    return to().messages(
+            id + "-" + requestCount, status, body, TraceContext.ofStored(traceContext));
   }
 }

@@ -27,23 +27,17 @@ import org.justonce.messaging.OutgoingMessage;
 import org.justonce.messaging.UnusableMessageException;
 import org.justonce.platform.TraceContext;
 
-/**
- * The destination and correlation ids with which a sender expects its reply.
- *
- * @param destination the name of the queue or topic
- * @param isTopic whether it is a topic
- */
+/** The name of the queue or topic, and the correlation ids, for the reply to a JMS request. */
 record ReplyAddress(String destination, boolean isTopic, Correlation correlation) {
-  /** A sender that selects by the first id never consumes the second reply. */
+  /** When a request gets a reply under each of its two ids, the second may never be consumed. */
   private static final Duration SECOND_REPLY_TTL = Duration.ofMinutes(10);
 
-  /** The remainder of the destination type with which a STOMP client prefixes a queue name. */
+  /** Matches the prefix that remains on a queue name from a STOMP client. */
   private static final Pattern QUEUE_PREFIX = Pattern.compile("^(queue//|/queue/)");
 
   /**
    * Reads the message's reply address; empty if its sender wants no reply.
    *
-   * @param ownDestinations the destinations of this application
    * @param correlateBy see {@link Correlation#of}
    * @throws UnusableMessageException when no reply can be sent there
    */
@@ -81,11 +75,7 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
         .replaceFirst("");
   }
 
-  /**
-   * Builds the reply's messages, one for each correlation id.
-   *
-   * @param body a JSON object
-   */
+  /** Builds one message for each correlation id. The body must be a JSON object. */
   List<OutgoingMessage> messages(String duplicateId, int status, String body, TraceContext trace) {
     Map<String, Object> properties = new HashMap<>();
     properties.put("status", status);
@@ -127,7 +117,7 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
 
   /**
    * Adds {@code httpStatus} as the first field, where a program without a JSON parser finds it. The
-   * name {@code status} is taken by orders.
+   * name {@code status} is already a field of orders.
    */
   private static String withStatus(String body, int status) {
     try (JsonReader reader = JSON.createReader(new StringReader(body))) {

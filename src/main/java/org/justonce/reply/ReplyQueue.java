@@ -20,10 +20,10 @@ import java.util.StringJoiner;
 import org.justonce.messaging.IdempotentReceiver;
 
 /**
- * A sender's reply queue. A request can have two ids, so an unread reply is offered (briefly
- * resent) with the other one as its correlation id. One transaction withdraws the replies and sends
- * them again, so the queue never has one twice. That moves them to the end, so only the last ones
- * are touched: a sender that takes the next message relies on the order.
+ * A requester's JMS reply queue. The requester may wait for either of its request's two ids, so an
+ * unread reply is offered: briefly resent with the other id as its correlation id. One transaction
+ * consumes and resends the replies, so none is duplicated. Resending moves a reply to the end of
+ * the queue, so only the last replies are offered, which preserves their order.
  *
  * @param session transacted, on a started connection
  */
@@ -31,7 +31,7 @@ record ReplyQueue(Session session, Queue queue) {
   /** The property with the correlation id that a reply was sent under. */
   static final String FIRST_ID = "justonceCorrelationId";
 
-  /** The property with the other id of its request. */
+  /** The property with the other id of the reply's request. */
   static final String OTHER_ID = "justonceOtherCorrelationId";
 
   /** Older messages are not read, since a queue may have many that nobody will take. */
@@ -46,7 +46,7 @@ record ReplyQueue(Session session, Queue queue) {
       List.of(
           "status", IdempotentReceiver.MESSAGE_ID, "traceparent", "tracestate", FIRST_ID, OTHER_ID);
 
-  /** The recent replies with another id that are at the end of the queue, the oldest first. */
+  /** The recent replies with a fallback id that are at the end of the queue, the oldest first. */
   List<Message> lastUnread() throws JMSException {
     long since = System.currentTimeMillis() - RECENT.toMillis();
     List<Message> replies = new ArrayList<>();
@@ -95,7 +95,7 @@ record ReplyQueue(Session session, Queue queue) {
    * Gives the replies their other ids for a moment, in which a consumer that selects by such an id
    * gets its reply. The rest get their first ids back, for senders that are merely slow.
    *
-   * @return whether a consumer has taken one
+   * @return whether a consumer has taken a reply
    */
   boolean offer(List<Message> replies) throws JMSException {
     List<Message> offered = replace(replies, OTHER_ID);
@@ -103,20 +103,19 @@ record ReplyQueue(Session session, Queue queue) {
         || replace(List.copyOf(browse(selectorOf(offered))), FIRST_ID).size() < replies.size();
   }
 
-  /** Returns the replacements. A reply that a consumer took first has none. */
+  /** Resends the still unread replies under the id in this property, and returns the copies. */
   private List<Message> replace(List<Message> replies, String idProperty) throws JMSException {
     List<Message> copies = new ArrayList<>();
-    // The newest is withdrawn first, so that no consumer gets it while an older one is away.
+    // Remove the newest reply first, so that no consumer receives it ahead of an older reply.
     for (int i = replies.size() - 1; i >= 0; i--) {
-      // The consumer is closed before the commit, or the sender could not delete its temporary
-      // queue.
+      // Close the consumer before the commit, or the sender cannot delete its temporary queue.
       try (MessageConsumer consumer =
           session.createConsumer(queue, selectorOf(List.of(replies.get(i))))) {
         Message taken = consumer.receive(RECEIVE_TIMEOUT_MS);
         if (taken != null) {
           copies.add(0, copyOf(taken, idProperty));
         } else if (idProperty.equals(OTHER_ID)) {
-          // Somebody is reading or offering right now, and each further miss would cost a wait.
+          // Another client is consuming, and each further missing reply would cost a timeout.
           break;
         }
       }

@@ -21,12 +21,12 @@ final class ReplyQueueName {
   private static final String REPLY_PREFIX = "answers.";
 
   /** ActiveMQ Classic reads a name as a list, with prefixes and wildcards. */
-  private static final Pattern MAY_REACH_OWN =
+  private static final Pattern INTERNAL_QUEUE_OR_WILDCARD =
       Pattern.compile("(^|,|://)[\\x00-\\x20]*(DLQ|justonce)\\.|(^|[.,/])[\\x00-\\x20]*[*>]");
 
   /**
-   * IBM MQ's {@code queue://MANAGER/NAME?options}, and its topics. To ActiveMQ the manager would be
-   * the beginning of the name, so it must not look like a partner's queue.
+   * IBM MQ's {@code queue://MANAGER/NAME?options}, and its topics. ActiveMQ would read MANAGER as
+   * the start of a queue name, so MANAGER must not look like a partner's queue.
    */
   private static final Pattern MQ_URI =
       Pattern.compile(
@@ -66,10 +66,7 @@ final class ReplyQueueName {
         + (options.isEmpty() ? "" : "?" + String.join("&", options));
   }
 
-  /**
-   * Whether IBM MQ drops the properties of messages to this destination, for a receiver that reads
-   * no RFH2 header.
-   */
+  /** Whether IBM MQ drops message properties, because the receiver reads no RFH2 header. */
   static boolean dropsProperties(String name) {
     Matcher uri = MQ_URI.matcher(name);
     return uri.matches() && options(uri).contains("targetClient=1");
@@ -90,10 +87,9 @@ final class ReplyQueueName {
   }
 
   /**
-   * Throws unless the sender may have replies sent there.
+   * Throws unless the sender may have replies sent to the named destination.
    *
    * @param sender null if the broker does not identify the sender
-   * @param ownDestinations the destinations of this application
    */
   static void check(String name, String sender, Set<String> ownDestinations) {
     String baseName = baseName(name);
@@ -107,8 +103,8 @@ final class ReplyQueueName {
             .replaceFirst(
                 options -> Matcher.quoteReplacement(options.group().replaceAll("[?&=]", ",")));
     List<String> parts = Stream.of(nameList.split(",|://|::", -1)).map(String::trim).toList();
-    if (MAY_REACH_OWN.matcher(name).find()
-        || MAY_REACH_OWN.matcher(nameList).find()
+    if (INTERNAL_QUEUE_OR_WILDCARD.matcher(name).find()
+        || INTERNAL_QUEUE_OR_WILDCARD.matcher(nameList).find()
         || ownDestinations.stream().map(ReplyQueueName::baseName).anyMatch(parts::contains)) {
       throw new UnusableMessageException(
           "JMSReplyTo must name one queue of the sender, without wildcards.");

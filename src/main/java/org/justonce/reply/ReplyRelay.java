@@ -28,7 +28,7 @@ import org.justonce.setting.Setting;
 /**
  * Sends stored replies. Every node sends its own replies soon after their commit, and checks each
  * second for replies that other nodes have left. A reply arrives at least once, and keeps its
- * duplicate id when it is resent after a crash.
+ * deduplication id when it is resent after a crash.
  *
  * <p>A failing destination, such as a deleted temporary queue, delays no other. It is retried with
  * a backoff of up to five minutes, and eventually given up. The other nodes retry first, since each
@@ -56,9 +56,9 @@ public class ReplyRelay {
 
   @Resource private ManagedScheduledExecutorService timer;
   @Inject private Replies replies;
-  @Inject private UnreadReplies unread;
+  @Inject private UnreadReplies unreadReplies;
 
-  @Inject private Figures figures;
+  @Inject private Figures gauges;
 
   @Inject
   @Configured(Setting.REPLY_GIVE_UP_AFTER)
@@ -72,12 +72,12 @@ public class ReplyRelay {
 
   void schedule(@Observes JobSchedule jobs) {
     jobs.every(INTERVAL, "Answers to messages", this::relay, wakeUp);
-    jobs.every(UnreadReplies.FIRST_BACKOFF, "Offers of unread replies", unread::offer);
+    jobs.every(UnreadReplies.FIRST_BACKOFF, "Offers of unread replies", unreadReplies::offer);
     jobs.every(
         COUNT_INTERVAL,
         "Count of undeliverable replies",
         () -> undeliverable = replies.undeliverable());
-    figures.show(
+    gauges.show(
         "justonce_replies_undeliverable",
         "Replies that are retried because their destination takes nothing.",
         () -> undeliverable.stream().mapToLong(UndeliverableReplies::count).sum());
@@ -107,7 +107,7 @@ public class ReplyRelay {
 
   /** Uses one transaction per destination. If the broker is down, unsent replies are released. */
   private void send(List<Reply> claimed) {
-    Deque<List<Reply>> waiting =
+    Deque<List<Reply>> unsentGroups =
         new ArrayDeque<>(
             claimed.stream()
                 .collect(
@@ -115,12 +115,12 @@ public class ReplyRelay {
                         reply -> reply.to().destination(), LinkedHashMap::new, Collectors.toList()))
                 .values());
     try {
-      while (!waiting.isEmpty()) {
-        sendToDestination(waiting.element());
-        waiting.remove();
+      while (!unsentGroups.isEmpty()) {
+        sendToDestination(unsentGroups.element());
+        unsentGroups.remove();
       }
     } finally {
-      waiting.forEach(group -> replies.postpone(group, MIN_BACKOFF));
+      unsentGroups.forEach(group -> replies.postpone(group, MIN_BACKOFF));
     }
   }
 
@@ -137,31 +137,31 @@ public class ReplyRelay {
             .flatMap(reply -> reply.messages().stream().map(message -> new Part(reply, message)))
             .toList();
     TransactedSender.Result<Part> result =
-        unread.watch(
+        unreadReplies.watch(
             group.stream().map(Reply::to).toList(),
             () ->
                 TransactedSender.configured()
                     .sendWithin(SEND_TIMEOUT, timer, parts, Part::message));
-    int sent =
+    int sentCount =
         result.sent().size() == parts.size()
             ? group.size()
             : group.indexOf(parts.get(result.sent().size()).reply());
-    replies.stopSending(group.subList(0, sent));
+    replies.stopSending(group.subList(0, sentCount));
     // A send that timed out may mean a full destination rather than a broker failure.
     if (result.failure().isPresent() && System.nanoTime() - startNanos < SEND_TIMEOUT.toNanos()) {
       throw result.failure().get();
     }
-    if (sent < group.size()) {
+    if (sentCount < group.size()) {
       handleFailure(
-          group.subList(sent, group.size()),
+          group.subList(sentCount, group.size()),
           Log.line(String.valueOf(result.cause().getMessage())),
           result.failure().isEmpty());
     }
   }
 
   /**
-   * A send to a broker that hangs looks like one to a full destination. The backoff of a reply must
-   * not grow for that, so an empty send comes first.
+   * Probes the broker with an empty send. Otherwise a hanging broker would be mistaken for a full
+   * destination, and would increase the backoff of the replies.
    */
   private void requireBroker() {
     Optional<RuntimeException> failure =

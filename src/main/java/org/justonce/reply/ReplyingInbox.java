@@ -34,9 +34,9 @@ import org.justonce.platform.StrictJson;
 import org.justonce.setting.Setting;
 
 /**
- * The {@link org.justonce.messaging.Inbox} as the listeners use it: it also stores a reply with
- * each entry and effect, so that a duplicate gets the first reply. {@link IdempotentReceiver} reads
- * the JMS message for the inbox, and waits while the database is down.
+ * Deduplicates JMS messages through the {@link org.justonce.messaging.Inbox}, and stores a reply
+ * with each effect, so that a duplicate gets the first reply. {@link IdempotentReceiver} reads the
+ * JMS message for the inbox, and waits while the database is down.
  *
  * <p>The reply goes to {@code JMSReplyTo}. Without that header, a rejection fails the message, so
  * that it becomes a dead letter and operators see the reason.
@@ -52,7 +52,7 @@ public class ReplyingInbox {
 
   @Inject private IdempotentReceiver receiver;
   @Inject private Replies replies;
-  @Inject private UnreadReplies unread;
+  @Inject private UnreadReplies unreadReplies;
   @Inject @Any private Instance<QueueReader> readers;
   @Resource private ManagedScheduledExecutorService timer;
 
@@ -67,7 +67,7 @@ public class ReplyingInbox {
 
   @PostConstruct
   void initialize() {
-    directReplies = new DirectReplies(timer, unread);
+    directReplies = new DirectReplies(timer, unreadReplies);
     Destinations names = Destinations.configured();
     names.topic().ifPresent(ownDestinations::add);
     for (QueueReader reader : readers) {
@@ -108,14 +108,13 @@ public class ReplyingInbox {
                     CommonProblem.FORBIDDEN,
                     "The message repeats a request that its sender may not make."));
           }
-          return address(message).flatMap(to -> repeat(delivery, stored, to));
+          return address(message).flatMap(to -> resend(delivery, stored, to));
         });
   }
 
   /**
    * Applies an event unless its message id is in the inbox. The event takes effect even if its
-   * reply address cannot be used, and becomes a dead letter when it is rejected, even if its sender
-   * is told.
+   * reply address cannot be used, and a rejected event always becomes a dead letter.
    *
    * @param effect returns the body of the reply; it rejects the message with an {@link
    *     UnusableMessageException}
@@ -127,51 +126,51 @@ public class ReplyingInbox {
       Message message,
       Function<Delivery, JsonObject> effect,
       Function<Delivery, JsonObject> onDuplicate) {
-    Optional<ReplyAddress> sender = usableAddress(message);
+    Optional<ReplyAddress> replyTo = usableAddress(message);
     receive(
         consumer,
         message,
         delivery -> {
           if (delivery.body().length() > MAX_CHARACTERS) {
-            throw new Rejection(tooLong());
+            throw new Rejection(tooLongProblem());
           }
           JsonObject body = effect.apply(delivery);
-          if (sender.isPresent()) {
-            replies.add(delivery, sender, OK, body.toString());
+          if (replyTo.isPresent()) {
+            replies.add(delivery, replyTo, OK, body.toString());
           }
         },
         delivery -> {
           JsonObject body = onDuplicate.apply(delivery);
-          if (sender.isEmpty()) {
+          if (replyTo.isEmpty()) {
             return Optional.empty();
           }
           Optional<Reply> stored = replies.lock(delivery);
           if (stored.isEmpty()) {
-            replies.add(delivery, sender, OK, body.toString());
+            replies.add(delivery, replyTo, OK, body.toString());
             return Optional.empty();
           }
-          return repeat(delivery, stored, sender.get());
+          return resend(delivery, stored, replyTo.get());
         });
   }
 
-  /** For a duplicate, the function returns the reply that an earlier requester still waits for. */
+  /** {@code onDuplicate} returns any reply still owed to an earlier requester, to be sent now. */
   private void receive(
       String consumer,
       Message message,
       Consumer<Delivery> effect,
       Function<Delivery, Optional<Reply>> onDuplicate) {
-    AtomicReference<Optional<Reply>> displaced = new AtomicReference<>(Optional.empty());
+    AtomicReference<Optional<Reply>> owedReply = new AtomicReference<>(Optional.empty());
     try {
       receiver.receive(
-          consumer, message, effect, delivery -> displaced.set(onDuplicate.apply(delivery)));
+          consumer, message, effect, delivery -> owedReply.set(onDuplicate.apply(delivery)));
     } catch (DeliveryFailedException e) {
       rejection(e.failure()).ifPresent(problem -> sendRejection(message, problem));
       throw e;
     }
-    displaced.get().ifPresent(reply -> directReplies.send(reply.to(), reply.messages()));
+    owedReply.get().ifPresent(reply -> directReplies.send(reply.to(), reply.messages()));
   }
 
-  private Optional<Reply> repeat(Delivery delivery, Optional<Reply> stored, ReplyAddress to) {
+  private Optional<Reply> resend(Delivery delivery, Optional<Reply> stored, ReplyAddress to) {
     replies.scheduleResend(delivery, to);
     return stored.filter(reply -> reply.isPendingForOtherRequester(to));
   }
@@ -235,25 +234,25 @@ public class ReplyingInbox {
 
   private <C> void executeAndStoreReply(
       Delivery delivery,
-      Optional<ReplyAddress> sender,
+      Optional<ReplyAddress> replyTo,
       Function<RequestDocument, C> parser,
       Function<C, CommandResult> effect) {
     C command;
     try {
       command = parser.apply(document(delivery.body()));
     } catch (ProblemException e) {
-      storeRejection(delivery, sender, e.problem());
+      storeRejection(delivery, replyTo, e.problem());
       return;
     }
     CommandResult result = effect.apply(command);
     if (result instanceof CommandResult.Done done) {
-      replies.add(delivery, sender, done.status(), done.body().toString());
+      replies.add(delivery, replyTo, done.status(), done.body().toString());
     } else {
-      storeRejection(delivery, sender, ((CommandResult.Rejected) result).problem());
+      storeRejection(delivery, replyTo, ((CommandResult.Rejected) result).problem());
     }
   }
 
-  private static Problem tooLong() {
+  private static Problem tooLongProblem() {
     return Problem.of(
         CommonProblem.PAYLOAD_TOO_LARGE,
         "The message has more than " + MAX_CHARACTERS + " characters.");
@@ -261,7 +260,7 @@ public class ReplyingInbox {
 
   private static RequestDocument document(String body) {
     if (body.length() > MAX_CHARACTERS) {
-      throw new ProblemException(tooLong());
+      throw new ProblemException(tooLongProblem());
     }
     try {
       return new RequestDocument(StrictJson.object(body));
@@ -271,14 +270,14 @@ public class ReplyingInbox {
   }
 
   /** Stores a final rejection as the reply. A temporary problem causes a redelivery instead. */
-  private void storeRejection(Delivery delivery, Optional<ReplyAddress> sender, Problem problem) {
+  private void storeRejection(Delivery delivery, Optional<ReplyAddress> replyTo, Problem problem) {
     if (problem.type().retryable()) {
       throw new ProblemException(problem);
     }
-    if (sender.isEmpty()) {
+    if (replyTo.isEmpty()) {
       throw new UnusableMessageException(describe(problem));
     }
-    replies.add(delivery, sender, problem.status(), DirectReplies.json(problem));
+    replies.add(delivery, replyTo, problem.status(), DirectReplies.json(problem));
   }
 
   private static String describe(Problem problem) {

@@ -24,23 +24,24 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.Log;
 
 /**
- * Watches the queues to which this node has replied without knowing which id the sender waits for,
- * and {@linkplain ReplyQueue#offer offers} a reply that stays unread under the other id, while the
- * queue has a consumer. Nothing is stored: after a failure the sender repeats its request, as for
- * any missing reply.
+ * Resends unread JMS replies under another correlation id. A requester may wait for either of its
+ * request's two ids, so while its queue has a consumer, an unread reply is {@linkplain
+ * ReplyQueue#offer offered} (briefly resent) under the other id. Nothing is stored: after a failure
+ * the requester repeats its request, as for any missing reply.
  */
 @ApplicationScoped
 class UnreadReplies {
-  /** How long a reply is left to its sender before the first offer. The backoff doubles. */
+  /** How long a reply may stay unread before the first offer. The backoff doubles. */
   static final Duration FIRST_BACKOFF = Duration.ofMillis(250);
 
   private static final Log LOG = Log.of(UnreadReplies.class);
   private static final int MAX_QUEUES = 1_000;
 
-  private final Cache<String, Watch> watches = cache().expireAfterAccess(ReplyQueue.RECENT).build();
-  private final Cache<String, Boolean> warnings = cache().build();
+  private final Cache<String, QueueWatch> watches =
+      cache().expireAfterAccess(ReplyQueue.RECENT).build();
+  private final Cache<String, Boolean> loggedWarnings = cache().build();
 
-  /** The broker logs each access that it denies, so it is not asked again soon. */
+  /** The broker logs each access that it denies, so denied queues are skipped for a while. */
   private final Cache<String, Boolean> deniedQueues =
       cache().expireAfterWrite(Duration.ofMinutes(10)).build();
 
@@ -48,7 +49,7 @@ class UnreadReplies {
 
   @Inject
   @ConfigProperty(name = "justonce.outbox.transacted-factory")
-  private Optional<String> factory;
+  private Optional<String> factoryJndiName;
 
   private static Caffeine<Object, Object> cache() {
     return Caffeine.newBuilder().maximumSize(MAX_QUEUES).executor(Runnable::run);
@@ -69,38 +70,35 @@ class UnreadReplies {
             "Each gets one reply under its "
                 + id
                 + ", which a sender that waits for the other id may miss");
-        if (factory.isPresent() && !to.isTopic()) {
-          watches.asMap().computeIfAbsent(to.destination(), Watch::new);
+        if (factoryJndiName.isPresent() && !to.isTopic()) {
+          watches.asMap().computeIfAbsent(to.destination(), QueueWatch::new);
         }
       }
     }
-    Watch watch = watches.getIfPresent(addresses.get(0).destination());
+    QueueWatch watch = watches.getIfPresent(addresses.get(0).destination());
     return watch == null ? send.get() : watch.restartAfter(send);
   }
 
   /** Makes the offers that are due. Transaction: none may be active. */
   void offer() {
-    watches.asMap().values().forEach(Watch::offerIfDue);
+    watches.asMap().values().forEach(QueueWatch::offerIfDue);
   }
 
   private void warn(String queue, String consequence) {
     String text =
         "Requests with replies to %s do not say which id their sender waits for. %s. Set the property correlateBy to messageId or JMSMessageID, or choose by justonce.messages.correlate-by (messageId as in 1.0.0, both as in 1.1.0)"
-            .formatted(Log.line(groupOf(queue)), consequence);
-    if (warnings.asMap().putIfAbsent(text, true) == null) {
+            .formatted(Log.line(queueLabel(queue)), consequence);
+    if (loggedWarnings.asMap().putIfAbsent(text, true) == null) {
       LOG.warn(text);
     }
   }
 
-  private static String groupOf(String queue) {
+  private static String queueLabel(String queue) {
     return ReplyQueueName.looksTemporary(queue) ? "temporary queues" : queue;
   }
 
-  /**
-   * Whether the broker auto-creates queues. If so, browsing a deleted temporary queue would leave a
-   * durable one behind.
-   */
-  private static boolean createsAnyQueue(Session session) {
+  /** With auto-creation, browsing a deleted temporary queue would leave a durable queue behind. */
+  private static boolean autoCreatesQueues(Session session) {
     try {
       session.createQueue(Identifiers.next());
       return true;
@@ -109,7 +107,7 @@ class UnreadReplies {
     }
   }
 
-  private final class Watch {
+  private final class QueueWatch {
     private final String queue;
 
     /** The delay before the next offer; null while none is scheduled. */
@@ -117,7 +115,7 @@ class UnreadReplies {
 
     private long sinceNanos;
 
-    Watch(String queue) {
+    QueueWatch(String queue) {
       this.queue = queue;
     }
 
@@ -138,16 +136,16 @@ class UnreadReplies {
     synchronized void offerIfDue() {
       if (backoff == null
           || System.nanoTime() - sinceNanos < backoff.toNanos()
-          || deniedQueues.getIfPresent(groupOf(queue)) != null) {
+          || deniedQueues.getIfPresent(queueLabel(queue)) != null) {
         return;
       }
       Duration nextBackoff = backoff.multipliedBy(2);
       backoff = null;
       try {
-        ConnectionFactory broker = InitialContext.doLookup(factory.orElseThrow());
+        ConnectionFactory broker = InitialContext.doLookup(factoryJndiName.orElseThrow());
         SendLimit.run(ReplyRelay.SEND_TIMEOUT, timer, () -> offerLast(broker, nextBackoff));
       } catch (JMSSecurityException e) {
-        deniedQueues.put(groupOf(queue), true);
+        deniedQueues.put(queueLabel(queue), true);
         warn(
             queue,
             "To offer an unread reply under the other id, the server lacks the permissions browse and consume there");
@@ -160,7 +158,7 @@ class UnreadReplies {
       try (Connection connection = broker.createConnection()) {
         Session session = connection.createSession(true, Session.AUTO_ACKNOWLEDGE);
         if (!session.getTransacted()
-            || (ReplyQueueName.looksTemporary(queue) && createsAnyQueue(session))) {
+            || (ReplyQueueName.looksTemporary(queue) && autoCreatesQueues(session))) {
           return;
         }
         // A pooled session keeps an open transaction for its next user.
@@ -168,8 +166,7 @@ class UnreadReplies {
         try {
           connection.start();
           ReplyQueue replies = new ReplyQueue(session, session.createQueue(queue));
-          // The consumer is looked for first: one without a selector has fetched its replies by the
-          // time of the browse.
+          // Check for a consumer first, so that it has prefetched its replies before the browse.
           boolean hasConsumer = replies.hasConsumer();
           List<Message> unread = replies.lastUnread();
           if (unread.isEmpty()) {

@@ -131,7 +131,7 @@ public class ApiLogin {
     return ApiKeyText.isToken(token) || isJwt(token) ? token : null;
   }
 
-  /** Writes get the idempotency layer's problem type: each has a key or is safe to repeat. */
+  /** A write gets the idempotency problem type, as it has an idempotency key or is repeatable. */
   private static ProblemType unavailable(HttpServletRequest request) {
     return KeyHeader.isSafe(request.getMethod())
         ? CommonProblem.STORE_UNAVAILABLE

@@ -2,6 +2,7 @@ package org.justonce.security;
 
 /** The operator actions that the audit log records. */
 public enum AuditAction {
+  /** The fail-fast switch was set to reject all idempotency-protected requests. */
   FAIL_FAST_CLOSED,
   FAIL_FAST_AUTOMATIC,
   ORDER_MARKED_PAID,
@@ -14,7 +15,9 @@ public enum AuditAction {
   FAILURE_ACKNOWLEDGED,
   OUTBOX_EVENT_RETRIED,
   OUTBOX_EVENT_PARKED,
+  /** The claim on an idempotency key was released. */
   KEY_RELEASED,
+  /** An idempotency record was expired early. */
   RECORD_EXPIRED,
   API_KEY_CREATED,
   API_KEY_ROTATED,
@@ -28,7 +31,9 @@ public enum AuditAction {
   ORDER_REFUNDED,
   REFUND_RESOLVED,
   PAYMENT_ATTEMPT_ENDED,
+  /** One order was reconciled with its payment providers. */
   PROVIDER_ASKED,
+  /** An immediate poll of a payment provider was requested. */
   PROVIDER_CHECKED,
   METADATA_ERASED,
   APPROVAL_REQUESTED,

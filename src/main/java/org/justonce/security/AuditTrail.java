@@ -27,10 +27,6 @@ public interface AuditTrail {
   void recordMoney(
       String actor, AuditAction action, String target, String reason, AuditedMoney money);
 
-  /**
-   * Records a login, a failed login or a logout. Transaction: a new one.
-   *
-   * @param client null if the user is unknown
-   */
-  void recordSession(AuditAction action, ApiClient client, String address, String reason);
+  /** Records a login attempt or logout. An unknown client is null. Transaction: a new one. */
+  void recordSession(AuditAction action, ApiClient client, String ipAddress, String reason);
 }

@@ -8,7 +8,6 @@ package org.justonce.security;
  */
 public record AuditedMoney(String orderId, Long amountMinor, String currency, Outcome outcome) {
 
-  /** The outcome of the decision. */
   public enum Outcome {
     DONE,
     /** A refund was requested; the payment provider reports the result later. */

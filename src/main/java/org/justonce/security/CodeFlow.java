@@ -39,17 +39,12 @@ import org.justonce.platform.Sha256;
  * One OpenID Connect login by the authorization code flow with PKCE.
  *
  * @param baseUrl the URL of this application as the browser sees it
- * @param secret a random value that only this browser holds; the source of the verifier and the
- *     nonce
+ * @param secret a random value that only this browser holds; verifier and nonce derive from it
  */
 record CodeFlow(OidcProvider provider, String baseUrl, String secret) {
   static final String CALLBACK_PATH = "/sso/callback";
 
-  /**
-   * The result of a successful login.
-   *
-   * @param logout ends the user's session at the provider; null if the provider has no such page
-   */
+  /** A successful login. The URI ends the session at the provider, and is null if unsupported. */
   record SignedIn(ApiClient client, Instant until, URI logout) implements Serializable {}
 
   URI begin(State state) {

@@ -97,9 +97,7 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
     return caller;
   }
 
-  /**
-   * Okta's access tokens have the login in {@code sub}, and the ID token's subject in {@code uid}.
-   */
+  /** Okta's access tokens have the login in {@code sub}, and the user's id in {@code uid}. */
   private static List<String> subjectsIn(Map<String, Object> claims) {
     String subject = String.valueOf(claims.get("sub"));
     return claims.containsKey("cid") && claims.get("uid") instanceof String user

@@ -171,7 +171,7 @@ final class OidcProvider {
     }
   }
 
-  /** A token for another audience is rejected even if its client is listed; so are ID tokens. */
+  /** Rejects tokens for another audience, such as ID tokens, even from an allowed API client. */
   private void checkAudience(JWTClaimsSet claims) throws ParseException, BadJOSEException {
     if (claims.getAudience().isEmpty()) {
       String client = claims.getStringClaim("client_id");

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -43,6 +44,7 @@ record OidcSettings(
   static Optional<OidcSettings> read(Function<String, Optional<String>> settings) {
     Function<String, Optional<String>> optional =
         name -> settings.apply(PREFIX + name).map(String::strip);
+    BinaryOperator<String> orDefault = (name, fallback) -> optional.apply(name).orElse(fallback);
     UnaryOperator<String> required =
         name ->
             optional
@@ -63,21 +65,16 @@ record OidcSettings(
             new Issuer(required.apply("issuer")),
             new ClientID(required.apply("client-id")),
             new Secret(required.apply("client-secret")),
-            optional.apply("audience").orElse(Setting.OIDC_AUDIENCE.defaultValue()),
+            orDefault.apply("audience", Setting.OIDC_AUDIENCE.defaultValue()),
             optional.apply("access-token-issuer"),
-            list(optional.apply("api-clients").orElse("")),
-            Scope.parse(
-                "openid " + optional.apply("scopes").orElse(Setting.OIDC_SCOPES.defaultValue())),
+            list(orDefault.apply("api-clients", "")),
+            Scope.parse("openid " + orDefault.apply("scopes", Setting.OIDC_SCOPES.defaultValue())),
             GroupRoles.of(
-                list(
-                    optional
-                        .apply("groups-claim")
-                        .orElse(Setting.OIDC_GROUPS_CLAIM.defaultValue())),
-                list(optional.apply("person-claim").orElse("")),
+                list(orDefault.apply("groups-claim", Setting.OIDC_GROUPS_CLAIM.defaultValue())),
+                list(orDefault.apply("person-claim", "")),
                 required.apply("groups")),
             optional.apply("public-url").map(url -> url.replaceFirst("/+$", "")),
-            parseSessionLifetime(
-                optional.apply("session").orElse(Setting.OIDC_SESSION.defaultValue()))));
+            parseSessionLifetime(orDefault.apply("session", Setting.OIDC_SESSION.defaultValue()))));
   }
 
   private static List<String> list(String text) {

@@ -117,9 +117,9 @@ public class SignOnServlet extends HttpServlet {
           request.getParameter("error"), request.getParameter("error_description"));
     }
     String[] secretAndPage = loginCookie.getValue().split("\\.", 2);
-    CodeFlow.SignedIn person = new CodeFlow(provider, baseUrl, secretAndPage[0]).finish(code);
-    request.setAttribute(LOGOUT_URI_ATTRIBUTE, person.logout());
-    session.login(request, person);
+    CodeFlow.SignedIn login = new CodeFlow(provider, baseUrl, secretAndPage[0]).finish(code);
+    request.setAttribute(LOGOUT_URI_ATTRIBUTE, login.logout());
+    session.login(request, login);
     ConsoleAnswer.leadTo(
         request,
         response,

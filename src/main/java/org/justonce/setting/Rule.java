@@ -41,12 +41,12 @@ public record Rule(String requirement, Predicate<String> test, boolean isSecret)
   static final Rule ZONE =
       new Rule("a time zone such as Europe/Berlin", zone -> ZoneId.of(zone) != null, false);
 
-  static Rule listOf(String pattern, String demand) {
-    return matching(pattern + "(," + pattern + ")*", demand);
+  static Rule listOf(String pattern, String requirement) {
+    return matching(pattern + "(," + pattern + ")*", requirement);
   }
 
-  public static Rule matching(String pattern, String demand) {
-    return new Rule(demand, Pattern.compile(pattern).asMatchPredicate(), false);
+  public static Rule matching(String pattern, String requirement) {
+    return new Rule(requirement, Pattern.compile(pattern).asMatchPredicate(), false);
   }
 
   static Rule oneOf(String... values) {
@@ -66,19 +66,17 @@ public record Rule(String requirement, Predicate<String> test, boolean isSecret)
   }
 
   /** Both limits are inclusive, and in ISO 8601. */
-  static Rule duration(String shortest, String longest) {
+  static Rule duration(String min, String max) {
     return new Rule(
-        "an ISO 8601 duration from " + shortest + " to " + longest,
-        duration(shortest)
-            .test
-            .and(text -> Duration.parse(text).compareTo(Duration.parse(longest)) <= 0),
+        "an ISO 8601 duration from " + min + " to " + max,
+        duration(min).test.and(text -> Duration.parse(text).compareTo(Duration.parse(max)) <= 0),
         false);
   }
 
-  static Rule duration(String shortest) {
+  static Rule duration(String min) {
     return new Rule(
-        "an ISO 8601 duration of " + shortest + " or more",
-        text -> Duration.parse(text).compareTo(Duration.parse(shortest)) >= 0,
+        "an ISO 8601 duration of " + min + " or more",
+        text -> Duration.parse(text).compareTo(Duration.parse(min)) >= 0,
         false);
   }
 

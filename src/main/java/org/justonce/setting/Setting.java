@@ -184,7 +184,7 @@ public enum Setting {
   ROUTE_TIMEOUT(ofRoute(".timeout"), "PT30S", duration("PT0.001S", "PT10M")),
   ROUTE_KEY_REQUIRED(ofRoute(".key-required"), "false", BOOLEAN),
   ROUTE_MAX_CONCURRENT(ofRoute(".max-concurrent"), "32", atLeast(1)),
-  /** The default omits 408, because some proxies send it while a slow service is still working. */
+  /** Statuses that prove a request had no effect. Not 408: a proxy may send it during the work. */
   ROUTE_HARMLESS_STATUSES(
       ofRoute(".harmless-statuses"),
       "401,403,425,429",

@@ -3,7 +3,7 @@ package org.justonce.spreadsheet;
 /**
  * The value in one column of a row.
  *
- * @param row as in {@link TableProblem#row()}
+ * @param row the one-based row number
  * @param column the title of the column in the file
  * @param text the content, without surrounding whitespace
  * @param number whether the file stores a number, in which case {@code text} has a decimal point

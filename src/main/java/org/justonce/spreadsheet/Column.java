@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  * ignores case, whitespace and punctuation.
  *
  * @param key identifies the column in code and in error messages
- * @param required whether a file must have the column
  * @param names the titles that identify the column
  * @param fallbackNames titles that match only if none of {@code names} does, such as "description"
  * @param qualifierFilter accepts the qualifiers that may follow a name, as in "Price (EUR)"

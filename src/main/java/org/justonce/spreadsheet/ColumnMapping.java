@@ -58,8 +58,7 @@ final class ColumnMapping {
     if (!titleMatches.isEmpty() || !position.matches()) {
       return titleMatches;
     }
-    // Every row has a column C, so a required column must also match by title to identify the
-    // header.
+    // A position matches in any row, so a required column must also match by its title.
     List<Integer> candidates =
         position.group(1).isEmpty()
             ? indexesWhere(
@@ -93,21 +92,21 @@ final class ColumnMapping {
       assign(column, column.required() && !byKey.isEmpty() ? byKey : nameMatches);
       return;
     }
-    List<Integer> unclear =
+    List<Integer> unclearMatches =
         matchingIndexes(column, TitleMatch.UNCLEAR).stream()
             .filter(
                 index ->
                     columns.stream()
                         .noneMatch(other -> other.match(title(index)) == TitleMatch.NAME))
             .toList();
-    if (unclear.isEmpty()) {
+    if (unclearMatches.isEmpty()) {
       assign(column, matchingIndexes(column, TitleMatch.FALLBACK_NAME));
     } else {
       addProblem(
           Code.UNCLEAR_COLUMN,
-          title(unclear.get(0)),
+          title(unclearMatches.get(0)),
           "%s may not be the %s that is meant here. Map %2$s to this or another column (%2$sColumn=…), or to none (%2$sColumn=-)."
-              .formatted(quotedLabels(unclear), column.key()));
+              .formatted(quotedLabels(unclearMatches), column.key()));
     }
   }
 

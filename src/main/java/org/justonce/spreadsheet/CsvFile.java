@@ -15,7 +15,7 @@ final class CsvFile implements RawTable.Source {
   /** The comma is last: in a file with one column it can be a decimal mark. */
   private static final List<Character> SEPARATORS = List.of('\t', '|', ';', ',');
 
-  private static final String DECLARATION = "sep=";
+  private static final String SEPARATOR_HINT = "sep=";
 
   private final Path file;
   private final TextEncoding encoding;
@@ -29,14 +29,14 @@ final class CsvFile implements RawTable.Source {
   @Override
   public List<RawTable> tables() throws IOException {
     try (BufferedReader reader = new BufferedReader(encoding.open(file))) {
-      char[] start = new char[DECLARATION.length() + 2];
+      char[] start = new char[SEPARATOR_HINT.length() + 2];
       int length = Math.max(0, reader.read(start));
       String line = new String(start, 0, length);
-      boolean hasDeclaration =
-          line.regionMatches(true, 0, DECLARATION, 0, DECLARATION.length())
+      boolean hasSeparatorHint =
+          line.regionMatches(true, 0, SEPARATOR_HINT, 0, SEPARATOR_HINT.length())
               && (length == start.length - 1 || (length > 0 && isLineEnd(start[length - 1])));
-      return hasDeclaration
-          ? List.of(table(start[DECLARATION.length()], true))
+      return hasSeparatorHint
+          ? List.of(table(start[SEPARATOR_HINT.length()], true))
           : SEPARATORS.stream().map(separator -> table(separator, false)).toList();
     }
   }
@@ -45,7 +45,7 @@ final class CsvFile implements RawTable.Source {
     return character == '\r' || character == '\n';
   }
 
-  private RawTable table(char separator, boolean hasDeclaration) {
+  private RawTable table(char separator, boolean hasSeparatorHint) {
     return new RawTable() {
       @Override
       public String displayName() {
@@ -61,7 +61,7 @@ final class CsvFile implements RawTable.Source {
       public Rows open() throws IOException {
         Reader reader = encoding.open(file);
         CsvRows rows = new CsvRows(reader, separator);
-        if (hasDeclaration) {
+        if (hasSeparatorHint) {
           rows.next();
         }
         return rows;

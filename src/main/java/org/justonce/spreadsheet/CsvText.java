@@ -33,7 +33,6 @@ final class CsvText {
     return UNSAFE.matcher(text).matches() ? "'" + text : text;
   }
 
-  /** Whether the text is a formula error. */
   static boolean isError(String text) {
     return text.charAt(0) == '#' && ERROR.matcher(text).matches();
   }

@@ -86,12 +86,12 @@ record Header(RawTable table, RawRow titles, ColumnMapping mapping, String textA
 
   /** Whether the row's only value is text that is merged rightwards into a known column. */
   private boolean isHeading(RawRow row) {
-    List<RawCell> filled = row.nonEmptyCells();
-    if (filled.size() > 1 || filled.get(0).kind() != RawCell.Kind.TEXT) {
+    List<RawCell> nonEmptyCells = row.nonEmptyCells();
+    if (nonEmptyCells.size() > 1 || nonEmptyCells.get(0).kind() != RawCell.Kind.TEXT) {
       return false;
     }
     return IntStream.iterate(
-            row.cells().indexOf(filled.get(0)) + 1,
+            row.cells().indexOf(nonEmptyCells.get(0)) + 1,
             index -> row.displayedCell(index).isCovered(),
             index -> index + 1)
         .anyMatch(mapping.indexes()::containsValue);

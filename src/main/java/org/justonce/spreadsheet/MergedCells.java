@@ -7,7 +7,7 @@ import org.dhatim.fastexcel.reader.CellRangeAddress;
 
 /**
  * Applies the merged areas of a sheet to its rows, which must be passed in order. An area shows the
- * value of its top left cell and hides its other cells. Its height costs no memory or time.
+ * value of its top left cell and hides its other cells. Cost is independent of its height.
  */
 final class MergedCells {
   private final List<CellRangeAddress> areas;
@@ -25,11 +25,7 @@ final class MergedCells {
         areas.stream().sorted(Comparator.comparingInt(CellRangeAddress::getFirstRow)).toList();
   }
 
-  /**
-   * Returns the row as a spreadsheet program displays it.
-   *
-   * @throws TableException if areas overlap
-   */
+  /** Returns the row as it is displayed. Throws {@link TableException} if areas overlap. */
   RawRow applyTo(RawRow row) {
     int rowIndex = row.number() - 1;
     while (nextArea < areas.size() && areas.get(nextArea).getFirstRow() <= rowIndex) {

@@ -60,11 +60,11 @@ final class MergedTitles {
             .filter(index -> !row.cell(index).isEmpty())
             .allMatch(
                 index ->
-                    (isCovered(index) || isCovered(index + 1))
+                    (isMergedFromLeft(index) || isMergedFromLeft(index + 1))
                         && row.cell(index).text().chars().noneMatch(Character::isDigit));
   }
 
-  private boolean isCovered(int index) {
+  private boolean isMergedFromLeft(int index) {
     return index < titles.size() && titles.get(index).isCovered();
   }
 

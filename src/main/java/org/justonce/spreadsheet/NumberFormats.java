@@ -14,7 +14,7 @@ final class NumberFormats {
   /** Spreadsheets calculate with 15 digits; further digits are rounding errors. */
   private static final MathContext PRECISION = new MathContext(15);
 
-  private static final BigDecimal EXACT_LIMIT = BigDecimal.TEN.pow(PRECISION.getPrecision());
+  private static final BigDecimal MIN_ROUNDED_NUMBER = BigDecimal.TEN.pow(PRECISION.getPrecision());
 
   /** Matches the literals, colours and currencies in a format, whose letters do not mean a date. */
   private static final Pattern DECORATIONS =
@@ -52,7 +52,7 @@ final class NumberFormats {
     if (isDate(formatId, code)) {
       return new RawCell(toPlainString(number), Kind.DATE);
     }
-    if (number.abs().compareTo(EXACT_LIMIT) >= 0) {
+    if (number.abs().compareTo(MIN_ROUNDED_NUMBER) >= 0) {
       return new RawCell(number.toString(), Kind.LOST_DIGITS);
     }
     if (formatId == 9 || formatId == 10 || DECORATIONS.matcher(code).replaceAll("").contains("%")) {

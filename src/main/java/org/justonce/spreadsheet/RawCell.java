@@ -53,11 +53,7 @@ record RawCell(String text, Kind kind, String unit) {
     return text.isEmpty() && kind != Kind.NO_RESULT;
   }
 
-  /**
-   * Validates the cell and adds its position.
-   *
-   * @throws TableException if the cell holds no reliable text or number
-   */
+  /** Adds the position. Throws {@link TableException} if the cell holds no reliable value. */
   Cell toCell(int row, String column) {
     if (kind.code == null) {
       return new Cell(row, column, text, kind == Kind.NUMBER, unit);

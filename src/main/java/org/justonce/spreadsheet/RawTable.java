@@ -25,11 +25,7 @@ interface RawTable {
   /** A cursor over the rows of a table. */
   interface Rows extends Closeable {
 
-    /**
-     * Returns the next row, or null after the last row.
-     *
-     * @throws TableException if the file cannot be read any further
-     */
+    /** Returns null after the last row. Throws {@link TableException} for an unreadable file. */
     RawRow next() throws IOException;
   }
 

@@ -11,7 +11,6 @@ public final class TableFile {
 
   private TableFile() {}
 
-  /** Creates the writer for a file format. */
   public interface WriterFactory {
     TableWriter open(OutputStream out) throws IOException;
   }

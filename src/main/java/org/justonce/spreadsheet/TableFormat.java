@@ -19,7 +19,6 @@ public enum TableFormat {
     return mediaType;
   }
 
-  /** Appends the extension of this format to the name. */
   public String fileName(String name) {
     return name + "." + name().toLowerCase(Locale.ROOT);
   }
@@ -27,12 +26,12 @@ public enum TableFormat {
   /**
    * Writes a table to a temporary file, which the caller deletes.
    *
-   * @param sheet the name of the sheet in an xlsx file
    * @param language determines the decimal mark and separator of a CSV file
    */
-  public Path write(String sheet, Locale language, TableFile.Content content) throws IOException {
+  public Path write(String sheetName, Locale language, TableFile.Content content)
+      throws IOException {
     return TableFile.write(
-        out -> this == CSV ? TableWriter.csv(out, language) : TableWriter.xlsx(out, sheet),
+        out -> this == CSV ? TableWriter.csv(out, language) : TableWriter.xlsx(out, sheetName),
         content);
   }
 }

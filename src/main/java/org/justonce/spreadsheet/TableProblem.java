@@ -5,7 +5,6 @@ import java.util.regex.Pattern;
 /**
  * An error or warning about a file, row or cell.
  *
- * @param code the machine-readable type of the problem
  * @param row the one-based line of the CSV file or row of the sheet; 0 if no single row is affected
  * @param column the title of the column in the file; empty if no single column is affected
  * @param detail tells the user what is wrong and how to correct it
@@ -16,7 +15,6 @@ public record TableProblem(Code code, int row, String column, String detail) {
   private static final int MAX_QUOTED_LENGTH = 60;
 
   public enum Code {
-    /** The file has no content. */
     EMPTY,
     /** The file is neither CSV nor xlsx. */
     OTHER_KIND,
@@ -46,7 +44,6 @@ public record TableProblem(Code code, int row, String column, String detail) {
     TOTAL,
     /** The cell shows an error of its formula, or its formula has no result. */
     FORMULA,
-    /** The cell is a date. */
     DATE,
     /** The spreadsheet has rounded a long number. */
     LOST_DIGITS,

@@ -25,8 +25,7 @@ public final class TableReader {
    *
    * @param file is not changed, and can be read again
    * @throws TableException if the file is unreadable or exceeds 100 MB (zipped or unzipped),
-   *     1,000,000 rows, 200 columns or 32,767 characters in a cell; rows may have been passed
-   *     already
+   *     1,000,000 rows, 200 columns or 32,767 characters in a cell; possibly after some rows
    */
   public static TableSummary read(
       Path file, TableChoices choices, List<Column> columns, RowConsumer consumer)

@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param displayName the name of the sheet, or the encoding and separator of a CSV file; null if no
  *     table was found
- * @param headerRow as in {@link TableProblem#row()}
+ * @param headerRow the one-based row number of the header
  * @param columns the title of each column that was read, by {@link Column#key()}
  * @param labels like {@code columns}, but with the position added to a title that is not unique, as
  *     {@link TableChoices#titles()} expects

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Writes a table row by row; closing the writer completes the file. {@link TableReader} reads
- * strings back unchanged except for surrounding whitespace. No string becomes a formula.
+ * Writes a table row by row; closing the writer completes the file and closes its stream. {@link
+ * TableReader} reads strings back unchanged except for surrounding whitespace. No string becomes a
+ * formula.
  *
  * <p>In xlsx, {@code 00123} stays a string when the file is opened and saved. In CSV, spreadsheet
  * programs convert it to a number.
@@ -25,20 +26,12 @@ public interface TableWriter extends Closeable {
    */
   void write(List<?> cells) throws IOException;
 
-  /**
-   * Creates a CSV writer. If the language has a decimal comma, the separator is a semicolon.
-   *
-   * @param out is closed with the writer
-   */
+  /** Creates a CSV writer. If the language has a decimal comma, the separator is a semicolon. */
   static TableWriter csv(OutputStream out, Locale language) throws IOException {
     return new CsvWriter(out, language);
   }
 
-  /**
-   * Creates a writer for an xlsx file with one sheet of the given name.
-   *
-   * @param out is closed with the writer
-   */
+  /** Creates a writer for an xlsx file with one sheet of the given name. */
   static TableWriter xlsx(OutputStream out, String sheet) {
     return new XlsxWriter(out, sheet);
   }

@@ -30,9 +30,8 @@ record TextEncoding(Charset charset, int bomLength) {
   private static final int PREFIX_BYTES = 4096;
 
   /**
-   * Takes the encoding from the BOM, else from the user's choice, else from the content.
+   * Takes the encoding from the BOM, else from the user's choice (if not null), else detects it.
    *
-   * @param chosenCharset null if the user chose none
    * @throws TableException if the encoding cannot be detected
    */
   static TextEncoding detect(Path file, Charset chosenCharset) throws IOException {
@@ -129,7 +128,6 @@ record TextEncoding(Charset charset, int bomLength) {
         : Optional.empty();
   }
 
-  /** Creates the exception for a line with a character that cannot be decoded. */
   static TableException unreadable(int line) {
     return new TableException(
         Code.LETTERS,

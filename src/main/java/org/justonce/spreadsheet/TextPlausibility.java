@@ -15,10 +15,10 @@ final class TextPlausibility {
   static final double THRESHOLD = 1;
 
   private static final int SAMPLE_SIZE = 10_000;
-  private static final int GOOD = 4;
-  private static final int FAIR = 1;
-  private static final int BAD = -4;
-  private static final int IMPOSSIBLE = -20;
+  private static final int GOOD_SCORE = 4;
+  private static final int FAIR_SCORE = 1;
+  private static final int BAD_SCORE = -4;
+  private static final int IMPOSSIBLE_SCORE = -20;
 
   private static final String COMMON_LETTERS = "àáâãäåæçèéêëìíîïñòóôõöøùúûüýßœ";
   private static final String WORDS_OF_ONE_LETTER = "àáâèéìíòóôöåøØ";
@@ -49,7 +49,7 @@ final class TextPlausibility {
 
   private static int score(int previous, int current, int next) {
     if (current == 0xFFFD || Character.isISOControl(current)) {
-      return IMPOSSIBLE;
+      return IMPOSSIBLE_SCORE;
     }
     if (isEastAsian(current)) {
       return scoreEastAsian(previous, current, next);
@@ -61,16 +61,16 @@ final class TextPlausibility {
       return scoreCyrillicOrGreek(previous, current, next);
     }
     if (!Character.isLetter(previous) && !Character.isLetter(next)) {
-      return WORDS_OF_ONE_LETTER.indexOf(current) >= 0 ? FAIR : BAD / 2;
+      return WORDS_OF_ONE_LETTER.indexOf(current) >= 0 ? FAIR_SCORE : BAD_SCORE / 2;
     }
     if (breaksCase(previous, current, next)
         || (isSuspiciousNeighbour(previous) && isSuspiciousNeighbour(next))) {
-      return BAD;
+      return BAD_SCORE;
     }
     if (isSuspiciousNeighbour(previous) || isSuspiciousNeighbour(next)) {
-      return Character.isLowerCase(current) ? GOOD / 2 : BAD;
+      return Character.isLowerCase(current) ? GOOD_SCORE / 2 : BAD_SCORE;
     }
-    return COMMON_LETTERS.indexOf(Character.toLowerCase(current)) >= 0 ? GOOD : FAIR;
+    return COMMON_LETTERS.indexOf(Character.toLowerCase(current)) >= 0 ? GOOD_SCORE : FAIR_SCORE;
   }
 
   private static int scoreSymbol(int previous, int current, int next) {
@@ -78,9 +78,9 @@ final class TextPlausibility {
     if ((inWord && SYMBOLS_WITHIN_WORDS.indexOf(current) < 0)
         || (PUNCTUATION.indexOf(current) < 0
             && (isSuspiciousNeighbour(previous) || isSuspiciousNeighbour(next)))) {
-      return BAD;
+      return BAD_SCORE;
     }
-    return COMMON_SYMBOLS.indexOf(current) >= 0 ? GOOD : BAD / 2;
+    return COMMON_SYMBOLS.indexOf(current) >= 0 ? GOOD_SCORE : BAD_SCORE / 2;
   }
 
   /** In Latin script, non-ASCII characters other than punctuation are rarely adjacent. */
@@ -105,7 +105,7 @@ final class TextPlausibility {
     boolean isMixed =
         (Character.isLetter(previous) && !isCyrillicOrGreek(previous))
             || (Character.isLetter(next) && !isCyrillicOrGreek(next));
-    return isMixed || breaksCase(previous, current, next) ? BAD : GOOD;
+    return isMixed || breaksCase(previous, current, next) ? BAD_SCORE : GOOD_SCORE;
   }
 
   private static boolean isEastAsian(int character) {
@@ -118,9 +118,11 @@ final class TextPlausibility {
   /** Misread Latin text yields isolated East Asian characters; misread Cyrillic yields rare Han. */
   private static int scoreEastAsian(int previous, int current, int next) {
     if (!isEastAsian(previous) && !isEastAsian(next)) {
-      return BAD;
+      return BAD_SCORE;
     }
     boolean isHalfWidth = current >= 0xFF61;
-    return UnicodeScript.of(current) == UnicodeScript.HAN ? FAIR : isHalfWidth ? 0 : GOOD;
+    return UnicodeScript.of(current) == UnicodeScript.HAN
+        ? FAIR_SCORE
+        : isHalfWidth ? 0 : GOOD_SCORE;
   }
 }

@@ -27,8 +27,8 @@ final class WrongEncodingCheck {
   /** A share of the non-ASCII letters, high enough to tolerate a few foreign names. */
   private static final double MAX_SUSPICIOUS_SHARE = 0.2;
 
-  private static final char FIRST_LETTER = 'À';
-  private static final char LAST_LETTER = 'ÿ';
+  private static final char FIRST_ACCENTED_LETTER = 'À';
+  private static final char LAST_ACCENTED_LETTER = 'ÿ';
 
   private static final int SAMPLE_SIZE = 100_000;
 
@@ -43,7 +43,7 @@ final class WrongEncodingCheck {
     int letters = 0;
     int others = 0;
     for (int next = reader.read(); next >= 0 && others < SAMPLE_SIZE; next = reader.read()) {
-      if (next >= FIRST_LETTER && next <= LAST_LETTER) {
+      if (next >= FIRST_ACCENTED_LETTER && next <= LAST_ACCENTED_LETTER) {
         letters++;
       } else if (next >= 0x80) {
         others++;

@@ -42,11 +42,7 @@ final class XlsxCheck {
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
   }
 
-  /**
-   * Checks a file.
-   *
-   * @throws TableException if the file is too large or malformed
-   */
+  /** Throws {@link TableException} if the file is too large or malformed. */
   static XlsxCheck check(ZipFile zip) throws IOException {
     XlsxCheck check = new XlsxCheck();
     for (ZipEntry part : parts(zip)) {
@@ -86,7 +82,6 @@ final class XlsxCheck {
     return layout;
   }
 
-  /** Creates the exception for a truncated or malformed file. */
   static TableException damaged() {
     return new TableException(
         Code.DAMAGED,
@@ -105,12 +100,14 @@ final class XlsxCheck {
       }
       switch (xml.getLocalName()) {
         case "styleSheet" -> hasStyles = true;
-        case "si" -> limit(++sharedStrings, MAX_SHARED_STRINGS, "too many texts. Save it as CSV.");
+        case "si" ->
+            requireAtMost(++sharedStrings, MAX_SHARED_STRINGS, "too many texts. Save it as CSV.");
         case "Relationship" -> recordSheetPart(part, xml);
         case "row" -> layout.readRow(xml, row++);
         case "col" -> layout.readCol(xml);
         case "mergeCell" -> {
-          limit(++mergedAreas, MAX_MERGED_AREAS, "more than 1,000,000 merged cells. Split it.");
+          requireAtMost(
+              ++mergedAreas, MAX_MERGED_AREAS, "more than 1,000,000 merged cells. Split it.");
           layout.readMergeCell(xml);
         }
         case "f" -> countFormula(xml);
@@ -145,13 +142,13 @@ final class XlsxCheck {
 
   private void countFormula(XMLStreamReader xml) {
     if ("array".equals(xml.getAttributeValue(null, "t"))) {
-      limit(++arrayFormulas, MAX_ARRAY_FORMULAS, "too many formulas. Save it as CSV.");
+      requireAtMost(++arrayFormulas, MAX_ARRAY_FORMULAS, "too many formulas. Save it as CSV.");
     }
   }
 
-  private static void limit(int count, int max, String excess) {
+  private static void requireAtMost(int count, int max, String message) {
     if (count > max) {
-      throw new TableException(Code.TOO_LARGE, "The file has " + excess);
+      throw new TableException(Code.TOO_LARGE, "The file has " + message);
     }
   }
 

@@ -41,11 +41,7 @@ final class XlsxFile implements RawTable.Source {
     this.repairedCopy = repairedCopy;
   }
 
-  /**
-   * Opens a zip file.
-   *
-   * @throws TableException if the file is not xlsx, is damaged or is too large
-   */
+  /** Throws {@link TableException} if the zip file is not xlsx, is damaged or is too large. */
   static XlsxFile open(Path file) throws IOException {
     XlsxCheck check;
     Optional<Path> repairedCopy;

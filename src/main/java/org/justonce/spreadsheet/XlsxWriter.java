@@ -23,7 +23,7 @@ final class XlsxWriter implements TableWriter {
 
   private static final int MAX_COLUMN_CHARS = 60;
 
-  private static final int MARGIN = 3;
+  private static final int PADDING_CHARS = 3;
   private static final String TEXT_FORMAT = "@";
 
   /** Matches the underscore of text that would be mistaken for an escape like {@code _x000D_}. */
@@ -78,7 +78,8 @@ final class XlsxWriter implements TableWriter {
   /** Widens the column, because a number or date that does not fit is displayed as ####. */
   private void widen(int column, Object cell) {
     int characters =
-        Math.min(cell == null ? 0 : cell.toString().length(), MAX_COLUMN_CHARS - MARGIN) + MARGIN;
+        Math.min(cell == null ? 0 : cell.toString().length(), MAX_COLUMN_CHARS - PADDING_CHARS)
+            + PADDING_CHARS;
     sheet.width(column, widths.merge(column, characters, Math::max));
   }
 

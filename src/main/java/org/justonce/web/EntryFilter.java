@@ -43,9 +43,9 @@ public class EntryFilter extends HttpFilter {
   private Pattern ambiguousPath;
 
   /**
-   * Open Liberty and Payara would reject these characters themselves. They are told not to, because
-   * the gateway passes paths on as they are sent, and a sku may hold them. Source: Jakarta Servlet
-   * 6.0, section 3.5.2.
+   * Open Liberty and Payara would reject ambiguous path characters themselves. That is disabled,
+   * because the gateway passes paths on as they are sent, and a sku may contain any character.
+   * Source: Jakarta Servlet 6.0, section 3.5.2.
    */
   @Override
   public void init() {

@@ -59,17 +59,19 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   @Context private HttpServletResponse servletResponse;
   @Context private ResourceInfo resourceInfo;
 
+  /** Limits the concurrent requests that the idempotency filter does not limit. */
   @Inject private IgnoredParameters ignoredParameters;
+
   @Inject private Ownership ownership;
   @Inject private RequestBody body;
   @Inject private ReplayedPayments replayedPayments;
-  @Inject private UnprotectedCalls unprotectedCalls;
+  @Inject private UnprotectedCalls permits;
 
   @Override
   public void filter(ContainerRequestContext context) throws IOException {
     String id = context.getUriInfo().getPathParameters().getFirst("id");
     if (request.getQueryString() != null && annotation(FileBody.class) == null) {
-      // On the servlet response, the header is never stored, and survives a replay or an error.
+      // The warning header goes on the servlet response: unstored, but sent on replays and errors.
       ignoredParameters.report(
           resourceInfo.getResourceMethod(),
           context.getUriInfo().getQueryParameters().keySet(),
@@ -77,14 +79,15 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
     }
     requireRole(context);
     requireOwnTenant(id);
-    if (annotation(OfOrder.class) != null) {
+    boolean isOrderRequest = annotation(OfOrder.class) != null;
+    if (isOrderRequest) {
       nameOrderInLog(id);
       LockedRows.announce(request, () -> OrderedSkus.in(context.getEntityStream()));
     }
     readBody(context);
     // The permit is taken after reading the body, so that a slow client does not hold one.
     if (KeyHeader.isSafe(context.getMethod()) || annotation(Idempotent.class) == null) {
-      unprotectedCalls.begin(request);
+      permits.begin(request);
     }
   }
 
@@ -93,11 +96,11 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
       throws IOException {
     if (response.getHeaders().containsKey("Idempotent-Replayed")) {
       PaymentDoor channel = annotation(PaymentDoor.class);
-      if (channel != null && unprotectedCalls.tryBegin(request)) {
+      if (channel != null && permits.tryBegin(request)) {
         replayedPayments.note(channel.value(), context, request);
       }
     }
-    unprotectedCalls.end(request);
+    permits.end(request);
     FileUpload.deleteUnlessTaken(request);
     forbidCaching(context, response.getHeaders());
   }
@@ -118,10 +121,10 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
             .filter(ApiClient::isOperator)
             .map(ApiClient::scope)
             .orElse(TenantScope.ALL);
-    OfOwnTenant rows = annotation(OfOwnTenant.class);
-    if (!tenant.isAll() && rows != null && id != null && !owns(tenant, rows, id)) {
+    OfOwnTenant target = annotation(OfOwnTenant.class);
+    if (!tenant.isAll() && target != null && id != null && !owns(tenant, target, id)) {
       throw new ProblemException(
-          switch (rows.value()) {
+          switch (target.value()) {
             case CUSTOMER_ORDER, PAYMENT_ATTEMPT -> OrderProblem.ORDER_NOT_FOUND;
             case PAYMENT -> OrderProblem.PAYMENT_NOT_FOUND;
             case REFUND, MONEY_BACK -> OrderProblem.REFUND_NOT_FOUND;
@@ -131,12 +134,12 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
     }
   }
 
-  private boolean owns(TenantScope tenant, OfOwnTenant rows, String id) {
-    unprotectedCalls.begin(request);
+  private boolean owns(TenantScope tenant, OfOwnTenant target, String id) {
+    permits.begin(request);
     try {
-      return ownership.owns(tenant, rows.value(), id);
+      return ownership.owns(tenant, target.value(), id);
     } finally {
-      unprotectedCalls.end(request);
+      permits.end(request);
     }
   }
 
@@ -147,9 +150,10 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
     }
   }
 
-  /** Bounds the body of every request, also to operations without a key. */
+  /** Reads the body up to its size limit, even if the request has no idempotency key. */
   private void readBody(ContainerRequestContext context) throws IOException {
-    if (annotation(AsSent.class) != null) {
+    boolean isSignedBody = annotation(AsSent.class) != null;
+    if (isSignedBody) {
       requireNoContentEncoding(context, "Send a signed body without Content-Encoding.");
     }
     if (annotation(FileBody.class) != null) {
@@ -167,8 +171,8 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   }
 
   /**
-   * Responses hold one tenant's data. The caller may keep one that has an {@code ETag}, and
-   * revalidate it. Source: RFC 9111, section 5.2.2.
+   * Responses hold one tenant's data. Only the caller may cache a response, if it has an {@code
+   * ETag}, and must revalidate it. Source: RFC 9111, section 5.2.2.
    */
   private static void forbidCaching(
       ContainerRequestContext context, MultivaluedMap<String, Object> headers) {

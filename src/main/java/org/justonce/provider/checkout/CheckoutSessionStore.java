@@ -17,13 +17,13 @@ import org.justonce.order.value.ProviderWait;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentEvent;
-import org.justonce.provider.ProviderLookups;
+import org.justonce.provider.ProviderLookups.PageState;
 import org.justonce.provider.ProviderPayment;
 
 /**
- * Tracks the providers' payment pages. A page is watched (polled) while it may still be paid.
- * Whether it is wanted is derived from its order, so cancellation, expiry and payment need not end
- * it.
+ * Tracks checkout sessions, which are the payment pages that providers host. A page is polled while
+ * it may still be paid. Whether it is still needed is derived from its order, so the code that
+ * cancels, expires or pays an order need not update the page.
  */
 @ApplicationScoped
 public class CheckoutSessionStore {
@@ -59,7 +59,7 @@ public class CheckoutSessionStore {
     this.database = database;
   }
 
-  /** A provider's payment page. It is wanted while its order would accept the payment. */
+  /** A provider's payment page. It is needed while its order would accept the payment. */
   public record Page(String orderId, String provider, String paymentId, boolean isWanted) {}
 
   /** The pages of an order at a provider that may still be paid. Transaction: a new one. */
@@ -69,7 +69,7 @@ public class CheckoutSessionStore {
         "a.order_id = ? AND a.provider = ? AND a.checked_at IS NOT NULL", orderId, provider);
   }
 
-  /** All pages of an order, watched or not. Transaction: a new one. */
+  /** All pages of an order, polled or not. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public List<Page> ofOrder(String orderId) {
     return read("a.order_id = ?", orderId);
@@ -94,17 +94,14 @@ public class CheckoutSessionStore {
 
   /** Records a page's state, after its event was processed. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void recordState(Page page, ProviderLookups.PageState state) {
+  public void recordState(Page page, PageState state) {
     lock(page.orderId(), page.provider(), page.paymentId())
         .ifPresent(
             attempt -> {
-              if (state == ProviderLookups.PageState.PAID && !attempt.isEnded()) {
+              if (state == PageState.PAID && !attempt.isEnded()) {
                 store.end(attempt, page.paymentId(), "paid");
               }
-              updateWatch(
-                  attempt,
-                  state == ProviderLookups.PageState.OPEN
-                      || state == ProviderLookups.PageState.PROCESSING);
+              updatePolling(attempt, state == PageState.OPEN || state == PageState.PROCESSING);
             });
   }
 
@@ -112,16 +109,16 @@ public class CheckoutSessionStore {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void stopPolling(Page page) {
     lock(page.orderId(), page.provider(), page.paymentId())
-        .ifPresent(attempt -> updateWatch(attempt, attempt.isProcessing()));
+        .ifPresent(attempt -> updatePolling(attempt, attempt.isProcessing()));
   }
 
   /**
-   * Ends the open page if this payment certainly came from it, which saves a lookup.
+   * Ends the open page if this payment certainly came from it, so it need not be polled.
    *
    * <p>Transaction: mandatory, the one in which the payment settled its order.
    *
-   * @param pageId the page that the webhook names; empty when the payment has this installation's
-   *     id, and so comes from one of the order's pages
+   * @param pageId the page that the webhook names; empty when the payment is tagged as opened by
+   *     this deployment, and so comes from one of the order's pages
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public void recordPaid(PaymentFact payment, Optional<String> pageId) {
@@ -170,10 +167,10 @@ public class CheckoutSessionStore {
     pageAttempt
         .filter(attempt -> !attempt.isEnded())
         .ifPresent(attempt -> store.end(attempt, page, "authorized"));
-    pageAttempt.ifPresent(attempt -> updateWatch(attempt, false));
+    pageAttempt.ifPresent(attempt -> updatePolling(attempt, false));
   }
 
-  private void updateWatch(PaymentAttempt attempt, boolean isStillPayable) {
+  private void updatePolling(PaymentAttempt attempt, boolean isStillPayable) {
     Instant now = StoredInstant.now();
     if (isStillPayable
         && attempt.isWatched()
@@ -197,7 +194,7 @@ public class CheckoutSessionStore {
     Optional<PaymentAttempt> pageAttempt =
         lock(payment.orderId(), payment.provider(), payment.providerRef());
     pageAttempt
-        .filter(one -> !one.isProcessing() && (one.isWatched() || !one.isEnded()))
+        .filter(attempt -> !attempt.isProcessing() && (attempt.isWatched() || !attempt.isEnded()))
         .ifPresent(
             attempt -> {
               attempt.watch(StoredInstant.now());

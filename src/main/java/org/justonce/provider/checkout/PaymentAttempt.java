@@ -49,10 +49,11 @@ public class PaymentAttempt {
   @Column(name = "end_reason")
   private String endReason;
 
-  /** When the payment page was last polled; null unless the page is being watched. */
+  /** When the payment page was last polled; null unless the page is being polled. */
   @Column(name = "checked_at")
   private Instant checkedAt;
 
+  /** 1 while the provider processes a submitted payment, such as a bank debit; otherwise 0. */
   private int processing;
 
   /** For JPA. */
@@ -88,7 +89,6 @@ public class PaymentAttempt {
     return attempt;
   }
 
-  /** The idempotency key that is sent with every request of this attempt. */
   String key() {
     return providerKey;
   }
@@ -102,7 +102,6 @@ public class PaymentAttempt {
     return body;
   }
 
-  /** Whether the provider is asked for this amount, in minor units. */
   boolean asksFor(long dueMinor) {
     return amountMinor == null || amountMinor == dueMinor;
   }

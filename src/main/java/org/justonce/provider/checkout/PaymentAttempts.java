@@ -23,11 +23,11 @@ public class PaymentAttempts {
     List<PaymentAttempt> attempts = new ArrayList<>(store.attempts(orderId));
     List<PaymentRequest> openRequests = store.findOpen(orderId);
     for (PaymentRequest request : openRequests) {
-      List<PaymentAttempt> atProvider =
+      List<PaymentAttempt> providerAttempts =
           attempts.stream().filter(each -> each.provider().equals(request.provider())).toList();
-      if (atProvider.stream().allMatch(PaymentAttempt::isEnded)) {
+      if (providerAttempts.stream().allMatch(PaymentAttempt::isEnded)) {
         attempts.add(
-            PaymentAttempt.ofOldRelease(orderId, request.provider(), atProvider.size() + 1));
+            PaymentAttempt.ofOldRelease(orderId, request.provider(), providerAttempts.size() + 1));
       }
     }
     return attempts.stream().map(each -> each.view(openPaymentId(each, openRequests))).toList();

@@ -16,7 +16,7 @@ import org.justonce.provider.RejectedByProviderException;
 @ApplicationScoped
 public class PaymentRequestService {
 
-  /** An older attempt may be rejected only because the timestamps in its request are stale. */
+  /** A provider may reject an attempt of this age merely for the timestamps in its request. */
   private static final Duration STALE_AFTER = Duration.ofMinutes(1);
 
   private PaymentRequests requests;
@@ -38,8 +38,8 @@ public class PaymentRequestService {
    * <p>If the order is cancelled or expires during the call, the request is rejected. The page then
    * stays open at the provider, but nobody receives its link.
    *
-   * <p>Transaction: the record is written in the caller's transaction, or in a new one if there is
-   * none. No lock or connection is held during the call.
+   * <p>Transaction: the opened payment is stored in the caller's transaction, or in a new one if
+   * there is none. No lock or connection is held during the call.
    *
    * @return {@code Opened} or {@code Refused}
    * @throws ProblemException 502 {@code provider-failed}, 504 {@code provider-timeout}: the next
@@ -72,12 +72,13 @@ public class PaymentRequestService {
     }
     if (outcome instanceof ProviderOutcome.Unknown<ProviderPayment> unknown) {
       if (unknown.cause() == ProviderOutcome.Cause.STORED_FAILURE) {
-        // This key will never yield a link, and nobody can pay on a page without its link.
+        // This key will never yield a link, and nobody can pay without the page's link.
         requests.endAfterStoredFailure(attempt);
       }
       throw unknown.toProblem();
     }
+    boolean supportsLookups = provider.canBeAsked();
     return requests.recordOpened(
-        tenant, orderId, attempt, outcome.done().orElseThrow(), provider.canBeAsked());
+        tenant, orderId, attempt, outcome.done().orElseThrow(), supportsLookups);
   }
 }

@@ -47,7 +47,7 @@ public class PaymentRequestStore {
   /** The attempts at one provider, sorted by number because the clocks of nodes differ. */
   List<PaymentAttempt> attempts(String orderId, String provider) {
     return attempts(orderId).stream()
-        .filter(one -> one.provider().equals(provider))
+        .filter(row -> row.provider().equals(provider))
         .sorted(Comparator.comparingInt(PaymentAttempt::number))
         .toList();
   }
@@ -76,7 +76,7 @@ public class PaymentRequestStore {
 
   Optional<ProviderPayment> findOpen(String orderId, String provider) {
     return findOpen(orderId).stream()
-        .filter(one -> one.provider().equals(provider))
+        .filter(row -> row.provider().equals(provider))
         .findFirst()
         .map(PaymentRequest::payment);
   }
@@ -106,15 +106,15 @@ public class PaymentRequestStore {
     boolean isOpen =
         findOpen(orderId, provider).filter(open -> open.id().equals(paymentId)).isPresent();
     return attempts(orderId, provider).stream()
-        .filter(one -> one.isEnded() ? one.hasPaymentId(paymentId) : isOpen)
+        .filter(row -> row.isEnded() ? row.hasPaymentId(paymentId) : isOpen)
         .findFirst();
   }
 
-  /** Why the order's expiry must wait for a provider; null if no attempt is being watched. */
+  /** Why the order's expiry must wait for a provider; null if no attempt is being polled. */
   ProviderWait providerWait(String orderId) {
     return attempts(orderId).stream()
         .filter(PaymentAttempt::isWatched)
-        .map(one -> one.isProcessing() ? ProviderWait.PROCESSING : ProviderWait.PAGE)
+        .map(row -> row.isProcessing() ? ProviderWait.PROCESSING : ProviderWait.PAGE)
         .max(Comparator.naturalOrder())
         .orElse(null);
   }

@@ -25,7 +25,7 @@ import org.justonce.provider.ProviderProblem;
 @ApplicationScoped
 public class PaymentRequests {
 
-  private static final String ENDED = "payment-attempt-ended";
+  private static final String ATTEMPT_ENDED = "payment-attempt-ended";
 
   private PaymentRequestStore store;
   private OrderService orders;
@@ -45,7 +45,7 @@ public class PaymentRequests {
    *
    * <p>Transaction: a new one, so that no lock or connection is held during the provider call.
    *
-   * @param command the options for a new attempt; an active attempt keeps its own
+   * @param command the options for a new attempt; an active attempt keeps its options
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   PaymentRequestState findOrBeginAttempt(
@@ -54,14 +54,16 @@ public class PaymentRequests {
     if (!(found instanceof DueResult.Due due)) {
       return new PaymentRequestState.Refused(((DueResult.Refused) found).refusal());
     }
-    if (due.manualCapture() && !provider.holds()) {
+    boolean supportsHolds = provider.holds();
+    if (due.manualCapture() && !supportsHolds) {
       return new PaymentRequestState.Refused(
           new Refusal(
               OrderProblem.PROVIDER_NOT_ALLOWED,
               "The provider " + provider.name() + " cannot hold a payment until it is captured."));
     }
     if (store.attempts(orderId).stream()
-        .anyMatch(one -> one.isProcessing() && !one.isEnded() && one.asksFor(due.amountMinor()))) {
+        .anyMatch(
+            each -> each.isProcessing() && !each.isEnded() && each.asksFor(due.amountMinor()))) {
       return new PaymentRequestState.Refused(
           new Refusal(OrderProblem.ORDER_STATE_CONFLICT, "A payment of the order is processing."));
     }
@@ -69,7 +71,7 @@ public class PaymentRequests {
     if (current.hasActive() && !current.attempt().asksFor(due.amountMinor())) {
       String reason = "amount-changed";
       orders.addNote(orderId, current.note(provider.name(), reason));
-      store.end(current.attempt(), current.openId(), reason);
+      store.end(current.attempt(), current.openPaymentId(), reason);
       current = loadAttempts(orderId, provider.name());
     }
     if (current.open() != null) {
@@ -98,7 +100,6 @@ public class PaymentRequests {
    *
    * <p>Transaction: required.
    *
-   * @param isWatched whether the payment page can be looked up
    * @throws ProblemException 502 {@code provider-failed}, and the next request tries again: when
    *     the attempt has ended or another amount is due meanwhile, or when the provider has given
    *     the id to another order
@@ -109,7 +110,7 @@ public class PaymentRequests {
       String orderId,
       PaymentAttempt attempt,
       ProviderPayment payment,
-      boolean isWatched) {
+      boolean supportsLookups) {
     DueResult found = orders.lockDue(TenantScope.of(tenant), orderId);
     if (!(found instanceof DueResult.Due due)) {
       return new PaymentRequestState.Refused(((DueResult.Refused) found).refusal());
@@ -125,8 +126,7 @@ public class PaymentRequests {
       throw concurrentChange();
     }
     if (current.hasEnded(payment.id())) {
-      // The provider deduplicates by order, not by key, and lets the customer retry on the same
-      // page.
+      // The provider deduplicates by order, not by key, so the customer retries on the same page.
       store.end(current.attempt(), payment.id(), "same-payment");
       return new PaymentRequestState.Opened(payment);
     }
@@ -134,7 +134,7 @@ public class PaymentRequests {
       throw new ProblemException(
           ProviderProblem.FAILED, "The provider returned a payment that belongs to another order.");
     }
-    if (isWatched) {
+    if (supportsLookups) {
       current.attempt().watch(StoredInstant.now());
       orders.awaitProvider(orderId, store.providerWait(orderId));
     }
@@ -167,7 +167,7 @@ public class PaymentRequests {
       pageAttempt.get().stopWatching();
       orders.awaitProvider(orderId, store.providerWait(orderId));
     }
-    if (pageAttempt.filter(one -> one.hasEndReason(note.type())).isEmpty()
+    if (pageAttempt.filter(each -> each.hasEndReason(note.type())).isEmpty()
         && !orders.addNote(orderId, note)) {
       return false;
     }
@@ -175,19 +175,19 @@ public class PaymentRequests {
     if (current.hasEnded(paymentId)) {
       return true;
     }
-    if (paymentId.equals(current.openId())) {
+    if (paymentId.equals(current.openPaymentId())) {
       store.end(current.attempt(), paymentId, note.type());
       return true;
     }
-    Optional<PaymentAttempt> uncertain =
+    Optional<PaymentAttempt> unansweredAttempt =
         current.all().stream().filter(PaymentAttempt::isUncertain).findFirst();
-    uncertain.ifPresent(attempt -> attempt.setProviderPaymentId(paymentId));
+    unansweredAttempt.ifPresent(attempt -> attempt.setProviderPaymentId(paymentId));
     boolean isResponseLost = current.hasActive() && current.open() == null;
     if (isResponseLost) {
       // If an earlier attempt also lost its response, either one may have opened the payment.
-      store.end(current.attempt(), uncertain.isPresent() ? null : paymentId, note.type());
+      store.end(current.attempt(), unansweredAttempt.isPresent() ? null : paymentId, note.type());
     }
-    return isResponseLost || uncertain.isPresent();
+    return isResponseLost || unansweredAttempt.isPresent();
   }
 
   /**
@@ -201,14 +201,13 @@ public class PaymentRequests {
   }
 
   /**
-   * Ends an attempt whose key only replays an error, unless a concurrent request opened its
-   * payment.
+   * Like {@link #endRejected}, for an idempotency key under which the provider replays an error.
    *
    * <p>Transaction: a new one, since the caller's is rolled back.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void endAfterStoredFailure(PaymentAttempt attempt) {
-    endUnopened(attempt, ENDED, "provider-failed");
+    endUnopened(attempt, ATTEMPT_ENDED, "provider-failed");
   }
 
   private void endUnopened(PaymentAttempt attempt, String type, String reason) {
@@ -236,8 +235,9 @@ public class PaymentRequests {
     if (!current.isActive(number)) {
       return false;
     }
-    orders.addNote(orderId, new MoneyNote(ENDED, provider, current.openId(), null, arrival));
-    store.end(current.attempt(), current.openId(), ENDED);
+    orders.addNote(
+        orderId, new MoneyNote(ATTEMPT_ENDED, provider, current.openPaymentId(), null, arrival));
+    store.end(current.attempt(), current.openPaymentId(), ATTEMPT_ENDED);
     return true;
   }
 
@@ -258,16 +258,16 @@ public class PaymentRequests {
       return attempt != null && attempt.number() == number;
     }
 
-    String openId() {
+    String openPaymentId() {
       return open == null ? null : open.id();
     }
 
     boolean hasEnded(String paymentId) {
-      return all.stream().anyMatch(one -> one.hasPaymentId(paymentId));
+      return all.stream().anyMatch(each -> each.hasPaymentId(paymentId));
     }
 
     MoneyNote note(String provider, String reason) {
-      return new MoneyNote(ENDED, provider, openId(), reason, Arrival.byApi());
+      return new MoneyNote(ATTEMPT_ENDED, provider, openPaymentId(), reason, Arrival.byApi());
     }
   }
 
@@ -278,16 +278,16 @@ public class PaymentRequests {
   private Attempts loadAttempts(String orderId, String provider) {
     List<PaymentAttempt> all = store.attempts(orderId, provider);
     PaymentAttempt last = all.isEmpty() ? null : all.get(all.size() - 1);
-    PaymentAttempt underWay = last == null || last.isEnded() ? null : last;
+    PaymentAttempt activeAttempt = last == null || last.isEnded() ? null : last;
     ProviderPayment open = store.findOpen(orderId, provider).orElse(null);
-    if (open != null && all.stream().anyMatch(one -> one.hasPaymentId(open.id()))) {
+    if (open != null && all.stream().anyMatch(each -> each.hasPaymentId(open.id()))) {
       store.close(orderId, provider);
-      return new Attempts(all, underWay, null);
+      return new Attempts(all, activeAttempt, null);
     }
-    if (open != null && underWay == null) {
-      underWay = PaymentAttempt.ofOldRelease(orderId, provider, all.size() + 1);
-      store.add(underWay);
+    if (open != null && activeAttempt == null) {
+      activeAttempt = PaymentAttempt.ofOldRelease(orderId, provider, all.size() + 1);
+      store.add(activeAttempt);
     }
-    return new Attempts(all, underWay, open);
+    return new Attempts(all, activeAttempt, open);
   }
 }

@@ -24,21 +24,17 @@ public record RequestPayment(
     @NotNull @Size(min = 1, max = ProviderName.MAX_LENGTH) @ProviderName String provider,
     @Size(min = 1, max = 2048)
         @StoredText
-        @WebAddress(secure = true, message = RequestPayment.SECURE)
+        @WebAddress(secure = true, message = RequestPayment.URL_ERROR)
         String returnUrl,
     @Size(min = 1, max = 2048)
         @StoredText
-        @WebAddress(secure = true, message = RequestPayment.SECURE)
+        @WebAddress(secure = true, message = RequestPayment.URL_ERROR)
         String cancelUrl,
     @Size(min = 2, max = 35) @LanguageTag String locale) {
 
-  private static final String SECURE = "must be an https URL, or an http URL on loopback";
+  private static final String URL_ERROR = "must be an https URL, or an http URL on loopback";
 
-  /**
-   * Reads the command.
-   *
-   * @throws ProblemException 422 {@code validation-failed}
-   */
+  /** Throws a {@link ProblemException}, 422 {@code validation-failed}, for an invalid document. */
   static RequestPayment read(RequestDocument document) {
     RequestPayment command =
         new RequestPayment(

@@ -17,7 +17,7 @@ import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.RejectedByProviderException;
 
-/** Captures and releases authorization holds through the generic protocol. */
+/** Captures and releases authorization holds through Justonce's provider-neutral HTTP protocol. */
 record GenericAuthorizations(ProviderSettings provider, ProviderHttp http)
     implements ProviderAuthorizations {
 

@@ -63,7 +63,7 @@ final class GenericLookups implements ProviderLookups {
               PageState.AUTHORIZED,
               event(
                   PaymentEventReader.AUTHORIZED,
-                  payment(orderId, paymentId, page)
+                  paymentFields(orderId, paymentId, page)
                       .add("captureBefore", NullableText.of(page.optionalText("captureBefore"))),
                   page));
       case "paid" -> new Page(PageState.PAID, settledEvent(orderId, paymentId, page));
@@ -80,12 +80,12 @@ final class GenericLookups implements ProviderLookups {
   /** Builds the {@code payment.settled} event for the payment that a response reports. */
   static Callback.Verified settledEvent(String orderId, String paymentId, RequestDocument response)
       throws IOException {
-    return event("payment.settled", payment(orderId, paymentId, response), response);
+    return event("payment.settled", paymentFields(orderId, paymentId, response), response);
   }
 
-  private static JsonObjectBuilder payment(
+  private static JsonObjectBuilder paymentFields(
       String orderId, String paymentId, RequestDocument source) {
-    return money(source)
+    return amountFields(source)
         .add("orderId", orderId)
         .add("providerRef", NullableText.of(source.text("providerRef")))
         .add("paymentId", paymentId);
@@ -135,7 +135,7 @@ final class GenericLookups implements ProviderLookups {
       events.add(
           event(
               PaymentReversalFact.Change.to(refund.status()).type(),
-              money(item)
+              amountFields(item)
                   .add("providerRef", providerRef)
                   .add("refundRef", refund.id())
                   .add("refundId", NullableText.of(item.optionalText("refundId")))
@@ -156,7 +156,7 @@ final class GenericLookups implements ProviderLookups {
     throw new UnsupportedOperationException("the generic protocol lists no events");
   }
 
-  private static JsonObjectBuilder money(RequestDocument source) {
+  private static JsonObjectBuilder amountFields(RequestDocument source) {
     return JSON.createObjectBuilder()
         .add("amountMinor", source.int64("amountMinor"))
         .add("currency", NullableText.of(source.text("currency")));
@@ -169,11 +169,15 @@ final class GenericLookups implements ProviderLookups {
         JSON.createObjectBuilder().add("type", type).add("data", data).build().toString());
   }
 
-  private byte[] send(String method, String payment, String subpath)
+  private byte[] send(String method, String paymentId, String subpath)
       throws IOException, TimeoutException, InterruptedException {
     OutboundRequest request =
         GenericProtocol.request(
-            provider, method, "/payments/" + ProviderHttp.encoded(payment) + subpath, Map.of(), "");
+            provider,
+            method,
+            "/payments/" + ProviderHttp.encoded(paymentId) + subpath,
+            Map.of(),
+            "");
     OutboundResponse response = http.send(provider, request, MAX_BODY_BYTES);
     if (response.statusCode() / 100 != 2) {
       throw new ProviderStatusException(response.statusCode(), false);

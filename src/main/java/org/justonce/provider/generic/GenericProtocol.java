@@ -26,7 +26,7 @@ import org.justonce.platform.StoredInstant;
 import org.justonce.provider.Callback;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.ProviderAuthorizations;
-import org.justonce.provider.ProviderEventStore;
+import org.justonce.provider.ProviderEventStore.Reason;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderPayment;
@@ -175,7 +175,7 @@ public class GenericProtocol implements ProviderProtocol {
     }
     return new Callback.Rejected(
         verifier.isSigned(provider, signature.get(), body)
-            ? ProviderEventStore.Reason.WRONG_TIME
-            : ProviderEventStore.Reason.WRONG_SIGNATURE);
+            ? Reason.WRONG_TIME
+            : Reason.WRONG_SIGNATURE);
   }
 }

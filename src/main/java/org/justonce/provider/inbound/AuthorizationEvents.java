@@ -21,7 +21,7 @@ import org.justonce.provider.checkout.CheckoutSessionStore;
 public class AuthorizationEvents {
 
   private AuthorizationService authorizations;
-  private CheckoutSessionStore pages;
+  private CheckoutSessionStore checkouts;
   private PaymentProviders providers;
 
   /** For the container. */
@@ -29,13 +29,15 @@ public class AuthorizationEvents {
 
   @Inject
   public AuthorizationEvents(
-      AuthorizationService authorizations, CheckoutSessionStore pages, PaymentProviders providers) {
+      AuthorizationService authorizations,
+      CheckoutSessionStore checkouts,
+      PaymentProviders providers) {
     this.authorizations = authorizations;
-    this.pages = pages;
+    this.checkouts = checkouts;
     this.providers = providers;
   }
 
-  /** Whether the order uses manual capture, and the provider supports captures from here. */
+  /** Whether the order uses manual capture, and the provider supports authorization holds. */
   private boolean isManagedHere(PaymentFact payment) {
     return providers.find(payment.provider()).filter(PaymentProvider::holds).isPresent()
         && authorizations.acceptsHolds(payment);
@@ -56,34 +58,33 @@ public class AuthorizationEvents {
 
   private void recordHold(AuthorizationFact fact, Arrival arrival) {
     PaymentFact payment = fact.money();
-    List<String> pageIds = pages.idsOf(payment.orderId(), payment.provider());
-    String likelyPage =
+    List<String> pageIds = checkouts.idsOf(payment.orderId(), payment.provider());
+    String likelyPageId =
         pageIds.contains(payment.providerRef())
             ? payment.providerRef()
             : pageIds.size() == 1 ? pageIds.get(0) : null;
-    authorizations.recordHold(fact, likelyPage, arrival);
-    Optional.ofNullable(fact.pageId() == null ? likelyPage : fact.pageId())
-        .ifPresent(page -> pages.recordAuthorized(payment.orderId(), payment.provider(), page));
+    authorizations.recordHold(fact, likelyPageId, arrival);
+    Optional.ofNullable(fact.pageId() == null ? likelyPageId : fact.pageId())
+        .ifPresent(
+            pageId -> checkouts.recordAuthorized(payment.orderId(), payment.provider(), pageId));
   }
 
   /**
    * Links a payment to the hold that it captures, before the payment is booked. Only an event with
-   * a page id or a capture time is considered, so other payments cost no query.
-   *
-   * @param hasOurMark whether the payment is tagged with this installation's id
+   * a checkout page's id or a capture time is considered, so other payments cost no query.
    */
-  void linkCapture(PaymentEvent event, String body, BooleanSupplier hasOurMark) {
+  void linkCapture(PaymentEvent event, String body, BooleanSupplier hasOurInstallationId) {
     if (event instanceof PaymentEvent.Settled settled
         && (body.contains("paymentId") || body.contains(PaymentEventReader.MADE_AT))
         && isManagedHere(settled.fact())) {
       PaymentFact payment = settled.fact();
-      String page = PaymentEventReader.page(body).orElse(null);
+      String pageId = PaymentEventReader.page(body).orElse(null);
       boolean isOwnPage =
-          page == null
-              ? hasOurMark.getAsBoolean()
-              : pages.idsOf(payment.orderId(), payment.provider()).contains(page);
+          pageId == null
+              ? hasOurInstallationId.getAsBoolean()
+              : checkouts.idsOf(payment.orderId(), payment.provider()).contains(pageId);
       authorizations.linkCapture(
-          payment, page, PaymentEventReader.madeAt(body).orElse(null), isOwnPage);
+          payment, pageId, PaymentEventReader.madeAt(body).orElse(null), isOwnPage);
     }
   }
 

@@ -22,8 +22,8 @@ record DeliveryOutcome(Kind kind, Optional<String> reason, String detail) {
     this(kind, reason, null);
   }
 
-  DeliveryOutcome withDetail(String fault) {
-    return new DeliveryOutcome(kind, reason, fault);
+  DeliveryOutcome withDetail(String parseError) {
+    return new DeliveryOutcome(kind, reason, parseError);
   }
 
   enum Kind {

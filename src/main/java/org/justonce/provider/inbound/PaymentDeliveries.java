@@ -23,6 +23,7 @@ import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderEventStore;
+import org.justonce.provider.ProviderEventStore.Reason;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 import org.justonce.provider.checkout.PaymentRequests;
 
@@ -35,8 +36,8 @@ public class PaymentDeliveries {
 
   private Inbox inbox;
   private OrderService orders;
-  private UnappliedPayments unapplied;
-  private CheckoutSessionStore pages;
+  private UnappliedPayments unappliedPayments;
+  private CheckoutSessionStore checkouts;
   private SharedAccounts accounts;
   private PaymentProviders providers;
   private PaymentReversalService reversals;
@@ -51,8 +52,8 @@ public class PaymentDeliveries {
   public PaymentDeliveries(
       Inbox inbox,
       OrderService orders,
-      UnappliedPayments unapplied,
-      CheckoutSessionStore pages,
+      UnappliedPayments unappliedPayments,
+      CheckoutSessionStore checkouts,
       SharedAccounts accounts,
       PaymentProviders providers,
       PaymentReversalService reversals,
@@ -62,8 +63,8 @@ public class PaymentDeliveries {
     this.holds = holds;
     this.inbox = inbox;
     this.orders = orders;
-    this.unapplied = unapplied;
-    this.pages = pages;
+    this.unappliedPayments = unappliedPayments;
+    this.checkouts = checkouts;
     this.accounts = accounts;
     this.providers = providers;
     this.reversals = reversals;
@@ -74,7 +75,7 @@ public class PaymentDeliveries {
   /**
    * Applies a message from the queue.
    *
-   * <p>Transaction: mandatory, that of the inbox row.
+   * <p>Transaction: mandatory, shared with the inbox row.
    *
    * @throws PaymentEventReader.Unreadable when the body cannot be parsed: the message is
    *     redelivered, then dead-lettered
@@ -96,8 +97,7 @@ public class PaymentDeliveries {
    *
    * <p>Transaction: a new one, committed when this returns, with inbox row, payment and order.
    *
-   * @throws PaymentEventReader.Unreadable when the body is not an event: 400, and the id stays
-   *     unused
+   * @throws PaymentEventReader.Unreadable for a malformed body: 400, and the id stays unused
    * @throws org.justonce.messaging.MessageIdReusedException when the id came with another body: 409
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
@@ -109,7 +109,7 @@ public class PaymentDeliveries {
             () ->
                 accounts
                     .assign(provider, event.get(), delivery.body())
-                    .map(assigned -> apply(provider, assigned, delivery, Door.CALLBACK))
+                    .map(ownedEvent -> apply(provider, ownedEvent, delivery, Door.CALLBACK))
                     .orElse(DeliveryOutcome.NOTHING_NEW))
         .orElseGet(() -> recordDuplicate(event.get(), arrival(delivery, Door.CALLBACK)));
   }
@@ -119,31 +119,35 @@ public class PaymentDeliveries {
    * that is already known is skipped without a record.
    *
    * <p>Transaction: a new one.
-   *
-   * @param wasDue whether a webhook should have delivered the event by now
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void receiveLookup(String provider, Callback.Verified found, boolean wasDue) {
-    Delivery delivery = found.toDelivery(provider);
-    PaymentEvent event = PaymentEventReader.ofCallback(provider, found.event());
-    holds.linkCapture(event, found.event(), () -> accounts.hasOurMark(provider, found.event()));
+  public void receiveLookup(
+      String provider, Callback.Verified polledEvent, boolean isWebhookOverdue) {
+    Delivery delivery = polledEvent.toDelivery(provider);
+    PaymentEvent event = PaymentEventReader.ofCallback(provider, polledEvent.event());
+    holds.linkCapture(
+        event, polledEvent.event(), () -> accounts.hasOurMark(provider, polledEvent.event()));
     if (!events.isInInbox(delivery) && !isRecorded(event)) {
       inbox.once(
           delivery,
           () ->
               accounts
-                  .assign(provider, event, found.event())
-                  .filter(assigned -> assigned.equals(event) || !isRecorded(assigned))
+                  .assign(provider, event, polledEvent.event())
+                  .filter(ownedEvent -> ownedEvent.equals(event) || !isRecorded(ownedEvent))
                   .map(
-                      assigned ->
+                      ownedEvent ->
                           applyLookup(
-                              provider, assigned, delivery, wasDue && assigned.equals(event)))
+                              provider,
+                              ownedEvent,
+                              delivery,
+                              isWebhookOverdue && ownedEvent.equals(event)))
                   .orElse(DeliveryOutcome.NOTHING_NEW));
     }
   }
 
   private boolean isRecorded(PaymentEvent event) {
-    return event instanceof PaymentEvent.Settled settled && unapplied.isRecorded(settled.fact());
+    return event instanceof PaymentEvent.Settled settled
+        && unappliedPayments.isRecorded(settled.fact());
   }
 
   private DeliveryOutcome applyLookup(
@@ -152,9 +156,7 @@ public class PaymentDeliveries {
     event
         .typeOfMoney()
         .filter(type -> wasMissed)
-        .ifPresent(
-            type ->
-                events.record(provider, delivery, ProviderEventStore.Reason.WEBHOOK_MISSED, type));
+        .ifPresent(type -> events.record(provider, delivery, Reason.WEBHOOK_MISSED, type));
     return outcome;
   }
 
@@ -185,7 +187,7 @@ public class PaymentDeliveries {
       return endAttempt(ended, delivery, arrival);
     }
     if (event instanceof PaymentEvent.Processing processing) {
-      return pages.recordProcessing(processing, arrival.withoutEvent())
+      return checkouts.recordProcessing(processing, arrival.withoutEvent())
           ? DeliveryOutcome.NOTED
           : recordUnknownPage(processing.provider(), "payment.processing", delivery, channel);
     }
@@ -197,26 +199,26 @@ public class PaymentDeliveries {
         provider,
         delivery,
         unknown.type().equals(PaymentEventReader.OF_OTHER_ACCOUNT)
-            ? ProviderEventStore.Reason.OTHER_ACCOUNT
-            : ProviderEventStore.Reason.UNKNOWN_TYPE,
+            ? Reason.OTHER_ACCOUNT
+            : Reason.UNKNOWN_TYPE,
         unknown.type());
     return DeliveryOutcome.IGNORED.withDetail(unknown.fault());
   }
 
-  private DeliveryOutcome settle(PaymentFact fact, boolean lacksOurMark, Arrival arrival) {
-    if (lacksOurMark && unapplied.recordForOtherApplication(fact, arrival)) {
+  private DeliveryOutcome settle(PaymentFact fact, boolean isOfOtherApplication, Arrival arrival) {
+    if (isOfOtherApplication && unappliedPayments.recordForOtherApplication(fact, arrival)) {
       return DeliveryOutcome.OTHER_APPLICATION;
     }
     PaymentResult result = orders.markPaid(TenantScope.ALL, fact, arrival);
     if (result instanceof PaymentResult.Applied
         && arrival.door() == Door.CALLBACK
-        && !lacksOurMark) {
+        && !isOfOtherApplication) {
       providers
           .find(fact.provider())
           .filter(PaymentProvider::canBeAsked)
           .ifPresent(
               provider ->
-                  pages.recordPaid(
+                  checkouts.recordPaid(
                       fact,
                       provider.marksPayments()
                           ? Optional.empty()
@@ -228,12 +230,13 @@ public class PaymentDeliveries {
 
   /** A new hold without this installation's id is ignored, even if it names an order here. */
   private DeliveryOutcome applyHold(PaymentEvent.OfHold event, Delivery delivery, Arrival arrival) {
-    PaymentFact money = event.fact().money();
+    PaymentFact payment = event.fact().money();
     boolean isOurs =
-        !isOfOtherApplication(money.provider(), delivery, arrival.door()) || holds.isLive(money);
+        !isOfOtherApplication(payment.provider(), delivery, arrival.door())
+            || holds.isLive(payment);
     return isOurs && holds.tryApply(event, arrival)
         ? DeliveryOutcome.NOTED
-        : recordUnknownPage(money.provider(), event.type(), delivery, arrival.door());
+        : recordUnknownPage(payment.provider(), event.type(), delivery, arrival.door());
   }
 
   private DeliveryOutcome endAttempt(PaymentEvent.Ended ended, Delivery delivery, Arrival arrival) {
@@ -255,7 +258,7 @@ public class PaymentDeliveries {
     if (isOfOtherApplication(provider, delivery, channel)) {
       return DeliveryOutcome.NOTHING_NEW;
     }
-    events.record(provider, delivery, ProviderEventStore.Reason.UNKNOWN_SUBJECT, type);
+    events.record(provider, delivery, Reason.UNKNOWN_SUBJECT, type);
     return DeliveryOutcome.IGNORED;
   }
 
@@ -264,14 +267,13 @@ public class PaymentDeliveries {
     if (holds.tryMatchRelease(fact)) {
       return DeliveryOutcome.NOTHING_NEW;
     }
-    ProviderEventStore.Reason anomaly =
+    Reason anomaly =
         switch (reversals.record(fact, arrival)) {
           case RECORDED -> null;
-          case DOUBLED -> ProviderEventStore.Reason.REFUND_DOUBLED;
+          case DOUBLED -> Reason.REFUND_DOUBLED;
           // The release of a hold may be reported as a refund before the hold's end is reported.
-          case UNKNOWN_SUBJECT ->
-              holds.isLive(fact.payment()) ? null : ProviderEventStore.Reason.UNKNOWN_SUBJECT;
-          case OTHER_AMOUNT -> ProviderEventStore.Reason.OTHER_AMOUNT;
+          case UNKNOWN_SUBJECT -> holds.isLive(fact.payment()) ? null : Reason.UNKNOWN_SUBJECT;
+          case OTHER_AMOUNT -> Reason.OTHER_AMOUNT;
         };
     if (anomaly == null) {
       return DeliveryOutcome.NOTED;

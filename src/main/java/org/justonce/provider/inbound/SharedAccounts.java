@@ -44,15 +44,15 @@ public class SharedAccounts {
     this.database = database;
   }
 
-  /** Whether the provider marks payments with the installation's id, and this event lacks it. */
+  /** Whether the provider tags payments with this deployment's id, and this event lacks it. */
   boolean lacksOurMark(String provider, String body) {
-    return markingProviders().contains(provider)
+    return taggingProviders().contains(provider)
         && !PaymentEventReader.installation(body)
             .equals(Optional.of(accounts.installation(provider)));
   }
 
   boolean hasOurMark(String provider, String body) {
-    return markingProviders().contains(provider) && !lacksOurMark(provider, body);
+    return taggingProviders().contains(provider) && !lacksOurMark(provider, body);
   }
 
   /**
@@ -61,63 +61,63 @@ public class SharedAccounts {
    * @return empty if another provider opened the payment; that provider gets its own webhook
    */
   Optional<PaymentEvent> assign(String provider, PaymentEvent event, String body) {
-    List<String> candidates = markingProviders();
+    List<String> candidates = taggingProviders();
     if (candidates.size() < 2 || !candidates.contains(provider)) {
       return Optional.of(event);
     }
     if (event instanceof PaymentEvent.GivenBack reversal) {
       return Optional.of(new PaymentEvent.GivenBack(assign(reversal.fact(), candidates)));
     }
-    Optional<String> opener =
+    Optional<String> openingProvider =
         PaymentEventReader.installation(body)
             .flatMap(
-                mark ->
+                installationId ->
                     candidates.stream()
-                        .filter(one -> accounts.installation(one).equals(mark))
+                        .filter(name -> accounts.installation(name).equals(installationId))
                         .findFirst());
-    if (!opener.orElse(provider).equals(provider)) {
+    if (!openingProvider.orElse(provider).equals(provider)) {
       return Optional.empty();
     }
-    if (event instanceof PaymentEvent.OfHold hold && opener.isPresent()) {
+    if (event instanceof PaymentEvent.OfHold hold && openingProvider.isPresent()) {
       lockOwnership(candidates);
       moveReversals(hold.fact().money().providerRef(), provider, candidates);
     }
     if (event instanceof PaymentEvent.Settled settled) {
-      String ref = settled.fact().providerRef();
-      if (opener.isEmpty()) {
+      String paymentRef = settled.fact().providerRef();
+      if (openingProvider.isEmpty()) {
         lockOwnership(candidates);
       }
       String owner =
-          bookedProvider(ref, candidates)
-              .filter(other -> !tryTakeOver(ref, other, provider))
+          bookedProvider(paymentRef, candidates)
+              .filter(other -> !tryTakeOver(paymentRef, other, provider))
               .orElse(provider);
-      moveReversals(ref, owner, candidates);
+      moveReversals(paymentRef, owner, candidates);
       return Optional.of(new PaymentEvent.Settled(settled.fact().at(owner)));
     }
     return Optional.of(event);
   }
 
   private PaymentReversalFact assign(PaymentReversalFact fact, List<String> candidates) {
-    String ref = fact.payment().providerRef();
-    if (bookedProvider(ref, candidates).isEmpty()) {
+    String paymentRef = fact.payment().providerRef();
+    if (bookedProvider(paymentRef, candidates).isEmpty()) {
       lockOwnership(candidates);
     }
     String owner =
-        bookedProvider(ref, candidates)
+        bookedProvider(paymentRef, candidates)
             .or(
                 () ->
                     candidates.stream()
-                        .filter(one -> holds.orderOf(fact.payment().at(one)).isPresent())
+                        .filter(name -> holds.orderOf(fact.payment().at(name)).isPresent())
                         .findFirst())
-            .or(() -> candidates.stream().filter(one -> hasRefunds(one, ref)).findFirst())
+            .or(() -> candidates.stream().filter(name -> hasRefunds(name, paymentRef)).findFirst())
             .orElse(fact.payment().provider());
-    moveReversals(ref, owner, candidates);
+    moveReversals(paymentRef, owner, candidates);
     // The order's event id includes the provider, so name no order until the owner is certain.
-    return (bookedProvider(ref, candidates).isEmpty() ? fact.withoutOrder() : fact)
-        .withPayment(owner, ref);
+    return (bookedProvider(paymentRef, candidates).isEmpty() ? fact.withoutOrder() : fact)
+        .withPayment(owner, paymentRef);
   }
 
-  private List<String> markingProviders() {
+  private List<String> taggingProviders() {
     return providers.all().stream()
         .filter(PaymentProvider::marksPayments)
         .map(PaymentProvider::name)
@@ -129,12 +129,12 @@ public class SharedAccounts {
     accounts.lock(candidates.get(0));
   }
 
-  private Optional<String> bookedProvider(String ref, List<String> candidates) {
+  private Optional<String> bookedProvider(String paymentRef, List<String> candidates) {
     return database
         .read(
             "SELECT provider FROM payment WHERE provider_ref = ? AND (status <> 'DISMISSED' OR settled_as IS NOT NULL OR split_id IS NOT NULL) ORDER BY recorded_at",
             row -> row.getString(1),
-            ref)
+            paymentRef)
         .stream()
         .filter(candidates::contains)
         .findFirst();
@@ -142,10 +142,9 @@ public class SharedAccounts {
 
   /**
    * Dismisses a payment that is unapplied because its provider is not allowed for the order's
-   * tenant, if another provider now reports it for the first time. Returns whether it was
-   * dismissed.
+   * tenant, if another provider now reports it for the first time. Returns true if dismissed.
    */
-  private boolean tryTakeOver(String ref, String holder, String provider) {
+  private boolean tryTakeOver(String paymentRef, String currentOwner, String provider) {
     return database.execute(
             """
             UPDATE payment SET status = 'DISMISSED', resolved_at = %s, resolved_by = ?, resolution_note = ?
@@ -153,29 +152,31 @@ public class SharedAccounts {
             AND NOT EXISTS (SELECT 1 FROM payment own WHERE own.provider = ? AND own.provider_ref = ?)
             AND NOT EXISTS (SELECT 1 FROM refund r WHERE r.provider = ? AND r.provider_ref = ?)"""
                 .formatted(database.now()),
-            PaymentReversalStore.BY_PROVIDER + holder,
+            PaymentReversalStore.BY_PROVIDER + currentOwner,
             "It is booked at " + provider + ", which shares the account.",
-            holder,
-            ref,
+            currentOwner,
+            paymentRef,
             provider,
-            ref,
-            holder,
-            ref)
+            paymentRef,
+            currentOwner,
+            paymentRef)
         == 1;
   }
 
-  private boolean hasRefunds(String provider, String ref) {
+  private boolean hasRefunds(String provider, String paymentRef) {
     String rows =
         """
         SELECT 1 FROM money_back WHERE provider = ? AND provider_ref = ?
         UNION ALL SELECT 1 FROM pending_refund WHERE provider = ? AND provider_ref = ?""";
-    return !database.readWithoutWaiting(rows, row -> true, provider, ref, provider, ref).isEmpty();
+    return !database
+        .readWithoutWaiting(rows, row -> true, provider, paymentRef, provider, paymentRef)
+        .isEmpty();
   }
 
   /** Gives the owner the refunds and disputes that other providers reported before the payment. */
-  private void moveReversals(String ref, String owner, List<String> candidates) {
+  private void moveReversals(String paymentRef, String owner, List<String> candidates) {
     for (String other : candidates) {
-      if (!other.equals(owner) && hasRefunds(other, ref)) {
+      if (!other.equals(owner) && hasRefunds(other, paymentRef)) {
         for (String table : List.of("money_back", "pending_refund")) {
           database.execute(
               """
@@ -184,9 +185,9 @@ public class SharedAccounts {
                   .formatted(table),
               owner,
               other,
-              ref,
+              paymentRef,
               owner,
-              ref);
+              paymentRef);
         }
       }
     }

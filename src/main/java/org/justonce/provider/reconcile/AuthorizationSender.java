@@ -22,7 +22,7 @@ import org.justonce.provider.inbound.PaymentDeliveries;
 
 /**
  * Makes one attempt to process an order's authorization holds: looks them up, then captures or
- * releases them. Results go through the inbox, so a capture is booked by {@code markPaid}.
+ * releases them. Results are deduplicated and booked in the same way as webhooks.
  *
  * <p>Transaction: none is held during a call.
  */
@@ -31,7 +31,7 @@ class AuthorizationSender {
 
   private static final Duration MAX_CHECK_INTERVAL = Duration.ofHours(1);
 
-  /** A release is abandoned this long after the hold lapsed, when no webhook is retried either. */
+  /** A release is abandoned this long after the hold expired. Webhook retries end by then too. */
   private static final Duration RELEASE_TIMEOUT = Duration.ofDays(3);
 
   /** A hold is looked up again after its age divided by this number. */
@@ -73,13 +73,13 @@ class AuthorizationSender {
 
   /** Looks up an order's holds without capturing or releasing; returns the first failure. */
   ProviderOutcome<?> lookUp(PaymentProvider provider, String orderId) {
-    List<ProviderOutcome<ProviderLookups.Page>> all =
+    List<ProviderOutcome<ProviderLookups.Page>> lookups =
         captures.live(orderId, provider.name()).stream()
             .map(hold -> lookUp(provider, hold))
             .toList();
-    return all.stream()
-        .filter(one -> one.done().isEmpty())
-        .<ProviderOutcome<?>>map(one -> one)
+    return lookups.stream()
+        .filter(lookup -> lookup.done().isEmpty())
+        .<ProviderOutcome<?>>map(lookup -> lookup)
         .findFirst()
         .orElse(ProviderOutcome.finished());
   }
@@ -135,7 +135,8 @@ class AuthorizationSender {
   private static Duration interval(PaymentProvider provider, AuthorizationRequest hold) {
     Duration byAge =
         Duration.between(hold.recordedAt(), StoredInstant.now()).dividedBy(AGE_DIVISOR);
-    return provider.showsEvents() || !provider.canBeAsked()
+    boolean pollsEventsOrLacksLookups = provider.showsEvents() || !provider.canBeAsked();
+    return pollsEventsOrLacksLookups
         ? MAX_CHECK_INTERVAL
         : Collections.max(
             List.of(provider.pollInterval(), Collections.min(List.of(byAge, MAX_CHECK_INTERVAL))));
@@ -153,26 +154,26 @@ class AuthorizationSender {
     }
     ProviderOutcome<Optional<Callback.Verified>> response = provider.capture(hold);
     if (response instanceof ProviderOutcome.Done<Optional<Callback.Verified>> done) {
-      done.result().ifPresent(money -> deliveries.receiveLookup(provider.name(), money, false));
+      done.result().ifPresent(event -> deliveries.receiveLookup(provider.name(), event, false));
       return checkAgain(hold, provider.pollInterval());
     }
     if (hasCause(Cause.RATE_LIMITED, response)) {
       return response;
     }
-    ProviderOutcome<ProviderLookups.Page> after = lookUp(provider, hold);
-    if (hasState(PageState.PAID, after)
-        || hasState(PageState.ENDED, after)
-        || hasState(PageState.PROCESSING, after)) {
+    ProviderOutcome<ProviderLookups.Page> recheck = lookUp(provider, hold);
+    if (hasState(PageState.PAID, recheck)
+        || hasState(PageState.ENDED, recheck)
+        || hasState(PageState.PROCESSING, recheck)) {
       return checkAgain(hold, provider.pollInterval());
     }
     if (response instanceof ProviderOutcome.NotDone<?> rejected) {
-      if (after instanceof ProviderOutcome.Unknown) {
-        return after;
+      if (recheck instanceof ProviderOutcome.Unknown) {
+        return recheck;
       }
       captures.fail(hold, rejected.reason());
       return ProviderOutcome.finished();
     }
-    if (hasCause(Cause.STORED_FAILURE, response) && hasState(PageState.AUTHORIZED, after)) {
+    if (hasCause(Cause.STORED_FAILURE, response) && hasState(PageState.AUTHORIZED, recheck)) {
       captures.changeKey(hold);
     }
     return response;
@@ -181,16 +182,16 @@ class AuthorizationSender {
   /** Releases a hold, then looks it up if possible, since it may have been captured just before. */
   private ProviderOutcome<?> release(PaymentProvider provider, AuthorizationRequest hold) {
     ProviderOutcome<Boolean> response = provider.release(hold);
-    ProviderOutcome<ProviderLookups.Page> after = lookUp(provider, hold);
-    boolean isReleased = after instanceof ProviderOutcome.NotDone && response.done().isPresent();
+    ProviderOutcome<ProviderLookups.Page> recheck = lookUp(provider, hold);
+    boolean isReleased = recheck instanceof ProviderOutcome.NotDone && response.done().isPresent();
     if (isReleased
-        || (after.done().isEmpty()
+        || (recheck.done().isEmpty()
             && hold.lapsesAt().plus(RELEASE_TIMEOUT).isBefore(StoredInstant.now()))) {
       deliveries.receiveLookup(provider.name(), Callback.Verified.ofEndedHold(hold, true), false);
-    } else if (!hasState(PageState.PAID, after) && !hasState(PageState.ENDED, after)) {
+    } else if (!hasState(PageState.PAID, recheck) && !hasState(PageState.ENDED, recheck)) {
       return response.done().isEmpty()
           ? response
-          : after.done().isEmpty() ? after : unknown("has not released the hold");
+          : recheck.done().isEmpty() ? recheck : unknown("has not released the hold");
     }
     return checkAgain(hold, provider.pollInterval());
   }

@@ -23,7 +23,7 @@ import org.justonce.provider.checkout.CheckoutSessionStore;
 @Transactional(Transactional.TxType.REQUIRES_NEW)
 class DueWork {
 
-  /** The lane for refunds at providers that cannot be called. No provider can have this name. */
+  /** The work queue for refunds that operators must make by hand. No provider has this name. */
   static final String MANUAL = "(manual)";
 
   /** When events are polled, looking up single pages and refunds is only a safety net. */
@@ -39,7 +39,10 @@ class DueWork {
   private static final String HOLDS =
       "SELECT 'AUTHORIZATION', order_id FROM payment_authorization WHERE due_at %s AND provider = ?";
 
-  /** Placeholders: cut-off of the last lookup, cut-off of an idle poll, unwanted-page condition. */
+  /**
+   * Format arguments: the time up to which a last lookup is stale, the same time for the event poll
+   * of an idle provider, and the condition that an order no longer needs a payment page.
+   */
   private static final String TO_LOOK_UP =
       """
       SELECT 'REFUND', id FROM refund
@@ -68,21 +71,19 @@ class DueWork {
     this.database = database;
   }
 
-  /**
-   * Stores the due work of a provider that opens payments.
-   *
-   * @param isUrgent whether an operator wants everything looked up now
-   */
-  void enqueue(PaymentProvider provider, boolean isUrgent) {
+  /** Stores the due work of a provider that opens payments. */
+  void enqueue(PaymentProvider provider, boolean lookUpAllNow) {
     String name = provider.name();
     String due = "<= CURRENT_TIMESTAMP";
-    if (!provider.canBeAsked()) {
+    boolean supportsLookups = provider.canBeAsked();
+    if (!supportsLookups) {
       items.add(name, REFUNDS_TO_SEND + "= ? UNION " + HOLDS.formatted(due), name, name);
       return;
     }
     Duration interval = provider.pollInterval();
-    boolean isPolling = accounts.read(name).failure() == null && provider.showsEvents();
-    Duration lookupInterval = isPolling ? SAFETY_NET_INTERVAL : isUrgent ? Duration.ZERO : interval;
+    boolean pollsEvents = accounts.read(name).failure() == null && provider.showsEvents();
+    Duration lookupInterval =
+        pollsEvents ? SAFETY_NET_INTERVAL : lookUpAllNow ? Duration.ZERO : interval;
     Duration idleDelay =
         Collections.min(List.of(interval.multipliedBy(IDLE_INTERVALS - 1), SAFETY_NET_INTERVAL));
     String toLookUp =
@@ -90,15 +91,9 @@ class DueWork {
             database.nowPlus(lookupInterval.negated()),
             database.nowPlus(provider.listsEvents() ? idleDelay.negated() : Duration.ZERO),
             CheckoutSessionStore.UNWANTED);
-    String holds = HOLDS.formatted(isUrgent && !isPolling ? "IS NOT NULL" : due);
-    items.add(
-        name,
-        REFUNDS_TO_SEND + "= ? UNION " + holds + " UNION " + toLookUp,
-        name,
-        name,
-        name,
-        name,
-        name);
+    String holds = HOLDS.formatted(lookUpAllNow && !pollsEvents ? "IS NOT NULL" : due);
+    String dueQuery = REFUNDS_TO_SEND + "= ? UNION " + holds + " UNION " + toLookUp;
+    items.add(name, dueQuery, name, name, name, name, name);
   }
 
   /** Stores the due refunds of all providers except the given ones in the manual lane. */

@@ -9,13 +9,12 @@ import org.justonce.platform.Log;
 
 /**
  * The worker threads of one provider on this node, so that no provider waits for another. At most
- * half of them run retries, so that items which fail slowly leave room for new ones.
+ * half of the threads run retries, so that items which fail slowly leave room for new ones.
  */
 final class Lane {
 
   private static final Log LOG = Log.of(Lane.class);
 
-  /** The maximum number of items that are processed concurrently. */
   static final int MAX_WORKERS = 16;
 
   /** The source and processor of a lane's work items. */
@@ -34,8 +33,8 @@ final class Lane {
   private final String name;
   private final Work work;
   private final Executor threads;
-  private final Semaphore workers = new Semaphore(MAX_WORKERS);
-  private final Semaphore retries = new Semaphore(MAX_WORKERS / 2);
+  private final Semaphore workerPermits = new Semaphore(MAX_WORKERS);
+  private final Semaphore retryPermits = new Semaphore(MAX_WORKERS / 2);
 
   Lane(String name, Work work, Executor threads) {
     this.name = name;
@@ -46,12 +45,12 @@ final class Lane {
   /** Starts workers for the due items, and does not wait for them. */
   WorkItemStore.Backlog run() {
     WorkItemStore.Backlog backlog = work.enqueueDue(name);
-    for (long i = 0; i < Math.min(backlog.due(), MAX_WORKERS) && workers.tryAcquire(); i++) {
+    for (long i = 0; i < Math.min(backlog.due(), MAX_WORKERS) && workerPermits.tryAcquire(); i++) {
       try {
         threads.execute(this::workWhileDue);
       } catch (RejectedExecutionException e) {
         // The application is stopping.
-        workers.release();
+        workerPermits.release();
       }
     }
     return backlog;
@@ -67,23 +66,23 @@ final class Lane {
       // The database failed. The next run reports that, and the item's claim expires.
       LOG.trace("A thread of lane " + name + " has failed", e);
     } finally {
-      workers.release();
+      workerPermits.release();
     }
   }
 
   private boolean attemptNext() {
-    boolean isRetry = retries.tryAcquire();
+    boolean isRetry = retryPermits.tryAcquire();
     try {
       Optional<WorkItem> next = work.claim(name, isRetry);
       if (isRetry && next.filter(item -> item.attempts() == 1).isPresent()) {
         isRetry = false;
-        retries.release();
+        retryPermits.release();
       }
       next.ifPresent(item -> CallContext.ofWork().run(() -> work.attempt(item)));
       return next.isPresent();
     } finally {
       if (isRetry) {
-        retries.release();
+        retryPermits.release();
       }
     }
   }

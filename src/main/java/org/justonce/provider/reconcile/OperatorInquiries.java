@@ -58,8 +58,7 @@ public class OperatorInquiries {
   }
 
   /**
-   * Looks up the payment pages and holds of an order and the refunds of its payments, and books any
-   * changes.
+   * Looks up an order's payment pages, authorization holds and refunds, and books any changes.
    *
    * @return an error message for each lookup that failed
    */
@@ -69,12 +68,12 @@ public class OperatorInquiries {
       lookUp(page.provider(), provider -> checks.reconcilePage(provider, page))
           .ifPresent(errors::add);
     }
-    for (PaymentProvider one : providers.all()) {
-      lookUp(one.name(), provider -> holds.lookUp(provider, orderId)).ifPresent(errors::add);
+    for (PaymentProvider candidate : providers.all()) {
+      lookUp(candidate.name(), provider -> holds.lookUp(provider, orderId)).ifPresent(errors::add);
     }
     for (PaymentView payment :
         payments.ofOrder(orderId, MAX_PAYMENTS).stream()
-            .filter(one -> orderId.equals(one.orderId()))
+            .filter(candidate -> orderId.equals(candidate.orderId()))
             .toList()) {
       lookUp(
               payment.provider(),
@@ -108,14 +107,14 @@ public class OperatorInquiries {
   }
 
   private boolean isPendingAtProvider(RefundRequest refund) {
-    Optional<ProviderOutcome<List<PaymentReversalFact>>> listed =
+    Optional<ProviderOutcome<List<PaymentReversalFact>>> refundListing =
         providers
             .find(refund.provider())
             .map(provider -> checks.reconcileRefunds(provider, refund.providerRef()));
-    if (listed.orElse(null) instanceof ProviderOutcome.Unknown<?> unknown) {
+    if (refundListing.orElse(null) instanceof ProviderOutcome.Unknown<?> unknown) {
       throw unknown.toProblem();
     }
-    return listed.flatMap(ProviderOutcome::done).orElse(List.of()).stream()
+    return refundListing.flatMap(ProviderOutcome::done).orElse(List.of()).stream()
         .anyMatch(
             fact ->
                 refund.isReportedBy(fact) && fact.change().refundStatus() == RefundStatus.PENDING);

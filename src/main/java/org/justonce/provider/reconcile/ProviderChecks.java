@@ -27,7 +27,7 @@ class ProviderChecks {
 
   private static final Log LOG = Log.of(ProviderChecks.class);
 
-  /** An unwanted page is dropped after failing this long, when no webhook is retried either. */
+  /** Polling of an unneeded page ends after failing this long. Webhook retries end by then too. */
   private static final Duration MAX_FAILURE_TIME = Duration.ofDays(3);
 
   private PaymentDeliveries deliveries;
@@ -43,7 +43,7 @@ class ProviderChecks {
   }
 
   /**
-   * Looks up the watched pages of an order, and returns a failure if there is one.
+   * Looks up the still payable pages of an order, and returns a failure if there is one.
    *
    * @param isIsolatedFailure whether this lookup has been failing while the provider is healthy
    */
@@ -55,11 +55,13 @@ class ProviderChecks {
       if (outcome.done().isPresent()) {
         continue;
       }
-      boolean isDenied =
+      boolean lacksPermission =
           outcome instanceof ProviderOutcome.NotDone<?> rejected
               && rejected.reason().equals(PaymentProvider.DENIED);
       Duration limit =
-          isIsolatedFailure && !isDenied ? MAX_FAILURE_TIME : CheckoutSessionStore.MAX_WATCH_TIME;
+          isIsolatedFailure && !lacksPermission
+              ? MAX_FAILURE_TIME
+              : CheckoutSessionStore.MAX_WATCH_TIME;
       if (page.isWanted() || failingFor.compareTo(limit) < 0) {
         result = outcome;
       } else {
@@ -92,7 +94,7 @@ class ProviderChecks {
           .ifPresent(event -> deliveries.receiveLookup(provider.name(), event, true));
       if (done.result().state() == PageState.AUTHORIZED
           && pages.watched(page.orderId(), page.provider()).stream()
-              .anyMatch(one -> one.paymentId().equals(page.paymentId()))) {
+              .anyMatch(polledPage -> polledPage.paymentId().equals(page.paymentId()))) {
         return new ProviderOutcome.Unknown<>(
             ProviderOutcome.Cause.ITEM_FAILURE, "holds money that is not to be captured from here");
       }

@@ -16,8 +16,9 @@ import org.justonce.provider.ProviderOutcome.Cause;
 import org.justonce.provider.inbound.PaymentDeliveries;
 
 /**
- * Processes the work items of a {@link Lane}: sends refunds, captures and releases, and polls for
- * events that webhooks missed. A failure delays only its item; a rate limit pauses the lane.
+ * Processes the work items of a provider's queue, its {@link Lane}: sends refunds, captures and
+ * releases, and polls for events that webhooks missed. A failure delays only its item; a rate limit
+ * pauses the lane.
  *
  * <p>Transaction: none.
  */
@@ -145,14 +146,14 @@ class Reconciliation implements Lane.Work {
   /** A provider's health is judged by the event poll if it has one, otherwise by each lookup. */
   private void recordHealth(PaymentProvider provider, WorkItem item, ProviderOutcome<?> outcome) {
     boolean isPoll = item.kind() == WorkItem.Kind.EVENTS;
-    boolean showsHealth = provider.canBeAsked() && isPoll == provider.showsEvents();
+    boolean indicatesHealth = provider.canBeAsked() && isPoll == provider.showsEvents();
     if (outcome instanceof ProviderOutcome.Unknown<?> unknown) {
-      boolean isLimited = unknown.cause() == Cause.RATE_LIMITED;
-      if (isLimited || isPoll || (showsHealth && unknown.cause() != Cause.ITEM_FAILURE)) {
-        accounts.recordFailure(provider.name(), unknown.detail(), isLimited);
+      boolean isRateLimited = unknown.cause() == Cause.RATE_LIMITED;
+      if (isRateLimited || isPoll || (indicatesHealth && unknown.cause() != Cause.ITEM_FAILURE)) {
+        accounts.recordFailure(provider.name(), unknown.detail(), isRateLimited);
       }
     } else if (outcome.done().isPresent()
-        && (showsHealth
+        && (indicatesHealth
             || ((isPoll || !provider.canBeAsked()) && !items.hasFailures(item.lane())))) {
       accounts.clearFailure(provider.name());
     }
@@ -166,7 +167,9 @@ class Reconciliation implements Lane.Work {
     for (int i = 0; i < MAX_EVENT_BATCHES && hasMore; i++) {
       ProviderOutcome<ProviderLookups.Events> batch = provider.events(cursor, until);
       if (batch instanceof ProviderOutcome.Done<ProviderLookups.Events> done) {
-        done.result().events().forEach(one -> deliveries.receiveLookup(provider.name(), one, true));
+        done.result()
+            .events()
+            .forEach(event -> deliveries.receiveLookup(provider.name(), event, true));
         cursor = done.result().cursor();
         accounts.advanceCursor(provider.name(), cursor);
         hasMore = done.result().hasMore();

@@ -27,8 +27,8 @@ import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderEventCounts;
 
 /**
- * Runs a {@link Lane} for each provider, on every node: every few seconds, and at once when a
- * refund, capture or release is committed.
+ * Runs the workers ({@link Lane}) of each payment provider, on every node: every few seconds, and
+ * at once when a refund, capture or release is committed.
  */
 @ApplicationScoped
 public class ReconciliationWork {
@@ -54,26 +54,26 @@ public class ReconciliationWork {
     List<PaymentProvider> all = providers.all();
     all.forEach(provider -> counts.registerCounters(provider.name()));
     all.forEach(provider -> scheduleLane(jobs, provider));
-    Lane manual = lane(DueWork.MANUAL);
-    jobs.every(INTERVAL, "Refunds for operators", manual::run, wakeUps.get(DueWork.MANUAL));
+    Lane manualLane = lane(DueWork.MANUAL);
+    jobs.every(INTERVAL, "Refunds for operators", manualLane::run, wakeUps.get(DueWork.MANUAL));
     jobs.every(INTERVAL, "Notes of the last webhooks", () -> all.forEach(this::recordLastWebhook));
   }
 
   private void scheduleLane(JobSchedule jobs, PaymentProvider provider) {
     String name = provider.name();
-    AtomicLong failing =
+    AtomicLong failingSeconds =
         gauge(
             "justonce_reconciliation_failing_seconds",
             "For how long reconciliation with a payment provider has failed.",
             name);
     AtomicLong due =
         gauge("justonce_provider_work_due", "Lookups and refunds that wait for a thread.", name);
-    AtomicLong oldest =
+    AtomicLong oldestWaitSeconds =
         gauge(
             "justonce_provider_work_oldest_due_seconds",
             "For how long the oldest lookup or refund has waited for a thread.",
             name);
-    AtomicLong stuck =
+    AtomicLong stuckItems =
         gauge(
             "justonce_provider_work_stuck",
             "Lookups and refunds whose attempts have failed for five minutes.",
@@ -88,9 +88,9 @@ public class ReconciliationWork {
         () -> {
           WorkItemStore.Backlog backlog = lane.run();
           due.set(backlog.due());
-          oldest.set(backlog.oldestWait().toSeconds());
-          stuck.set(backlog.stuck());
-          failing.set(accounts.of(name).failingFor().toSeconds());
+          oldestWaitSeconds.set(backlog.oldestWait().toSeconds());
+          stuckItems.set(backlog.stuck());
+          failingSeconds.set(accounts.of(name).failingFor().toSeconds());
         },
         wakeUps.get(name));
   }

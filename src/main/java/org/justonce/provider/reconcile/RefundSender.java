@@ -16,7 +16,7 @@ import org.justonce.provider.ProviderRefund;
 /**
  * Makes one attempt to send a refund. Its idempotency key never changes, because a failed call may
  * still take effect later, even if the provider does not list the refund yet. When the provider may
- * have forgotten the key, an operator decides.
+ * have expired the key, an operator decides.
  *
  * <p>Source: Stripe, "Advanced error handling".
  */
@@ -74,8 +74,7 @@ class RefundSender {
       return listing;
     }
     if (refund.keyNumber() > 0) {
-      // An older release sent this refund under other keys, so the current key prevents no
-      // duplicate.
+      // An older release used other keys for this refund, so this key cannot prevent a duplicate.
       return new ProviderOutcome.Unknown<>(
           ProviderOutcome.Cause.ITEM_FAILURE, "may still make it under an earlier key");
     }
@@ -90,12 +89,12 @@ class RefundSender {
                 refundOutcomes.recordResponse(
                     refund, result.id(), result.status(), result.failure()));
     return outcome instanceof ProviderOutcome.NotDone<?> rejected
-        ? failUnlessMade(provider, refund, rejected.reason())
+        ? failUnlessRefunded(provider, refund, rejected.reason())
         : outcome;
   }
 
   /** Fails a rejected refund, unless an earlier request has meanwhile succeeded. */
-  private ProviderOutcome<?> failUnlessMade(
+  private ProviderOutcome<?> failUnlessRefunded(
       PaymentProvider provider, RefundRequest refund, String reason) {
     ProviderOutcome<List<PaymentReversalFact>> listing =
         checks.reconcileRefunds(provider, refund.providerRef());

@@ -7,8 +7,8 @@ import org.justonce.platform.StoredInstant;
 /**
  * A unit of background work at a provider.
  *
- * @param lane the provider's name
- * @param owner the token of the claim; null while the item is unclaimed
+ * @param lane the name of the item's queue, which is the provider's name
+ * @param owner null while the item is unclaimed
  * @param attempts the number of attempts begun, including the current one
  * @param failingSince null until an attempt fails, as is {@code failure}
  * @param dueAt when the next attempt is due; during an attempt, when its claim expires
@@ -23,7 +23,7 @@ public record WorkItem(
     String failure,
     Instant dueAt) {
 
-  /** The type of work, which determines whether the subject is a provider, order or refund. */
+  /** The type of work, which determines whether the target is a provider, order or refund. */
   public enum Kind {
     /** Poll the events of a provider. */
     EVENTS,
@@ -31,11 +31,10 @@ public record WorkItem(
     PAGE,
     /** Send a refund, or look up its status. */
     REFUND,
-    /** Look up the holds of an order, and capture or release them. */
+    /** Look up the authorization holds of an order, and capture or release them. */
     AUTHORIZATION
   }
 
-  /** How long the item has been failing; zero until an attempt fails. */
   Duration failingFor() {
     return failingSince == null
         ? Duration.ZERO

@@ -25,7 +25,7 @@ import org.justonce.setting.Setting;
  *
  * <p>Transaction: a new one.
  *
- * <p>Source: the executions of db-scheduler.
+ * <p>Source: modelled on how the db-scheduler library claims its task executions.
  */
 @ApplicationScoped
 @Transactional(Transactional.TxType.REQUIRES_NEW)
@@ -41,7 +41,7 @@ public class WorkItemStore {
   private static final int MAX_INSERTS = 2000;
 
   /** A claim tries this many of the oldest items, since other threads compete for them. */
-  private static final int CANDIDATES = 32;
+  private static final int MAX_CLAIM_CANDIDATES = 32;
 
   private static final String KEY = "provider = ? AND kind = ? AND subject = ?";
 
@@ -65,11 +65,7 @@ public class WorkItemStore {
    */
   public record Backlog(long due, Duration oldestWait, long stuck, Instant stuckSince) {}
 
-  /**
-   * Stores the items that the lane does not have yet.
-   *
-   * @param dueQuery a query that selects the kind and subject of each item
-   */
+  /** Stores the items that the lane lacks. The query selects each item's kind and target id. */
   @Transactional(Transactional.TxType.MANDATORY)
   void add(String lane, String dueQuery, Object... values) {
     String query =
@@ -98,8 +94,8 @@ public class WorkItemStore {
 
   /**
    * Claims the item that has waited longest, unless the provider is paused. Exactly one of several
-   * concurrent threads wins an item. An account with an owner is not paused, but leased by a node
-   * of release 1.0.0.
+   * concurrent threads wins an item. A future {@code provider_account.next_run_at} means a pause
+   * only if that row has no owner, because release 1.0.0 uses the column for a lease.
    *
    * @param mayRetry false to claim only an item that was never attempted
    */
@@ -113,8 +109,8 @@ public class WorkItemStore {
             ORDER BY due_at"""
                 .formatted(now, mayRetry ? "" : " AND attempts = 0"),
             lane,
-            CANDIDATES);
-    String owner = Identifiers.next();
+            MAX_CLAIM_CANDIDATES);
+    String claimToken = Identifiers.next();
     String update =
         "UPDATE work_item SET owner = ?, attempts = attempts + 1, due_at = %s WHERE %s"
             .formatted(
@@ -124,14 +120,15 @@ public class WorkItemStore {
                     "provider, kind, subject",
                     KEY + " AND attempts = ? AND due_at <= " + now));
     for (WorkItem item : due) {
-      if (database.execute(update, owner, lane, item.kind().name(), item.subject(), item.attempts())
+      if (database.execute(
+              update, claimToken, lane, item.kind().name(), item.subject(), item.attempts())
           == 1) {
         return Optional.of(
             new WorkItem(
                 lane,
                 item.kind(),
                 item.subject(),
-                owner,
+                claimToken,
                 item.attempts() + 1,
                 item.failingSince(),
                 item.failure(),

@@ -19,11 +19,11 @@ import org.justonce.provider.RejectedByProviderException;
 
 /**
  * Chooses the Stripe account of each call of one provider. With Stripe Connect there are two, the
- * platform and the connected account, and a payment stays on the one on which it was opened.
+ * platform and the connected account, and a payment stays on the account that opened it.
  *
  * <p>Release 1.0.0 opens payments on the platform, and 1.1.0 on the connected account, with the
- * same settings. Neither stores which it was. So unless {@code open-on} is set, Stripe is asked
- * where the last payment is, and new ones follow it.
+ * same settings. Neither stores the account. So unless {@code open-on} is set, new payments use the
+ * account on which Stripe finds the last payment.
  *
  * <p>Source: Stripe, "Making API calls for connected accounts".
  */
@@ -83,8 +83,7 @@ final class StripeAccounts {
   /**
    * The client for the account on which payments are opened, and whose events are polled.
    *
-   * @throws IOException when Stripe does not say where the last payment is; the next call asks
-   *     again
+   * @throws IOException when the lookup of the last payment fails; the next call retries it
    */
   StripeClient ofNewPayments() throws IOException, TimeoutException, InterruptedException {
     Optional<String> last = openOn.isEmpty() ? lastSession.get() : Optional.empty();

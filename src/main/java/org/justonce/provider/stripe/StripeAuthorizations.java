@@ -16,11 +16,7 @@ import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.RejectedByProviderException;
 
-/**
- * Captures and cancels payment intents.
- *
- * <p>Source: Stripe, "Place a hold on a payment method".
- */
+/** Captures and cancels payment intents. Source: Stripe, "Place a hold on a payment method". */
 record StripeAuthorizations(StripeClient client, ProviderSettings provider)
     implements ProviderAuthorizations {
 
@@ -42,11 +38,11 @@ record StripeAuthorizations(StripeClient client, ProviderSettings provider)
               () -> client.v1().paymentIntents().capture(hold.providerRef(), params, options));
       JsonObject intent = StrictJson.object(response.getLastResponse().body());
       return Optional.of(intent)
-          .filter(one -> one.getString("status").equals("succeeded"))
+          .filter(result -> result.getString("status").equals("succeeded"))
           .map(
-              one ->
+              result ->
                   StripeEvent.ofLookup(
-                      StripeEvent.SUCCEEDED, one, Map.of("paymentId", hold.paymentId())));
+                      StripeEvent.SUCCEEDED, result, Map.of("paymentId", hold.paymentId())));
     } catch (RejectedByProviderException e) {
       if (e.reason().equals(UNEXPECTED_STATE)) {
         throw new IOException("The payment intent cannot be captured in its status.", e);

@@ -27,7 +27,7 @@ import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderSettings;
 
 /**
- * Translates Stripe's events into the generic protocol. Deliveries of one event differ in their
+ * Translates Stripe's events into provider-neutral events. Deliveries of one event differ in their
  * {@code pending_webhooks} count, so the translation contains only the stable fields.
  */
 final class StripeEvent {
@@ -77,7 +77,7 @@ final class StripeEvent {
           "payment_intent.requires_action");
 
   private final JsonObject event;
-  private final JsonObject subject;
+  private final JsonObject dataObject;
 
   /** Fields that a lookup adds to the translation, because Stripe's object lacks them. */
   private final Map<String, String> extraFields;
@@ -85,7 +85,7 @@ final class StripeEvent {
   private StripeEvent(JsonObject event, Map<String, String> extraFields) {
     this.extraFields = extraFields;
     this.event = event;
-    this.subject = object(object(event, "data"), "object");
+    this.dataObject = object(object(event, "data"), "object");
   }
 
   /** Reads an event that Stripe has signed. */
@@ -111,17 +111,17 @@ final class StripeEvent {
   }
 
   /** Translates an object from a lookup as if it had arrived in an event of this type. */
-  static Callback.Verified ofLookup(String type, JsonObject subject) {
-    return ofLookup(type, subject, Map.of());
+  static Callback.Verified ofLookup(String type, JsonObject dataObject) {
+    return ofLookup(type, dataObject, Map.of());
   }
 
   /** Translates an object from a lookup, and adds fields to the event's data. */
   static Callback.Verified ofLookup(
-      String type, JsonObject subject, Map<String, String> extraFields) {
+      String type, JsonObject dataObject, Map<String, String> extraFields) {
     JsonObject event =
         JSON.createObjectBuilder()
             .add("type", type)
-            .add("data", JSON.createObjectBuilder().add("object", subject))
+            .add("data", JSON.createObjectBuilder().add("object", dataObject))
             .build();
     if (new StripeEvent(event, extraFields).translate() instanceof Callback.Verified translated) {
       return Callback.Verified.ofLookup(translated.event());
@@ -143,104 +143,105 @@ final class StripeEvent {
     String type = Objects.requireNonNullElse(text(event, "type"), "");
     return switch (type) {
       case CAPTURABLE ->
-          "requires_capture".equals(text(subject, "status"))
-              ? hold(PaymentEventReader.AUTHORIZED, "amount_capturable")
+          "requires_capture".equals(text(dataObject, "status"))
+              ? holdEvent(PaymentEventReader.AUTHORIZED, "amount_capturable")
               : new Callback.Ignored();
-      case CANCELED -> hold(PaymentEventReader.AUTHORIZATION_ENDED, "amount");
-      case SUCCEEDED -> settled(text(subject, "id"), "amount_received");
-      case COMPLETED, "checkout.session.async_payment_succeeded" -> completed();
+      case CANCELED -> holdEvent(PaymentEventReader.AUTHORIZATION_ENDED, "amount");
+      case SUCCEEDED -> settledEvent(text(dataObject, "id"), "amount_received");
+      case COMPLETED, "checkout.session.async_payment_succeeded" -> completedSessionEvent();
       case PROCESSING -> sessionEvent("payment.processing");
       case EXPIRED -> sessionEvent("payment.expired");
       case FAILED -> sessionEvent("payment.failed");
       case "refund.created", "refund.updated", "refund.failed", "charge.refund.updated" ->
-          isLapsedHold(subject) ? new Callback.Ignored() : refund();
+          isLapsedHold(dataObject) ? new Callback.Ignored() : refund();
       case "charge.dispute.created",
           "charge.dispute.updated",
           "charge.dispute.funds_withdrawn",
           "charge.dispute.funds_reinstated",
           "charge.dispute.closed" ->
           dispute();
-      default -> REDUNDANT_TYPES.contains(type) ? new Callback.Ignored() : unknown();
+      default -> REDUNDANT_TYPES.contains(type) ? new Callback.Ignored() : untranslatedEvent();
     };
   }
 
-  /** Ignores a hold's session, which looks like an unpaid debit; its intent has its own events. */
-  private Callback completed() {
+  /** Ignores manual-capture sessions, which look unpaid; payment intent events report them. */
+  private Callback completedSessionEvent() {
     if (orderId() == null || metadata(StripeSession.MANUAL) != null) {
       return new Callback.Ignored();
     }
-    return "paid".equals(text(subject, "payment_status"))
-        ? settled(paymentRef(), "amount_total")
+    return "paid".equals(text(dataObject, "payment_status"))
+        ? settledEvent(paymentRef(), "amount_total")
         : sessionEvent("payment.processing");
   }
 
-  private Callback settled(String intent, String amountName) {
-    JsonObjectBuilder data = paymentData(intent, subject.get(amountName));
-    add(data, PaymentEventReader.MADE_AT, isManual() ? time(event, "created", 0) : null);
+  private Callback settledEvent(String intent, String amountField) {
+    JsonObjectBuilder data = paymentData(intent, dataObject.get(amountField));
+    add(data, PaymentEventReader.MADE_AT, isManualCapture() ? time(event, "created", 0) : null);
     return genericEvent("payment.settled", data);
   }
 
-  private boolean isManual() {
-    return "manual".equals(text(subject, "capture_method"));
+  private boolean isManualCapture() {
+    return "manual".equals(text(dataObject, "capture_method"));
   }
 
-  private Callback hold(String type, String amountName) {
-    if (orderId() == null || !isManual()) {
+  private Callback holdEvent(String type, String amountField) {
+    if (orderId() == null || !isManualCapture()) {
       return new Callback.Ignored();
     }
-    JsonObjectBuilder data = paymentData(text(subject, "id"), subject.get(amountName));
+    JsonObjectBuilder data = paymentData(text(dataObject, "id"), dataObject.get(amountField));
     return genericEvent(
         type,
         type.equals(PaymentEventReader.AUTHORIZED)
             ? data
-            : data.add("reason", hasLapsed(subject) ? "expired" : "cancelled"));
+            : data.add("reason", hasLapsed(dataObject) ? "expired" : "cancelled"));
   }
 
   /** Ignores a session without an order id, which belongs to another application. */
   private Callback sessionEvent(String type) {
     JsonObjectBuilder data = JSON.createObjectBuilder();
-    add(data, "providerRef", text(subject, "id"));
+    add(data, "providerRef", text(dataObject, "id"));
     return orderId() == null ? new Callback.Ignored() : genericEvent(type, data);
   }
 
   private Callback refund() {
-    JsonObjectBuilder data = paymentData(paymentRef(), subject.get("amount"));
-    add(data, "refundRef", text(subject, "id"));
+    JsonObjectBuilder data = paymentData(paymentRef(), dataObject.get("amount"));
+    add(data, "refundRef", text(dataObject, "id"));
     add(data, StripeProtocol.REFUND_ID, metadata(StripeProtocol.REFUND_ID));
-    add(data, "reason", text(subject, "failure_reason"));
+    add(data, "reason", text(dataObject, "failure_reason"));
     if (metadata(StripeProtocol.REFUND_ID) == null) {
-      add(data, PaymentEventReader.MADE_AT, time(subject, "created", 0));
+      add(data, PaymentEventReader.MADE_AT, time(dataObject, "created", 0));
     }
     return genericEvent(
-        PaymentReversalFact.Change.to(StripeProtocol.refundStatus(text(subject, "status"))).type(),
+        PaymentReversalFact.Change.to(StripeProtocol.refundStatus(text(dataObject, "status")))
+            .type(),
         data);
   }
 
   private Callback dispute() {
-    return StripeDispute.read(subject).map(this::dispute).orElseGet(this::unknown);
+    return StripeDispute.read(dataObject).map(this::dispute).orElseGet(this::untranslatedEvent);
   }
 
   private Callback dispute(StripeDispute dispute) {
     JsonObjectBuilder data = paymentData(paymentRef(), JSON.createValue(dispute.amount()));
-    add(data, "disputeRef", text(subject, "id"));
-    add(data, "reason", text(subject, "reason"));
-    add(data, "dueBy", time(object(subject, "evidence_details"), "due_by", 0));
+    add(data, "disputeRef", text(dataObject, "id"));
+    add(data, "reason", text(dataObject, "reason"));
+    add(data, "dueBy", time(object(dataObject, "evidence_details"), "due_by", 0));
     add(data, StripeProtocol.ORDER_ID, orderId());
     JsonObjectBuilder translation = JSON.createObjectBuilder().add("type", dispute.change().type());
-    add(translation, "timestamp", time(event, "created", StripeDispute.tieBreakMs(subject)));
+    add(translation, "timestamp", time(event, "created", StripeDispute.tieBreakMs(dataObject)));
     return verified(translation.add("data", data).build());
   }
 
   /** The payment intent that the object refers to, or its charge if it is too old to have one. */
   private String paymentRef() {
-    String intent = text(subject, "payment_intent");
-    return intent == null ? text(subject, "charge") : intent;
+    String intent = text(dataObject, "payment_intent");
+    return intent == null ? text(dataObject, "charge") : intent;
   }
 
   private JsonObjectBuilder paymentData(String providerRef, JsonValue value) {
     JsonObjectBuilder data = JSON.createObjectBuilder();
     add(data, "providerRef", providerRef);
-    String currency = text(subject, "currency");
+    String currency = text(dataObject, "currency");
     if (currency != null) {
       String code = currency.toUpperCase(Locale.ROOT);
       data.add("currency", code);
@@ -258,7 +259,7 @@ final class StripeEvent {
     return verified(JSON.createObjectBuilder().add("type", type).add("data", data).build());
   }
 
-  private Callback unknown() {
+  private Callback untranslatedEvent() {
     return verified(stableFields());
   }
 
@@ -278,7 +279,7 @@ final class StripeEvent {
   }
 
   private String metadata(String name) {
-    return text(object(subject, "metadata"), name);
+    return text(object(dataObject, "metadata"), name);
   }
 
   private static void add(JsonObjectBuilder data, String name, String value) {

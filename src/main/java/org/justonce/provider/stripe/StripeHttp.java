@@ -72,7 +72,7 @@ final class StripeHttp extends HttpClient {
     }
   }
 
-  /** An object counts as missing only if each account says so. */
+  /** An object counts as missing only if neither Stripe Connect account has it. */
   private OutboundResponse send(OutboundRequest request)
       throws IOException, TimeoutException, InterruptedException {
     List<OpenOn> searchOrder = accounts.get();

@@ -1,5 +1,7 @@
 package org.justonce.provider.stripe;
 
+import static org.justonce.provider.stripe.StripeFields.object;
+
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.io.IOException;
@@ -57,7 +59,7 @@ final class StripeLookups implements ProviderLookups {
       case "expired" ->
           new Page(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
       case "complete" ->
-          StripeFields.object(session, "metadata").containsKey(StripeSession.MANUAL)
+          object(session, "metadata").containsKey(StripeSession.MANUAL)
               ? manualCapturePage(paymentId, session)
               : completedPage(session);
       default -> throw new IOException("The session has an unknown status.");
@@ -77,8 +79,7 @@ final class StripeLookups implements ProviderLookups {
   /** Uses the payment intent, because the session does not show what was captured. */
   private Page manualCapturePage(String page, JsonObject session)
       throws IOException, TimeoutException, InterruptedException {
-    JsonObject intent =
-        stripe.get(INTENTS + ProviderHttp.encoded(session.getString("payment_intent")));
+    JsonObject intent = fetchIntent(session.getString("payment_intent"));
     return switch (intent.getString("status")) {
       case "requires_capture", "succeeded" -> heldOrPaidPage(intent, page, false);
       case "canceled" ->
@@ -93,7 +94,7 @@ final class StripeLookups implements ProviderLookups {
   @Override
   public Page authorization(AuthorizationRequest hold)
       throws IOException, TimeoutException, InterruptedException {
-    JsonObject intent = stripe.get(INTENTS + ProviderHttp.encoded(hold.providerRef()));
+    JsonObject intent = fetchIntent(hold.providerRef());
     return switch (intent.getString("status")) {
       case "requires_capture", "succeeded" ->
           heldOrPaidPage(intent, hold.paymentId(), hold.hold().captureBefore() == null);
@@ -128,11 +129,10 @@ final class StripeLookups implements ProviderLookups {
       return Optional.empty();
     }
     JsonObject details =
-        StripeFields.object(
+        object(
             stripe.get("/v1/charges/" + ProviderHttp.encoded(charge.getString())),
             "payment_method_details");
-    return Optional.ofNullable(
-        StripeFields.time(StripeFields.object(details, "card"), "capture_before", 0));
+    return Optional.ofNullable(StripeFields.time(object(details, "card"), "capture_before", 0));
   }
 
   /**
@@ -156,20 +156,20 @@ final class StripeLookups implements ProviderLookups {
                 StripeEvent.SUCCEEDED,
                 refundedAt - AuthorizationStore.RELEASE_WINDOW.toSeconds(),
                 refundedAt + AuthorizationStore.RELEASE_WINDOW.toSeconds());
-    StripeReader owner =
+    StripeReader accountReader =
         new StripeReader(accounts.of(INTENTS + ProviderHttp.encoded(intent.getString("id"))));
     JsonObject timeSource =
-        owner.all(nearbyEvents).stream()
+        accountReader.all(nearbyEvents).stream()
             .filter(
-                event ->
-                    intent
-                        .get("id")
-                        .equals(
-                            StripeFields.object(StripeFields.object(event, "data"), "object")
-                                .get("id")))
+                event -> intent.get("id").equals(object(object(event, "data"), "object").get("id")))
             .findFirst()
             .orElse(intent);
     return Optional.ofNullable(StripeFields.time(timeSource, "created", 0));
+  }
+
+  private JsonObject fetchIntent(String id)
+      throws IOException, TimeoutException, InterruptedException {
+    return stripe.get(INTENTS + ProviderHttp.encoded(id));
   }
 
   private interface FieldLookup {
@@ -192,9 +192,7 @@ final class StripeLookups implements ProviderLookups {
   /** Checks the payment intent, because a session looks the same for a failed or pending debit. */
   private boolean hasFailed(String intent)
       throws IOException, TimeoutException, InterruptedException {
-    return ifPermitted(
-            () ->
-                Optional.of(stripe.get(INTENTS + ProviderHttp.encoded(intent)).getString("status")))
+    return ifPermitted(() -> Optional.of(fetchIntent(intent).getString("status")))
         .filter(Set.of("requires_payment_method", "canceled")::contains)
         .isPresent();
   }

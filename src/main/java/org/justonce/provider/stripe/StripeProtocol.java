@@ -96,10 +96,11 @@ public class StripeProtocol implements ProviderProtocol {
   }
 
   private static void check(ProviderSettings provider) {
-    String apiKey = provider.setting("api-key");
-    String webhookSecrets = provider.setting("webhook-secrets");
+    String apiKeySetting = provider.setting("api-key");
+    String secretsSetting = provider.setting("webhook-secrets");
     if (provider.apiKey().filter(key -> key.startsWith(PUBLIC_KEY_PREFIX)).isPresent()) {
-      throw new IllegalArgumentException(apiKey + " must be a secret key, not the publishable one");
+      throw new IllegalArgumentException(
+          apiKeySetting + " must be a secret key, not the publishable one");
     }
     if (provider.account().isEmpty()
         && provider.openOn().equals(Optional.of(ProviderSettings.OpenOn.ACCOUNT))) {
@@ -108,12 +109,12 @@ public class StripeProtocol implements ProviderProtocol {
     }
     if (provider.webhookSecrets().isEmpty()) {
       throw new IllegalArgumentException(
-          webhookSecrets + " must be set: without it no order is ever paid");
+          secretsSetting + " must be set: without it no order is ever paid");
     }
     for (String secret : provider.webhookSecrets()) {
       if (!secret.startsWith(SECRET_PREFIX) || secret.equals(SECRET_PREFIX)) {
         throw new IllegalArgumentException(
-            webhookSecrets + ": a secret must begin with " + SECRET_PREFIX);
+            secretsSetting + ": a secret must begin with " + SECRET_PREFIX);
       }
     }
   }
@@ -197,7 +198,6 @@ public class StripeProtocol implements ProviderProtocol {
         response.getFailureReason());
   }
 
-  /** Maps Stripe's refund status to ours. */
   static RefundStatus refundStatus(String status) {
     return switch (status == null ? "" : status) {
       case "succeeded" -> RefundStatus.DONE;
@@ -214,11 +214,11 @@ public class StripeProtocol implements ProviderProtocol {
       return new Callback.Rejected(null);
     }
     String event = new String(body, StandardCharsets.UTF_8);
-    String signed = String.join(",", signature);
-    if (!isSigned(provider, event, signed, 0)) {
+    String header = String.join(",", signature);
+    if (!isSigned(provider, event, header, 0)) {
       return new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE);
     }
-    if (!isSigned(provider, event, signed, toleranceSeconds)) {
+    if (!isSigned(provider, event, header, toleranceSeconds)) {
       return new Callback.Rejected(ProviderEventStore.Reason.WRONG_TIME);
     }
     return StripeEvent.read(event, settings.get(provider));

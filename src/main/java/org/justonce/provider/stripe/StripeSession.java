@@ -20,9 +20,9 @@ final class StripeSession {
   static final String MANUAL = "justonceCapture";
 
   /** Stripe requires an expiry 30 minutes to 24 hours after it receives the request. */
-  private static final Duration SHORTEST_SESSION = Duration.ofMinutes(35);
+  private static final Duration MIN_LIFETIME = Duration.ofMinutes(35);
 
-  private static final Duration LONGEST_SESSION = Duration.ofHours(23);
+  private static final Duration MAX_LIFETIME = Duration.ofHours(23);
 
   private StripeSession() {}
 
@@ -61,8 +61,8 @@ final class StripeSession {
 
   /** The order's expiry, clamped to Stripe's limits, so that nobody pays for an expired order. */
   private static Instant sessionExpiry(Instant begunAt, Instant orderExpiresAt) {
-    Instant earliest = begunAt.plus(SHORTEST_SESSION);
-    Instant latest = begunAt.plus(LONGEST_SESSION);
+    Instant earliest = begunAt.plus(MIN_LIFETIME);
+    Instant latest = begunAt.plus(MAX_LIFETIME);
     Instant end = orderExpiresAt.isBefore(earliest) ? earliest : orderExpiresAt;
     return end.isAfter(latest) ? latest : end;
   }
