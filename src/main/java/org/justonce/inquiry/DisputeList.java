@@ -25,7 +25,7 @@ import org.justonce.security.CurrentCaller;
 @Transactional(dontRollbackOn = ProblemException.class)
 public class DisputeList {
 
-  /** A dispute in another currency than its order has no order id, so its payment's is used. */
+  /** A dispute in another currency than its order takes the order id from its payment. */
   private static final String SELECT =
       """
       SELECT id, told_at, provider, back_ref, COALESCE(order_id, (
@@ -36,18 +36,13 @@ public class DisputeList {
 
   @Inject private Database database;
 
-  /** The state of a dispute. */
   public enum State {
     OPEN,
     WON,
     LOST
   }
 
-  /**
-   * A dispute. Order, due date and reason are null when they are not known.
-   *
-   * @param at when it was first reported
-   */
+  /** A dispute, first reported {@code at}. Order id, due date and reason are null if unknown. */
   public record Row(
       String id,
       Instant at,
@@ -62,24 +57,24 @@ public class DisputeList {
       implements Sort.Row {}
 
   /** Returns a page of disputes; a null state matches all. Transaction: required. */
-  public List<Row> page(TenantScope tenant, State state, TimeRange span, Paging page) {
-    return visible(
+  public List<Row> page(TenantScope tenant, State state, TimeRange period, Paging page) {
+    return readVisible(
         tenant,
         page,
         () ->
-            all()
+            selectAll()
                 .and("kind = 'DISPUTE' AND " + Movements.excludeOtherApplications("money_back"))
                 .and("state = ?", state)
-                .within(span));
+                .within(period));
   }
 
   /** Returns the disputes of an order, oldest first. Transaction: required. */
   public List<Row> ofOrder(String orderId) {
-    return visible(
+    return readVisible(
         CurrentCaller.scope(),
         new Paging(Sort.OLDEST, null, MAX_PER_ORDER),
         () ->
-            all()
+            selectAll()
                 .and("kind = 'DISPUTE'")
                 .and(
                     """
@@ -89,11 +84,11 @@ public class DisputeList {
                     orderId));
   }
 
-  private static SortedQuery all() {
+  private static SortedQuery selectAll() {
     return new SortedQuery(SELECT, "told_at", "amount_minor");
   }
 
-  private List<Row> visible(TenantScope tenant, Paging page, Supplier<SortedQuery> query) {
+  private List<Row> readVisible(TenantScope tenant, Paging page, Supplier<SortedQuery> query) {
     return TenantTable.MONEY_BACK.page(
         database,
         tenant,

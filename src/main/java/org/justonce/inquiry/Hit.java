@@ -12,7 +12,6 @@ import java.util.List;
  */
 public record Hit(Kind kind, String id, String owner, String name, String state, Instant at) {
 
-  /** The type of the item. */
   public enum Kind {
     ORDER,
     PAYMENT,
@@ -28,7 +27,6 @@ public record Hit(Kind kind, String id, String owner, String name, String state,
     WEBHOOK_ENDPOINT
   }
 
-  /** Returns a key that is equal for hits of the same item, to remove duplicates. */
   List<Object> identity() {
     return List.of(kind, id, kind == Kind.ORDER ? "" : String.valueOf(owner));
   }

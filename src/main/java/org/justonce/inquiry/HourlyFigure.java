@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.platform.Outcomes;
 
-/** An hourly statistic, computed from a table's rows or from the nodes' outcome counters. */
+/** An hourly count of a table's rows, or of request and message outcomes such as duplicates. */
 public enum HourlyFigure {
   ORDERS_PLACED("customer_order WHERE created_at >= ? AND created_at < ?"),
   PAYMENTS_RECEIVED("payment WHERE recorded_at >= ? AND recorded_at < ?"),
@@ -28,14 +28,13 @@ public enum HourlyFigure {
     return Optional.ofNullable(fromClause);
   }
 
-  /** Returns the statistics that an outcome increments. */
   static Stream<HourlyFigure> of(Outcomes.Count outcome) {
     return Stream.concat(
         Stream.of(DUPLICATES_CAUGHT).filter(any -> outcome.repeat()),
-        specificFigure(outcome).stream());
+        specificStatistic(outcome).stream());
   }
 
-  private static Optional<HourlyFigure> specificFigure(Outcomes.Count outcome) {
+  private static Optional<HourlyFigure> specificStatistic(Outcomes.Count outcome) {
     if (outcome.repeat()) {
       return Optional.of(
           switch (outcome.layer()) {

@@ -22,7 +22,6 @@ import org.justonce.platform.StoredInstant;
 @Transactional
 public class HourlyFigures {
 
-  /** The retention period of the statistics. */
   public static final Duration RETENTION = Duration.ofDays(42);
 
   private static final Duration HOUR = Duration.ofHours(1);

@@ -15,38 +15,38 @@ import org.justonce.platform.Purge;
 import org.justonce.platform.PurgeRule;
 
 /**
- * Periodic jobs that add this node's outcome counters to the hourly statistics and purge old ones.
- * Counts that cannot be written go into the hour of the next successful write. A node that stops
- * loses the counts of its last seconds.
+ * Periodic jobs that add this node's counts of request and message outcomes to the hourly
+ * statistics and purge old ones. Counts that cannot be written go into the hour of the next
+ * successful write. A node that stops loses the counts of its last seconds.
  */
 @ApplicationScoped
 public class HourlyTally {
 
   private static final Duration INTERVAL = Duration.ofSeconds(10);
-  private static final int BATCH = 1000;
+  private static final int PURGE_BATCH_SIZE = 1000;
 
   @Inject private Outcomes outcomes;
-  @Inject private HourlyFigures figures;
+  @Inject private HourlyFigures statistics;
   @Inject private Purge purge;
 
   private Map<HourlyFigure, Long> savedTotals = Map.of();
 
   void schedule(@Observes JobSchedule jobs) {
-    PurgeRule old =
+    PurgeRule purgeRule =
         new PurgeRule(
             "hourly_figure",
             List.of("begins_at", "figure"),
             "begins_at",
             HourlyFigures.RETENTION,
             "1 = 1");
-    jobs.every(INTERVAL, "Update of the figures by hour", this::add);
+    jobs.every(INTERVAL, "Update of the figures by hour", this::saveIncrements);
     jobs.every(
         Duration.ofHours(1),
         "Purge of old figures by hour",
-        () -> purge.run(old, BATCH, Duration.ZERO));
+        () -> purge.run(purgeRule, PURGE_BATCH_SIZE, Duration.ZERO));
   }
 
-  private void add() {
+  private void saveIncrements() {
     Map<HourlyFigure, Long> totals = new EnumMap<>(HourlyFigure.class);
     outcomes
         .counts()
@@ -58,7 +58,7 @@ public class HourlyTally {
     increments.replaceAll((figure, count) -> count - savedTotals.getOrDefault(figure, 0L));
     increments.values().removeIf(count -> count == 0);
     if (!increments.isEmpty()) {
-      figures.add(increments);
+      statistics.add(increments);
       savedTotals = totals;
     }
   }

@@ -21,19 +21,19 @@ public class Ownership {
     this.database = database;
   }
 
-  /** Whether the tenant owns the row; always true for all tenants. Transaction: required. */
+  /** Whether the tenant owns the row; true if the scope is unrestricted. Transaction: required. */
   @Transactional
-  public boolean owns(TenantScope tenant, TenantTable kind, String id) {
+  public boolean owns(TenantScope tenant, TenantTable table, String id) {
     if (tenant.isAll()) {
       return true;
     }
     String storedId = Identifiers.inSmallLetters(id);
     return Identifiers.isWellFormed(storedId)
-        && kind.conditions().stream()
+        && table.conditions().stream()
             .map(
                 condition ->
                     "SELECT id FROM %s WHERE id = ? AND %s%s"
-                        .formatted(kind.table(), condition, database.withoutWaiting()))
+                        .formatted(table.table(), condition, database.withoutWaiting()))
             .anyMatch(
                 sql ->
                     !database

@@ -36,8 +36,8 @@ import org.justonce.security.Roles;
 
 /**
  * The console's global search. It tries the cheapest step first and stops at the first with a hit:
- * an exact id, reference or metadata value; an amount; a prefix of a UUID; a case-insensitive
- * substring of any id.
+ * an exact id, order number, payment reference or metadata value; an amount; a prefix of a UUID; a
+ * case-insensitive substring of any id.
  */
 @ApplicationScoped
 public class Search {
@@ -51,7 +51,7 @@ public class Search {
   /** The maximum number of hits per table. */
   public static final int MAX_HITS = 10;
 
-  private static final int MAX_LENGTH = 255;
+  private static final int MAX_INPUT_LENGTH = 255;
   private static final int MIN_PREFIX_LENGTH = 8;
   private static final String LOWEST_ID = "00000000-0000-0000-0000-000000000000";
   private static final String HIGHEST_ID = "ffffffff-ffff-ffff-ffff-ffffffffffff";
@@ -84,7 +84,7 @@ public class Search {
    */
   @Transactional
   public Result find(String input) {
-    if (input.length() > MAX_LENGTH) {
+    if (input.length() > MAX_INPUT_LENGTH) {
       return new Result(List.of(), false, null, null);
     }
     database.limitStatements();
@@ -104,21 +104,21 @@ public class Search {
     BigDecimal total = null;
     for (BigDecimal amount : AmountParser.parse(trimmed)) {
       if (hits.addAll(
-          Stream.concat(findOrders(amount, null).stream(), unapplied(amount)).toList())) {
+          Stream.concat(findOrders(amount, null).stream(), findUnapplied(amount)).toList())) {
         total = amount;
         break;
       }
     }
-    // digits alone may also be a part of a reference
+    // A plain number may also be part of a reference, so the search continues.
     if (total != null && !trimmed.matches("[0-9]+")) {
       return new Result(hits, true, null, total);
     }
     hits.addAll(0, findPartial(lowerCase));
-    boolean isWhole =
+    boolean isExact =
         hits.stream()
             .anyMatch(
                 hit -> trimmed.equalsIgnoreCase(hit.name()) || trimmed.equalsIgnoreCase(hit.id()));
-    return new Result(distinct(hits.stream()), isWhole, null, total);
+    return new Result(distinct(hits.stream()), isExact, null, total);
   }
 
   private List<Hit> findExact(String input, String trimmed) {
@@ -145,7 +145,7 @@ public class Search {
   }
 
   /** Finds unapplied payments, since a customer who paid a wrong amount quotes that amount. */
-  private Stream<Hit> unapplied(BigDecimal amount) {
+  private Stream<Hit> findUnapplied(BigDecimal amount) {
     return payments
         .page(
             new PaymentList.Filter(
@@ -213,7 +213,7 @@ public class Search {
         .flatMap(
             condition ->
                 forms.stream()
-                    .flatMap(form -> read(table, rows -> rows + " AND " + condition, form)));
+                    .flatMap(form -> read(table, from -> from + " AND " + condition, form)));
   }
 
   private static boolean isUuidPrefix(String text) {
@@ -227,7 +227,7 @@ public class Search {
     return table.exactConditions().contains(SearchTable.BY_ID)
         ? read(
             table,
-            rows -> rows + " AND id >= ? AND id <= ?",
+            from -> from + " AND id >= ? AND id <= ?",
             text + LOWEST_ID.substring(text.length()),
             text + HIGHEST_ID.substring(text.length()))
         : Stream.empty();
@@ -235,23 +235,23 @@ public class Search {
 
   private Stream<Hit> findSubstring(SearchTable table, String text) {
     String pattern = "%" + text.replaceAll("[!%_]", "!$0") + "%";
-    UnaryOperator<String> rows =
-        visible ->
+    UnaryOperator<String> from =
+        visibleRows ->
             "(SELECT %s FROM %s ORDER BY %s DESC FETCH FIRST %s ROWS ONLY) newest WHERE %s"
                 .formatted(
                     table.columnNames(),
-                    visible,
+                    visibleRows,
                     table.recencyColumn(),
                     NEWEST_ROWS,
                     table.substringColumns().stream()
                         .map("LOWER(%s) LIKE ? ESCAPE '!'"::formatted)
                         .collect(Collectors.joining(" OR ")));
     return read(
-        table, rows, Collections.nCopies(table.substringColumns().size(), pattern).toArray());
+        table, from, Collections.nCopies(table.substringColumns().size(), pattern).toArray());
   }
 
   /** Returns "table WHERE condition" for each way in which the caller can own a row. */
-  private static Stream<String> visible(SearchTable table) {
+  private static Stream<String> visibleFromClauses(SearchTable table) {
     List<String> conditions =
         CurrentCaller.scope().isAll()
             ? List.of("1 = 1")
@@ -259,14 +259,16 @@ public class Search {
     return conditions.stream().map(condition -> table.table() + " WHERE " + condition);
   }
 
-  private Stream<Hit> read(SearchTable table, UnaryOperator<String> narrowing, Object... values) {
-    return visible(table).flatMap(rows -> query(table, narrowing.apply(rows), values));
+  private Stream<Hit> read(
+      SearchTable table, UnaryOperator<String> addCondition, Object... values) {
+    return visibleFromClauses(table)
+        .flatMap(from -> query(table, addCondition.apply(from), values));
   }
 
-  private Stream<Hit> query(SearchTable table, String rows, Object... values) {
+  private Stream<Hit> query(SearchTable table, String from, Object... values) {
     String sql =
         "SELECT %s FROM %s FETCH FIRST %s ROWS ONLY%s"
-            .formatted(table.columns(), rows, MAX_HITS, database.withoutWaiting());
+            .formatted(table.columns(), from, MAX_HITS, database.withoutWaiting());
     SqlQuery.RowReader<Hit> reader =
         row ->
             new Hit(

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
  *
  * @param columns the select list for the fields of a {@link Hit}, from {@code id} on
  * @param recencyColumn an indexed column that orders the rows by age
- * @param exactConditions each has one parameter, and uses an index unless the table is small
+ * @param exactConditions the conditions of an exact match; each has one parameter, and uses an
+ *     index unless the table is small
  */
 record SearchTable(
     Hit.Kind kind,
@@ -23,7 +24,7 @@ record SearchTable(
   /** The condition for a table whose key is a UUID that Justonce generates. */
   static final String BY_ID = "id = ?";
 
-  private static final String NONE = "CAST(NULL AS VARCHAR(1))";
+  private static final String SQL_NULL = "CAST(NULL AS VARCHAR(1))";
 
   /** The most frequently searched tables come first. */
   static final List<SearchTable> ALL =
@@ -47,7 +48,7 @@ record SearchTable(
           new SearchTable(
               Hit.Kind.ORDER,
               "payment_attempt",
-              "order_id, provider, provider_payment_id, " + NONE + ", begun_at",
+              "order_id, provider, provider_payment_id, " + SQL_NULL + ", begun_at",
               "order_id",
               List.of(),
               List.of("provider_payment_id")),
@@ -61,63 +62,63 @@ record SearchTable(
           new SearchTable(
               Hit.Kind.ORDER,
               "money_back",
-              "order_id, provider, back_ref, " + NONE + ", told_at",
+              "order_id, provider, back_ref, " + SQL_NULL + ", told_at",
               "told_at",
               List.of(),
               List.of("back_ref")),
           new SearchTable(
               Hit.Kind.IDEMPOTENCY_KEY,
               "idempotency_record",
-              "idempotency_key, tenant, first_request, " + NONE + ", created_at",
+              "idempotency_key, tenant, first_request, " + SQL_NULL + ", created_at",
               "expires_at",
               List.of("idempotency_key = ? AND tenant IN (SELECT k.tenant FROM api_key k)"),
               List.of("idempotency_key")),
           new SearchTable(
               Hit.Kind.MESSAGE,
               "inbox",
-              "message_id, consumer, " + NONE + ", " + NONE + ", received_at",
+              "message_id, consumer, " + SQL_NULL + ", " + SQL_NULL + ", received_at",
               "received_at",
               List.of("message_id = ?"),
               List.of("message_id")),
           new SearchTable(
               Hit.Kind.FAILED_MESSAGE,
               "message_failure",
-              "message_id, consumer, reason, " + NONE + ", failed_at",
+              "message_id, consumer, reason, " + SQL_NULL + ", failed_at",
               "failed_at",
               List.of("message_id = ?"),
               List.of("message_id")),
           new SearchTable(
               Hit.Kind.CLOSED_MESSAGE,
               "closed_message",
-              "message_id, consumer, reason, " + NONE + ", closed_at",
+              "message_id, consumer, reason, " + SQL_NULL + ", closed_at",
               "closed_at",
               List.of("message_id = ?"),
               List.of("message_id")),
           new SearchTable(
               Hit.Kind.EVENT,
               "outbox",
-              "id, " + NONE + ", type, " + NONE + ", created_at",
+              "id, " + SQL_NULL + ", type, " + SQL_NULL + ", created_at",
               "created_at",
               List.of(BY_ID),
               List.of("id")),
           new SearchTable(
               Hit.Kind.PROVIDER_EVENT,
               "provider_event",
-              "id, provider, delivery_id, " + NONE + ", received_at",
+              "id, provider, delivery_id, " + SQL_NULL + ", received_at",
               "received_at",
               List.of(BY_ID, "delivery_id = ?"),
               List.of("id", "delivery_id")),
           new SearchTable(
               Hit.Kind.PRODUCT,
               "product",
-              "sku, " + NONE + ", name, " + NONE + ", CAST(NULL AS TIMESTAMP)",
+              "sku, " + SQL_NULL + ", name, " + SQL_NULL + ", CAST(NULL AS TIMESTAMP)",
               "sku",
               List.of("sku = ?"),
               List.of("sku", "name")),
           new SearchTable(
               Hit.Kind.API_KEY,
               "api_key",
-              "id, tenant, client, " + NONE + ", created_at",
+              "id, tenant, client, " + SQL_NULL + ", created_at",
               "created_at",
               List.of(BY_ID, "client = ?"),
               List.of("id", "client")),

@@ -15,25 +15,22 @@ final class BatchLinger {
   }
 
   private final LongSupplier eventCount;
-  private final LongSupplier nanos;
+  private final LongSupplier nanoClock;
   private final Sleep sleep;
 
-  /**
-   * @param eventCount the number of events committed on this node so far
-   * @param nanos a clock as {@link System#nanoTime()}
-   */
-  BatchLinger(LongSupplier eventCount, LongSupplier nanos, Sleep sleep) {
-    this.nanos = nanos;
+  /** {@code eventCount} supplies the number of events committed on this node so far. */
+  BatchLinger(LongSupplier eventCount, LongSupplier nanoClock, Sleep sleep) {
+    this.nanoClock = nanoClock;
     this.eventCount = eventCount;
     this.sleep = sleep;
   }
 
   /** Waits for the given time, or until no event has arrived for {@link #LULL}. */
   void await(Duration maxWait) throws InterruptedException {
-    long end = nanos.getAsLong() + maxWait.toNanos();
+    long end = nanoClock.getAsLong() + maxWait.toNanos();
     for (long remainingNanos = maxWait.toNanos();
         remainingNanos > 0;
-        remainingNanos = end - nanos.getAsLong()) {
+        remainingNanos = end - nanoClock.getAsLong()) {
       long before = eventCount.getAsLong();
       sleep.nanos(Math.min(remainingNanos, LULL.toNanos()));
       if (eventCount.getAsLong() == before) {

@@ -16,7 +16,7 @@ import org.justonce.platform.TraceContext;
  * One connection to the broker with its session, for one thread. It stands in for {@code
  * JMSContext}, which the resource adapter of ActiveMQ Classic lacks.
  *
- * <p>Transaction: that of the thread when it is opened, if there is one.
+ * <p>Transaction: the session joins the opening thread's transaction, if there is one.
  */
 public final class BrokerSession implements AutoCloseable {
   private final Connection connection;

@@ -32,7 +32,7 @@ class CommittingTransaction {
   }
 
   /**
-   * Transaction: required. If it is the caller's, it can still commit when this method returns.
+   * Runs the work. Transaction: required; a caller's transaction can still commit on return.
    *
    * @throws RollbackException if the transaction was rolled back, or is marked for rollback
    */

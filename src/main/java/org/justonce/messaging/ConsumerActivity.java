@@ -5,11 +5,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts the deliveries of each consumer on this node, whatever their outcome. */
+/** Counts the deliveries of each queue consumer on this node, whatever their outcome. */
 @ApplicationScoped
 public class ConsumerActivity {
 
-  /** The map allows a null consumer, so that the delivery itself reports that mistake. */
+  /** Allows a null key, so that a missing consumer name fails in the delivery and not here. */
   private final Map<String, Count> counts = Collections.synchronizedMap(new HashMap<>());
 
   /** How many deliveries are in progress, and how many have ended since the start. */

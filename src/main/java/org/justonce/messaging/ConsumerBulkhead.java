@@ -8,9 +8,8 @@ import java.util.concurrent.Semaphore;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * Limits concurrent deliveries, so that all queues together use no more database connections than
- * one queue may. Further deliveries wait without a connection. Without the setting there is no
- * limit.
+ * Caps the concurrent message deliveries of all queues at {@code justonce.messages.sessions}, if
+ * set, to save database connections. Further deliveries wait without a connection.
  */
 @ApplicationScoped
 class ConsumerBulkhead {

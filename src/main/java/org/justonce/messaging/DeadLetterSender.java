@@ -38,12 +38,10 @@ class DeadLetterSender {
   private String duplicateIdProperty;
 
   /**
-   * Sends the message, without an expiry.
+   * Sends the message, without an expiry. Transaction: the JMS session's.
    *
-   * <p>Transaction: that of the session.
-   *
-   * @throws jakarta.jms.ResourceAllocationRuntimeException when the broker had no room for it for
-   *     10 seconds; the transaction must be rolled back
+   * @throws jakarta.jms.ResourceAllocationRuntimeException when the broker stays full for 10
+   *     seconds; the transaction must be rolled back
    */
   void send(Session jms, String queue, Message message) throws JMSException {
     prepare(message);
@@ -56,7 +54,7 @@ class DeadLetterSender {
 
   /** Removes the broker's properties, and preserves the message's ids and charset. */
   private void prepare(Message message) throws JMSException {
-    Map<String, Object> properties = sendersProperties(message);
+    Map<String, Object> properties = applicationProperties(message);
     String jmsMessageId = message.getJMSMessageID();
     if (!properties.containsKey(MessageOrigin.AMQP_ID)) {
       properties.putIfAbsent(
@@ -76,7 +74,7 @@ class DeadLetterSender {
     }
   }
 
-  private Map<String, Object> sendersProperties(Message message) throws JMSException {
+  private Map<String, Object> applicationProperties(Message message) throws JMSException {
     Map<String, Object> properties = new TreeMap<>();
     for (Object name : Collections.list((Enumeration<?>) message.getPropertyNames())) {
       String property = (String) name;

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The encoding that a bytes message declares. JMS has no header for it, so each client and bridge
- * has its own property: {@code contentType}, {@code Content_HYPHEN_Type}, {@code CamelCharsetName},
- * {@code MM_MESSAGE_ENCODING}, {@code JMS_IBM_Character_Set}. These properties are recognised by
- * the ends of their names.
+ * Finds the charset that a bytes message declares. JMS has no header for it, so each client and
+ * bridge has its own property: {@code contentType}, {@code Content_HYPHEN_Type}, {@code
+ * CamelCharsetName}, {@code MM_MESSAGE_ENCODING}, {@code JMS_IBM_Character_Set}. These properties
+ * are recognised by the ends of their names.
  */
 final class DeclaredCharset {
-  /** The property that the manual recommends. It takes precedence over all others. */
+  /** The property that senders are advised to use. It takes precedence over all others. */
   static final String PROPERTY = "charset";
 
   /** IBM's providers always set this property, so it has the lowest precedence. */
@@ -58,9 +58,9 @@ final class DeclaredCharset {
     if (charset.isPresent() || !message.propertyExists(IBM_PROPERTY)) {
       return charset;
     }
-    String ibm = String.valueOf(message.getObjectProperty(IBM_PROPERTY));
-    return charsetNamed(UNICODE_CCSIDS.getOrDefault(ibm, ibm))
-        .or(() -> charsetNamed((ibm.length() < 3 ? "cp0" : "cp") + ibm));
+    String ccsid = String.valueOf(message.getObjectProperty(IBM_PROPERTY));
+    return charsetNamed(UNICODE_CCSIDS.getOrDefault(ccsid, ccsid))
+        .or(() -> charsetNamed((ccsid.length() < 3 ? "cp0" : "cp") + ccsid));
   }
 
   private static List<String> propertyNames(Message message) throws JMSException {

@@ -41,7 +41,7 @@ public final class Destinations {
     return settings.apply("justonce.outbox.topic").map(prefix()::concat);
   }
 
-  /** Returns a queue's dead-letter queue. The prefix is not repeated in a derived name. */
+  /** Returns the dead-letter queue's name. A name built from the queue's already has the prefix. */
   public String deadLetters(ConsumedQueue queue) {
     String pattern = settings.apply("justonce.messages.dead-letter-queue").orElse("DLQ");
     return pattern.contains("{queue}") ? queue.deadLetters(pattern) : prefix() + pattern;

@@ -14,13 +14,13 @@ import org.justonce.platform.Log;
 import org.justonce.platform.Sha256;
 
 /**
- * Tells this application's events from those of others that share the table {@code outbox}.
+ * Marks and recognizes this application's events when several applications share the outbox.
  *
  * <p>An event is appended with a reservation in {@code claimed_by}: {@code @}, a hash of the topic
  * and a hash of the application's name. The event belongs to an application that matches either
- * hash, so the topic or the archive can be renamed while events wait. A relay's claim adds its
- * token to the reservation. Released tables have this column, and released relays ignore it without
- * a {@code claimed_until}.
+ * hash, so the topic or the WAR can be renamed while events wait. The relay (the sending thread)
+ * claims an event by appending its token. Earlier releases have this column too, and ignore it
+ * while {@code claimed_until} is null.
  */
 @ApplicationScoped
 class EventOwner {
@@ -53,8 +53,8 @@ class EventOwner {
   /** For the container. This owner reserves nothing until {@link #configure} has run. */
   EventOwner() {}
 
-  EventOwner(Optional<String> topic, Optional<String> name, Optional<String> setting) {
-    identify(topic, name, setting);
+  EventOwner(Optional<String> topic, Optional<String> name, Optional<String> ownerName) {
+    identify(topic, name, ownerName);
   }
 
   @PostConstruct
@@ -74,7 +74,7 @@ class EventOwner {
     }
   }
 
-  private void identify(Optional<String> topic, Optional<String> name, Optional<String> setting) {
+  private void identify(Optional<String> topic, Optional<String> name, Optional<String> ownerName) {
     if (topic.isPresent()) {
       String topicHash = hash("topic " + topic.get());
       String nameHash = name.map(it -> hash("name " + it)).orElse(topicHash);
@@ -82,8 +82,8 @@ class EventOwner {
       patterns.add("@" + topicHash + "%");
       patterns.add("@" + "_".repeat(HASH_LENGTH) + nameHash + "%");
     }
-    if (setting.isPresent()) {
-      reservation = "@" + hash("owner " + setting.get()).repeat(2);
+    if (ownerName.isPresent()) {
+      reservation = "@" + hash("owner " + ownerName.get()).repeat(2);
       patterns.add(reservation + "%");
     }
   }
@@ -109,7 +109,7 @@ class EventOwner {
             Collectors.joining("", "(" + column + " IS NULL OR " + column + " NOT LIKE '@%'", ")"));
   }
 
-  /** The same as {@link #owns}, for a value of {@code claimed_by}. */
+  /** Whether this application may send an event with this value of {@code claimed_by}. */
   boolean mayClaim(String claimedBy) {
     return !isReserved(claimedBy)
         || patterns.stream()
@@ -121,9 +121,9 @@ class EventOwner {
   }
 
   /** Returns the new value of {@code claimed_by} when the relay claims an event. */
-  String claim(String claimedBy, String relay) {
+  String claim(String claimedBy, String relayId) {
     if (!isReserved(claimedBy)) {
-      return relay;
+      return relayId;
     }
     String reserved = claimedBy.substring(0, RESERVATION_LENGTH);
     if (!reserved.equals(reservation) && !hasWarned.getAndSet(true)) {
@@ -131,16 +131,16 @@ class EventOwner {
           "This application sends events that were appended under another topic, application name or owner. That is right after a renaming. If they are another application's, give each its own "
               + SETTING);
     }
-    return reserved + token(relay);
+    return reserved + token(relayId);
   }
 
   /** The LIKE pattern of the relay's claims on reserved events. */
-  static String claimsOf(String relay) {
-    return "@" + "_".repeat(2 * HASH_LENGTH) + token(relay);
+  static String claimsOf(String relayId) {
+    return "@" + "_".repeat(2 * HASH_LENGTH) + token(relayId);
   }
 
-  /** The end of a relay's id is its random part. */
-  private static String token(String relay) {
-    return relay.substring(Math.max(0, relay.length() - TOKEN_LENGTH));
+  /** Returns the random suffix of the relay's id. */
+  private static String token(String relayId) {
+    return relayId.substring(Math.max(0, relayId.length() - TOKEN_LENGTH));
   }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 /**
  * The topic to which events are published, and the format of their messages.
  *
- * @param name of the topic
  * @param duplicateIdProperty the message property by which the broker detects duplicates
  */
 public record EventTopic(String name, String duplicateIdProperty) {

@@ -16,8 +16,8 @@ public interface EventWire extends AutoCloseable {
    *
    * <p>Transaction: none may be active.
    *
-   * @param events of different streams
-   * @param deadline by {@link System#nanoTime()}
+   * @param events at most one from each stream (a sequence of events that must stay in order)
+   * @param deadline a {@link System#nanoTime()} value
    * @return the events that the broker confirmed in time; others may have arrived too
    * @throws RuntimeException when the broker fails; any of the events may have arrived
    */

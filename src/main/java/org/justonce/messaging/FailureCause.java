@@ -10,7 +10,7 @@ import java.util.Set;
  * The cause of a failed delivery attempt, with the database's error message if there is one.
  *
  * @param kind a grouping key: failures of the same kind are logged once
- * @param text one line, without the details that may quote a row
+ * @param text the first line of the error message; later lines may quote a row's data
  * @param isMissingPrivilege whether the database user may not use a table
  */
 record FailureCause(String kind, String text, boolean isMissingPrivilege) {
@@ -40,7 +40,7 @@ record FailureCause(String kind, String text, boolean isMissingPrivilege) {
     String text = firstLine(sqlFailure.getMessage()) + " (SQLState " + state + ")";
     boolean denied =
         DENIED_STATES.contains(state) || DENIED_CODES.contains(sqlFailure.getErrorCode());
-    // Class 42 is grouped by its text, which names the table; other texts vary by port or process.
+    // SQLStates 42xxx are grouped by text, which names the table. Other texts vary by port or PID.
     // A row-level security policy rejects only one row, so it is not a missing privilege.
     return new FailureCause(
         state.startsWith("42") ? text : state,

@@ -6,7 +6,7 @@ import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
 import org.justonce.platform.Outcomes;
 
-/** Stores, counts and logs why a delivery has failed. */
+/** Stores, counts and logs why a message delivery has failed. */
 record FailureReport(MessageFailures failures, Outcomes outcomes) {
   private static final Log LOG = Log.of(IdempotentReceiver.class);
 
@@ -25,7 +25,7 @@ record FailureReport(MessageFailures failures, Outcomes outcomes) {
             deliveryCount,
             innermostCause(failure).getClass().getSimpleName(),
             failure);
-    // Only our own reasons are logged, because others may quote the message's content.
+    // Log only this library's error texts: an application's may quote the message body.
     LOG.warn(
         exception.getMessage()
             + IdempotentReceiver.faultOf(message)
@@ -45,7 +45,7 @@ record FailureReport(MessageFailures failures, Outcomes outcomes) {
     try {
       failures.note(consumer, message, deliveryCount, reason(failure));
     } catch (RuntimeException e) {
-      LOG.warn("Cannot store why a delivery failed", e);
+      LOG.warn("Cannot store why a message delivery failed", e);
     }
   }
 

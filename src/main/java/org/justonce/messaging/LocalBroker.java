@@ -10,9 +10,6 @@ import java.util.Optional;
 @Deprecated
 public interface LocalBroker {
 
-  /**
-   * Returns a channel to the topic that needs no connection, and lasts as long as the application;
-   * empty when the broker runs elsewhere.
-   */
+  /** Returns a permanent in-process channel to the topic; empty if the broker runs elsewhere. */
   Optional<EventWire> wireTo(EventTopic topic);
 }

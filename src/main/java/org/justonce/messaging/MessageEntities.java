@@ -9,9 +9,9 @@ import org.justonce.platform.LayersUnit;
 
 /**
  * Tells which messaging entities the application's persistence unit has. An application that has
- * none uses no messages, and nothing looks for their tables.
+ * none uses no messages, so the messaging tables are never queried.
  *
- * <p>Transaction: required. A provider that has not started yet may need the database.
+ * <p>Transaction: required. A JPA provider that has not started yet may need the database.
  */
 @ApplicationScoped
 @Transactional

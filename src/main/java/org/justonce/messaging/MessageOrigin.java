@@ -16,13 +16,10 @@ public record MessageOrigin(String sender, String id, String correlationId) {
   /** The property in which Artemis keeps AMQP's {@code message-id}, prefixed with its type. */
   static final String AMQP_ID = "NATIVE_MESSAGE_ID";
 
-  /** The property in which a redriven request keeps its first {@code JMSMessageID}. */
+  /** The property in which a resent dead letter keeps its original {@code JMSMessageID}. */
   static final String FIRST_ID = "justonceFirstMessageId";
 
-  /**
-   * The id is the property {@link IdempotentReceiver#MESSAGE_ID}, else that of AMQP, else {@code
-   * JMSMessageID}.
-   */
+  /** Takes the id from {@link IdempotentReceiver#MESSAGE_ID}, AMQP or JMS, in that order. */
   public static MessageOrigin of(Message message) throws JMSException {
     String sender = message.getStringProperty("justonceSender");
     String explicitId = message.getStringProperty(IdempotentReceiver.MESSAGE_ID);
@@ -37,9 +34,8 @@ public record MessageOrigin(String sender, String id, String correlationId) {
   }
 
   /**
-   * Returns the id by which the sender's client library knows the message, whatever the property
-   * {@link IdempotentReceiver#MESSAGE_ID} says: AMQP's, else the {@code JMSMessageID} that it had
-   * before any redrive. Null for none.
+   * Returns the transport's id, ignoring {@link IdempotentReceiver#MESSAGE_ID}: the AMQP id, or
+   * else the {@code JMSMessageID} from before any resend as a dead letter. Null if there is none.
    */
   public static String nativeId(Message message) throws JMSException {
     for (String property : List.of(AMQP_ID, FIRST_ID)) {

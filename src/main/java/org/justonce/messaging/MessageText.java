@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 
 /** Reads the body of a text message or a bytes message as a string. */
 final class MessageText {
-  /** The largest UTF-8 size of a text of the permitted length. */
+  /** The body size limit: 2^20 characters of up to four bytes each. */
   private static final long MAX_BYTES = 4L << 20;
 
-  private static final String NO_TEXT = "The message is not a text message.";
+  private static final String NOT_TEXT_ERROR = "The message is not a text message.";
   private static final String BYTE_ORDER_MARK = "\ufeff";
 
   /** The order matters: the byte order mark of UTF-32LE begins with that of UTF-16LE. */
@@ -45,7 +45,7 @@ final class MessageText {
     }
     String text = message instanceof TextMessage textMessage ? textMessage.getText() : null;
     if (text == null) {
-      throw new UnusableMessageException(NO_TEXT);
+      throw new UnusableMessageException(NOT_TEXT_ERROR);
     }
     return text;
   }

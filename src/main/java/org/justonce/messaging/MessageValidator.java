@@ -4,10 +4,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Reads the id and text of a message, and throws {@link UnusableMessageException} if the inbox
- * cannot store them.
- */
+/** Reads a message's id and text, and throws {@link UnusableMessageException} if unstorable. */
 final class MessageValidator {
 
   private MessageValidator() {}

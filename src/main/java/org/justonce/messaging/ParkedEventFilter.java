@@ -9,9 +9,10 @@ import java.util.Map;
 import org.justonce.platform.Database;
 
 /**
- * Cuts each stream of outbox events off at the first event that an operator has parked.
+ * Holds back outbox events that an operator has parked (suspended), and all later events of the
+ * same stream. A stream is a sequence of events that must be sent in order.
  *
- * <p>Transaction: the one in which the relay claimed the first event of each stream.
+ * <p>Transaction: the outbox relay's, in which it claimed the first event of each stream.
  */
 final class ParkedEventFilter {
 
@@ -28,7 +29,7 @@ final class ParkedEventFilter {
     if (streams.isEmpty()) {
       return streams;
     }
-    Map<String, Integer> parked = firstParked(streams);
+    Map<String, Integer> parked = firstParkedSequenceByStream(streams);
     return streams.stream()
         .map(
             stream ->
@@ -41,8 +42,7 @@ final class ParkedEventFilter {
         .toList();
   }
 
-  /** The sequence of the first parked event of each stream that has one. */
-  private Map<String, Integer> firstParked(List<List<WaitingEvent>> streams) {
+  private Map<String, Integer> firstParkedSequenceByStream(List<List<WaitingEvent>> streams) {
     Query query =
         entityManager.createNativeQuery(
             """

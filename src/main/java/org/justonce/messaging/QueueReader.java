@@ -8,10 +8,8 @@ public interface QueueReader {
   ConsumedQueue queue();
 
   /**
-   * Processes a message, as {@link IdempotentReceiver} does. The broker may forget it when this
-   * returns, and must deliver it again when this throws.
-   *
-   * <p>Transaction: none may be active.
+   * Processes a message, as {@link IdempotentReceiver} does. The message may be acknowledged on
+   * return, and must be redelivered after an exception. Transaction: none may be active.
    */
   void take(Message message);
 }

@@ -4,12 +4,12 @@ import jakarta.jms.ConnectionFactory;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
-/** The connection factory that the application refers to as {@code jms/justonce}. */
+/** Looks up the JMS connection factory that the application refers to as {@code jms/justonce}. */
 final class ReferencedBroker {
 
   private static final String MODULE_JNDI_NAME = "java:comp/env/jms/justonce";
 
-  /** In an EAR the relay belongs to no module. */
+  /** The fallback for an EAR, where the thread that sends events belongs to no module. */
   private static final String APPLICATION_JNDI_NAME = "java:app/env/jms/justonce";
 
   static final String NAMES = MODULE_JNDI_NAME + ", or in an EAR " + APPLICATION_JNDI_NAME;

@@ -25,9 +25,8 @@ public final class SendLimit {
   }
 
   /**
-   * Sends on the calling thread.
+   * Sends on the calling thread, and interrupts the send after the limit.
    *
-   * @param limit after which the send is interrupted
    * @throws ResourceAllocationRuntimeException when the limit was exceeded. Whether the broker has
    *     the message is then unknown, unless the caller rolls back
    */
@@ -38,12 +37,12 @@ public final class SendLimit {
     try {
       send.run();
     } catch (JMSException | RuntimeException e) {
-      if (sendLimit.end()) {
+      if (sendLimit.disarm()) {
         throw new ResourceAllocationRuntimeException("The broker had no room in time", null, e);
       }
       throw e;
     } finally {
-      sendLimit.end();
+      sendLimit.disarm();
       alarm.cancel(false);
     }
   }
@@ -55,12 +54,8 @@ public final class SendLimit {
     }
   }
 
-  /**
-   * Prevents a later interrupt, and clears the thread's interrupt flag if the timer set it.
-   *
-   * @return whether the send timed out
-   */
-  private synchronized boolean end() {
+  /** Disarms the timer, clears any interrupt that it caused, and returns whether it fired. */
+  private synchronized boolean disarm() {
     if (!hasEnded && hasTimedOut) {
       Thread.interrupted();
     }

@@ -64,19 +64,17 @@ final class SendingSession {
     List<Confirmation> confirmations = new ArrayList<>();
     for (OutgoingMessage outgoing : messages) {
       producer.setTimeToLive(outgoing.timeToLive().toMillis());
+      Destination destination = destination(outgoing.destination(), outgoing.isTopic());
       if (isTransacted && isArtemis) {
         Confirmation confirmation = new Confirmation();
         confirmations.add(confirmation);
-        producer.send(
-            destination(outgoing.destination(), outgoing.isTopic()),
-            message(outgoing),
-            confirmation);
+        producer.send(destination, message(outgoing), confirmation);
       } else {
-        producer.send(destination(outgoing.destination(), outgoing.isTopic()), message(outgoing));
+        producer.send(destination, message(outgoing));
       }
     }
     List<Exception> rejections =
-        confirmations.stream().flatMap(outgoing -> outgoing.await().stream()).toList();
+        confirmations.stream().flatMap(pending -> pending.await().stream()).toList();
     if (!rejections.isEmpty()) {
       try {
         session.rollback();
@@ -96,8 +94,8 @@ final class SendingSession {
 
   /**
    * Waits until the broker and its replicating backup have stored all earlier messages. It sends a
-   * dummy message and rolls it back: Artemis writes both journals in order, and confirms a rollback
-   * only once it is written.
+   * dummy message and rolls it back: Artemis writes each broker's journal in order, and confirms a
+   * rollback only once it is written.
    */
   void awaitJournal(String name, boolean isTopic) throws JMSException {
     destination(name, isTopic);

@@ -21,15 +21,15 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * Sends events and replies, a batch in one local JMS transaction. A message counts as sent when its
- * commit has returned, or when the broker calls it a duplicate. After any other outcome it is sent
- * again, and may arrive twice.
+ * Sends events and replies to the broker, each batch in one local JMS transaction. A message counts
+ * as sent when its commit has returned, or when the broker reports it as a duplicate. After any
+ * other outcome it is sent again, and may arrive twice.
  *
  * <p>Transaction: none may be active.
  */
 public final class TransactedSender {
 
-  private static final String SETTING = "justonce.outbox.transacted-factory";
+  private static final String FACTORY_SETTING = "justonce.outbox.transacted-factory";
 
   private final ConnectionFactory broker;
   private final String duplicateIdProperty;
@@ -52,7 +52,7 @@ public final class TransactedSender {
   public static TransactedSender configured() {
     Config config = ConfigProvider.getConfig();
     return on(
-        config.getOptionalValue(SETTING, String.class),
+        config.getOptionalValue(FACTORY_SETTING, String.class),
         config
             .getOptionalValue("justonce.outbox.duplicate-id-property", String.class)
             .orElse("_AMQ_DUPL_ID"));
@@ -69,7 +69,7 @@ public final class TransactedSender {
           factory
               .map(
                   name ->
-                      SETTING
+                      FACTORY_SETTING
                           + " is '"
                           + name
                           + "', but the server has no connection factory of that name")
@@ -83,7 +83,7 @@ public final class TransactedSender {
    *
    * @param sent the items that the broker has stored
    * @param rejected the items that the broker rejected; later items of their streams were not sent
-   * @param left the first unsent item of each other stream
+   * @param left the first unsent item of each unfinished stream that had no rejection
    * @param failure why the broker cannot be reached, or cannot write
    */
   public record Result<T>(
@@ -100,17 +100,17 @@ public final class TransactedSender {
     }
   }
 
-  /** An item that the broker has rejected. */
   public record Rejection<T>(T item, RuntimeException reason) {}
 
   /**
    * Sends the items of each stream in their order. It waits indefinitely while a destination is
    * full, unless it is interrupted.
    *
-   * @param deadline by {@link System#nanoTime()}, after which no transaction is begun
+   * @param deadlineNanos a {@link System#nanoTime()} value after which no transaction is begun
    */
-  <T> Result<T> send(List<List<T>> streams, Function<T, OutgoingMessage> toMessage, long deadline) {
-    Batch<T> batch = new Batch<>(streams, toMessage, deadline);
+  <T> Result<T> send(
+      List<List<T>> streams, Function<T, OutgoingMessage> toMessage, long deadlineNanos) {
+    Batch<T> batch = new Batch<>(streams, toMessage, deadlineNanos);
     if (streams.isEmpty()) {
       return batch.result(null);
     }
@@ -128,10 +128,11 @@ public final class TransactedSender {
       ScheduledExecutorService timer,
       List<T> stream,
       Function<T, OutgoingMessage> toMessage) {
-    long deadline = System.nanoTime() + limit.toNanos();
+    long deadlineNanos = System.nanoTime() + limit.toNanos();
     AtomicReference<Result<T>> result = new AtomicReference<>();
     try {
-      SendLimit.run(limit, timer, () -> result.set(send(List.of(stream), toMessage, deadline)));
+      SendLimit.run(
+          limit, timer, () -> result.set(send(List.of(stream), toMessage, deadlineNanos)));
     } catch (JMSException e) {
       throw BrokerSession.unchecked(e);
     }
@@ -160,7 +161,7 @@ public final class TransactedSender {
     SendingSession session = new SendingSession(connection, duplicateIdProperty);
     if (needsTransactions && !session.isTransacted()) {
       throw new IllegalStateException(
-          SETTING + " must name a factory that allows local transactions");
+          FACTORY_SETTING + " must name a factory that allows local transactions");
     }
     return session;
   }
@@ -175,12 +176,12 @@ public final class TransactedSender {
     private final List<T> sent = new ArrayList<>();
     private final List<Rejection<T>> rejected = new ArrayList<>();
     private final Function<T, OutgoingMessage> toMessage;
-    private final long deadline;
+    private final long deadlineNanos;
 
-    Batch(List<List<T>> streams, Function<T, OutgoingMessage> toMessage, long deadline) {
+    Batch(List<List<T>> streams, Function<T, OutgoingMessage> toMessage, long deadlineNanos) {
       streams.forEach(stream -> unsent.add(new ArrayDeque<>(stream)));
       this.toMessage = toMessage;
-      this.deadline = deadline;
+      this.deadlineNanos = deadlineNanos;
     }
 
     /**
@@ -229,7 +230,7 @@ public final class TransactedSender {
     }
 
     private boolean hasTime() {
-      return System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted();
+      return System.nanoTime() - deadlineNanos < 0 && !Thread.currentThread().isInterrupted();
     }
 
     Result<T> result(RuntimeException failure) {

@@ -28,7 +28,7 @@ public final class WriteBarrier {
   }
 
   /**
-   * Transaction: none may be active.
+   * Blocks until the broker has written the messages. Transaction: none may be active.
    *
    * @throws jakarta.jms.JMSRuntimeException when the broker has not written within the factory's
    *     timeout

@@ -22,8 +22,8 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Changes the status of authorization holds, and updates the order, its history and its events to
- * match. All methods join the caller's transaction, which has locked the order.
+ * Changes the status of authorization holds (card funds), and updates the order, its history and
+ * its events to match. All methods join the caller's transaction, which has locked the order.
  */
 @NodeSingleton
 class AuthorizationLifecycle {
@@ -92,21 +92,22 @@ class AuthorizationLifecycle {
   void releaseUnneeded(Order order) {
     for (PaymentAuthorization hold :
         order.isWaiting() ? List.<PaymentAuthorization>of() : of(order)) {
-      Optional<Payment> paid = payment(hold).filter(payment -> payment.isAppliedTo(order));
+      Optional<Payment> appliedPayment =
+          payment(hold).filter(payment -> payment.isAppliedTo(order));
       if (hold.isCaptureSent()) {
-        paid.ifPresent(payment -> markCaptured(order, hold, payment.factFor(order)));
+        appliedPayment.ifPresent(payment -> markCaptured(order, hold, payment.factFor(order)));
       } else if (hold.status().securesOrder()) {
         requestRelease(order, hold, "order-ended");
       }
-      paid.ifPresent(payment -> order.setCurrentHold(hold));
+      appliedPayment.ifPresent(payment -> order.setCurrentHold(hold));
     }
   }
 
   /** Rejects a reported payment that is only an uncaptured hold. */
-  Optional<Refusal> refusalToBook(Order order, PaymentFact fact, Door door) {
+  Optional<Refusal> refusalToBook(Order order, PaymentFact fact, Door channel) {
     return of(order).stream()
         .filter(hold -> hold.matches(fact) && hold.status().securesOrder())
-        .filter(hold -> door != Door.OPERATOR || !hold.isCaptureSent())
+        .filter(hold -> channel != Door.OPERATOR || !hold.isCaptureSent())
         .findFirst()
         .map(
             hold ->
@@ -115,21 +116,21 @@ class AuthorizationLifecycle {
                     "This payment is only authorized. Capture it to pay the order."));
   }
 
-  /** The payment with the hold's reference, whoever has reported it. */
+  /** Finds the recorded payment that has the hold's provider reference. */
   Optional<Payment> payment(PaymentAuthorization hold) {
     return payments.find(hold.money());
   }
 
   /**
-   * Marks the matching hold as captured when a provider reports a payment, before that is booked.
+   * Marks the matching hold as captured when a provider reports a payment, before it is booked.
    *
    * @return whether the payment is a partial capture, which settles the order below its total
    */
   boolean recordCapture(Order order, PaymentFact fact) {
-    Optional<PaymentAuthorization> source =
+    Optional<PaymentAuthorization> matchingHold =
         of(order).stream().filter(hold -> hold.matches(fact)).findFirst();
-    source.ifPresent(hold -> markCaptured(order, hold, fact));
-    return source.filter(hold -> isPartialCapture(order, hold, fact)).isPresent();
+    matchingHold.ifPresent(hold -> markCaptured(order, hold, fact));
+    return matchingHold.filter(hold -> isPartialCapture(order, hold, fact)).isPresent();
   }
 
   static boolean isPartialCapture(Order order, PaymentAuthorization hold, PaymentFact captured) {
@@ -137,9 +138,9 @@ class AuthorizationLifecycle {
         && captured.amountMinor() < order.totalMinor();
   }
 
-  void markCaptured(Order order, PaymentAuthorization hold, PaymentFact money) {
+  void markCaptured(Order order, PaymentAuthorization hold, PaymentFact capture) {
     if (!hold.is(AuthorizationStatus.CAPTURED)) {
-      hold.markCaptured(money.amountMinor(), StoredInstant.now());
+      hold.markCaptured(capture.amountMinor(), StoredInstant.now());
       store.deleteReleaseRefund(hold);
       copyToOrder(order, hold);
     }
@@ -165,7 +166,7 @@ class AuthorizationLifecycle {
             .add("reason", note.reason()));
   }
 
-  /** Ends a live hold that was not captured. */
+  /** Ends an active hold that the provider has cancelled or let expire. */
   void end(Order order, PaymentAuthorization hold, boolean isCancelled, Arrival arrival) {
     Optional<MoneyNote> failure =
         Optional.of(hold.note("capture-failed", "authorization-ended", arrival))
@@ -196,12 +197,12 @@ class AuthorizationLifecycle {
       Order order,
       PaymentAuthorization hold,
       String type,
-      String subject,
+      String occurrenceKey,
       JsonObjectBuilder fields) {
     orders.appendEventAbout(
         order,
         type,
-        hold.id() + subject,
+        hold.id() + occurrenceKey,
         fields.add("authorization", AuthorizationView.of(hold).json()),
         StoredInstant.now());
   }

@@ -21,7 +21,8 @@ import org.justonce.platform.StoredInstant;
 
 /**
  * Applies providers' reports about authorization holds, once each and in any order of arrival. It
- * handles only orders with manual capture: a shop that places its own holds also ends them.
+ * handles only orders with manual capture; other holds are the shop's to end. A "page" is the
+ * provider's hosted checkout page on which the customer authorized the payment.
  *
  * <p>Transaction: mandatory. The order's row is locked first.
  */
@@ -55,19 +56,19 @@ public class AuthorizationService {
     this.providerTenants = providerTenants;
   }
 
-  /** Whether the order uses manual capture, allows the provider, and may use this reference. */
-  public boolean acceptsHolds(PaymentFact money) {
-    return lock(money).isPresent();
+  /** Whether the order has manual capture, allows the provider, and no other order has the hold. */
+  public boolean acceptsHolds(PaymentFact paymentFact) {
+    return lockEligibleOrder(paymentFact).isPresent();
   }
 
-  private Optional<Order> lock(PaymentFact money) {
+  private Optional<Order> lockEligibleOrder(PaymentFact paymentFact) {
     return orders
-        .lock(TenantScope.ALL, money.orderId())
+        .lock(TenantScope.ALL, paymentFact.orderId())
         .filter(
             order ->
                 order.isManualCapture()
-                    && providerTenants.refusal(money.provider(), order.tenant()).isEmpty())
-        .filter(order -> store.orderOf(money).orElse(order.id()).equals(order.id()));
+                    && providerTenants.refusal(paymentFact.provider(), order.tenant()).isEmpty())
+        .filter(order -> store.orderOf(paymentFact).orElse(order.id()).equals(order.id()));
   }
 
   /** Matches by reference, or else by page. A page may be paid again after a hold was released. */
@@ -86,21 +87,21 @@ public class AuthorizationService {
   /**
    * Records a hold, for an order that {@link #acceptsHolds}.
    *
-   * @param likelyPage the page to assume if the fact names none and no other hold has it; may be
-   *     null
+   * @param fallbackPageId used if the report has no page id and no hold has this one; nullable
    */
-  public void recordHold(AuthorizationFact fact, String likelyPage, Arrival arrival) {
-    Order order = lock(fact.money()).orElseThrow();
-    List<PaymentAuthorization> known = matchingHolds(order, fact);
-    for (PaymentAuthorization hold : known) {
+  public void recordHold(AuthorizationFact fact, String fallbackPageId, Arrival arrival) {
+    Order order = lockEligibleOrder(fact.money()).orElseThrow();
+    List<PaymentAuthorization> holds = matchingHolds(order, fact);
+    for (PaymentAuthorization hold : holds) {
       hold.updateFrom(fact);
       lifecycle.copyToOrder(order, hold);
     }
-    if (known.isEmpty()) {
-      boolean isLikely =
-          fact.pageId() == null && matchingHolds(order, fact.withPageId(likelyPage)).isEmpty();
+    if (holds.isEmpty()) {
+      boolean usesFallback =
+          fact.pageId() == null && matchingHolds(order, fact.withPageId(fallbackPageId)).isEmpty();
       PaymentAuthorization hold =
-          store.add(isLikely ? fact.withPageId(likelyPage) : fact, StoredInstant.now());
+          store.add(usesFallback ? fact.withPageId(fallbackPageId) : fact, StoredInstant.now());
+      // Only a provider's own report (a channel that stores rejected payments) proves a capture.
       Optional<Payment> reported =
           lifecycle.payment(hold).filter(payment -> payment.door().keepsRefused());
       reported.ifPresentOrElse(
@@ -115,15 +116,15 @@ public class AuthorizationService {
    * @param isCancelled whether the provider reports the hold as cancelled rather than expired
    */
   public void end(AuthorizationFact fact, boolean isCancelled, Arrival arrival) {
-    Order order = lock(fact.money()).orElseThrow();
-    List<PaymentAuthorization> known = matchingHolds(order, fact);
-    if (known.isEmpty()) {
+    Order order = lockEligibleOrder(fact.money()).orElseThrow();
+    List<PaymentAuthorization> holds = matchingHolds(order, fact);
+    if (holds.isEmpty()) {
       // Store the hold as ended, so that a late report of its authorization does not revive it.
       PaymentAuthorization endedHold = store.add(fact, StoredInstant.now());
       endedHold.end(isCancelled, StoredInstant.now());
       store.deleteReleaseRefund(endedHold);
     }
-    known.stream()
+    holds.stream()
         .filter(hold -> hold.status().isLive())
         .forEach(hold -> lifecycle.end(order, hold, isCancelled, arrival));
   }
@@ -134,26 +135,28 @@ public class AuthorizationService {
    *
    * @param pageId null when the payment does not name its page
    * @param capturedAt null when the provider does not say
-   * @param isOwnPage whether the page was opened for the order, which implies a hold of the order's
-   *     total even if none was reported
+   * @param isOrdersPage whether the page was opened for the order, which implies a hold of the
+   *     order's total even if none was reported
    */
-  public void linkCapture(PaymentFact money, String pageId, Instant capturedAt, boolean isOwnPage) {
-    Order order = lock(money).orElseThrow();
+  public void linkCapture(
+      PaymentFact paymentFact, String pageId, Instant capturedAt, boolean isOrdersPage) {
+    Order order = lockEligibleOrder(paymentFact).orElseThrow();
     List<PaymentAuthorization> holds =
-        matchingHolds(order, new AuthorizationFact(money, pageId, null));
-    if (holds.isEmpty() && isOwnPage) {
-      PaymentFact held =
+        matchingHolds(order, new AuthorizationFact(paymentFact, pageId, null));
+    if (holds.isEmpty() && isOrdersPage) {
+      PaymentFact heldPayment =
           new PaymentFact(
-              money.provider(),
-              money.providerRef(),
+              paymentFact.provider(),
+              paymentFact.providerRef(),
               order.id(),
               order.totalMinor(),
               order.currency());
-      holds = List.of(store.add(new AuthorizationFact(held, pageId, null), StoredInstant.now()));
+      holds =
+          List.of(store.add(new AuthorizationFact(heldPayment, pageId, null), StoredInstant.now()));
     }
     for (PaymentAuthorization hold : holds) {
       if (!hold.is(AuthorizationStatus.CAPTURED)) {
-        hold.setCaptureDetails(money.providerRef(), capturedAt);
+        hold.setCaptureDetails(paymentFact.providerRef(), capturedAt);
         lifecycle.payment(hold).ifPresent(payment -> applyEarlyCapture(order, hold, payment));
       }
     }
@@ -161,12 +164,12 @@ public class AuthorizationService {
 
   /** Handles a capture that was booked before its hold was known, perhaps as an amount mismatch. */
   private void applyEarlyCapture(Order order, PaymentAuthorization hold, Payment payment) {
-    PaymentFact money = payment.factFor(order);
-    lifecycle.markCaptured(order, hold, money);
+    PaymentFact paymentFact = payment.factFor(order);
+    lifecycle.markCaptured(order, hold, paymentFact);
     if (OrderProblem.AMOUNT_MISMATCH.code().equals(payment.reason())
         && payment.isFor(order.id())
-        && order.canAccept(money)
-        && AuthorizationLifecycle.isPartialCapture(order, hold, money)) {
+        && order.canAccept(paymentFact)
+        && AuthorizationLifecycle.isPartialCapture(order, hold, paymentFact)) {
       reversals.reopenUnlessRefunded(payment);
       orders.flush();
       resolutions.apply(
@@ -175,7 +178,7 @@ public class AuthorizationService {
           null,
           true,
           new Decision(
-              PaymentReversalStore.BY_PROVIDER + money.provider(),
+              PaymentReversalStore.BY_PROVIDER + paymentFact.provider(),
               "It was captured from the order's authorization."));
     }
     lifecycle.releaseUnneeded(order);
@@ -189,15 +192,16 @@ public class AuthorizationService {
   }
 
   /** Whether the payment's reference belongs to a hold that is not known to have ended. */
-  public boolean isLive(PaymentFact money) {
-    return holdOf(money).filter(hold -> hold.status().isLive()).isPresent();
+  public boolean isLive(PaymentFact paymentFact) {
+    return holdOf(paymentFact).filter(hold -> hold.status().isLive()).isPresent();
   }
 
-  private Optional<PaymentAuthorization> holdOf(PaymentFact money) {
+  private Optional<PaymentAuthorization> holdOf(PaymentFact paymentFact) {
     return store
-        .orderOf(money)
+        .orderOf(paymentFact)
         .flatMap(id -> orders.lock(TenantScope.ALL, id))
         .flatMap(
-            order -> lifecycle.of(order).stream().filter(hold -> hold.matches(money)).findFirst());
+            order ->
+                lifecycle.of(order).stream().filter(hold -> hold.matches(paymentFact)).findFirst());
   }
 }

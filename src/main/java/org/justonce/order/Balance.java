@@ -24,7 +24,7 @@ public class Balance {
   @Column(name = "partial_payments")
   private int partialPayments;
 
-  /** Null while nothing is paid, and again once exactly the total is paid. */
+  /** Null if nothing or exactly the total is paid; the order's status tells which. */
   @Column(name = "paid_minor")
   private Long paidMinor;
 
@@ -37,11 +37,7 @@ public class Balance {
   /** For JPA. */
   protected Balance() {}
 
-  /**
-   * The balance of a new order.
-   *
-   * @throws ArithmeticException when the total does not fit a {@code long}
-   */
+  /** Creates a new order's balance; throws {@link ArithmeticException} if the total overflows. */
   Balance(String currency, List<OrderLine> lines, OrderDetails details) {
     this.currency = currency;
     this.totalMinor = total(lines, details.adjustments());
@@ -70,31 +66,31 @@ public class Balance {
   }
 
   /** Whether the currency matches and the amount is due exactly, or is an allowed partial one. */
-  boolean fits(PaymentFact fact) {
-    return fact.currency().equals(currency)
+  boolean fits(PaymentFact payment) {
+    return payment.currency().equals(currency)
         && (allowsPartialPayments()
-            ? fact.amountMinor() <= dueMinor()
-            : fact.amountMinor() == dueMinor());
+            ? payment.amountMinor() <= dueMinor()
+            : payment.amountMinor() == dueMinor());
   }
 
   /** Whether the currency matches, but the amount differs from the amount due. */
-  boolean differsFrom(PaymentFact fact) {
-    return fact.currency().equals(currency) && fact.amountMinor() != dueMinor();
+  boolean differsFrom(PaymentFact payment) {
+    return payment.currency().equals(currency) && payment.amountMinor() != dueMinor();
   }
 
   /** Adds a payment that {@link #fits}, and returns whether the total is now paid. */
-  boolean addPayment(PaymentFact fact) {
-    long paid = paidMinor(false) + fact.amountMinor();
+  boolean addPayment(PaymentFact payment) {
+    long paid = paidMinor(false) + payment.amountMinor();
     paidMinor = paid == totalMinor ? null : paid;
     return paidMinor == null;
   }
 
   /** Adds a final payment of any amount, whose difference from the amount due is accepted. */
-  void addFinalPayment(PaymentFact fact) {
-    paidMinor = paidMinor(false) + fact.amountMinor();
+  void addFinalPayment(PaymentFact payment) {
+    paidMinor = paidMinor(false) + payment.amountMinor();
   }
 
-  /** Resets the paid amount. The caller must release the payments themselves. */
+  /** Resets the paid amount. The caller must detach the payment rows from the order. */
   void clearPayments() {
     paidMinor = null;
   }

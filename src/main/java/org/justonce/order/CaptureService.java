@@ -51,9 +51,7 @@ public class CaptureService {
    * Requests the order's only capture. A repeated request for the same amount changes nothing.
    *
    * <p>Rejected: 404 {@code order-not-found}; 409 {@code capture-conflict}; 422 {@code
-   * capture-too-high}.
-   *
-   * <p>Transaction: required.
+   * capture-too-high}. Transaction: required.
    */
   @Transactional
   public ChangeResult capture(
@@ -87,7 +85,7 @@ public class CaptureService {
                   .formatted(hold.request().captureMinor(), order.currency())
               : "The order's authorization is " + hold.status() + ".");
     }
-    if (hasLapsed(hold)) {
+    if (hasExpired(hold)) {
       return conflict("The order's authorization has lapsed.");
     }
     lifecycle.requestCapture(order, hold, captureMinor, arrival);
@@ -99,7 +97,7 @@ public class CaptureService {
     return new ChangeResult.Refused(new Refusal(OrderProblem.CAPTURE_CONFLICT, detail));
   }
 
-  private static boolean hasLapsed(PaymentAuthorization hold) {
+  private static boolean hasExpired(PaymentAuthorization hold) {
     return !hold.lapsesAt().isAfter(StoredInstant.now());
   }
 
@@ -115,7 +113,7 @@ public class CaptureService {
    * Decides from the order's current state whether to capture or release a hold, and marks that
    * call as sent.
    *
-   * @param isStillHeld whether a lookup has just shown that nothing was captured
+   * @param isStillHeld whether a lookup at the provider has just shown that nothing was captured
    */
   public AuthorizationRequest beginSending(AuthorizationRequest request, boolean isStillHeld) {
     Order order = lock(request.orderId());
@@ -125,10 +123,10 @@ public class CaptureService {
     if (hold.isSpare() && order.isWaiting() && !order.isHeld()) {
       lifecycle.attachOrRelease(order, hold, Arrival.byNobody());
     }
-    if (hold.is(AuthorizationStatus.HELD) && hasLapsed(hold)) {
+    if (hold.is(AuthorizationStatus.HELD) && hasExpired(hold)) {
       lifecycle.requestRelease(order, hold, PaymentAuthorization.EXPIRED);
     } else if (hold.is(AuthorizationStatus.CAPTURING)
-        && (isStillHeld || hasLapsed(hold))
+        && (isStillHeld || hasExpired(hold))
         && !order.isWaiting()) {
       lifecycle.requestRelease(order, hold, "order-ended");
     }
@@ -138,21 +136,17 @@ public class CaptureService {
     return hold.request();
   }
 
-  /** Schedules the hold's next lookup, unless its status or key has changed meanwhile. */
+  /** Schedules a status lookup at the provider, unless the hold's status or key has changed. */
   public void checkAgain(AuthorizationRequest request, Duration delay) {
     ifUnchanged(request, (order, hold) -> hold.scheduleLookup(StoredInstant.now().plus(delay)));
   }
 
-  /** Gives a capture a new key, after a lookup has shown that the old one has captured nothing. */
+  /** Replaces a capture's idempotency key, once the provider shows that nothing was captured. */
   public void changeKey(AuthorizationRequest request) {
     ifUnchanged(request, (order, hold) -> hold.changeKey());
   }
 
-  /**
-   * Ends a capture that the provider will not make. The money stays held.
-   *
-   * @param reason a code, up to 64 characters
-   */
+  /** Records a declined capture and its code (up to 64 characters). The money stays held. */
   public void fail(AuthorizationRequest request, String reason) {
     ifUnchanged(
         request,

@@ -7,7 +7,7 @@ import org.justonce.platform.FieldError;
 /** How a cancellation, capture or extension of an order ended. */
 public sealed interface ChangeResult {
 
-  /** The order is in the requested state. For a repeat it already was, and nothing changed. */
+  /** The order is in the requested state. {@code isRepeat} means that it was so before. */
   record Changed(OrderView order, boolean isRepeat) implements ChangeResult {}
 
   /** The command was rejected, and nothing was changed. */

@@ -17,7 +17,7 @@ import org.justonce.order.value.Refusal;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.StoredInstant;
 
-/** Extends unpaid orders, and announces overdue invoices. Transaction: required. */
+/** Moves orders' deadlines, and publishes events for overdue invoices. Transaction: required. */
 @ApplicationScoped
 @Transactional
 public class DeadlineService {
@@ -53,20 +53,20 @@ public class DeadlineService {
     if (refusal.isPresent()) {
       return new ChangeResult.Refused(refusal.get());
     }
-    List<FieldError> errors = errors(order, command);
+    List<FieldError> errors = validate(order, command);
     if (!errors.isEmpty()) {
       return new ChangeResult.Invalid(errors);
     }
-    boolean hasMoved = order.deadlines().reschedule(command.dueAt(), command.expiresAt());
-    if (hasMoved) {
+    boolean hasChanged = order.deadlines().reschedule(command.dueAt(), command.expiresAt());
+    if (hasChanged) {
       history.noted(
           order.id(), new MoneyNote("extended", null, null, null, arrival), StoredInstant.now());
       orders.flush();
     }
-    return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), !hasMoved);
+    return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), !hasChanged);
   }
 
-  private List<FieldError> errors(Order order, ExtendOrder command) {
+  private List<FieldError> validate(Order order, ExtendOrder command) {
     Optional<Instant> dueAt = order.deadlines().dueAt();
     if (command.dueAt() != null && dueAt.isEmpty()) {
       return List.of(
@@ -84,10 +84,10 @@ public class DeadlineService {
   public void announceOverdue(String orderId) {
     Optional<Order> found = orders.lockPastDue(orderId);
     found.ifPresent(order -> order.deadlines().cancelOverdueNotice());
-    found.filter(Order::isWaiting).ifPresent(this::announce);
+    found.filter(Order::isWaiting).ifPresent(this::publishOverdueEvent);
   }
 
-  private void announce(Order order) {
+  private void publishOverdueEvent(Order order) {
     Instant now = StoredInstant.now();
     String dueAt = order.deadlines().dueAt().orElseThrow().toString();
     orders.appendEventAbout(

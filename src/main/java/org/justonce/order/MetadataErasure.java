@@ -23,7 +23,7 @@ import org.justonce.platform.StrictJson;
 
 /**
  * Erases the metadata of an order wherever it is stored, and the personal data in its provider
- * events. Keys and message ids keep their responses, so no retry runs again.
+ * events. Stored responses are redacted, not deleted, so that retries are still deduplicated.
  */
 @ApplicationScoped
 public class MetadataErasure {
@@ -31,7 +31,7 @@ public class MetadataErasure {
    * Matches the indexes of migration V45, which index responses with metadata by their order id. A
    * response in an unknown format is indexed under the empty id, and is read by every erasure.
    */
-  private static final String SHOWS_METADATA_OF =
+  private static final String HAS_ORDER_METADATA =
       """
       position('"metadata":{"' IN body) > 0 AND
       CASE WHEN body LIKE '{"id":"%' OR body LIKE '{"alreadyPaid":%' THEN substr(body, position('"id":"' IN body) + 6, 36) ELSE '' END IN (?, '')""";
@@ -50,8 +50,7 @@ public class MetadataErasure {
 
   /**
    * Erases the order's personal data. On Derby this scans all stored responses and replies.
-   *
-   * <p>Transaction: required.
+   * Transaction: required.
    *
    * @return whether there is such an order
    */
@@ -74,15 +73,15 @@ public class MetadataErasure {
     return found.isPresent();
   }
 
-  private void eraseInResponses(String id) {
+  private void eraseInResponses(String orderId) {
     rewrite(
         "SELECT body, tenant, idempotency_key FROM idempotency_record WHERE "
-            + (database.hasExpressionIndexes() ? SHOWS_METADATA_OF : database.mayContain("body")),
-        id.getBytes(UTF_8),
+            + (database.hasExpressionIndexes() ? HAS_ORDER_METADATA : database.mayContain("body")),
+        orderId.getBytes(UTF_8),
         row -> {
           Optional<String> body =
               withoutMetadata(
-                  new String(row.getBytes(1), UTF_8), object -> hasField(object, "id", id));
+                  new String(row.getBytes(1), UTF_8), object -> hasField(object, "id", orderId));
           return body.isEmpty()
               ? null
               : new Object[] {body.get().getBytes(UTF_8), row.getString(2), row.getString(3)};
@@ -90,13 +89,13 @@ public class MetadataErasure {
         "UPDATE idempotency_record SET body = ? WHERE tenant = ? AND idempotency_key = ?");
   }
 
-  private void eraseInReplies(String id) {
+  private void eraseInReplies(String orderId) {
     boolean isIndexed = database.hasExpressionIndexes();
     eraseInTable(
         "reply",
-        isIndexed ? SHOWS_METADATA_OF : "body LIKE ?",
-        isIndexed ? id : "%" + id + "%",
-        object -> hasField(object, "id", id));
+        isIndexed ? HAS_ORDER_METADATA : "body LIKE ?",
+        isIndexed ? orderId : "%" + orderId + "%",
+        object -> hasField(object, "id", orderId));
   }
 
   private void eraseInDiscardedMessages(Order order) {

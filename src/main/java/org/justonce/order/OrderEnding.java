@@ -49,12 +49,12 @@ class OrderEnding {
     }
     Instant now = StoredInstant.now();
     reversals.releasePayments(order, "order-cancelled", arrival, now);
-    boolean wasWaiting = order.cancel();
-    if (wasWaiting) {
+    boolean wasOpen = order.cancel();
+    if (wasOpen) {
       history.cancelled(order.id(), arrival, now);
-      release(order, "order.cancelled", now);
+      releaseAndPublish(order, "order.cancelled", now);
     }
-    return new ChangeResult.Changed(OrderView.of(order, List.of()), !wasWaiting);
+    return new ChangeResult.Changed(OrderView.of(order, List.of()), !wasOpen);
   }
 
   void expire(Order order) {
@@ -62,12 +62,12 @@ class OrderEnding {
     reversals.releasePayments(order, "order-expired", Arrival.byNobody(), now);
     order.expire();
     history.expired(order.id(), now);
-    release(order, "order.expired", now);
+    releaseAndPublish(order, "order.expired", now);
   }
 
-  private void release(Order order, String event, Instant now) {
+  private void releaseAndPublish(Order order, String eventType, Instant now) {
     reservations.release(order);
-    orders.appendEvent(order, event, now);
+    orders.appendEvent(order, eventType, now);
     authorizations.releaseUnneeded(order);
     orders.flush();
   }

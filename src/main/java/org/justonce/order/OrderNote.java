@@ -29,6 +29,7 @@ public class OrderNote {
 
   private String type;
 
+  /** The channel through which the change arrived. */
   @Enumerated(EnumType.STRING)
   private Door door;
 
@@ -44,11 +45,13 @@ public class OrderNote {
 
   private String reason;
 
+  /** The id of the webhook or message that reported the change; null for none. */
   @Column(name = "delivery_id")
   private String deliveryId;
 
   private String actor;
 
+  /** The operator's comment. Like the actor's name, it is hidden from tenants. */
   private String note;
 
   /** For JPA. */

@@ -14,9 +14,9 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlQuery;
 
 /**
- * The JDBC shortcut behind {@link OrderStore#findCommitted}. Shops poll their orders, so it reads
- * an unpaid order in one round trip, without a transaction. {@code OrderMappingsTest} compares it
- * with the JPA mapping.
+ * Reads an order by plain JDBC for {@link OrderStore#findCommitted}. Shops poll their orders, so an
+ * unpaid order takes one round trip and no transaction. {@code OrderMappingsTest} checks this
+ * reader against the JPA mapping.
  */
 @NodeSingleton
 class OrderReader {
@@ -46,15 +46,15 @@ class OrderReader {
     }
   }
 
-  private final DataSource database;
+  private final DataSource dataSource;
 
   @Inject
-  OrderReader(@LayersUnit DataSource database) {
-    this.database = database;
+  OrderReader(@LayersUnit DataSource dataSource) {
+    this.dataSource = dataSource;
   }
 
   Optional<OrderView> read(String tenant, String id) {
-    try (Connection connection = database.getConnection()) {
+    try (Connection connection = dataSource.getConnection()) {
       List<Row> rows = WITH_LINES.on(connection, id);
       if (rows.isEmpty() || !rows.get(0).order().belongsTo(tenant)) {
         return Optional.empty();

@@ -17,8 +17,9 @@ import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Applies a reported payment to its order, or records it as unapplied. All methods join the
- * caller's transaction, which has locked the order.
+ * Applies a reported payment to its order, or records it as unapplied (left for an operator). An
+ * accepted difference lets a payment settle an order although another amount is due. All methods
+ * join the caller's transaction, which has locked the order.
  */
 @NodeSingleton
 class OrderSettlement {
@@ -28,7 +29,7 @@ class OrderSettlement {
   private final PaymentReversalStore reversals;
   private final OrderHistory history;
   private final AuthorizationLifecycle authorizations;
-  private final ProviderTenants accounts;
+  private final ProviderTenants providerTenants;
 
   @Inject
   OrderSettlement(
@@ -37,22 +38,23 @@ class OrderSettlement {
       PaymentReversalStore reversals,
       OrderHistory history,
       AuthorizationLifecycle authorizations,
-      ProviderTenants accounts) {
+      ProviderTenants providerTenants) {
     this.authorizations = authorizations;
     this.orders = orders;
     this.payments = payments;
     this.reversals = reversals;
     this.history = history;
-    this.accounts = accounts;
+    this.providerTenants = providerTenants;
   }
 
   /** Inserts the payment first, and looks for an earlier report only if nothing was inserted. */
   PaymentResult settle(
       Order order, PaymentFact fact, Arrival arrival, boolean acceptsDifference, Instant now) {
-    boolean isCapture = arrival.door().keepsRefused() && authorizations.recordCapture(order, fact);
-    boolean isDifferenceAccepted = (isCapture || acceptsDifference) && order.canAccept(fact);
+    boolean isPartialCapture =
+        isFromProvider(arrival.door()) && authorizations.recordCapture(order, fact);
+    boolean isDifferenceAccepted = (isPartialCapture || acceptsDifference) && order.canAccept(fact);
     Optional<Refusal> rejection =
-        accounts
+        providerTenants
             .refusal(fact.provider(), order.tenant())
             .or(() -> authorizations.refusalToBook(order, fact, arrival.door()))
             .or(() -> isDifferenceAccepted ? Optional.empty() : order.refusalToPay(fact));
@@ -67,13 +69,12 @@ class OrderSettlement {
             .find(fact)
             .map(existing -> resultOfRepeat(order, existing, fact, arrival.door()))
             .or(() -> rejection.map(PaymentResult.Refused::new))
-            .orElseGet(OrderSettlement::referenceUsed);
-    PaymentResult kept = recordIfUnapplied(result, fact, order, arrival, now);
-    history.attempted(order.id(), fact, arrival, kept, now);
-    return kept;
+            .orElseGet(OrderSettlement::referenceConflict);
+    PaymentResult outcome = recordIfUnapplied(result, fact, order, arrival, now);
+    history.attempted(order.id(), fact, arrival, outcome, now);
+    return outcome;
   }
 
-  /** Rejects a payment whose order does not exist. */
   PaymentResult rejectUnknownOrder(PaymentFact fact, Arrival arrival, Instant now) {
     return recordIfUnapplied(
         new PaymentResult.Refused(Refusal.orderNotFound(fact.orderId())), fact, null, arrival, now);
@@ -98,7 +99,7 @@ class OrderSettlement {
    * order's operators could then refund it.
    */
   private boolean isOtherTenantsAccount(String provider, Order order) {
-    return accounts.refusal(provider, order.tenant()).isPresent();
+    return providerTenants.refusal(provider, order.tenant()).isPresent();
   }
 
   private PaymentResult apply(
@@ -129,7 +130,8 @@ class OrderSettlement {
   /**
    * Applies a payment that the order allows, or whose difference is accepted.
    *
-   * @return the inserts of the {@code order.paid} event, if it is now paid; the caller runs them
+   * @return the inserts of the {@code order.paid} event, for the caller to run; none if still
+   *     unpaid
    */
   List<SqlChange> applyToOrder(
       Order order, PaymentFact fact, boolean isDifferenceAccepted, Arrival arrival, Instant now) {
@@ -155,26 +157,30 @@ class OrderSettlement {
 
   /**
    * Records a provider's payment that no order has accepted. If its reference is already stored
-   * with another order or amount, it is recorded as a share of that reference, and an operator
-   * decides whether it is a separate payment.
+   * with another order or amount, it is recorded as a further row ("share") under that reference,
+   * and an operator decides whether it is a separate payment.
    */
   private PaymentResult recordIfUnapplied(
       PaymentResult result, PaymentFact fact, Order order, Arrival arrival, Instant now) {
     boolean isUnapplied =
         result.map(applied -> false, paid -> paid.difference().isPresent(), rejected -> true);
-    if (!isUnapplied || !arrival.door().keepsRefused()) {
+    if (!isUnapplied || !isFromProvider(arrival.door())) {
       return result;
     }
     Order linkedOrder =
         order == null || isOtherTenantsAccount(fact.provider(), order) ? null : order;
-    PaymentFact kept = order != null && linkedOrder == null ? fact.withoutOrder() : fact;
+    PaymentFact factToStore = order != null && linkedOrder == null ? fact.withoutOrder() : fact;
     if (result instanceof PaymentResult.Refused rejected
-        && payments.recordUnapplied(kept, arrival, now, rejected.refusal().problem())) {
+        && payments.recordUnapplied(factToStore, arrival, now, rejected.refusal().problem())) {
       reversals.detachFromOrder(linkedOrder, payments.find(fact).orElseThrow(), now);
       return result;
     }
-    payments.shared().recordShare(fact, kept, arrival, now);
-    return result instanceof PaymentResult.Refused ? referenceUsed() : result;
+    payments.shared().recordShare(fact, factToStore, arrival, now);
+    return result instanceof PaymentResult.Refused ? referenceConflict() : result;
+  }
+
+  private static boolean isFromProvider(Door channel) {
+    return channel.keepsRefused();
   }
 
   private OrderView view(Order order, Payment payment) {
@@ -184,20 +190,21 @@ class OrderSettlement {
         order.balance().allowsPartialPayments() ? payments.of(order) : List.of(payment));
   }
 
-  private PaymentResult resultOfRepeat(Order order, Payment existing, PaymentFact fact, Door door) {
+  private PaymentResult resultOfRepeat(
+      Order order, Payment existing, PaymentFact fact, Door channel) {
     if (!existing.isAppliedTo(order)) {
-      return referenceUsed();
+      return referenceConflict();
     }
     OrderView paid = view(order, existing);
     if (existing.hasAmountOf(fact)) {
       return new PaymentResult.AlreadyPaid(paid, Optional.empty());
     }
-    return door.keepsRefused()
+    return isFromProvider(channel)
         ? new PaymentResult.AlreadyPaid(paid, Optional.of(order.amountMismatch()))
         : new PaymentResult.Refused(order.amountMismatch());
   }
 
-  private static PaymentResult referenceUsed() {
+  private static PaymentResult referenceConflict() {
     return new PaymentResult.Refused(
         new Refusal(
             OrderProblem.PAYMENT_REFERENCE_USED,

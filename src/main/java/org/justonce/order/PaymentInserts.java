@@ -21,37 +21,37 @@ final class PaymentInserts {
   private PaymentInserts() {}
 
   /** Inserts a payment that is applied to the order that it names. */
-  static SqlChange applied(String id, PaymentFact fact, Door door, Instant now) {
+  static SqlChange applied(String id, PaymentFact payment, Door channel, Instant now) {
     return SqlChange.of(
         INSERT,
         id,
-        fact.provider(),
-        fact.providerRef(),
+        payment.provider(),
+        payment.providerRef(),
         Payment.Status.APPLIED.name(),
-        fact.orderId(),
-        fact.orderId(),
-        fact.amountMinor(),
-        fact.currency(),
+        payment.orderId(),
+        payment.orderId(),
+        payment.amountMinor(),
+        payment.currency(),
         null,
-        door.name(),
+        channel.name(),
         null,
         Timestamp.from(now),
         null);
   }
 
-  /** Inserts a payment that no order accepts. The tenant is null unless the provider implies it. */
+  /** Inserts a payment that no order accepts. The tenant is the provider's only one, or null. */
   static SqlChange unapplied(
-      PaymentFact fact, String reason, Arrival arrival, Instant now, String tenant) {
+      PaymentFact payment, String reason, Arrival arrival, Instant now, String tenant) {
     return SqlChange.of(
         INSERT,
         Identifiers.next(),
-        fact.provider(),
-        fact.providerRef(),
+        payment.provider(),
+        payment.providerRef(),
         Payment.Status.UNAPPLIED.name(),
         null,
-        fact.orderId(),
-        fact.amountMinor(),
-        fact.currency(),
+        payment.orderId(),
+        payment.amountMinor(),
+        payment.currency(),
         reason,
         arrival.door().name(),
         arrival.rawEvent(),

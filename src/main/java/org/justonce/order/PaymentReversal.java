@@ -34,6 +34,7 @@ public class PaymentReversal {
   @Column(name = "provider")
   private String provider;
 
+  /** The provider's id of this refund or dispute. */
   @Column(name = "back_ref")
   private String reference;
 
@@ -50,8 +51,9 @@ public class PaymentReversal {
   private State state;
 
   @Column(name = "told_at")
-  private Instant toldAt;
+  private Instant reportedAt;
 
+  /** The id of our {@link Refund}, if the provider's report names one. */
   @Column(name = "refund_id")
   private String refundId;
 
@@ -59,7 +61,7 @@ public class PaymentReversal {
   private Instant providerTime;
 
   @Column(name = "due_by")
-  private Instant dueBy;
+  private Instant evidenceDueBy;
 
   private String reason;
 
@@ -75,12 +77,10 @@ public class PaymentReversal {
     return Objects.equals(orderId, order == null ? null : order.id());
   }
 
-  /** Whether the reversal is completed, and has the refund's order and amount. */
   boolean isDoneFor(Refund refund) {
     return state == State.DONE && matches(refund);
   }
 
-  /** Whether the reversal has the refund's order and amount. */
   boolean matches(Refund refund) {
     return Objects.equals(refund.orderId(), orderId) && refund.amountMinor() == amountMinor;
   }
@@ -119,7 +119,7 @@ public class PaymentReversal {
   PaymentReversalFact fact() {
     PaymentReversalFact.Change change =
         Stream.of(PaymentReversalFact.Change.values())
-            .filter(one -> one.state() == state)
+            .filter(candidate -> candidate.state() == state)
             .findFirst()
             .orElseThrow();
     return new PaymentReversalFact(
@@ -127,7 +127,7 @@ public class PaymentReversal {
         new PaymentFact(provider, providerRef, orderId, amountMinor, currency),
         reference,
         refundId,
-        new PaymentReversalFact.Details(providerTime, dueBy, reason));
+        new PaymentReversalFact.Details(providerTime, evidenceDueBy, reason));
   }
 
   /** Applies a later report unless it is stale; returns whether the state or amount changed. */
@@ -140,13 +140,14 @@ public class PaymentReversal {
     boolean isChanged = fact.change().state() != state || reportedMinor != amountMinor;
     PaymentReversalFact.Details details = fact.details();
     if (isChanged) {
-      String all = formerStates == null ? stateAndAmount() : formerStates + " " + stateAndAmount();
-      formerStates = all.substring(Math.max(0, all.length() - FORMER_STATES_LENGTH));
+      String history =
+          formerStates == null ? stateAndAmount() : formerStates + " " + stateAndAmount();
+      formerStates = history.substring(Math.max(0, history.length() - FORMER_STATES_LENGTH));
     }
     state = fact.change().state();
     amountMinor = reportedMinor;
     providerTime = details.occurredAt() == null ? providerTime : details.occurredAt();
-    dueBy = details.dueBy() == null ? dueBy : details.dueBy();
+    evidenceDueBy = details.dueBy() == null ? evidenceDueBy : details.dueBy();
     reason = details.reason() == null ? reason : details.reason();
     return isChanged;
   }

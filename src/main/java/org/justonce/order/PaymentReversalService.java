@@ -56,26 +56,28 @@ public class PaymentReversalService {
   /**
    * Applies a report once, however often and in whatever order reports arrive. It is booked to the
    * order that the payment has settled, or otherwise to the order that the provider names. A full
-   * refund resolves an unapplied payment, and the failure of that refund reopens the payment.
+   * refund resolves an unapplied payment (one that paid no order), and the failure of that refund
+   * reopens the payment.
    *
    * <p>Transaction: mandatory. The order's row is locked, then the payment's, so concurrent reports
    * are applied one after the other.
    *
-   * @return anything but {@link PaymentReversalResult#RECORDED} when an operator must look, for
-   *     example when the report is about an unapplied payment and does not resolve it
+   * @return anything but {@link PaymentReversalResult#RECORDED} when an operator must review it,
+   *     for example when the report is about an unapplied payment and does not resolve it
    * @throws PessimisticLockException when the payment is concurrently applied to an order, or
    *     removed from one
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public PaymentReversalResult record(PaymentReversalFact reported, Arrival arrival) {
     database.connect();
-    PaymentReversalFact routed = routeToShare(reported);
-    PaymentFact source = routed.payment();
-    Optional<String> settledOrderId = payments.settledOrderId(source);
+    PaymentReversalFact routed = resolveSharedReference(reported);
+    PaymentFact paymentFact = routed.payment();
+    Optional<String> settledOrderId = payments.settledOrderId(paymentFact);
     Optional<Order> namedOrder =
-        orders.lock(TenantScope.ALL, settledOrderId.orElse(source.orderId()));
-    Optional<Payment> payment = payments.find(source).flatMap(found -> payments.lock(found.id()));
-    if (!payments.settledOrderId(source).equals(settledOrderId)) {
+        orders.lock(TenantScope.ALL, settledOrderId.orElse(paymentFact.orderId()));
+    Optional<Payment> payment =
+        payments.find(paymentFact).flatMap(found -> payments.lock(found.id()));
+    if (!payments.settledOrderId(paymentFact).equals(settledOrderId)) {
       String message = "The payment has found or lost an order meanwhile.";
       throw new PessimisticLockException(
           message, new SQLTransactionRollbackException(message, "40001"));
@@ -85,7 +87,7 @@ public class PaymentReversalService {
             ? routed.withRefundId(null)
             : routed;
     if (!fact.change().isDispute()
-        && payment.filter(found -> !source.currency().equals(found.currency())).isPresent()) {
+        && payment.filter(found -> !paymentFact.currency().equals(found.currency())).isPresent()) {
       return PaymentReversalResult.UNKNOWN_SUBJECT;
     }
     if (hasAmountMismatch(fact)) {
@@ -95,7 +97,7 @@ public class PaymentReversalService {
         fact.change().state() == null
             ? recordPending(fact, namedOrder, arrival)
             : book(fact, payment, settledOrderId, namedOrder, arrival);
-    if (isDoubled(fact)) {
+    if (isDuplicateRefund(fact)) {
       return PaymentReversalResult.DOUBLED;
     }
     return payment.filter(Payment::isOfOtherApplication).isPresent()
@@ -104,29 +106,32 @@ public class PaymentReversalService {
   }
 
   /**
-   * Chooses among payments that share a reference. In order of preference: the payment for which
-   * the reversal is booked or was requested, the named order's payment, a split's remainder, the
-   * first.
+   * Chooses among payments with one provider reference, such as the shares of a split payment. It
+   * prefers the payment already linked to the reversal, then the named order's payment, then the
+   * split's remainder, then the original payment.
    */
-  private PaymentReversalFact routeToShare(PaymentReversalFact fact) {
-    PaymentFact source = fact.payment();
-    List<Payment> shares = payments.shared().sharesOf(source.provider(), source.providerRef());
+  private PaymentReversalFact resolveSharedReference(PaymentReversalFact fact) {
+    PaymentFact paymentFact = fact.payment();
+    List<Payment> shares =
+        payments.shared().sharesOf(paymentFact.provider(), paymentFact.providerRef());
     if (shares.isEmpty()) {
       return fact;
     }
     Optional<String> known = refunds.paymentRefOf(fact);
-    return Stream.concat(payments.find(source).stream(), shares.stream())
+    return Stream.concat(payments.find(paymentFact).stream(), shares.stream())
         .filter(
-            one ->
-                known.map(one.providerRef()::equals).orElseGet(() -> one.isFor(source.orderId())))
+            it ->
+                known
+                    .map(it.providerRef()::equals)
+                    .orElseGet(() -> it.isFor(paymentFact.orderId())))
         .findFirst()
-        .or(() -> shares.stream().filter(one -> known.isEmpty() && one.isRemainder()).findFirst())
+        .or(() -> shares.stream().filter(it -> known.isEmpty() && it.isRemainder()).findFirst())
         .filter(Payment::isShare)
         .map(share -> fact.withPayment(share.provider(), share.providerRef()))
         .orElse(fact);
   }
 
-  /** After a restore, a repeated request has its old id but may refund a different payment. */
+  /** After a database restore, a retried refund has its old id but may use another payment. */
   private boolean namesRefundOfOtherPayment(PaymentReversalFact fact) {
     return Optional.ofNullable(fact.refundId())
         .flatMap(refunds::find)
@@ -134,7 +139,7 @@ public class PaymentReversalService {
         .isPresent();
   }
 
-  /** Records a pending refund or an inquiry, neither of which has moved money. */
+  /** Records a pending refund or a bank's pre-dispute inquiry, neither of which has moved money. */
   private PaymentReversalResult recordPending(
       PaymentReversalFact fact, Optional<Order> namedOrder, Arrival arrival) {
     boolean isInquiry = fact.change().isDispute();
@@ -150,17 +155,17 @@ public class PaymentReversalService {
           .filter(requested -> requested.isPending() && requested.backRef() == null)
           .ifPresent(requested -> requested.recordRefundRef(fact.reference()));
     }
-    return result(!isInquiry || namedOrder.isPresent());
+    return recordedIf(!isInquiry || namedOrder.isPresent());
   }
 
-  private boolean isDoubled(PaymentReversalFact fact) {
+  private boolean isDuplicateRefund(PaymentReversalFact fact) {
     if (fact.refundId() == null) {
       return false;
     }
     String known = refunds.findFor(fact).map(Refund::backRef).orElse(null);
     return refunds.reported(fact.payment().provider(), fact.payment().providerRef()).stream()
-            .filter(one -> fact.refundId().equals(one.refundId()) || one.refundRef().equals(known))
-            .filter(one -> one.status() != RefundStatus.FAILED)
+            .filter(it -> fact.refundId().equals(it.refundId()) || it.refundRef().equals(known))
+            .filter(it -> it.status() != RefundStatus.FAILED)
             .count()
         > 1;
   }
@@ -171,11 +176,11 @@ public class PaymentReversalService {
       Optional<String> settledOrderId,
       Optional<Order> namedOrder,
       Arrival arrival) {
-    PaymentFact source = fact.payment();
+    PaymentFact paymentFact = fact.payment();
     Instant now = StoredInstant.now();
     boolean isUnapplied = payment.isPresent() && settledOrderId.isEmpty();
     Optional<Order> owningOrder =
-        namedOrder.filter(order -> !isUnapplied && order.currency().equals(source.currency()));
+        namedOrder.filter(order -> !isUnapplied && order.currency().equals(paymentFact.currency()));
     if (!tryRecord(fact, owningOrder.orElse(null), namedOrder, arrival, now)) {
       return PaymentReversalResult.UNKNOWN_SUBJECT;
     }
@@ -184,8 +189,10 @@ public class PaymentReversalService {
       return PaymentReversalResult.RECORDED;
     }
     if (!isUnapplied) {
-      boolean isTooMuch = payment.filter(store::isOverReversed).isPresent();
-      return isTooMuch ? PaymentReversalResult.OTHER_AMOUNT : result(owningOrder.isPresent());
+      boolean isOverReversed = payment.filter(store::isOverReversed).isPresent();
+      return isOverReversed
+          ? PaymentReversalResult.OTHER_AMOUNT
+          : recordedIf(owningOrder.isPresent());
     }
     if (store.reopenUnlessRefunded(payment.get())) {
       return PaymentReversalResult.RECORDED;
@@ -195,10 +202,10 @@ public class PaymentReversalService {
       // The excess came out of the orders' shares, and only an operator can find out which.
       return PaymentReversalResult.OTHER_AMOUNT;
     }
-    return result(fact.change() == PaymentReversalFact.Change.REFUNDED && isRefunded);
+    return recordedIf(fact.change() == PaymentReversalFact.Change.REFUNDED && isRefunded);
   }
 
-  private static PaymentReversalResult result(boolean isRecorded) {
+  private static PaymentReversalResult recordedIf(boolean isRecorded) {
     return isRecorded ? PaymentReversalResult.RECORDED : PaymentReversalResult.UNKNOWN_SUBJECT;
   }
 

@@ -24,10 +24,10 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.Outcome;
 
 /**
- * Stores refunds and disputes. A reversal belongs to the order that its payment has settled. While
- * the payment is unknown it belongs to the order that the provider names, and while the payment is
- * unapplied it belongs to no order. All methods join the caller's transaction, which has locked the
- * order.
+ * Stores reversals: refunds and disputes. A reversal belongs to the order that its payment has
+ * settled. While the payment is unknown it belongs to the order that the provider names, and while
+ * the payment is unapplied (accepted by no order) it belongs to no order. All methods join the
+ * caller's transaction, which has locked the order.
  */
 @ApplicationScoped
 public class PaymentReversalStore {
@@ -85,10 +85,7 @@ public class PaymentReversalStore {
         .findFirst();
   }
 
-  /**
-   * Finds a refund with the fact's payment and amount that an operator recorded without the
-   * provider's id.
-   */
+  /** Finds an operator-recorded refund of this payment and amount that lacks the provider's id. */
   Optional<PaymentReversal> findWithoutProviderId(PaymentReversalFact fact) {
     return entityManager
         .createQuery(
@@ -105,9 +102,8 @@ public class PaymentReversalStore {
   }
 
   /**
-   * Finds a reported refund with the same payment and amount that is linked to no refund request.
-   * It must have been reported since this request, or carry a refund id of ours, as after a
-   * restore.
+   * Finds a reported refund of the same payment and amount that is linked to no request. It must be
+   * newer than this request, or carry one of our refund ids, as after a database restore.
    */
   Optional<PaymentReversal> findUnlinked(Refund refund) {
     PaymentReversalFact fact = refund.fact(PaymentReversalFact.Change.REFUNDED, null);
@@ -116,7 +112,7 @@ public class PaymentReversalStore {
             """
             SELECT b FROM PaymentReversal b
             WHERE b.kind = :refund AND b.provider = :provider AND b.providerRef IN :payments
-            AND b.amountMinor = :amount AND (b.toldAt >= :since OR b.refundId IS NOT NULL) AND NOT EXISTS (
+            AND b.amountMinor = :amount AND (b.reportedAt >= :since OR b.refundId IS NOT NULL) AND NOT EXISTS (
               SELECT r FROM Refund r WHERE r.provider = b.provider AND r.backRef = b.reference)""",
             PaymentReversal.class)
         .setParameter("refund", Kind.REFUND)
@@ -128,12 +124,7 @@ public class PaymentReversalStore {
         .findFirst();
   }
 
-  /**
-   * Records a reversal that is reported for the first time.
-   *
-   * @param order null for none
-   * @return false when a concurrent transaction has recorded the reversal
-   */
+  /** Inserts a reversal, whose order may be null; false if a concurrent transaction was first. */
   boolean tryAdd(PaymentReversalFact fact, Order order, Instant now) {
     return database.insertIfAbsent(
         """
@@ -183,13 +174,14 @@ public class PaymentReversalStore {
     updateBalance(order, ofOrder(order));
   }
 
-  /** Also counts the reversals of a payment being applied, which {@code order.paid} must show. */
+  /** Recomputes the balance with a new payment's reversals, which {@code order.paid} must show. */
   void updateBalanceWith(Order order, Payment payment) {
     updateBalance(
-        order, Stream.concat(ofOrder(order).stream(), unassigned(payment).stream()).toList());
+        order,
+        Stream.concat(ofOrder(order).stream(), reversalsWithoutOrder(payment).stream()).toList());
   }
 
-  private List<PaymentReversal> unassigned(Payment payment) {
+  private List<PaymentReversal> reversalsWithoutOrder(Payment payment) {
     return ofPayment(payment.provider(), payment.providerRef()).stream()
         .filter(
             reversal -> reversal.belongsTo(null) && reversal.currency().equals(payment.currency()))
@@ -209,7 +201,7 @@ public class PaymentReversalStore {
 
   /** Assigns to an order the reversals that were reported before its payment was applied. */
   void attachToOrder(Order order, Payment payment, Instant now) {
-    List<PaymentReversal> reversals = unassigned(payment);
+    List<PaymentReversal> reversals = reversalsWithoutOrder(payment);
     reversals.forEach(reversal -> reversal.moveTo(order));
     if (!reversals.isEmpty()) {
       updateBalance(order);
@@ -281,7 +273,7 @@ public class PaymentReversalStore {
    */
   boolean resolveIfRefunded(Payment payment, Instant now) {
     long refunded = refundedMinor(payment);
-    Payment bookedPayment = bookedAs(payment);
+    Payment bookedPayment = replacementOrSelf(payment);
     if (bookedPayment.refusalTo(ResolutionAction.REFUND).isEmpty()
         && refunded >= bookedPayment.amountMinor()) {
       Decision decision =
@@ -299,16 +291,16 @@ public class PaymentReversalStore {
    */
   boolean reopenUnlessRefunded(Payment payment) {
     long refunded = refundedMinor(payment);
-    Payment bookedPayment = bookedAs(payment);
-    boolean isOwed =
+    Payment bookedPayment = replacementOrSelf(payment);
+    boolean mustReopen =
         bookedPayment.isResolvedBy(ResolutionAction.REFUND)
             && bookedPayment.resolvedBy().equals(BY_PROVIDER + payment.provider())
             && refunded < bookedPayment.amountMinor();
-    if (isOwed) {
+    if (mustReopen) {
       bookedPayment.reopen();
       outcomes.fire(PaymentOutcome.UNAPPLIED);
     }
-    return isOwed;
+    return mustReopen;
   }
 
   private long refundedMinor(Payment payment) {
@@ -319,8 +311,8 @@ public class PaymentReversalStore {
     return sum(reversals, Kind.REFUND);
   }
 
-  /** The payment itself or, locked and refreshed, the payment as which its money was booked. */
-  private Payment bookedAs(Payment payment) {
+  /** The corrected payment that replaced this one, locked and refreshed; otherwise this one. */
+  private Payment replacementOrSelf(Payment payment) {
     Payment booked = payment.settledAs();
     if (booked == null) {
       return payment;

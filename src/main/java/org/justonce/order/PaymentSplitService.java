@@ -21,9 +21,9 @@ import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Divides an unapplied payment among orders: all shares are applied, or none. Each share becomes a
- * payment with the same reference at the provider, and so does any remainder, which stays
- * unapplied.
+ * Divides an unapplied payment (one that has paid no order) among orders: all shares are applied,
+ * or none. Each share becomes a payment with the same reference at the provider, and so does any
+ * remainder, which stays unapplied.
  *
  * <p>Transaction: required. The orders are locked in the order of their ids, then the payment.
  */
@@ -62,21 +62,23 @@ public class PaymentSplitService {
    * the shares exceed the payment.
    */
   public ResolutionResult split(String paymentId, List<PaymentShare> shares, Decision decision) {
-    Optional<ResolutionResult> unchanged = lockAndCheck(paymentId, shares);
-    if (unchanged.isPresent()) {
-      return unchanged.get();
+    Optional<ResolutionResult> earlyResult = lockAndCheck(paymentId, shares);
+    if (earlyResult.isPresent()) {
+      return earlyResult.get();
     }
     Payment original = payments.find(paymentId).orElseThrow();
     original.end(ResolutionAction.SPLIT, decision, StoredInstant.now());
     orders.flush();
     long remainderMinor = original.amountMinor();
-    int number = payments.shared().sharesOf(original.provider(), original.reportedRef()).size() + 2;
+    // The original payment counts as number 1.
+    int shareNumber =
+        payments.shared().sharesOf(original.provider(), original.reportedRef()).size() + 2;
     for (PaymentShare share : shares) {
       String id =
           payments
               .shared()
               .addSplitShare(
-                  original, number++, share.orderId(), share.amountMinor(), Payment.SHARE);
+                  original, shareNumber++, share.orderId(), share.amountMinor(), Payment.SHARE);
       if (!(resolutions.apply(id, share.orderId(), null, share.acceptDifference(), decision)
           instanceof ResolutionResult.Resolved)) {
         throw new IllegalStateException("a share that was checked cannot be applied");
@@ -87,7 +89,7 @@ public class PaymentSplitService {
       payments
           .shared()
           .addSplitShare(
-              original, number, original.claimedOrderId(), remainderMinor, Payment.REMAINDER);
+              original, shareNumber, original.claimedOrderId(), remainderMinor, Payment.REMAINDER);
     }
     return new ResolutionResult.Resolved(PaymentView.of(original), false);
   }

@@ -35,8 +35,9 @@ import org.justonce.order.value.ReturnLines;
 import org.justonce.platform.StoredInstant;
 
 /**
- * A refund that was requested here. It is sent until the provider responds. The provider's result
- * is final, and without one an operator decides. Each change is made under the order's row lock.
+ * A refund requested through this service, and retried until the provider responds. The provider's
+ * result is final; without one an operator decides. A request that spans several payments has one
+ * refund ("part") for each. Each change is made under the order's row lock.
  */
 @Entity
 @Table(name = "refund")
@@ -46,9 +47,8 @@ public class Refund {
   private static final Duration MAX_PENDING_TIME = Duration.ofDays(7);
 
   /** The failure code when the provider gives no reason. */
-  private static final String BY_PROVIDER = "provider";
+  private static final String FAILED_BY_PROVIDER = "provider";
 
-  /** The failure code when an operator has marked the refund as failed. */
   static final String BY_OPERATOR = "operator";
 
   @Id private String id;
@@ -66,6 +66,7 @@ public class Refund {
 
   private String provider;
 
+  /** The provider's id of the refunded payment. */
   @Column(name = "provider_ref")
   private String providerRef;
 
@@ -89,6 +90,7 @@ public class Refund {
 
   private String failure;
 
+  /** Above 0 if an earlier release sent the refund under several idempotency keys. */
   @Column(name = "key_number")
   private int keyNumber;
 
@@ -98,6 +100,7 @@ public class Refund {
   @Column(name = "first_tried_at")
   private Instant firstTriedAt;
 
+  /** When the next attempt is due; null once the refund is no longer sent. */
   @Column(name = "due_at")
   private Instant dueAt;
 
@@ -149,7 +152,7 @@ public class Refund {
         part.existingRefund()
             .map(ReportedRefund::status)
             .orElse(amountMinor == 0 ? RefundStatus.DONE : RefundStatus.PENDING);
-    this.failure = status == RefundStatus.FAILED ? BY_PROVIDER : null;
+    this.failure = status == RefundStatus.FAILED ? FAILED_BY_PROVIDER : null;
     this.askedBy = operator;
     this.askedAt = StoredInstant.now();
     this.dueAt = status == RefundStatus.PENDING && backRef == null ? askedAt : null;
@@ -166,12 +169,11 @@ public class Refund {
 
   /** Whether the command returns the same SKUs and quantities. */
   boolean hasLinesOf(AskRefund command) {
-    Map<String, Integer> wanted = new TreeMap<>();
-    command.returnLines().forEach(line -> wanted.put(line.sku(), line.quantity()));
-    return returnedQuantities().equals(wanted);
+    Map<String, Integer> quantities = new TreeMap<>();
+    command.returnLines().forEach(line -> quantities.put(line.sku(), line.quantity()));
+    return returnedQuantities().equals(quantities);
   }
 
-  /** The returned quantity of each SKU. */
   Map<String, Integer> returnedQuantities() {
     Map<String, Integer> quantities = new TreeMap<>();
     lines().forEach(line -> quantities.put(line.sku(), line.quantity()));
@@ -187,7 +189,6 @@ public class Refund {
     }
   }
 
-  /** Whether this is a pending refund of the given payment. */
   boolean isPendingFor(String providerName, String reference) {
     return isPending() && provider.equals(providerName) && providerRef.equals(reference);
   }
@@ -208,8 +209,8 @@ public class Refund {
   }
 
   /** Records the provider's id of the refund, and stops sending it. */
-  void recordRefundRef(String refundRef) {
-    backRef = refundRef;
+  void recordRefundRef(String providerRefundId) {
+    backRef = providerRefundId;
     dueAt = null;
   }
 
@@ -218,7 +219,6 @@ public class Refund {
     dueAt = null;
   }
 
-  /** Records which operator decided the refund's result, and why. */
   void recordDecision(Decision decision) {
     endedBy = decision.operator();
     endNote = decision.note();
@@ -238,16 +238,16 @@ public class Refund {
       recordRefundRef(fact.reference());
       end(
           fact.change().refundStatus(),
-          Objects.requireNonNullElse(fact.details().reason(), BY_PROVIDER),
+          Objects.requireNonNullElse(fact.details().reason(), FAILED_BY_PROVIDER),
           now);
     }
   }
 
-  /** Whether this may duplicate a refund whose request a restore lost, retried under a new key. */
-  boolean mayDuplicate(ReportedRefund lost) {
+  /** Whether this may be a retry, under a new key, of a refund lost in a database restore. */
+  boolean mayDuplicate(ReportedRefund lostRefund) {
     return askedBy == null
-        && lost.amountMinor() == amountMinor
-        && lost.status() != RefundStatus.FAILED;
+        && lostRefund.amountMinor() == amountMinor
+        && lostRefund.status() != RefundStatus.FAILED;
   }
 
   /** Builds the request to the provider, which knows the payment as {@code paymentRef}. */
@@ -267,7 +267,6 @@ public class Refund {
         backRef);
   }
 
-  /** Records when the refund is first sent. */
   void beginSending(Instant now) {
     firstTriedAt = wasSent() ? firstTriedAt : now;
   }
@@ -293,7 +292,6 @@ public class Refund {
         isPending() ? "The provider is still being asked." : "The refund is " + status + ".");
   }
 
-  /** The entry for the order's history. */
   MoneyNote note(String type, Arrival arrival) {
     return new MoneyNote(type, provider, backRef, amountMinor, currency, failure, arrival);
   }

@@ -21,7 +21,8 @@ import org.justonce.platform.StoredInstant;
 
 /**
  * Decides whether a refund may be sent, and records its result. A refund is retried until the
- * provider responds, or is left to an operator once the provider may have forgotten its key.
+ * provider responds, or is left to an operator once the provider may have expired its idempotency
+ * key.
  */
 @ApplicationScoped
 public class RefundOutcomeService {
@@ -61,10 +62,9 @@ public class RefundOutcomeService {
   }
 
   /**
-   * Decides under the lock whether to send the refund now. A refund that exceeds the refundable
-   * amount by now fails, or is left to an operator if the provider may already have made it.
-   *
-   * <p>Transaction: a new one.
+   * Decides under the order's lock whether to send the refund now. A refund that now exceeds the
+   * refundable amount fails, or is left to an operator if the provider may already have made it.
+   * Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public boolean beginSending(String id) {
@@ -108,16 +108,16 @@ public class RefundOutcomeService {
 
   /**
    * Whether the provider has a refund of ours, of the same amount, that a database restore lost.
-   *
-   * <p>Transaction: a new one.
+   * Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public boolean mayDuplicateLostRefund(RefundRequest request) {
     return refunds.reported(request.provider(), request.providerRef()).stream()
         .filter(
-            one ->
-                Identifiers.isWellFormed(one.refundId()) && refunds.find(one.refundId()).isEmpty())
-        .filter(one -> refunds.find(request.provider(), one.refundRef()).isEmpty())
+            other ->
+                Identifiers.isWellFormed(other.refundId())
+                    && refunds.find(other.refundId()).isEmpty())
+        .filter(other -> refunds.find(request.provider(), other.refundRef()).isEmpty())
         .anyMatch(lost -> refunds.find(request.id()).orElseThrow().mayDuplicate(lost));
   }
 
@@ -128,23 +128,21 @@ public class RefundOutcomeService {
 
   /**
    * Records the provider's response, unless an event has already reported a result. If the response
-   * has the id of a different refund, this refund is left to an operator.
-   *
-   * <p>Transaction: a new one.
+   * has the id of a different refund, this refund is left to an operator. Transaction: a new one.
    *
    * @param reference the provider's id of the refund
-   * @param failure the provider's code, up to 64 characters; null for none
+   * @param failureCode the provider's code, up to 64 characters; null for none
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void recordResponse(
-      RefundRequest request, String reference, RefundStatus status, String failure) {
+      RefundRequest request, String reference, RefundStatus status, String failureCode) {
     Refund refund = lock(request.id());
     if (!refund.isPending()) {
       return;
     }
     Optional<PaymentReversal> reversal = reversalStore.find(refund.provider(), reference);
     if (belongsToOtherRefund(refund, reference)
-        || reversal.filter(one -> !one.matches(refund)).isPresent()) {
+        || reversal.filter(other -> !other.matches(refund)).isPresent()) {
       LOG.warn(
           "The provider calls refund " + refund.id() + " as it calls another one: " + reference);
       refund.leaveToOperator();
@@ -157,15 +155,11 @@ public class RefundOutcomeService {
       refund.applyResult(reversal.get().fact(), StoredInstant.now());
     } else if (status != RefundStatus.PENDING) {
       reversals.record(
-          refund.fact(PaymentReversalFact.Change.to(status), failure), Arrival.byNobody());
+          refund.fact(PaymentReversalFact.Change.to(status), failureCode), Arrival.byNobody());
     }
   }
 
-  /**
-   * Ends a refund that the provider will not make. Transaction: a new one.
-   *
-   * @param failureCode a code, up to 64 characters
-   */
+  /** Fails a refund with the provider's code (up to 64 characters). Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void recordRejection(RefundRequest request, String failureCode) {
     Refund refund = lock(request.id());
@@ -192,9 +186,7 @@ public class RefundOutcomeService {
    * whether it has made the refund.
    *
    * <p>Rejected: 404 {@code refund-not-found}; 409 {@code refund-state-conflict} while the refund
-   * is being sent, or if it has the opposite result.
-   *
-   * <p>Transaction: required.
+   * is being sent, or if it has the opposite result. Transaction: required.
    *
    * @param isRefunded whether the customer has the money back
    * @param reference the provider's id of the refund; null for none
@@ -208,8 +200,8 @@ public class RefundOutcomeService {
           new Refusal(OrderProblem.REFUND_NOT_FOUND, "No refund has the id '" + id + "'."));
     }
     Refund refund = lock(found.get().id());
-    RefundStatus wanted = isRefunded ? RefundStatus.DONE : RefundStatus.FAILED;
-    if (refund.is(wanted)) {
+    RefundStatus targetStatus = isRefunded ? RefundStatus.DONE : RefundStatus.FAILED;
+    if (refund.is(targetStatus)) {
       return new RefundResult.Repeated(refund);
     }
     if (!refund.isPending() || refund.isToBeSent()) {
@@ -229,8 +221,7 @@ public class RefundOutcomeService {
   }
 
   /**
-   * Completes a refund. It is linked to a refund that the provider has reported, or else booked
-   * anew.
+   * Completes a refund. Links it to a refund that the provider reported, or else books it.
    *
    * @param reference the provider's id of the refund; null if it is already stored or is unknown
    * @return false when the id belongs to a different or failed refund, and nothing was changed
@@ -242,7 +233,7 @@ public class RefundOutcomeService {
             ? reversalStore.findUnlinked(refund)
             : reversalStore.find(refund.provider(), refundRef);
     if ((refundRef != null && belongsToOtherRefund(refund, refundRef))
-        || reversal.filter(one -> !one.isDoneFor(refund)).isPresent()) {
+        || reversal.filter(other -> !other.isDoneFor(refund)).isPresent()) {
       return false;
     }
     Arrival arrival = Arrival.byOperator(decision);
@@ -272,7 +263,7 @@ public class RefundOutcomeService {
         .isPresent();
   }
 
-  /** Reloads a refund under the lock of its order, or of its payment and the order named there. */
+  /** Locks the refund's order (or else its payment and that payment's order), and reloads it. */
   Refund lock(String id) {
     database.connect();
     Refund refund = refunds.find(id).orElseThrow();

@@ -89,9 +89,7 @@ public class RefundService {
    *
    * <p>Rejected: 404 {@code order-not-found}, {@code payment-not-found}; 409 {@code
    * order-state-conflict} unless the order is paid, {@code refund-reference-used}; 422 {@code
-   * refund-too-high}, {@code return-too-high}.
-   *
-   * <p>Transaction: required.
+   * refund-too-high}, {@code return-too-high}. Transaction: required.
    *
    * @param tenant who must own the order
    * @throws ProblemException 422 when the stock would exceed its limit; nothing is recorded
@@ -118,13 +116,13 @@ public class RefundService {
     }
     Order order = found.get();
     List<Refund> earlier = refunds.ofOrder(order.id());
-    Optional<Refund> known =
-        earlier.stream().filter(one -> one.hasReferenceOf(command)).findFirst();
-    if (known.isPresent()) {
-      return repeated(order, known.get(), earlier, command);
+    Optional<Refund> sameReference =
+        earlier.stream().filter(other -> other.hasReferenceOf(command)).findFirst();
+    if (sameReference.isPresent()) {
+      return resultOfRepeat(order, sameReference.get(), earlier, command);
     }
     Optional<Refusal> refusal =
-        order.refusalToRefund().or(() -> refusalToReturn(order, earlier, command));
+        order.refusalToRefund().or(() -> checkReturnLines(order, earlier, command));
     if (refusal.isPresent()) {
       return new RefundResult.Refused(refusal.get());
     }
@@ -136,12 +134,12 @@ public class RefundService {
               "The order has no payment '" + command.paymentId() + "'."));
     }
     String id = RefundIds.of(order.id(), command, earlier.stream().map(Refund::id).toList());
-    List<RefundPart> parts = parts(id, command.amountMinor(), refundable);
+    List<RefundPart> parts = allocateParts(id, command.amountMinor(), refundable);
     if (parts.stream().mapToLong(RefundPart::amountMinor).sum() != command.amountMinor()) {
       return new RefundResult.Refused(
           parts.stream().anyMatch(part -> part.existingRefund().isPresent())
-              ? referenceUsed(id)
-              : tooHigh(order, refundable));
+              ? referenceConflict(id)
+              : amountTooHigh(order, refundable));
     }
     return new RefundResult.Accepted(
         parts.stream()
@@ -149,9 +147,11 @@ public class RefundService {
             .toList());
   }
 
-  private RefundResult repeated(Order order, Refund first, List<Refund> all, AskRefund command) {
+  private RefundResult resultOfRepeat(
+      Order order, Refund first, List<Refund> all, AskRefund command) {
     List<Refund> parts =
-        Stream.concat(Stream.of(first), all.stream().filter(one -> one.isPartOf(first))).toList();
+        Stream.concat(Stream.of(first), all.stream().filter(other -> other.isPartOf(first)))
+            .toList();
     boolean isSamePayment =
         command.paymentId() == null
             || command.amountMinor() == 0
@@ -164,27 +164,26 @@ public class RefundService {
             && first.hasLinesOf(command)
             && parts.stream().mapToLong(Refund::amountMinor).sum() == command.amountMinor()
         ? new RefundResult.Repeated(parts)
-        : new RefundResult.Refused(referenceUsed(first.id()));
+        : new RefundResult.Refused(referenceConflict(first.id()));
   }
 
   private List<Refundable> refundablePayments(
       Order order, List<Refund> earlier, AskRefund command) {
     return refundables.of(order, earlier).stream()
-        .filter(one -> command.paymentId() == null || one.paymentId().equals(command.paymentId()))
+        .filter(
+            other -> command.paymentId() == null || other.paymentId().equals(command.paymentId()))
         .toList();
   }
 
-  /**
-   * Reuses the parts that providers refunded before a restore, and adds parts for the remainder.
-   */
-  private List<RefundPart> parts(String id, long amountMinor, List<Refundable> refundable) {
+  /** Splits the amount by payment, reusing parts that were refunded before a database restore. */
+  private List<RefundPart> allocateParts(String id, long amountMinor, List<Refundable> refundable) {
     if (amountMinor == 0) {
       return List.of(new RefundPart(id, Refundable.NOTHING, 0, Optional.empty()));
     }
     List<String> ids =
         IntStream.range(0, refundable.size()).mapToObj(part -> RefundIds.ofPart(id, part)).toList();
     Map<String, RefundPart> parts = new HashMap<>();
-    List<Refundable> untouched = new ArrayList<>(refundable);
+    List<Refundable> unusedPayments = new ArrayList<>(refundable);
     for (Refundable payment : refundable) {
       for (ReportedRefund reported : refunds.reported(payment.provider(), payment.providerRef())) {
         if (reported.refundId() != null && ids.contains(reported.refundId())) {
@@ -192,15 +191,15 @@ public class RefundService {
               reported.refundId(),
               new RefundPart(
                   reported.refundId(), payment, reported.amountMinor(), Optional.of(reported)));
-          untouched.remove(payment);
+          unusedPayments.remove(payment);
         }
       }
     }
     long unallocatedMinor =
         amountMinor - parts.values().stream().mapToLong(RefundPart::amountMinor).sum();
-    for (Refundable share : RefundPart.allocate(unallocatedMinor, untouched)) {
+    for (Refundable share : RefundPart.allocate(unallocatedMinor, unusedPayments)) {
       ids.stream()
-          .filter(one -> !parts.containsKey(one))
+          .filter(other -> !parts.containsKey(other))
           .findFirst()
           .ifPresent(
               freeId ->
@@ -222,13 +221,13 @@ public class RefundService {
     workDue.fire(new ProviderWorkDue(refund.provider()));
   }
 
-  private static Refusal referenceUsed(String refundId) {
+  private static Refusal referenceConflict(String refundId) {
     return new Refusal(
         OrderProblem.REFUND_REFERENCE_USED,
         "This order already has a different refund with this reference: " + refundId + ".");
   }
 
-  private static Refusal tooHigh(Order order, List<Refundable> refundable) {
+  private static Refusal amountTooHigh(Order order, List<Refundable> refundable) {
     return new Refusal(
         OrderProblem.REFUND_TOO_HIGH,
         "At most %d %s in minor units can be refunded. Pending refunds count, and a disputed payment cannot be refunded."
@@ -237,14 +236,15 @@ public class RefundService {
                 order.currency()));
   }
 
-  private static Optional<Refusal> refusalToReturn(
+  private static Optional<Refusal> checkReturnLines(
       Order order, List<Refund> earlier, AskRefund command) {
     Map<String, Integer> returnable = new TreeMap<>();
     order.lines().stream()
         .filter(line -> line.sku() != null)
         .forEach(line -> returnable.put(line.sku(), line.quantity()));
-    for (Refund one : earlier) {
-      one.returnedQuantities()
+    for (Refund other : earlier) {
+      other
+          .returnedQuantities()
           .forEach((sku, quantity) -> returnable.merge(sku, -quantity, Integer::sum));
     }
     return command.returnLines().stream()
@@ -285,11 +285,7 @@ public class RefundService {
     return refunds.find(id);
   }
 
-  /**
-   * A page of the refunds of all orders. Transaction: required.
-   *
-   * @param status null for any
-   */
+  /** Returns a page of refunds; a null status matches all. Transaction: required. */
   public List<RefundView> list(
       TenantScope tenant, RefundStatus status, TimeSlice slice, int limit) {
     database.connect();

@@ -20,11 +20,11 @@ import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.SqlQuery;
 
-/** Stores the refunds that were requested here, and reads the refunds that providers reported. */
+/** Stores this service's refund requests, and reads the refunds that providers reported. */
 @ApplicationScoped
 class RefundStore {
 
-  private static final SqlQuery<ReportedRefund> REPORTED =
+  private static final SqlQuery<ReportedRefund> REPORTED_REFUNDS =
       new SqlQuery<>(
           """
           SELECT back_ref, refund_id, amount_minor, state FROM money_back
@@ -121,7 +121,7 @@ class RefundStore {
         limit);
   }
 
-  /** Leaves a refund to an operator. Transaction: a new one. */
+  /** Stops retrying a refund, so that an operator decides its result. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void leaveToOperator(String id) {
     database.execute("UPDATE refund SET due_at = NULL WHERE id = ?", id);
@@ -140,10 +140,15 @@ class RefundStore {
 
   /** The refunds that the provider has reported for a payment. */
   List<ReportedRefund> reported(String provider, String providerRef) {
-    String payment = Nfc.of(providerRef);
+    String paymentRef = Nfc.of(providerRef);
     // Derby may scan the rows of other payments, and must not wait for their locks.
     return database.readWithoutWaiting(
-        REPORTED.sql(), REPORTED.reader(), provider, payment, provider, payment);
+        REPORTED_REFUNDS.sql(),
+        REPORTED_REFUNDS.reader(),
+        provider,
+        paymentRef,
+        provider,
+        paymentRef);
   }
 
   /**
@@ -180,7 +185,7 @@ class RefundStore {
         fact.refundId());
   }
 
-  /** Transaction: a new one. */
+  /** Records that the refund's status was looked up at the provider. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void markChecked(String id) {
     database.execute("UPDATE refund SET checked_at = " + database.now() + " WHERE id = ?", id);

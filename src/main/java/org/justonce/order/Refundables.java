@@ -12,21 +12,24 @@ import org.justonce.order.value.Refundable;
 import org.justonce.order.value.ReportedRefund;
 import org.justonce.order.value.ResolutionAction;
 
-/** Computes the refundable amounts of payments. */
+/**
+ * Computes how much of each payment can still be refunded. A reversal is a refund or dispute.
+ * Siblings ("shares") are payment rows with one provider reference, such as the parts of a split.
+ */
 @ApplicationScoped
 class Refundables {
 
   private PaymentStore payments;
-  private PaymentReversalStore store;
+  private PaymentReversalStore reversalStore;
   private RefundStore refunds;
 
   /** For the container. */
   Refundables() {}
 
   @Inject
-  Refundables(PaymentStore payments, PaymentReversalStore store, RefundStore refunds) {
+  Refundables(PaymentStore payments, PaymentReversalStore reversalStore, RefundStore refunds) {
     this.payments = payments;
-    this.store = store;
+    this.reversalStore = reversalStore;
     this.refunds = refunds;
   }
 
@@ -36,17 +39,15 @@ class Refundables {
    * deducted from that provider's payments first, then from the others.
    *
    * <p>Transaction: the caller's, which has locked the order.
-   *
-   * @param requested the order's refunds that were requested here
    */
-  List<Refundable> of(Order order, List<Refund> requested) {
-    List<PaymentReversal> unmatched = new ArrayList<>(store.ofOrder(order));
+  List<Refundable> of(Order order, List<Refund> refundRequests) {
+    List<PaymentReversal> unmatched = new ArrayList<>(reversalStore.ofOrder(order));
     List<Refundable> refundables = new ArrayList<>();
     for (Payment payment : payments.settling(order.id())) {
-      String reference = payments.providersName(payment);
-      List<PaymentReversal> reversals = store.ofPayment(payment.provider(), reference);
+      String paymentRef = payments.providersName(payment);
+      List<PaymentReversal> reversals = reversalStore.ofPayment(payment.provider(), paymentRef);
       unmatched.removeAll(reversals);
-      refundables.add(refundable(payment, reference, reversals, requested));
+      refundables.add(refundable(payment, paymentRef, reversals, refundRequests));
     }
     for (PaymentReversal reversal : unmatched) {
       long uncoveredMinor =
@@ -56,14 +57,14 @@ class Refundables {
     return refundables;
   }
 
-  /** The refundable amount of an unapplied payment, which the caller has locked. */
+  /** The refundable amount of a payment without an order, which the caller has locked. */
   Refundable of(Payment payment) {
-    String reference = payments.providersName(payment);
+    String paymentRef = payments.providersName(payment);
     return refundable(
         payment,
-        reference,
-        store.ofPayment(payment.provider(), reference),
-        refunds.ofPayment(payment.provider(), reference));
+        paymentRef,
+        reversalStore.ofPayment(payment.provider(), paymentRef),
+        refunds.ofPayment(payment.provider(), paymentRef));
   }
 
   /** The refundable amount, ignoring this refund itself. The caller locks its order or payment. */
@@ -84,7 +85,7 @@ class Refundables {
                         refundable(
                             payment,
                             refund.providerRef(),
-                            store.ofPayment(refund.provider(), refund.providerRef()),
+                            reversalStore.ofPayment(refund.provider(), refund.providerRef()),
                             others))
                 .toList();
     return refundables.stream()
@@ -94,11 +95,11 @@ class Refundables {
   }
 
   /**
-   * The refunded or disputed amount. A split's remainder or a reported share also bears the excess
-   * reversals of the other payments with its reference.
+   * The refunded or disputed amount. A share also bears its siblings' excess reversals, unless an
+   * operator split it off for an order.
    */
   long reversedMinor(Payment payment) {
-    return store.reversedMinor(payment)
+    return reversalStore.reversedMinor(payment)
         + (payment.isShare() && !Payment.SHARE.equals(payment.reason())
             ? siblingExcessMinor(payment)
             : 0);
@@ -106,26 +107,32 @@ class Refundables {
 
   /** Whether the payment has a pending refund, requested here or at the provider. */
   boolean isBeingRefunded(Payment payment) {
-    String reference = payments.providersName(payment);
+    String paymentRef = payments.providersName(payment);
     return pendingRefundsMinor(
-            payment.provider(), reference, refunds.ofPayment(payment.provider(), reference))
+            payment.provider(), paymentRef, refunds.ofPayment(payment.provider(), paymentRef))
         > 0;
   }
 
   private Refundable refundable(
-      Payment payment, String reference, List<PaymentReversal> reversals, List<Refund> requested) {
+      Payment payment,
+      String paymentRef,
+      List<PaymentReversal> reversals,
+      List<Refund> refundRequests) {
     long netMinor =
-        netMinor(payment, reference, reversals, requested) - siblingExcessMinor(payment);
-    return new Refundable(payment.id(), payment.provider(), reference, Math.max(0, netMinor));
+        netMinor(payment, paymentRef, reversals, refundRequests) - siblingExcessMinor(payment);
+    return new Refundable(payment.id(), payment.provider(), paymentRef, Math.max(0, netMinor));
   }
 
   /** The amount less reversals and pending refunds; at most 0 while a dispute blocks refunds. */
   private long netMinor(
-      Payment payment, String reference, List<PaymentReversal> reversals, List<Refund> requested) {
+      Payment payment,
+      String paymentRef,
+      List<PaymentReversal> reversals,
+      List<Refund> refundRequests) {
     long netMinor =
         payment.ownMinor()
             - reversedMinor(reversals)
-            - pendingRefundsMinor(payment.provider(), reference, requested);
+            - pendingRefundsMinor(payment.provider(), paymentRef, refundRequests);
     boolean isBlocked = reversals.stream().anyMatch(one -> one.blocksRefunds(payment.currency()));
     return isBlocked ? Math.min(0, netMinor) : netMinor;
   }
@@ -147,23 +154,26 @@ class Refundables {
                 netMinor(
                     other,
                     other.providerRef(),
-                    store.ofPayment(provider, other.providerRef()),
+                    reversalStore.ofPayment(provider, other.providerRef()),
                     refunds.ofPayment(provider, other.providerRef())))
         .map(netMinor -> Math.max(0, -netMinor))
         .sum();
   }
 
-  private long pendingRefundsMinor(String provider, String reference, List<Refund> requested) {
+  private long pendingRefundsMinor(
+      String provider, String paymentRef, List<Refund> refundRequests) {
     long requestedMinor =
-        requested.stream()
-            .filter(one -> one.isPendingFor(provider, reference))
+        refundRequests.stream()
+            .filter(one -> one.isPendingFor(provider, paymentRef))
             .mapToLong(Refund::amountMinor)
             .sum();
     return requestedMinor
-        + refunds.reported(provider, reference).stream()
+        + refunds.reported(provider, paymentRef).stream()
             .filter(one -> one.status() == RefundStatus.PENDING)
             .filter(
-                one -> requested.stream().noneMatch(own -> one.refundRef().equals(own.backRef())))
+                one ->
+                    refundRequests.stream()
+                        .noneMatch(request -> one.refundRef().equals(request.backRef())))
             .mapToLong(ReportedRefund::amountMinor)
             .sum();
   }

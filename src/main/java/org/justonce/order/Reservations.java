@@ -15,8 +15,8 @@ import org.justonce.platform.SqlQuery;
  * Locks and releases the stock of orders. All methods join the caller's transaction, and wait for
  * concurrent transactions up to the database's lock timeout.
  *
- * <p>Products are locked before the order, because a repeated placement reads the order while it
- * holds the product locks.
+ * <p>Products are locked before the order, because a retried request to place an order reads the
+ * order while it holds the product locks.
  */
 @ApplicationScoped
 class Reservations {
@@ -53,10 +53,9 @@ class Reservations {
         .ifPresent(id -> inventory.lock(database.read(SKUS, id)));
   }
 
-  /** Locks the products of returned lines. */
-  void lockBeforeOrder(List<PlaceOrder.Line> returned) {
+  void lockBeforeOrder(List<PlaceOrder.Line> returnedLines) {
 
-    inventory.lock(returned.stream().map(PlaceOrder.Line::sku).toList());
+    inventory.lock(returnedLines.stream().map(PlaceOrder.Line::sku).toList());
   }
 
   /** Releases all reserved units of an order that the caller has locked. */

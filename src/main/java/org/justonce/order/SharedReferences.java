@@ -22,7 +22,7 @@ record SharedReferences(PaymentStore payments, Database database) {
   /**
    * Records a payment whose reference is in use as a new share, unless it is already recorded.
    *
-   * @param toStore the fact in the form in which it is stored
+   * @param toStore the same payment, but without its order id if that order is another tenant's
    */
   void recordShare(PaymentFact fact, PaymentFact toStore, Arrival arrival, Instant now) {
     for (int number = 2; !isRecorded(fact); number++) {
@@ -39,10 +39,10 @@ record SharedReferences(PaymentStore payments, Database database) {
   }
 
   /**
-   * Records an unapplied share of a payment that is split. It has the payment's time, so that the
-   * sums of that day stay as they were.
+   * Records a share of a split payment, not yet applied to its order. The share has the original
+   * payment's timestamp, so that the daily report does not change.
    *
-   * @param firstNumber the first share number to try
+   * @param firstNumber the first number to try; shares count from 2, after the original payment
    * @return the share's id
    */
   String addSplitShare(

@@ -22,9 +22,11 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Computes the money at stake in an operator's decision, which determines whether it needs
- * approval. Each method except {@link #preview} takes the decision's locks, so the result holds
- * until the transaction ends. The result is empty if the decision would change nothing.
+ * Computes the money at risk in an operator's decision, which determines whether it needs a second
+ * operator's approval. Each method except {@link #preview} takes the decision's locks, so the
+ * result holds until the transaction ends. The result is empty if the decision would change
+ * nothing. An unapplied payment has paid no order; an accepted difference settles an order with
+ * another amount than is due.
  *
  * <p>Transaction: mandatory.
  */
@@ -55,7 +57,7 @@ public class Stakes {
           .formatted(PaymentReversalStore.BY_PROVIDER);
 
   /** Sums the payments of an order that no provider has reported for that order. */
-  private static final String UNPROVEN_PAYMENTS =
+  private static final String UNVERIFIED_PAYMENTS =
       """
       SELECT SUM(amount_minor) FROM payment WHERE order_id = ?
       AND (door = 'OPERATOR' OR shared_ref IS NOT NULL OR claimed_order_id IS NULL OR claimed_order_id <> order_id)""";
@@ -92,17 +94,17 @@ public class Stakes {
     this.database = database;
   }
 
-  /** The stake of {@link RefundService#request}. */
+  /** The risk of {@link RefundService#request}. */
   public Optional<Stake> ofRefund(String orderId, AskRefund command, String operator) {
     return refunds.plan(TenantScope.ALL, orderId, command, operator)
             instanceof RefundResult.Accepted
         ? orders
             .lock(TenantScope.ALL, orderId)
-            .map(order -> outgoing(order, command.amountMinor(), ""))
+            .map(order -> outflowRisk(order, command.amountMinor(), ""))
         : Optional.empty();
   }
 
-  /** The stake of refunding an order in full, or paying all that is due. Takes no lock. */
+  /** The risk of refunding an order in full, or paying all that is due. Takes no lock. */
   public Optional<Stake> preview(String orderId) {
     List<Refund> requested = refunds.ofOrder(TenantScope.ALL, orderId).orElse(List.of());
     return orders
@@ -110,8 +112,8 @@ public class Stakes {
         .map(
             order ->
                 order.refusalToRefund().isPresent()
-                    ? incoming(order, order.dueMinor(), order.dueMinor())
-                    : outgoing(
+                    ? inflowRisk(order, order.dueMinor(), order.dueMinor())
+                    : outflowRisk(
                         order,
                         refundables.of(order, requested).stream()
                             .mapToLong(Refundable::refundableMinor)
@@ -119,20 +121,20 @@ public class Stakes {
                         ""));
   }
 
-  /** The stake of {@link RefundOutcomeService#decide}, for either result. */
+  /** The risk of {@link RefundOutcomeService#decide}, for either result. */
   public Optional<Stake> ofEndingRefund(String refundId) {
     return refunds
         .find(refundId)
-        .map(found -> refundOutcomes.lock(found.id()))
+        .map(refund -> refundOutcomes.lock(refund.id()))
         .filter(refund -> refund.isPending() && !refund.isToBeSent())
         .map(
             refund ->
                 orders
                     .lock(TenantScope.ALL, refund.orderId())
-                    .map(order -> outgoing(order, refund.amountMinor(), refund.id()))
+                    .map(order -> outflowRisk(order, refund.amountMinor(), refund.id()))
                     .orElseGet(
                         () ->
-                            outgoing(
+                            outflowRisk(
                                 payments
                                     .find(refund.provider(), refund.providerRef())
                                     .orElseThrow(),
@@ -140,26 +142,23 @@ public class Stakes {
                                 refund.id())));
   }
 
-  /**
-   * The stake of {@link UnappliedPayments#refund}: the whole payment, since a dispute that is won
-   * makes more of it refundable.
-   */
+  /** The whole payment is at risk, since winning a dispute makes more of it refundable. */
   public Optional<Stake> ofUnappliedRefund(String paymentId) {
     return lockWithItsOrder(paymentId)
         .filter(payment -> payment.isReadable() && !payment.isOfOtherApplication())
         .filter(payment -> refundables.of(payment).refundableMinor() > 0)
-        .map(payment -> outgoing(payment, payment.amountMinor(), ""));
+        .map(payment -> outflowRisk(payment, payment.amountMinor(), ""));
   }
 
-  /** The stake of marking an unapplied payment as refunded, or dismissing it. */
+  /** The risk of marking an unapplied payment as refunded, or dismissing it. */
   public Optional<Stake> ofEndingPayment(String paymentId, ResolutionAction action) {
     return lockWithItsOrder(paymentId)
         .filter(payment -> payment.refusalTo(action).isEmpty())
         .filter(payment -> !payment.isReadable() || !refundables.isBeingRefunded(payment))
-        .map(payment -> outgoing(payment, payment.isReadable() ? payment.amountMinor() : 0, ""));
+        .map(payment -> outflowRisk(payment, payment.isReadable() ? payment.amountMinor() : 0, ""));
   }
 
-  /** The stake of {@link OrderService#markPaid}; with a difference, at least the amount due. */
+  /** The risk of {@link OrderService#markPaid}; with a difference, at least the amount due. */
   public Optional<Stake> ofPayment(PaymentFact fact, boolean acceptsDifference) {
     return orders
         .lock(TenantScope.ALL, fact.orderId())
@@ -169,22 +168,22 @@ public class Stakes {
         .filter(order -> payments.find(fact).isEmpty())
         .map(
             order ->
-                incoming(
+                inflowRisk(
                     order,
                     fact.amountMinor(),
                     Math.max(fact.amountMinor(), acceptsDifference ? order.dueMinor() : 0)));
   }
 
-  /** The stake of {@link OrderService#cancel}: the amount due plus any partial payments. */
+  /** The risk of {@link OrderService#cancel}: the amount due plus any partial payments. */
   public Optional<Stake> ofCancellation(String orderId) {
     reservations.lockBeforeOrder(orderId);
     return orders
         .lock(TenantScope.ALL, orderId)
         .filter(Order::isWaiting)
-        .map(order -> incoming(order, order.totalMinor(), order.totalMinor()));
+        .map(order -> inflowRisk(order, order.totalMinor(), order.totalMinor()));
   }
 
-  /** The stake of {@link CaptureService#capture}: the authorized amount that is not captured. */
+  /** The risk of {@link CaptureService#capture}: the authorized amount that is not captured. */
   public Optional<Stake> ofCapture(String orderId, CapturePayment command) {
     return orders
         .lock(TenantScope.ALL, orderId)
@@ -192,13 +191,14 @@ public class Stakes {
         .map(
             order -> {
               long captureMinor = command.amountOf(order.totalMinor());
-              return incoming(order, captureMinor, Math.max(0, order.totalMinor() - captureMinor));
+              return inflowRisk(
+                  order, captureMinor, Math.max(0, order.totalMinor() - captureMinor));
             });
   }
 
   /**
-   * The stake of {@link PaymentSplitService#split}: the whole payment, so that it cannot be moved
-   * in small steps, and the differences that are accepted.
+   * The risk of {@link PaymentSplitService#split}: the whole payment, so that it cannot be moved in
+   * small steps, and the differences that are accepted.
    */
   public Optional<Stake> ofSplit(String paymentId, List<PaymentShare> shares) {
     if (splits.lockAndCheck(paymentId, shares).isPresent()) {
@@ -214,7 +214,7 @@ public class Stakes {
           Math.addExact(
               atRiskMinor,
               share.acceptDifference() ? Math.max(0, order.dueMinor() - share.amountMinor()) : 0);
-      earlierMinor = Math.max(earlierMinor, sum(UNPROVEN_PAYMENTS, order.id()));
+      earlierMinor = Math.max(earlierMinor, sum(UNVERIFIED_PAYMENTS, order.id()));
       tenants.add(order.tenant());
     }
     String tenant = tenants.size() == 1 ? tenants.iterator().next() : null;
@@ -224,31 +224,32 @@ public class Stakes {
   }
 
   /**
-   * The stake of {@link PaymentResolutionService#apply}: an accepted difference, and the payment
+   * The risk of {@link PaymentResolutionService#apply}: an accepted difference, and the payment
    * itself unless a provider or the shop has reported it for this order.
    */
   public Optional<Stake> ofApplying(
-      String paymentId, String orderId, FoundData found, boolean acceptsDifference) {
+      String paymentId, String orderId, FoundData correction, boolean acceptsDifference) {
     Order order = orders.lock(TenantScope.ALL, orderId).orElse(null);
-    Payment payment = unapplied(paymentId).orElse(null);
-    if (order == null || payment == null || payment.isReadable() != (found == null)) {
+    Payment payment = lockIfUnapplied(paymentId).orElse(null);
+    if (order == null || payment == null || payment.isReadable() != (correction == null)) {
       return Optional.empty();
     }
-    PaymentFact fact = found == null ? payment.factFor(order) : payment.factFor(order, found);
+    PaymentFact fact =
+        correction == null ? payment.factFor(order) : payment.factFor(order, correction);
     boolean isApplicable =
         order.refusalToPay(fact).isEmpty()
             || (acceptsDifference && order.canAccept(fact))
-            || (found != null && payments.find(fact).isPresent());
-    boolean isProven =
-        found == null
+            || (correction != null && payments.find(fact).isPresent());
+    boolean isVerified =
+        correction == null
             && order.id().equals(payment.claimedOrderId())
             && payment.door() != Door.OPERATOR
             && !payment.isShare();
-    long proven = isProven ? refundables.of(payment).refundableMinor() : 0;
-    long difference = acceptsDifference ? Math.abs(order.dueMinor() - proven) : 0;
-    long atRiskMinor = Math.max(difference, isProven ? 0 : fact.amountMinor());
+    long verifiedMinor = isVerified ? refundables.of(payment).refundableMinor() : 0;
+    long difference = acceptsDifference ? Math.abs(order.dueMinor() - verifiedMinor) : 0;
+    long atRiskMinor = Math.max(difference, isVerified ? 0 : fact.amountMinor());
     return isApplicable
-        ? Optional.of(incoming(order, fact.amountMinor(), atRiskMinor))
+        ? Optional.of(inflowRisk(order, fact.amountMinor(), atRiskMinor))
         : Optional.empty();
   }
 
@@ -257,21 +258,21 @@ public class Stakes {
     if (Identifiers.isWellFormed(paymentId)) {
       orders.lock(TenantScope.ALL, payments.claimedOrderId(paymentId).orElse(null));
     }
-    return unapplied(paymentId);
+    return lockIfUnapplied(paymentId);
   }
 
-  private Optional<Payment> unapplied(String paymentId) {
+  private Optional<Payment> lockIfUnapplied(String paymentId) {
     return payments.lock(paymentId).filter(payment -> payment.status() == Payment.Status.UNAPPLIED);
   }
 
-  private Stake incoming(Order order, long amountMinor, long atRiskMinor) {
-    long earlierMinor = sum(UNPROVEN_PAYMENTS, order.id());
+  private Stake inflowRisk(Order order, long amountMinor, long atRiskMinor) {
+    long earlierMinor = sum(UNVERIFIED_PAYMENTS, order.id());
     return new Stake(
         order.id(), order.tenant(), amountMinor, atRiskMinor, earlierMinor, order.currency());
   }
 
-  /** The stake of money leaving an order. The earlier sum excludes the given refund. */
-  private Stake outgoing(Order order, long atRiskMinor, String refundId) {
+  /** The risk of money leaving an order. The sum of earlier decisions omits the given refund. */
+  private Stake outflowRisk(Order order, long atRiskMinor, String refundId) {
     long earlierMinor =
         sum(REFUNDS_OF_ORDER, order.id(), refundId)
             + sum(REFUNDS_OF_UNAPPLIED.formatted("claimed_order_id"), order.id(), refundId)
@@ -280,11 +281,11 @@ public class Stakes {
         order.id(), order.tenant(), atRiskMinor, atRiskMinor, earlierMinor, order.currency());
   }
 
-  private Stake outgoing(Payment payment, long atRiskMinor, String refundId) {
+  private Stake outflowRisk(Payment payment, long atRiskMinor, String refundId) {
     Optional<Order> order = orders.lock(TenantScope.ALL, payment.claimedOrderId());
     long earlierMinor =
         order
-            .map(named -> outgoing(named, atRiskMinor, refundId).earlierMinor())
+            .map(named -> outflowRisk(named, atRiskMinor, refundId).earlierMinor())
             .orElseGet(() -> sum(REFUNDS_OF_UNAPPLIED.formatted("id"), payment.id(), refundId));
     return new Stake(
         order.map(Order::id).orElse(null),

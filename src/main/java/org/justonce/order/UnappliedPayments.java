@@ -59,10 +59,8 @@ public class UnappliedPayments {
   }
 
   /**
-   * Records a payment that lacks this installation's id as another application's, so that no
-   * operator is alerted.
-   *
-   * <p>Transaction: required.
+   * Records a payment as belonging to another application on the same provider account, because it
+   * lacks this installation's id. No operator is alerted. Transaction: required.
    *
    * @return false when its order or the payment itself is known here, and nothing was recorded
    */
@@ -112,12 +110,12 @@ public class UnappliedPayments {
     }
     Refundable refundable = refundables.of(payment);
     List<Refund> earlier = refunds.ofPayment(refundable.provider(), refundable.providerRef());
-    Optional<Refund> known =
+    Optional<Refund> lastRefund =
         earlier.stream()
-            .filter(one -> one.orderId() == null && !one.is(RefundStatus.FAILED))
+            .filter(refund -> refund.orderId() == null && !refund.is(RefundStatus.FAILED))
             .reduce((first, later) -> later);
-    if (known.isPresent() && refundable.refundableMinor() == 0) {
-      return new RefundResult.Repeated(known.get());
+    if (lastRefund.isPresent() && refundable.refundableMinor() == 0) {
+      return new RefundResult.Repeated(lastRefund.get());
     }
     return payment
         .refusalTo(ResolutionAction.REFUND)

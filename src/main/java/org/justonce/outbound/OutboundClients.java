@@ -34,8 +34,8 @@ import org.apache.hc.core5.util.Timeout;
  */
 public final class OutboundClients {
 
-  private static final String SENT = "org.justonce.sent";
-  private static final int PROXY_LOGIN_REQUIRED = 407;
+  private static final String SENT_ATTRIBUTE = "org.justonce.sent";
+  private static final int PROXY_AUTH_REQUIRED = 407;
   private static final int MAX_HEADER_COUNT = 400;
   private static final int MAX_HEADER_LENGTH = 32_000;
 
@@ -104,10 +104,10 @@ public final class OutboundClients {
             ChainElement.CONNECT.name(), "refusal", OutboundClients::failOnProxyRejection)
         .addExecInterceptorAfter(
             ChainElement.CONNECT.name(),
-            SENT,
+            SENT_ATTRIBUTE,
             (request, scope, chain) -> {
-              scope.clientContext.setAttribute(SENT, true);
-              if (isReadByProxy(scope) && proxy.login().isPresent()) {
+              scope.clientContext.setAttribute(SENT_ATTRIBUTE, true);
+              if (isProxiedWithoutTunnel(scope) && proxy.login().isPresent()) {
                 // Authenticate preemptively, because the body may be readable only once.
                 BasicScheme basic = new BasicScheme();
                 basic.initPreemptive(proxy.login().get());
@@ -122,10 +122,10 @@ public final class OutboundClients {
 
   /** Whether anything of the request may have reached its target. */
   public static boolean wasSent(HttpContext context) {
-    return context.getAttribute(SENT) != null;
+    return context.getAttribute(SENT_ATTRIBUTE) != null;
   }
 
-  private static boolean isReadByProxy(ExecChain.Scope scope) {
+  private static boolean isProxiedWithoutTunnel(ExecChain.Scope scope) {
     return scope.route.getProxyHost() != null && !scope.route.isTunnelled();
   }
 
@@ -135,8 +135,8 @@ public final class OutboundClients {
       throws IOException, HttpException {
     ClassicHttpResponse response = chain.proceed(request, scope);
     if (!wasSent(scope.clientContext)
-        || (isReadByProxy(scope) && response.getCode() == PROXY_LOGIN_REQUIRED)) {
-      scope.clientContext.removeAttribute(SENT);
+        || (isProxiedWithoutTunnel(scope) && response.getCode() == PROXY_AUTH_REQUIRED)) {
+      scope.clientContext.removeAttribute(SENT_ATTRIBUTE);
       response.close();
       throw new ConnectException("The proxy responds with " + response.getCode());
     }

@@ -31,14 +31,14 @@ public class OutboundProxy {
   @Inject
   public OutboundProxy(
       @ConfigProperty(name = "justonce.proxy.url") Optional<String> url,
-      @Configured(Setting.PROXY_EXCEPT) String except) {
+      @Configured(Setting.PROXY_EXCEPT) String bypassList) {
     this.url = url.map(URL::matcher);
     if (this.url.filter(parts -> !parts.matches()).isPresent()) {
       throw new IllegalArgumentException(
           "justonce.proxy.url must be http://host:port or http://user:password@host:port");
     }
     this.directHosts =
-        Stream.of(except.toLowerCase(Locale.ROOT).split(",", -1))
+        Stream.of(bypassList.toLowerCase(Locale.ROOT).split(",", -1))
             .map(name -> name.strip().replaceFirst("^\\*?\\.", ""))
             .toList();
   }
@@ -48,16 +48,15 @@ public class OutboundProxy {
     return new OutboundProxy(Optional.empty(), "");
   }
 
-  /** The same proxy for every host. */
   public OutboundProxy withoutExceptions() {
     return new OutboundProxy(url.map(Matcher::group), "");
   }
 
-  /** Whether calls to this host go through the proxy. */
   public boolean serves(String host) {
     String name = host.toLowerCase(Locale.ROOT).replace("[", "").replace("]", "");
     return url.isPresent()
-        && directHosts.stream().noneMatch(one -> name.equals(one) || name.endsWith("." + one));
+        && directHosts.stream()
+            .noneMatch(direct -> name.equals(direct) || name.endsWith("." + direct));
   }
 
   Optional<HttpHost> host() {

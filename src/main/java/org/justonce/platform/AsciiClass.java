@@ -10,9 +10,7 @@ public final class AsciiClass {
 
   private final boolean[] members = new boolean[128];
 
-  /**
-   * @param regex matches one character, as {@code [a-z_]} does
-   */
+  /** Builds the table from a regex that matches one character, such as {@code [a-z_]}. */
   public AsciiClass(String regex) {
     Pattern pattern = Pattern.compile(regex);
     for (char c = 0; c < members.length; c++) {

@@ -27,11 +27,11 @@ final class BufferedPart implements Part {
 
   private final EntityPart part;
   private final byte[] content;
-  private final Path folder;
+  private final Path tempDir;
 
-  private BufferedPart(EntityPart part, Path folder) throws IOException {
+  private BufferedPart(EntityPart part, Path tempDir) throws IOException {
     this.part = part;
-    this.folder = folder;
+    this.tempDir = tempDir;
     try (InputStream in = part.getContent()) {
       this.content = in.readAllBytes();
     }
@@ -40,28 +40,28 @@ final class BufferedPart implements Part {
   @SuppressWarnings("unchecked") // A Class cannot carry a type argument.
   static List<BufferedPart> parseAll(byte[] body, HttpServletRequest request, Providers providers)
       throws IOException {
-    GenericType<List<EntityPart>> list = new GenericType<>() {};
-    Class<List<EntityPart>> raw = (Class<List<EntityPart>>) list.getRawType();
+    GenericType<List<EntityPart>> listType = new GenericType<>() {};
+    Class<List<EntityPart>> rawType = (Class<List<EntityPart>>) listType.getRawType();
     Annotation[] noAnnotations = {};
     MediaType type = MediaType.valueOf(request.getContentType());
     MessageBodyReader<List<EntityPart>> reader =
-        providers.getMessageBodyReader(raw, list.getType(), noAnnotations, type);
+        providers.getMessageBodyReader(rawType, listType.getType(), noAnnotations, type);
     if (reader == null) {
       throw new SetupException(
           "This server's Jakarta REST cannot read multipart. Take the body of the @Idempotent operation as its entity.");
     }
-    Path folder =
+    Path tempDir =
         ((File) request.getServletContext().getAttribute(ServletContext.TEMPDIR)).toPath();
     List<BufferedPart> parts = new ArrayList<>();
     for (EntityPart part :
         reader.readFrom(
-            raw,
-            list.getType(),
+            rawType,
+            listType.getType(),
             noAnnotations,
             type,
             new MultivaluedHashMap<>(Map.of("Content-Type", request.getContentType())),
             new ByteArrayInputStream(body))) {
-      parts.add(new BufferedPart(part, folder));
+      parts.add(new BufferedPart(part, tempDir));
     }
     return parts;
   }
@@ -97,7 +97,7 @@ final class BufferedPart implements Part {
 
   @Override
   public void write(String file) throws IOException {
-    Files.write(folder.resolve(file), content);
+    Files.write(tempDir.resolve(file), content);
   }
 
   @Override

@@ -20,23 +20,23 @@ enum ClaimedTable {
   }
 
   /** Returns the table that the INSERT writes to; empty if it is not one of these. */
-  static Optional<ClaimedTable> of(String insert) {
+  static Optional<ClaimedTable> of(String insertSql) {
     int start = "INSERT INTO ".length();
     return Stream.of(values())
         .filter(
             candidate ->
-                insert.startsWith(candidate.table, start)
-                    && Character.isWhitespace(insert.charAt(start + candidate.table.length())))
+                insertSql.startsWith(candidate.table, start)
+                    && Character.isWhitespace(insertSql.charAt(start + candidate.table.length())))
         .findFirst();
   }
 
   /** Returns a query, with its parameters, for the row that has the INSERT's primary key. */
-  static Optional<SqlChange> rowOf(String insert, Object... values) {
-    return of(insert)
+  static Optional<SqlChange> rowOf(String insertSql, Object... values) {
+    return of(insertSql)
         .flatMap(
             candidate ->
                 candidate
-                    .keyValues(insert, values)
+                    .keyValues(insertSql, values)
                     .map(
                         key ->
                             SqlChange.of(
@@ -47,8 +47,8 @@ enum ClaimedTable {
   }
 
   /** Returns empty unless all of the INSERT's values up to the last key column are parameters. */
-  private Optional<Object[]> keyValues(String insert, Object... values) {
-    String[] lists = insert.replaceAll("\\s", "").split("[()]", -1);
+  private Optional<Object[]> keyValues(String insertSql, Object... values) {
+    String[] lists = insertSql.replaceAll("\\s", "").split("[()]", -1);
     List<String> columns = List.of(lists[1].split(",", -1));
     List<Integer> positions = Stream.of(key.split(", ", -1)).map(columns::indexOf).toList();
     return !positions.contains(-1)

@@ -8,7 +8,7 @@ import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import java.io.Serializable;
 
-/** Tells {@link CommitWatch} of a call, after the container has begun the call's transaction. */
+/** Reports each bean call from inside its transaction, so that separate commits are detected. */
 @Interceptor
 @EndsTransactions
 @Priority(Interceptor.Priority.LIBRARY_BEFORE)
@@ -17,14 +17,14 @@ class CommitInterceptor implements Serializable {
   private static final long serialVersionUID = 1L;
 
   /** Null after the bean was passivated with its session. */
-  @Inject private transient CommitWatch commits;
+  @Inject private transient CommitWatch commitWatch;
 
   @AroundInvoke
   Object reportCall(InvocationContext call) throws Exception {
-    if (commits == null) {
-      commits = CDI.current().select(CommitWatch.class).get();
+    if (commitWatch == null) {
+      commitWatch = CDI.current().select(CommitWatch.class).get();
     }
-    commits.recordCall();
+    commitWatch.recordCall();
     return call.proceed();
   }
 }

@@ -14,12 +14,12 @@ import java.lang.ref.WeakReference;
 @NodeSingleton
 class CommitWatch {
 
-  /** The findings for one operation. Only the request holds it strongly, so it ends with that. */
+  /** The commits seen in one operation. The thread refers to it weakly, so it cannot leak. */
   static final class WatchedOperation {
 
     private final Object callerTransaction;
     private Object lastInnerTransaction;
-    private boolean workedOutside;
+    private boolean ranWithoutTransaction;
     private volatile boolean committedSeparately;
 
     private WatchedOperation(Object callerTransaction) {
@@ -31,9 +31,8 @@ class CommitWatch {
       return committedSeparately;
     }
 
-    /** Whether the operation has called a bean method that ran without a transaction. */
     boolean hasWorkedOutside() {
-      return workedOutside;
+      return ranWithoutTransaction;
     }
   }
 
@@ -64,7 +63,7 @@ class CommitWatch {
     }
     Object transaction = transactions.getTransactionKey();
     if (transaction == null) {
-      operation.workedOutside = true;
+      operation.ranWithoutTransaction = true;
     } else if (!transaction.equals(operation.callerTransaction)
         && !transaction.equals(operation.lastInnerTransaction)) {
       operation.lastInnerTransaction = transaction;

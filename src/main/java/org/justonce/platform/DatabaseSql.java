@@ -10,10 +10,7 @@ public abstract class DatabaseSql {
 
   abstract SqlDialect dialect();
 
-  /**
-   * {@code postgresql}, {@code derby}, {@code h2}, {@code mariadb} or {@code mysql}. Transaction:
-   * mandatory.
-   */
+  /** Returns "postgresql", "derby", "h2", "mariadb" or "mysql". Transaction: mandatory. */
   public String kind() {
     return dialect().kind();
   }
@@ -54,18 +51,12 @@ public abstract class DatabaseSql {
     return dialect().ofOneMoment();
   }
 
-  /**
-   * Whether each query reads a snapshot of committed rows without blocking. Derby has no snapshots.
-   * Transaction: mandatory.
-   */
+  /** Whether queries read committed snapshots without blocking. Transaction: mandatory. */
   public boolean hasSnapshots() {
     return dialect().hasSnapshots();
   }
 
-  /**
-   * Whether a join reads and sorts all its rows before it returns the first, however low the limit
-   * is. Transaction: mandatory.
-   */
+  /** Whether a join sorts all its rows even under a low limit. Transaction: mandatory. */
   public boolean sortsBeforeLimit() {
     return dialect().sortsBeforeLimit();
   }
@@ -142,10 +133,7 @@ public abstract class DatabaseSql {
         thrown, state -> state.matches("5[358].*") && !state.equals(SqlDialect.LOCK_NOT_AVAILABLE));
   }
 
-  /**
-   * A condition that matches all rows whose binary column contains the bytes of one bind parameter.
-   * It may match other rows too.
-   */
+  /** SQL that matches at least the rows whose binary column contains one parameter's bytes. */
   public String mayContain(String column) {
     return dialect().mayContain(column);
   }

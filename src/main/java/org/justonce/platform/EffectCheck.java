@@ -12,14 +12,15 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * Tells whether a request that has failed may be sent again without harm. An operation may commit
- * something before it fails: in a transaction of its own, or without any.
+ * Tells whether a request that has failed may be sent again without harm. Its operation (the REST
+ * resource method) may commit something before it fails: in a transaction of its own, or without
+ * any.
  */
 @NodeSingleton
 public class EffectCheck {
 
   /** Source: RFC 9110, section 9.2.2, and RFC 5789. */
-  private static final Set<String> NOT_IDEMPOTENT = Set.of("POST", "PATCH");
+  private static final Set<String> NON_IDEMPOTENT_METHODS = Set.of("POST", "PATCH");
 
   /** The fate of an operation's effects when the operation fails. */
   public enum OnFailure {
@@ -31,7 +32,7 @@ public class EffectCheck {
     UNKNOWN
   }
 
-  @Inject private CommitWatch commits;
+  @Inject private CommitWatch commitWatch;
 
   /** Whether the application declares that all its effects are in container transactions. */
   @Inject
@@ -41,8 +42,8 @@ public class EffectCheck {
   /** For the container. */
   EffectCheck() {}
 
-  EffectCheck(CommitWatch commits, boolean effectsInTransactions) {
-    this.commits = commits;
+  EffectCheck(CommitWatch commitWatch, boolean effectsInTransactions) {
+    this.commitWatch = commitWatch;
     this.effectsInTransactions = effectsInTransactions;
   }
 
@@ -53,8 +54,8 @@ public class EffectCheck {
 
   /** Records that the request has reached its operation. An earlier failure has no effect. */
   public void operationBegins(HttpServletRequest request) {
-    if (NOT_IDEMPOTENT.contains(request.getMethod())) {
-      RequestState.of(request).operation = commits.begin();
+    if (NON_IDEMPOTENT_METHODS.contains(request.getMethod())) {
+      RequestState.of(request).operation = commitWatch.begin();
     }
   }
 
@@ -67,8 +68,8 @@ public class EffectCheck {
    * Whether the failed request can be sent again without taking effect twice. Always true for
    * idempotent HTTP methods.
    *
-   * <p>Transaction: none is used. Transactions that this layer has begun for the request may still
-   * be open, and count as rolled back.
+   * <p>Transaction: none is used. Transactions that the idempotency filter has begun for the
+   * request may still be open, and count as rolled back.
    *
    * @param thrown the operation's exception; may be null
    */
@@ -93,23 +94,21 @@ public class EffectCheck {
       if (t instanceof HeuristicMixedException
           || t instanceof HeuristicRollbackException
           || t instanceof SystemException
-          || hidesALostConnection(t)) {
+          || hasSuppressedConnectionLoss(t)) {
         return true;
       }
     }
     return false;
   }
 
-  /**
-   * WildFly reports every failed commit as a rollback, with the cause as a suppressed exception.
-   */
-  private static boolean hidesALostConnection(Throwable thrown) {
+  /** WildFly reports every failed commit as a rollback, with the cause as suppressed exception. */
+  private static boolean hasSuppressedConnectionLoss(Throwable thrown) {
     return thrown instanceof RollbackException
         && Stream.of(thrown.getSuppressed())
             .anyMatch(reason -> SqlFailures.classify(reason) == StoreFailure.UNAVAILABLE);
   }
 
-  /** The value given to {@link #expect}, or else the default that the setting implies. */
+  /** The value given to {@link #expect}, or else the configured default. */
   private OnFailure onFailure(HttpServletRequest request) {
     return Objects.requireNonNullElse(
         RequestState.of(request).onFailure,

@@ -18,7 +18,7 @@ public final class EmptyPool {
   static final Duration LONGEST = Duration.ofSeconds(30);
 
   /** Matches the connection wait timeouts of Open Liberty, WildFly and Payara. */
-  private static final Pattern TIMEOUT =
+  private static final Pattern POOL_TIMEOUT_MESSAGE =
       Pattern.compile(
           "ConnectionWaitTimeoutException|IJ000655|In-use connections equal max-pool-size");
 
@@ -34,16 +34,14 @@ public final class EmptyPool {
   public static boolean isCauseOf(Throwable thrown) {
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Throwable t = thrown; t != null && seen.add(t); t = t.getCause()) {
-      if (TIMEOUT.matcher(t.toString()).find()) {
+      if (POOL_TIMEOUT_MESSAGE.matcher(t.toString()).find()) {
         return true;
       }
     }
     return false;
   }
 
-  /**
-   * Records a check's exception. Returns true if it is due to a pool that is only briefly empty.
-   */
+  /** Records a failed check; true if the cause is a pool that has been empty only briefly. */
   public synchronized boolean excuses(Throwable thrown) {
     if (!isCauseOf(thrown)) {
       return false;

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /**
  * Wraps a failed commit in a {@link TransactionalException}. WildFly and Payara throw the checked
  * exception from methods that do not declare it, so that callers do not catch it. Since it runs
- * around the server's interceptor, this one also restores the {@link PayaraInvocation} state.
+ * around the server's interceptor, it also restores the per-thread transaction state that Payara's
+ * can corrupt.
  */
 @Interceptor
 @EndsTransactions
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 class FailedCommitInterceptor implements Serializable {
 
   private static final long serialVersionUID = 1L;
-  @Inject private Instance<Guest> guest;
+  @Inject private Instance<Guest> libraryModeMarker;
 
   @AroundInvoke
   Object wrapCommitFailure(InvocationContext call) throws Exception {
@@ -36,7 +37,7 @@ class FailedCommitInterceptor implements Serializable {
         | HeuristicMixedException
         | HeuristicRollbackException
         | SystemException e) {
-      if (isHostBean(call)
+      if (isBeanOfHostApplication(call)
           || Stream.of(call.getMethod().getExceptionTypes())
               .anyMatch(declared -> declared.isInstance(e))) {
         throw e;
@@ -47,8 +48,8 @@ class FailedCommitInterceptor implements Serializable {
     }
   }
 
-  private boolean isHostBean(InvocationContext call) {
-    return guest.isResolvable()
+  private boolean isBeanOfHostApplication(InvocationContext call) {
+    return libraryModeMarker.isResolvable()
         && !call.getMethod().getDeclaringClass().getName().startsWith("org.justonce.");
   }
 }

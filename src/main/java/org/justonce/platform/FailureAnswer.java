@@ -9,25 +9,26 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Maps an operation's exception to a problem response; no other class chooses a status for one. An
+ * Maps a REST method's exception to an RFC 9457 problem response; no other class does so. An
  * unexpected exception is logged with the problem's {@code instance}, and the caller learns nothing
  * else about it. The caller is told to retry only if a retry is harmless.
  */
 public final class FailureAnswer {
 
   /** The headers of a {@link WebApplicationException} that are copied to the problem response. */
-  private static final List<String> KEPT_HEADERS = List.of("Allow", "Retry-After");
+  private static final List<String> COPIED_HEADERS = List.of("Allow", "Retry-After");
 
   private final HttpServletRequest request;
   private final Database database;
-  private final EffectCheck effect;
+  private final EffectCheck effectCheck;
   private final Log log;
 
   /** Creates the mapper for one request. Unexpected failures go to the given log. */
-  public FailureAnswer(HttpServletRequest request, Database database, EffectCheck effect, Log log) {
+  public FailureAnswer(
+      HttpServletRequest request, Database database, EffectCheck effectCheck, Log log) {
     this.request = request;
     this.database = database;
-    this.effect = effect;
+    this.effectCheck = effectCheck;
     this.log = log;
   }
 
@@ -44,7 +45,7 @@ public final class FailureAnswer {
         return Problem.of(CommonProblem.FORBIDDEN, "The required role is missing.").toResponse();
       }
       if (t instanceof WebApplicationException e) {
-        return ofStatus(e);
+        return mapHttpException(e);
       }
     }
     return switch (database.classify(thrown)) {
@@ -65,16 +66,16 @@ public final class FailureAnswer {
 
   /** Responds with the given problem if a retry is safe, and else with "effect unknown". */
   private Response failureResponse(CommonProblem type, String detail, Throwable thrown) {
-    boolean repeatable = effect.isRepeatable(request, thrown);
+    boolean isRetrySafe = effectCheck.isRepeatable(request, thrown);
     Problem problem =
-        repeatable
+        isRetrySafe
             ? Problem.of(type, detail)
             : Problem.of(
                 CommonProblem.EFFECT_UNKNOWN,
                 "The operation failed after it may have taken effect.");
     if (type == CommonProblem.INTERNAL_ERROR) {
       log.error("Operation failed: " + problem.instance(), thrown);
-    } else if (!repeatable) {
+    } else if (!isRetrySafe) {
       log.warn("Operation failed and may have taken effect: " + problem.instance(), thrown);
     }
     return problem.toResponse();
@@ -92,13 +93,13 @@ public final class FailureAnswer {
     return rolledBack;
   }
 
-  private Response ofStatus(WebApplicationException thrown) {
+  private Response mapHttpException(WebApplicationException thrown) {
     Response original = thrown.getResponse();
     if (original.getEntity() instanceof Problem || original.getStatus() < 400) {
       return original;
     }
     CommonProblem type = CommonProblem.ofStatus(original.getStatus());
-    boolean isEffectUnknown = type.retryable() && !effect.isRepeatable(request, thrown);
+    boolean isEffectUnknown = type.retryable() && !effectCheck.isRepeatable(request, thrown);
     if (isEffectUnknown || type == CommonProblem.INTERNAL_ERROR) {
       return failureResponse(type, "The operation failed.", thrown);
     }
@@ -107,7 +108,7 @@ public final class FailureAnswer {
             .withStatus(original.getStatus())
             .toResponse();
     Response.ResponseBuilder response = Response.fromResponse(problem);
-    for (String name : KEPT_HEADERS) {
+    for (String name : COPIED_HEADERS) {
       Object value = original.getHeaders().getFirst(name);
       if (value != null) {
         response.header(name, null).header(name, value);

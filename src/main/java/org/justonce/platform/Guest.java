@@ -2,6 +2,7 @@ package org.justonce.platform;
 
 /**
  * A marker: a bean of this type exists when Justonce runs as a library in another application. That
- * application's unprotected code must behave as it does without the library.
+ * application's code outside Justonce's idempotency handling must behave as it does without the
+ * library.
  */
 public interface Guest {}

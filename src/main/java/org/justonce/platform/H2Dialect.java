@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The SQL of H2, from 2.2. Its clock stands still within a transaction. */
+/** The SQL dialect of H2 2.2 and later, where CURRENT_TIMESTAMP is fixed within a transaction. */
 final class H2Dialect extends PlainDialect {
 
   @Override
@@ -39,11 +39,11 @@ final class H2Dialect extends PlainDialect {
     return true;
   }
 
-  /** An insert alone does not wait properly for a row that is being changed or deleted. */
+  /** Locks the row first, since H2's INSERT does not reliably wait for its update or deletion. */
   @Override
   int insertIfAbsent(Connection connection, String insert, Object... values) throws SQLException {
-    Optional<SqlChange> row = ClaimedTable.rowOf(insert, values);
-    return row.isPresent() && exists(connection, row.get(), " FOR UPDATE")
+    Optional<SqlChange> keyQuery = ClaimedTable.rowOf(insert, values);
+    return keyQuery.isPresent() && exists(connection, keyQuery.get(), " FOR UPDATE")
         ? 0
         : super.insertIfAbsent(connection, insert, values);
   }

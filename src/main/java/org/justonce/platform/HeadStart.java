@@ -32,10 +32,12 @@ public class HeadStart {
     return database.claimByInsert(insert, wait, values);
   }
 
+  /** Whether the early query may have caused the failure; always false. */
   public boolean mayBeOfTheQuery(Throwable failure) {
     return false;
   }
 
+  /** Returns the early query's rows; always none. */
   public <T> List<T> take(EarlyQuery<T> query) {
     return List.of();
   }

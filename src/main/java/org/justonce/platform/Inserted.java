@@ -1,9 +1,9 @@
 package org.justonce.platform;
 
 /**
- * The result of {@link Database#insertAndLook}.
+ * The result of an insert-if-absent and a follow-up query; see {@link Database#insertAndLook}.
  *
  * @param isNew whether this call inserted the row
- * @param hasFound whether the query after it found a row
+ * @param hasFound whether the follow-up query found a row
  */
 public record Inserted(boolean isNew, boolean hasFound) {}

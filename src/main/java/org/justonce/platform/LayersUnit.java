@@ -6,10 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Qualifies the entity manager and the data source of the persistence unit that holds the
- * idempotency and messaging tables.
- */
+/** Qualifies the entity manager and data source for the idempotency and messaging tables. */
 @Qualifier
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.FIELD, ElementType.METHOD, ElementType.PARAMETER})

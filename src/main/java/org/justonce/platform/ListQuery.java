@@ -30,7 +30,7 @@ public final class ListQuery {
   private final String select;
   private final StringJoiner where = new StringJoiner(" AND ", " WHERE ", "").setEmptyValue("");
   private final List<Object> values = new ArrayList<>();
-  private List<String> order = List.of();
+  private List<String> sortColumns = List.of();
 
   /** Starts a query from its SELECT and FROM clauses, without a WHERE clause. */
   public ListQuery(String select) {
@@ -55,7 +55,7 @@ public final class ListQuery {
       return this;
     }
     Collection<?> parameters = unwrapped instanceof Collection<?> many ? many : List.of(unwrapped);
-    condition.chars().filter(sign -> sign == '?').forEach(mark -> values.addAll(parameters));
+    condition.chars().filter(c -> c == '?').forEach(mark -> values.addAll(parameters));
     return and(
         condition.replace("?", String.join(", ", Collections.nCopies(parameters.size(), "?"))));
   }
@@ -68,7 +68,7 @@ public final class ListQuery {
 
   /** Sorts by these columns, each perhaps with {@code DESC}. Together they must be unique. */
   public ListQuery orderBy(String... columns) {
-    order = List.of(columns);
+    sortColumns = List.of(columns);
     return this;
   }
 
@@ -88,8 +88,8 @@ public final class ListQuery {
       return this;
     }
     List<?> lastKeys = keys.apply(cursor);
-    if (lastKeys.size() != order.size()) {
-      throw new IllegalArgumentException("the cursor does not fit the order " + order);
+    if (lastKeys.size() != sortColumns.size()) {
+      throw new IllegalArgumentException("the cursor does not fit the order " + sortColumns);
     }
     if (lastKeys.size() == 1) {
       return and(afterCondition(0, ""), lastKeys.get(0));
@@ -109,11 +109,14 @@ public final class ListQuery {
   }
 
   private String column(int index) {
-    return order.get(index).replace(DESCENDING, "");
+    return sortColumns.get(index).replace(DESCENDING, "");
   }
 
   private String afterCondition(int index, String orEqual) {
-    return column(index) + (order.get(index).endsWith(DESCENDING) ? " <" : " >") + orEqual + " ?";
+    return column(index)
+        + (sortColumns.get(index).endsWith(DESCENDING) ? " <" : " >")
+        + orEqual
+        + " ?";
   }
 
   /** A page of a JPQL query. */
@@ -171,7 +174,9 @@ public final class ListQuery {
   }
 
   private String text() {
-    return select + where + (order.isEmpty() ? "" : " ORDER BY " + String.join(", ", order));
+    return select
+        + where
+        + (sortColumns.isEmpty() ? "" : " ORDER BY " + String.join(", ", sortColumns));
   }
 
   private String sql(Database database, int limit) {

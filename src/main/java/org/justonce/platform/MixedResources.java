@@ -9,8 +9,8 @@ import javax.naming.NamingException;
 
 /**
  * Detects a transaction that has a non-XA resource and a second resource. By default, servers
- * commit the two one after the other, so a crash in between can keep the record of an effect and
- * lose the effect.
+ * commit the two one after the other, so a crash in between can commit the idempotency record but
+ * lose the work that it records.
  *
  * <p>Uses reflection, because Jakarta Transactions has no API that lists the resources.
  */
@@ -18,14 +18,14 @@ public final class MixedResources {
 
   private static final Log LOG = Log.of(MixedResources.class);
 
-  private static final String REMEDY =
+  private static final String ERROR_MESSAGE =
       "Rolled back: the transaction has a second resource, such as JMS, and not all are XA. Make the data source XA, or send through the Outbox.";
 
-  private interface Counter {
+  private interface ResourceCounter {
     int count() throws ReflectiveOperationException;
   }
 
-  private static volatile Counter counter = ofThisServer();
+  private static volatile ResourceCounter counter = detectCounter();
 
   private MixedResources() {}
 
@@ -47,12 +47,12 @@ public final class MixedResources {
    */
   public static void requireNoMoreThan(int permitted) {
     if (count() > Math.max(1, permitted)) {
-      LOG.warn(REMEDY);
-      throw new SetupException(REMEDY);
+      LOG.warn(ERROR_MESSAGE);
+      throw new SetupException(ERROR_MESSAGE);
     }
   }
 
-  private static Counter ofThisServer() {
+  private static ResourceCounter detectCounter() {
     try {
       Object manager =
           Class.forName("com.ibm.tx.jta.TransactionManagerFactory")
@@ -70,14 +70,14 @@ public final class MixedResources {
     }
   }
 
-  private interface Server {
+  private interface TransactionInspector {
     int count(Object transaction) throws ReflectiveOperationException;
   }
 
-  private static Counter counterFor(Object manager, Server server) {
+  private static ResourceCounter counterFor(Object manager, TransactionInspector inspector) {
     return () -> {
       Object transaction = call(manager, "getTransaction");
-      return transaction == null ? 0 : server.count(transaction);
+      return transaction == null ? 0 : inspector.count(transaction);
     };
   }
 
@@ -89,7 +89,7 @@ public final class MixedResources {
     }
   }
 
-  private static Counter unsupportedServer() {
+  private static ResourceCounter unsupportedServer() {
     LOG.warn(
         "Justonce cannot see the resources of a transaction on this server. If an effect uses JMS or a second database, all must be XA");
     return () -> 0;
@@ -101,7 +101,7 @@ public final class MixedResources {
         "OnePhaseResourceImpl");
   }
 
-  /** A commit-markable data source has another class, and is safe. */
+  /** WildFly's commit-markable data sources are crash-safe, and their class is not matched here. */
   private static int countOnWildFly(Object transaction) throws ReflectiveOperationException {
     Object narayana =
         transaction
@@ -122,7 +122,7 @@ public final class MixedResources {
 
   private static int countIfAnyNonXa(Collection<?> resources, String nonXaClassPrefix) {
     return resources.stream()
-            .anyMatch(one -> one.getClass().getSimpleName().startsWith(nonXaClassPrefix))
+            .anyMatch(resource -> resource.getClass().getSimpleName().startsWith(nonXaClassPrefix))
         ? resources.size()
         : 0;
   }

@@ -103,15 +103,15 @@ final class MySqlDialect extends PlainDialect {
 
   private int insertUnderNamedLock(
       Connection connection, boolean waits, String insert, Object... values) throws SQLException {
-    Optional<SqlChange> row = ClaimedTable.rowOf(insert, values);
-    if (row.isEmpty()) {
+    Optional<SqlChange> keyQuery = ClaimedTable.rowOf(insert, values);
+    if (keyQuery.isEmpty()) {
       return super.insertIfAbsent(connection, insert, values);
     }
-    // Read without a lock first, so that two replays do not see each other as a running request.
-    if (!waits && exists(connection, row.get(), "")) {
+    // Read without a lock first, so that two retries of a finished request do not conflict.
+    if (!waits && exists(connection, keyQuery.get(), "")) {
       return 0;
     }
-    String lockName = Sha256.hex(connection.getCatalog() + row.get());
+    String lockName = Sha256.hex(connection.getCatalog() + keyQuery.get());
     if (queryLongs(
                 connection,
                 "SELECT GET_LOCK(?, %s)".formatted(waits ? "@@innodb_lock_wait_timeout" : "0"),
@@ -121,7 +121,7 @@ final class MySqlDialect extends PlainDialect {
       throw new SQLException("Another transaction is inserting this key", LOCK_NOT_AVAILABLE);
     }
     try {
-      return exists(connection, row.get(), waits ? " FOR UPDATE" : " FOR UPDATE NOWAIT")
+      return exists(connection, keyQuery.get(), waits ? " FOR UPDATE" : " FOR UPDATE NOWAIT")
           ? 0
           : super.insertIfAbsent(connection, insert, values);
     } finally {

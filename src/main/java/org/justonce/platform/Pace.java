@@ -5,8 +5,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Backpressure on this node: delays idempotent operations while the event relay lags behind them.
- * The delay grows with the lag, so that both soon run at the same rate.
+ * Backpressure on this node: delays idempotent operations while the relay, which sends their outbox
+ * events to the broker, lags behind. The delay grows with the lag, so that both soon run at the
+ * same rate.
  */
 @NodeSingleton
 public class Pace {
@@ -14,9 +15,9 @@ public class Pace {
   /** Up to this lag, as after a burst, no operation is delayed. */
   private static final Duration TOLERATED_LAG = Duration.ofMillis(500);
 
-  private static final Duration MAX_PAUSE = Duration.ofMillis(200);
+  private static final Duration MAX_DELAY = Duration.ofMillis(200);
 
-  private static final int LAG_TO_PAUSE_RATIO = 5;
+  private static final int LAG_TO_DELAY_RATIO = 5;
 
   /**
    * A relay that has not reported for this long is stalled, and gains nothing from slower
@@ -40,7 +41,7 @@ public class Pace {
   /**
    * Reports that the relay is working.
    *
-   * @param lag how long the work has been due, if more than one batch waits; otherwise zero
+   * @param lag how long events have been waiting, if more than one batch waits; otherwise zero
    */
   public void isWorking(Duration lag) {
     lastReport = new Report(lag, nanoClock.getAsLong(), false);
@@ -60,22 +61,21 @@ public class Pace {
         : report.lag.plusNanos(ageNanos);
   }
 
-  /** The delay for an operation that begins now. */
   Duration pause() {
     Duration excessLag = behind().minus(TOLERATED_LAG);
     if (excessLag.isNegative()) {
       return Duration.ZERO;
     }
-    Duration pause = excessLag.dividedBy(LAG_TO_PAUSE_RATIO);
-    return pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE;
+    Duration delay = excessLag.dividedBy(LAG_TO_DELAY_RATIO);
+    return delay.compareTo(MAX_DELAY) < 0 ? delay : MAX_DELAY;
   }
 
   /** Delays the calling operation, which must hold no connection and no lock. */
   public void await() {
-    Duration pause = pause();
-    if (!pause.isZero()) {
+    Duration delay = pause();
+    if (!delay.isZero()) {
       try {
-        TimeUnit.NANOSECONDS.sleep(pause.toNanos());
+        TimeUnit.NANOSECONDS.sleep(delay.toNanos());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

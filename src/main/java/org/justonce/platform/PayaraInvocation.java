@@ -14,8 +14,8 @@ final class PayaraInvocation {
     void restore() throws ReflectiveOperationException;
   }
 
-  private static final SavedState NONE = () -> {};
-  private static final Optional<PayaraInvocation> OF_THIS_SERVER = find();
+  private static final SavedState NO_OP = () -> {};
+  private static final Optional<PayaraInvocation> INSTANCE = find();
 
   private final Object invocationManager;
   private final Method getInvocation;
@@ -33,13 +33,13 @@ final class PayaraInvocation {
 
   /** Saves the calling thread's state. On other servers, restoring it does nothing. */
   static SavedState saveState() throws ReflectiveOperationException {
-    return OF_THIS_SERVER.isPresent() ? OF_THIS_SERVER.get().ofThisThread() : NONE;
+    return INSTANCE.isPresent() ? INSTANCE.get().saveThreadState() : NO_OP;
   }
 
-  private SavedState ofThisThread() throws ReflectiveOperationException {
+  private SavedState saveThreadState() throws ReflectiveOperationException {
     Object invocation = getInvocation.invoke(invocationManager);
     if (invocation == null) {
-      return NONE;
+      return NO_OP;
     }
     Object state = getState.invoke(invocation);
     return () -> setState.invoke(invocation, state);

@@ -37,8 +37,8 @@ abstract class PlainDialect extends SqlDialect {
   /** A duplicate rolls back the statement alone, not the transaction. */
   @Override
   int insertIfAbsent(Connection connection, String insert, Object... values) throws SQLException {
-    try (var statement = connection.prepareStatement(insert)) {
-      return bind(statement, values).executeUpdate();
+    try {
+      return update(connection, insert, values);
     } catch (SQLException e) {
       if (DUPLICATE_KEY.equals(stateOf(e))) {
         return 0;
@@ -85,7 +85,7 @@ abstract class PlainDialect extends SqlDialect {
     }
   }
 
-  /** A statement that claims one row. */
+  /** An insert or update that competes for one row, and wins if it changes that row. */
   interface ClaimStatement {
     int changedRows() throws SQLException;
   }
@@ -113,7 +113,7 @@ abstract class PlainDialect extends SqlDialect {
     return new SqlQuery<>(query, row -> row.getLong(1)).on(connection, values);
   }
 
-  /** As {@link #updateUnlocked}, where a subquery would wait, or read the whole table. */
+  /** Updates the rows that nobody has locked, one by one: a subquery would wait or scan. */
   static int[] lockAndUpdate(
       Connection connection,
       String table,
@@ -139,8 +139,8 @@ abstract class PlainDialect extends SqlDialect {
     return changed;
   }
 
-  static boolean exists(Connection connection, SqlChange row, String lockClause)
+  static boolean exists(Connection connection, SqlChange query, String lockClause)
       throws SQLException {
-    return !queryLongs(connection, row.sql() + lockClause, row.values().toArray()).isEmpty();
+    return !queryLongs(connection, query.sql() + lockClause, query.values().toArray()).isEmpty();
   }
 }

@@ -6,13 +6,16 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 
-/** Claims rows on PostgreSQL, waiting only briefly for a concurrent transaction that holds them. */
+/**
+ * Claims a row on PostgreSQL by inserting or updating it. The result is WON if the row changed,
+ * LOST if not, and HELD if a concurrent transaction still locks the row after a short wait.
+ */
 final class PostgresClaims {
 
   /** The sessions' normal {@code lock_timeout}, read during the first claim. */
   private volatile String lockTimeout;
 
-  /** As {@link Database#claimByInsert}, for an insert that does nothing on a conflict. */
+  /** Runs an INSERT ... ON CONFLICT DO NOTHING. Only a timeout on a row lock counts as held. */
   Claim byInsert(Connection connection, String insert, Duration wait, Object... values)
       throws SQLException {
     try (var statement = connection.prepareStatement(withLockTimeout(connection, insert, wait))) {

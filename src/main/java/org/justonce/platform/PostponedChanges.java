@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Collects SQL statements so that they can share a later database round trip of their transaction.
- * Statements that nobody has taken run just before the commit.
+ * Statements that are still pending run just before the commit.
  *
  * <p>Transaction: mandatory, for all methods.
  */
@@ -46,7 +46,7 @@ public class PostponedChanges {
    * Postpones the statements. They run at once if {@link #expect} was not called, or if the
    * database is embedded.
    *
-   * @param changes whose rows the transaction does not read or change any more
+   * @param changes statements whose rows the transaction does not read or change any more
    * @throws jakarta.persistence.PersistenceException when they run at once, and the database fails
    */
   public void postpone(List<SqlChange> changes) {
@@ -64,11 +64,7 @@ public class PostponedChanges {
     return pending == null ? List.of() : pending.take();
   }
 
-  /**
-   * Runs the postponed statements now.
-   *
-   * @throws jakarta.persistence.PersistenceException when the database fails
-   */
+  /** Runs the postponed statements now; throws a {@code PersistenceException} on failure. */
   public void run() {
     run(take());
   }

@@ -5,8 +5,8 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import java.security.Principal;
 
 /**
- * This package's state of one request, kept in one request attribute. A field is null until a
- * filter sets it. Only one thread at a time uses the state.
+ * The data that the filters share about a request, kept in one request attribute. A field is null
+ * until a filter sets it. Only one thread at a time uses the state.
  */
 final class RequestState {
 
@@ -28,11 +28,14 @@ final class RequestState {
 
   FormRequest form;
   RereadableRequest rereadable;
+
+  /** The database rows that the request is expected to lock. */
   LockedRows lockedRows;
 
-  /** The commits of the operation, once the request has reached it. */
+  /** The commits that the resource method has made; null until it is called. */
   CommitWatch.WatchedOperation operation;
 
+  /** Whether the resource method's changes remain if it fails. */
   EffectCheck.OnFailure onFailure;
 
   static RequestState of(ServletRequest request) {

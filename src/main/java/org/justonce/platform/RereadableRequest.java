@@ -27,7 +27,7 @@ import java.util.Objects;
  */
 final class RereadableRequest extends HttpServletRequestWrapper {
 
-  private FormRequest buffered;
+  private FormRequest bufferedRequest;
   private byte[] body;
   private Providers providers;
   private List<BufferedPart> parts;
@@ -45,19 +45,19 @@ final class RereadableRequest extends HttpServletRequestWrapper {
 
   void setBody(byte[] decoded) {
     body = decoded;
-    buffered = new FormRequest((HttpServletRequest) getRequest(), decoded);
+    bufferedRequest = new FormRequest((HttpServletRequest) getRequest(), decoded);
   }
 
   void parseWith(Providers parsers) {
     providers = parsers;
   }
 
-  private ServletRequest current() {
-    return buffered == null ? getRequest() : buffered;
+  private ServletRequest delegate() {
+    return bufferedRequest == null ? getRequest() : bufferedRequest;
   }
 
   private boolean hasParts() {
-    return buffered != null && providers != null && isMultipart(this);
+    return bufferedRequest != null && providers != null && isMultipart(this);
   }
 
   private List<BufferedPart> parts() {
@@ -74,18 +74,18 @@ final class RereadableRequest extends HttpServletRequestWrapper {
 
   @Override
   public ServletInputStream getInputStream() throws IOException {
-    return current().getInputStream();
+    return delegate().getInputStream();
   }
 
   @Override
   public BufferedReader getReader() throws IOException {
-    return current().getReader();
+    return delegate().getReader();
   }
 
   @Override
   public Map<String, String[]> getParameterMap() {
     if (!hasParts()) {
-      return current().getParameterMap();
+      return delegate().getParameterMap();
     }
     Map<String, List<String>> values = new LinkedHashMap<>();
     FormRequest.addPairs(Objects.toString(getQueryString(), ""), UTF_8, values);
@@ -103,19 +103,19 @@ final class RereadableRequest extends HttpServletRequestWrapper {
   public Enumeration<String> getParameterNames() {
     return hasParts()
         ? Collections.enumeration(getParameterMap().keySet())
-        : current().getParameterNames();
+        : delegate().getParameterNames();
   }
 
   @Override
   public String getParameter(String name) {
     return hasParts()
         ? getParameterMap().getOrDefault(name, new String[1])[0]
-        : current().getParameter(name);
+        : delegate().getParameter(name);
   }
 
   @Override
   public String[] getParameterValues(String name) {
-    return hasParts() ? getParameterMap().get(name) : current().getParameterValues(name);
+    return hasParts() ? getParameterMap().get(name) : delegate().getParameterValues(name);
   }
 
   @Override

@@ -58,7 +58,7 @@ final class SharedComponents {
     }
   }
 
-  /** A reference to the example of a problem. */
+  /** Registers the example of an error response under its code, and returns a reference to it. */
   Example share(String code, Example example) {
     return examples.share(code, example);
   }
@@ -101,7 +101,6 @@ final class SharedComponents {
     }
   }
 
-  /** Adds the components to the document. */
   void add() {
     components.setExamples(examples.byName);
     components.setHeaders(headers.byName);

@@ -5,11 +5,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Throttles a periodic database query to a twentieth of the time, by skipping runs after slow ones.
+ * Throttles a periodic database query to 5 % of elapsed time, by skipping runs after slow ones.
  * Even a query for a few rows is slow while a long transaction keeps the database from removing old
  * row versions. Not thread-safe.
  *
- * <p>The faster of the last two runs counts, because a single run may just have waited for a lock.
+ * <p>The faster of the last two runs sets the delay, because a single run may just have waited for
+ * a lock.
  */
 public final class SparingLook {
 

@@ -14,7 +14,7 @@ final class SqlFailures {
 
   private SqlFailures() {}
 
-  /** As {@link Database#classify}. */
+  /** Returns BUSY (a lock conflict) or UNAVAILABLE if any SQL cause says so, and else OTHER. */
   static StoreFailure classify(Throwable thrown) {
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Throwable t = thrown; t != null && seen.add(t); t = t.getCause()) {
@@ -48,15 +48,16 @@ final class SqlFailures {
    * the database rejects the statement for a new reason, such as a missing privilege or read-only
    * mode. The varying SQLStates of a lost connection do not count as new reasons.
    *
-   * @param series the reasons so far; initially empty, and only this method adds to it
+   * @param seenReasons the reasons so far; initially empty, and only this method adds to it
    */
-  static boolean recordIfNew(Throwable thrown, Set<String> series) {
-    boolean first = series.add("");
+  static boolean recordIfNew(Throwable thrown, Set<String> seenReasons) {
+    boolean isFirst = seenReasons.add("");
     return hasState(
             thrown,
             state ->
-                (state.startsWith("42") || SqlDialect.takesNoWrites(state)) && series.add(state))
-        || first;
+                (state.startsWith("42") || SqlDialect.takesNoWrites(state))
+                    && seenReasons.add(state))
+        || isFirst;
   }
 
   private static StoreFailure classifyChain(SQLException thrown) {

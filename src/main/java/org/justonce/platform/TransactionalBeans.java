@@ -13,7 +13,7 @@ import jakarta.enterprise.inject.spi.configurator.AnnotatedTypeConfigurator;
 import jakarta.transaction.Transactional;
 import java.lang.reflect.Modifier;
 
-/** A CDI extension that lets {@link CommitWatch} see calls with container-managed transactions. */
+/** A CDI extension that adds commit-detecting interceptors to all transactional beans. */
 public class TransactionalBeans implements Extension {
 
   <T> void addBinding(

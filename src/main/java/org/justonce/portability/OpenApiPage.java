@@ -13,9 +13,9 @@ import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.spi.OASFactoryResolver;
 
 /**
- * Serves the OpenAPI document, as YAML unless JSON is requested. WildFly would build its own
- * document before the CDI beans exist, and Payara's has an older OpenAPI version. Open Liberty
- * serves both paths itself, and is the only server with a viewer at {@code /openapi/ui/}.
+ * Serves the OpenAPI document, as YAML unless JSON is requested. It replaces WildFly's document,
+ * which is built before the CDI beans exist, and Payara's, which has an older OpenAPI version. Open
+ * Liberty serves both paths itself, and is the only server with a viewer at {@code /openapi/ui/}.
  */
 @WebServlet({"/openapi", "/openapi/ui/"})
 public class OpenApiPage extends HttpServlet {

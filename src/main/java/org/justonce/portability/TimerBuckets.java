@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param setting for example {@code first=5ms,1s;second=2m}
  */
 record TimerBuckets(String setting) {
-  private static final Pattern TIME = Pattern.compile("\\s*([0-9]{1,9})(ms|s|m|h|)\\s*");
+  private static final Pattern DURATION = Pattern.compile("\\s*([0-9]{1,9})(ms|s|m|h|)\\s*");
   private static final Map<String, ChronoUnit> UNITS =
       Map.of(
           "",
@@ -30,25 +30,25 @@ record TimerBuckets(String setting) {
           "h",
           ChronoUnit.HOURS);
 
-  Duration[] of(String timer) {
-    String times = "";
+  Duration[] of(String timerName) {
+    String bounds = "";
     for (String entry : setting.split(";", -1)) {
-      String[] sides = entry.split("=", 2);
-      if (sides.length == 2 && matches(sides[0].strip(), timer)) {
-        times = sides[1];
+      String[] nameAndBounds = entry.split("=", 2);
+      if (nameAndBounds.length == 2 && matches(nameAndBounds[0].strip(), timerName)) {
+        bounds = nameAndBounds[1];
       }
     }
-    return Stream.of(times.split(","))
-        .map(TIME::matcher)
+    return Stream.of(bounds.split(","))
+        .map(DURATION::matcher)
         .filter(Matcher::matches)
         .map(time -> Duration.of(Long.parseLong(time.group(1)), UNITS.get(time.group(2))))
         .filter(time -> !time.isZero())
         .toArray(Duration[]::new);
   }
 
-  private static boolean matches(String name, String timer) {
+  private static boolean matches(String name, String timerName) {
     return name.endsWith("*")
-        ? timer.startsWith(name.substring(0, name.length() - 1))
-        : timer.equals(name);
+        ? timerName.startsWith(name.substring(0, name.length() - 1))
+        : timerName.equals(name);
   }
 }

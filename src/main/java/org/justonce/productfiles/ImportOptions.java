@@ -21,6 +21,7 @@ import org.justonce.spreadsheet.TableChoices;
 /**
  * The options with which a product file is uploaded.
  *
+ * @param table the encoding, sheet and column mapping with which the file is read
  * @param currency the default currency of new products, or null
  * @param allowsSimilarSkus whether a new SKU may look like a mistyped or reformatted SKU
  * @param skipsUnpriced whether new products without a price are left out, such as the parents of
@@ -51,22 +52,22 @@ public record ImportOptions(
                 .filter(text -> !text.isEmpty());
     Predicate<String> isTrue =
         name -> parameter.apply(name).map(text -> QueryParameter.truth(name, text)).orElse(false);
-    Map<String, String> titles = new HashMap<>();
+    Map<String, String> headers = new HashMap<>();
     FIELDS.forEach(
-        field -> parameter.apply(field + "Column").ifPresent(title -> titles.put(field, title)));
-    Map.copyOf(titles)
+        field -> parameter.apply(field + "Column").ifPresent(header -> headers.put(field, header)));
+    Map.copyOf(headers)
         .forEach(
-            (field, title) -> {
-              if (!title.equals(TableChoices.NO_COLUMN)) {
+            (field, header) -> {
+              if (!header.equals(TableChoices.NO_COLUMN)) {
                 ProductColumns.alternative(field)
-                    .ifPresent(other -> titles.putIfAbsent(other, TableChoices.NO_COLUMN));
+                    .ifPresent(other -> headers.putIfAbsent(other, TableChoices.NO_COLUMN));
               }
             });
     return new ImportOptions(
         new TableChoices(
             parameter.apply("encoding").map(ImportOptions::charset).orElse(null),
             parameter.apply("sheet").orElse(null),
-            titles),
+            headers),
         parameter.apply("currency").map(ImportOptions::currency).orElse(null),
         isTrue.test("allowSimilarSkus"),
         isTrue.test("skipUnpriced"));

@@ -17,7 +17,7 @@ import org.justonce.catalogue.StockLevel;
 import org.justonce.spreadsheet.TableProblem;
 import org.justonce.spreadsheet.TableSummary;
 
-/** The changes, problems and warnings of an import. All are counted; only the first are listed. */
+/** Counts the changes, errors and warnings of a product import, and lists the first 100. */
 final class ImportReport {
 
   private static final int MAX_LISTED = 100;

@@ -15,7 +15,7 @@ import org.justonce.platform.StoredInstant;
 @ApplicationScoped
 class ImportStore {
 
-  /** An import is lost if the node that reads its file sends no heartbeat for this long. */
+  /** An import is abandoned (LOST) if the node reading its file sends no heartbeat this long. */
   static final Duration READING_LEASE = Duration.ofSeconds(60);
 
   /** The time allowed for one batch, after which another node continues the import. */
@@ -27,15 +27,15 @@ class ImportStore {
   private EntityManager entityManager;
 
   @Inject private Database database;
-  @Inject private StagedRowStore rows;
+  @Inject private StagedRowStore stagedRows;
 
   /** For the container. */
   ImportStore() {}
 
-  ImportStore(EntityManager entityManager, Database database, StagedRowStore rows) {
+  ImportStore(EntityManager entityManager, Database database, StagedRowStore stagedRows) {
     this.entityManager = entityManager;
     this.database = database;
-    this.rows = rows;
+    this.stagedRows = stagedRows;
   }
 
   /** Begins an import. Transaction: mandatory. */
@@ -55,9 +55,7 @@ class ImportStore {
   }
 
   /**
-   * Stages a batch of rows and renews the import's lease.
-   *
-   * <p>Transaction: a new one.
+   * Stages a batch of rows and renews the import's lease. Transaction: a new one.
    *
    * @throws IllegalStateException if the import was marked as lost
    */
@@ -74,7 +72,7 @@ class ImportStore {
     if (updatedRows != 1) {
       throw new IllegalStateException("the import was given up");
     }
-    rows.add(id, lines);
+    stagedRows.add(id, lines);
   }
 
   /** Stores the report and the next state, unless the import is lost. Transaction: a new one. */
@@ -93,8 +91,8 @@ class ImportStore {
   }
 
   /**
-   * Releases a previewed import for applying, unless the preview has expired and its stock counts
-   * are stale. Transaction: mandatory.
+   * Confirms a dry run (preview) so that it is applied, unless the preview has expired and its
+   * stock counts are stale. Transaction: mandatory.
    *
    * @return whether the import is now being applied
    */
@@ -151,9 +149,7 @@ class ImportStore {
   }
 
   /**
-   * Applies and deletes the next batch of rows, under a lock on the import.
-   *
-   * <p>Transaction: a new one.
+   * Applies and deletes the next batch of rows, under a lock on the import. Transaction: a new one.
    *
    * @return whether more rows may be left
    */
@@ -166,10 +162,10 @@ class ImportStore {
                     .formatted(database.nowPlus(APPLYING_LEASE)),
                 id)
             == 1;
-    List<ProductLine> batch = isLocked ? rows.nextBatch(productImport) : List.of();
+    List<ProductLine> batch = isLocked ? stagedRows.nextBatch(productImport) : List.of();
     if (!batch.isEmpty()) {
       handler.apply(batch);
-      rows.remove(id, batch);
+      stagedRows.remove(id, batch);
       database.execute(
           "UPDATE product_import SET rows_applied = rows_applied + ? WHERE id = ?",
           batch.size(),

@@ -8,21 +8,17 @@ import org.justonce.order.OrderView;
 import org.justonce.platform.Problem;
 import org.justonce.reply.CommandResult;
 
-/** Maps the result of a cancellation, capture or extension to an HTTP response or JMS reply. */
+/** Maps the result of cancelling, capturing or extending an order to a response or JMS reply. */
 public final class Changes {
 
   private Changes() {}
 
-  /**
-   * Builds the HTTP response. A repeated command gets 200.
-   *
-   * @param json renders the fields of the order that the caller may see
-   */
+  /** Builds the HTTP response, 200 for a repeat. {@code toJson} selects the visible fields. */
   public static Response toResponse(
-      ChangeResult result, Response.Status success, Function<OrderView, JsonObject> json) {
+      ChangeResult result, Response.Status success, Function<OrderView, JsonObject> toJson) {
     return result instanceof ChangeResult.Changed changed
         ? Response.status(status(changed, success))
-            .entity(json.apply(changed.order()))
+            .entity(toJson.apply(changed.order()))
             .tag(changed.order().version())
             .build()
         : problem(result).toResponse();

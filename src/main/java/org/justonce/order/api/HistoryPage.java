@@ -21,14 +21,10 @@ import org.justonce.platform.ProblemException;
  */
 public record HistoryPage(int limit, String after) {
 
-  /** The first entry has an empty id. This prefix distinguishes its cursor from no cursor. */
+  /** Keeps the cursor non-empty for a history's first entry, whose id is the empty string. */
   private static final String CURSOR_PREFIX = "h";
 
-  /**
-   * Reads the query parameters; an empty one counts as absent.
-   *
-   * @throws ProblemException 400 {@code invalid-parameter}
-   */
+  /** Parses the parameters (empty means absent), or throws a 400 {@link ProblemException}. */
   public static HistoryPage read(String limit, String after) {
     return new HistoryPage(
         PageLimit.read(limit), QueryParameter.cursor(after, HistoryPage::decode));

@@ -16,7 +16,7 @@ sealed interface OrderMessage {
   /** The tenant's name, 1 to 64 characters. */
   String tenant();
 
-  /** Places an order. Its reference is required, so that a repeated order is recognized. */
+  /** Places an order. The shop's order number is required, to detect duplicates. */
   record Place(String tenant, PlaceOrder command) implements OrderMessage {}
 
   record Capture(String tenant, String orderId, CapturePayment command) implements OrderMessage {}
@@ -33,11 +33,11 @@ sealed interface OrderMessage {
    */
   static OrderMessage read(RequestDocument document) {
     String tenant = document.text("tenant");
-    if (tenant != null && !isTenant(tenant)) {
+    if (tenant != null && !isValidTenantName(tenant)) {
       document.note("tenant", "form", "must be the name of a tenant");
     }
     if (!document.has("type")) {
-      return new Place(tenant, order(document));
+      return new Place(tenant, readPlaceOrder(document));
     }
     String type = String.valueOf(document.text("type"));
     if (!List.of("capture", "extension", "cancellation").contains(type)) {
@@ -57,7 +57,7 @@ sealed interface OrderMessage {
     };
   }
 
-  private static PlaceOrder order(RequestDocument document) {
+  private static PlaceOrder readPlaceOrder(RequestDocument document) {
     if (!document.has("reference")) {
       document.note("reference", "required", "is required");
     }
@@ -69,7 +69,7 @@ sealed interface OrderMessage {
     return command;
   }
 
-  private static boolean isTenant(String name) {
+  private static boolean isValidTenantName(String name) {
     return !name.isBlank()
         && name.length() <= MAX_TENANT_LENGTH
         && StoredText.FORM.matcher(name).matches()

@@ -45,7 +45,7 @@ import org.justonce.platform.Problem;
 import org.justonce.security.ApprovalThresholds;
 import org.justonce.security.Roles;
 
-/** Orders of the caller's tenant: place, read, list, cancel, extend, capture. */
+/** The REST resource by which a tenant places, reads, cancels, extends and captures orders. */
 @Path("/v1/orders")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
@@ -63,22 +63,20 @@ public class OrderResource {
   @Context private HttpServletRequest request;
   @Context private UriInfo uri;
 
-  /**
-   * 201 with Location and the order, 200 when the order with this reference was placed before; 409,
-   * 422 when nothing was reserved.
-   */
+  /** 201 with the order, or 200 if its reference was placed before; 409 and 422 reserve nothing. */
   @POST
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   public Response place(byte[] body) {
+    // placeLast may defer its writes to the commit, since this request reads nothing afterwards.
     PlaceResult result =
         orders.placeLast(
             CallerTenant.require(request), PlaceOrder.read(RequestDocumentReader.required(body)));
     if (result instanceof PlaceResult.Placed placed) {
-      return placed(Response.Status.CREATED, placed.order());
+      return orderResponse(Response.Status.CREATED, placed.order());
     }
     if (result instanceof PlaceResult.PlacedBefore placed) {
-      return placed(Response.Status.OK, placed.order());
+      return orderResponse(Response.Status.OK, placed.order());
     }
     if (result instanceof PlaceResult.Invalid invalid) {
       return Problem.validation(invalid.errors()).toResponse();
@@ -86,15 +84,15 @@ public class OrderResource {
     return Refusals.toResponse(((PlaceResult.Refused) result).refusal());
   }
 
-  private Response placed(Response.Status status, OrderView order) {
+  private Response orderResponse(Response.Status status, OrderView order) {
     return Response.status(status)
-        .header(HttpHeaders.LOCATION, path() + "/" + order.id())
+        .header(HttpHeaders.LOCATION, ordersPath() + "/" + order.id())
         .tag(order.version())
         .entity(order.json())
         .build();
   }
 
-  /** 200 with the order, 304 when the caller has it already, 404. */
+  /** 200 with the order, 304 if the ETag matches, 404. */
   @GET
   @Path("{id}")
   public Response read(@PathParam("id") String id, @Context Request conditions) {
@@ -121,13 +119,13 @@ public class OrderResource {
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     ListParameters<OrderStatus> page = ListParameters.read(OrderStatus.class, status, limit, after);
-    String number = Nfc.of(QueryParameter.text("reference", reference));
+    String orderNumber = Nfc.of(QueryParameter.text("reference", reference));
     List<OrderView> found =
         queries.list(
             OrderFilter.ofTenant(
                 CallerTenant.require(request),
                 page.status(),
-                number,
+                orderNumber,
                 Boolean.TRUE.equals(QueryParameter.truth("overdue", overdue))),
             page.after(),
             page.limit() + 1);
@@ -135,8 +133,8 @@ public class OrderResource {
         uri, found, page.limit(), OrderView::json, last -> last.cursor().encode());
   }
 
-  /** The path omits host and scheme, which the caller controls and a replay must not repeat. */
-  private String path() {
+  /** Omits host and scheme: the caller controls them, and this response is stored for retries. */
+  private String ordersPath() {
     return request.getContextPath() + "/api/v1/orders";
   }
 
@@ -163,7 +161,7 @@ public class OrderResource {
   public Response extend(@PathParam("id") String id, byte[] body) {
     TenantScope tenant = tenant();
     ExtendOrder command = ExtendOrder.read(RequestDocumentReader.required(body));
-    // An earlier expiry would cancel the order without an approval.
+    // An operator could otherwise cancel without a second approval, by setting an early expiry.
     thresholds.rejectOperatorsIfEnabled();
     return Changes.toResponse(
         deadlines.extend(tenant, id, command, Arrival.byApi()),

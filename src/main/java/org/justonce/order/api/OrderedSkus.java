@@ -10,8 +10,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Extracts the SKUs from an order or refund request, as a hint for admission control. The request
- * is validated later, so unreadable content is skipped.
+ * Extracts the SKUs from an order or refund request, so that concurrency can be limited per
+ * product. The request is validated later, so unreadable content is skipped.
  */
 public final class OrderedSkus {
 

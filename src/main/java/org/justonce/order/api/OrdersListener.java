@@ -35,8 +35,8 @@ import org.justonce.security.SingleSignOn;
 /**
  * Places and changes orders for the messages of {@code justonce.orders}, once for each message id.
  *
- * <p>Transaction: the inbox commits its entry, the effect and the reply together. The broker's
- * session is no part of that transaction, and acknowledges afterwards.
+ * <p>Transaction: the deduplicating inbox commits the message id, the order change and the reply
+ * together. The broker's session is no part of that transaction, and acknowledges afterwards.
  */
 @MessageDriven(name = "OrdersListener")
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
@@ -52,7 +52,7 @@ public class OrdersListener implements MessageListener {
   @Inject private OrderService orders;
   @Inject private CaptureService captures;
   @Inject private DeadlineService deadlines;
-  @Inject private ApiKeyService keys;
+  @Inject private ApiKeyService apiKeys;
   @Inject private SingleSignOn singleSignOn;
 
   @Override
@@ -60,15 +60,12 @@ public class OrdersListener implements MessageListener {
     inbox.executeOnce(
         CONSUMER,
         message,
-        document -> requireSendersTenant(OrderMessage.read(document), message),
+        document -> requireAllowedTenant(OrderMessage.read(document), message),
         this::execute);
   }
 
-  /**
-   * The broker binds a partner to its tenants by a property, which it sets on each of the partner's
-   * messages.
-   */
-  private static OrderMessage requireSendersTenant(OrderMessage order, Message message) {
+  /** Rejects a tenant that is not in the sender's allowlist, a property that the broker sets. */
+  private static OrderMessage requireAllowedTenant(OrderMessage order, Message message) {
     try {
       String tenants = message.getStringProperty("justonceTenants");
       if (tenants != null
@@ -106,7 +103,7 @@ public class OrdersListener implements MessageListener {
 
   private CommandResult place(OrderMessage.Place order) {
     if (!singleSignOn.tenants().contains(order.tenant())
-        && keys.list(null, TenantScope.of(order.tenant()), null, null, 1).isEmpty()) {
+        && apiKeys.list(null, TenantScope.of(order.tenant()), null, null, 1).isEmpty()) {
       return new CommandResult.Rejected(
           Problem.validation(
               List.of(new FieldError("tenant", "unknown-tenant", "is no tenant with an API key"))));

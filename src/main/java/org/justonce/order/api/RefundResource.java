@@ -41,7 +41,7 @@ import org.justonce.security.AuditedMoney;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** Refunds of an order of the caller's tenant. */
+/** The REST resource by which a tenant requests and lists the refunds of an order. */
 @Path("/v1/orders/{id}/refunds")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -52,7 +52,7 @@ public class RefundResource {
   @Inject private ApprovalThresholds thresholds;
   @Inject private AuditTrail audit;
   @Inject private RefundService refunds;
-  @Inject private KeyHeader keys;
+  @Inject private KeyHeader idempotencyKeyHeader;
 
   @Context private HttpServletRequest request;
 
@@ -66,7 +66,7 @@ public class RefundResource {
   public Response create(@PathParam("id") String orderId, RequestDocument body) {
     String tenant = CallerTenant.require(request);
     thresholds.rejectOperatorsIfEnabled();
-    AskRefund command = AskRefund.read(body).withKey(keys.fields(request));
+    AskRefund command = AskRefund.read(body).withKey(idempotencyKeyHeader.fields(request));
     RefundResult result =
         refunds.request(TenantScope.of(tenant), orderId, command, Arrival.byApi());
     if (result instanceof RefundResult.Accepted accepted) {
@@ -86,39 +86,40 @@ public class RefundResource {
    * Maps the result of a refund command to a response.
    *
    * @param success the status when the command has changed something
-   * @param json renders the fields of a refund that the caller may see
+   * @param toJson renders the fields of a refund that the caller may see
    */
   public static Response toResponse(
-      RefundResult result, Response.Status success, Function<RefundView, JsonObject> json) {
+      RefundResult result, Response.Status success, Function<RefundView, JsonObject> toJson) {
     if (result instanceof RefundResult.Accepted accepted) {
-      return Response.status(success).entity(combinedJson(accepted.parts(), json)).build();
+      return Response.status(success).entity(combinedJson(accepted.parts(), toJson)).build();
     }
-    if (result instanceof RefundResult.Repeated known) {
-      return Response.ok(combinedJson(known.parts(), json)).build();
+    if (result instanceof RefundResult.Repeated repeated) {
+      return Response.ok(combinedJson(repeated.parts(), toJson)).build();
     }
     return Refusals.toResponse(((RefundResult.Refused) result).refusal());
   }
 
-  /** Renders the first part. Several parts are listed, with their total and overall status. */
+  /** Renders a refund. If it spans several payments, adds its parts, total and overall status. */
   private static JsonObject combinedJson(
-      List<Refund> parts, Function<RefundView, JsonObject> json) {
-    JsonObject first = json.apply(parts.get(0).view());
+      List<Refund> parts, Function<RefundView, JsonObject> toJson) {
+    JsonObject first = toJson.apply(parts.get(0).view());
     if (parts.size() == 1) {
       return first;
     }
     RefundStatus status =
         Stream.of(RefundStatus.PENDING, RefundStatus.FAILED)
-            .filter(one -> parts.stream().anyMatch(part -> part.is(one)))
+            .filter(candidate -> parts.stream().anyMatch(part -> part.is(candidate)))
             .findFirst()
             .orElse(RefundStatus.DONE);
     return JSON.createObjectBuilder(first)
         .add("status", status.name())
         .add("amountMinor", parts.stream().mapToLong(Refund::amountMinor).sum())
-        .add("parts", JSON.createArrayBuilder(parts.stream().map(Refund::view).map(json).toList()))
+        .add(
+            "parts", JSON.createArrayBuilder(parts.stream().map(Refund::view).map(toJson).toList()))
         .build();
   }
 
-  /** 200 with all refunds that were requested here, oldest first; 404. */
+  /** 200 with all refunds that were requested through this service, oldest first; 404. */
   @GET
   @RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN})
   public Response list(@PathParam("id") String orderId) {
@@ -128,19 +129,14 @@ public class RefundResource {
         RefundView::json);
   }
 
-  /**
-   * Builds the response that lists an order's refunds.
-   *
-   * @param found empty when there is no such order
-   * @param json renders the fields of a refund that the caller may see
-   */
+  /** Lists the refunds as {@code toJson} renders them; 404 if {@code found} is empty. */
   public static Response listOf(
-      Optional<List<Refund>> found, String orderId, Function<RefundView, JsonObject> json) {
+      Optional<List<Refund>> found, String orderId, Function<RefundView, JsonObject> toJson) {
     if (found.isEmpty()) {
       return Refusals.orderNotFound(orderId);
     }
     JsonArrayBuilder items = JSON.createArrayBuilder();
-    found.get().forEach(refund -> items.add(json.apply(refund.view())));
+    found.get().forEach(refund -> items.add(toJson.apply(refund.view())));
     return Response.ok(JSON.createObjectBuilder().add("items", items).build()).build();
   }
 }

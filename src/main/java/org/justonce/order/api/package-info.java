@@ -1,2 +1,2 @@
-/** The resources and the listener by which shops reach the domain layer. */
+/** The REST resources and the JMS listener for orders, payments and refunds. */
 package org.justonce.order.api;

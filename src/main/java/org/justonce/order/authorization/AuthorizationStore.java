@@ -37,8 +37,8 @@ public class AuthorizationStore {
   }
 
   /** The id is the same after a database restore, so a capture keeps its idempotency key. */
-  private static String idOf(PaymentFact money) {
-    String name = money.provider() + "\n" + money.providerRef();
+  private static String idOf(PaymentFact payment) {
+    String name = payment.provider() + "\n" + payment.providerRef();
     return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
@@ -61,9 +61,9 @@ public class AuthorizationStore {
   }
 
   /** The order of the authorization with this provider and reference. It needs no lock. */
-  public Optional<String> orderOf(PaymentFact money) {
+  public Optional<String> orderOf(PaymentFact payment) {
     String sql = "SELECT order_id FROM payment_authorization WHERE id = ?";
-    return database.readWithoutWaiting(sql, row -> row.getString(1), idOf(money)).stream()
+    return database.readWithoutWaiting(sql, row -> row.getString(1), idOf(payment)).stream()
         .findFirst();
   }
 
@@ -80,43 +80,43 @@ public class AuthorizationStore {
 
   /** Matches by amount and time. A refund above the captured amount matches at any time. */
   private static void matchRelease(
-      PaymentAuthorization hold, String reference, long amountMinor, Instant madeAt) {
+      PaymentAuthorization hold, String reference, long amountMinor, Instant refundedAt) {
     boolean isUncapturedAmount = hold.releaseRef() == null && amountMinor == hold.releasedMinor();
     if (isUncapturedAmount
         && (amountMinor > hold.money().amountMinor() - amountMinor
-            || Duration.between(madeAt, hold.endedAt()).abs().compareTo(RELEASE_WINDOW) <= 0)) {
+            || Duration.between(refundedAt, hold.endedAt()).abs().compareTo(RELEASE_WINDOW) <= 0)) {
       hold.setReleaseRef(reference);
     }
   }
 
-  /** Deletes a release that was stored as a refund because it arrived before the hold's end. */
+  /** Deletes a stored refund that was really the hold's release, reported before the hold ended. */
   public void deleteReleaseRefund(PaymentAuthorization hold) {
-    PaymentFact money = hold.money();
-    String early =
+    PaymentFact payment = hold.money();
+    String earlyRefundsSql =
         """
         SELECT back_ref, amount_minor, provider_time FROM money_back
         WHERE provider = ? AND provider_ref = ? AND kind = 'REFUND' AND order_id IS NULL AND provider_time IS NOT NULL
         ORDER BY provider_time""";
     database
         .readWithoutWaiting(
-            early,
+            earlyRefundsSql,
             row ->
                 new EarlyRefund(
                     row.getString(1), row.getLong(2), StoredInstant.of(row.getTimestamp(3))),
-            money.provider(),
-            money.providerRef())
+            payment.provider(),
+            payment.providerRef())
         .forEach(
             refund ->
-                matchRelease(hold, refund.reference(), refund.amountMinor(), refund.madeAt()));
+                matchRelease(hold, refund.reference(), refund.amountMinor(), refund.refundedAt()));
     for (String table :
         hold.releaseRef() == null ? List.<String>of() : List.of("money_back", "pending_refund")) {
       database.execute(
           "DELETE FROM " + table + " WHERE provider = ? AND provider_ref = ? AND back_ref = ?",
-          money.provider(),
-          money.providerRef(),
+          payment.provider(),
+          payment.providerRef(),
           hold.releaseRef());
     }
   }
 
-  private record EarlyRefund(String reference, long amountMinor, Instant madeAt) {}
+  private record EarlyRefund(String reference, long amountMinor, Instant refundedAt) {}
 }

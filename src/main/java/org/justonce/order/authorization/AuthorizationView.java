@@ -12,9 +12,9 @@ import org.justonce.order.value.AuthorizationRequest;
 import org.justonce.order.value.AuthorizationStatus;
 
 /**
- * A hold on the customer's money, as orders and their events show it.
+ * A card authorization hold, as the API and order events show it.
  *
- * @param captureBefore when the hold lapses; null if the provider has not said
+ * @param captureBefore when the hold expires; null if the provider gave no deadline
  * @param captureMinor the amount to capture; null while no capture is requested
  * @param reason why the hold ended or its capture failed; null for none
  */

@@ -1,6 +1,5 @@
 package org.justonce.order.authorization;
 
-
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EnumType;
@@ -43,7 +42,6 @@ public class OrderAuthorization {
     return manualCapture == 1;
   }
 
-  /** Whether a provider holds money that the order can still get. */
   public boolean securesOrder() {
     return status != null && status.securesOrder();
   }

@@ -18,10 +18,8 @@ import org.justonce.order.value.PaymentFact;
 
 /**
  * An authorization hold: money that a provider holds for an order. It is captured once, released,
- * or lapses. A capture that fails leaves it held, and the provider's report of captured money
- * counts in any status.
- *
- * <p>It is changed under the lock of its order.
+ * or expires. A capture that fails leaves it held, and the provider's report of captured money
+ * counts in any status. It is changed under the lock of its order.
  */
 @Entity
 @Table(name = "payment_authorization")
@@ -46,15 +44,19 @@ public class PaymentAuthorization {
 
   private String provider;
 
+  /** The provider's id of the hold. */
   @Column(name = "provider_ref")
   private String providerRef;
 
+  /** The provider's id of the hosted checkout page; null if unknown. */
   @Column(name = "page_id")
   private String pageId;
 
+  /** The provider's id of the captured payment; initially the id of the hold. */
   @Column(name = "payment_ref")
   private String paymentRef;
 
+  /** The id of the refund by which the provider reports the release; null if none is known. */
   @Column(name = "release_ref")
   private String releaseRef;
 
@@ -75,10 +77,13 @@ public class PaymentAuthorization {
   @Column(name = "failed_captures")
   private int failedCaptures;
 
+  /** How often the capture's idempotency key was replaced. */
   @Column(name = "key_number")
   private int keyNumber;
 
   private String reason;
+
+  /** 1 once the hold has been its order's current hold, and events about it are published. */
   private int announced;
 
   @Column(name = "recorded_at")
@@ -87,6 +92,7 @@ public class PaymentAuthorization {
   @Column(name = "sent_at")
   private Instant sentAt;
 
+  /** When the provider is next called, to look up, capture or release the hold. */
   @Column(name = "due_at")
   private Instant dueAt;
 
@@ -118,28 +124,27 @@ public class PaymentAuthorization {
     captureBefore = fact.captureBefore() == null ? captureBefore : fact.captureBefore();
   }
 
-  /** Marks the hold as its order's current one, about which events are published. */
   public void markAnnounced() {
     announced = 1;
-    begin(AuthorizationStatus.HELD, null, null);
+    transitionTo(AuthorizationStatus.HELD, null, null);
   }
 
   public void beginCapture(long minor) {
-    begin(AuthorizationStatus.CAPTURING, minor, null);
+    transitionTo(AuthorizationStatus.CAPTURING, minor, null);
   }
 
   /** Records the provider's proof that nothing was captured. The next capture gets a new key. */
   public void failCapture(String reasonCode) {
     failedCaptures++;
     keyNumber++;
-    begin(AuthorizationStatus.HELD, null, reasonCode);
+    transitionTo(AuthorizationStatus.HELD, null, reasonCode);
   }
 
   public void beginRelease(String reasonCode) {
-    begin(AuthorizationStatus.RELEASING, null, reasonCode);
+    transitionTo(AuthorizationStatus.RELEASING, null, reasonCode);
   }
 
-  private void begin(AuthorizationStatus next, Long minor, String reasonCode) {
+  private void transitionTo(AuthorizationStatus next, Long minor, String reasonCode) {
     if (!status.isLive()) {
       throw new IllegalStateException("it is " + status);
     }
@@ -160,7 +165,7 @@ public class PaymentAuthorization {
     sentAt = sentAt == null ? now : sentAt;
   }
 
-  /** Schedules the next lookup for this time, or for the hold's lapse if that is earlier. */
+  /** Schedules the next lookup for this time, or for the hold's expiry if that is earlier. */
   public void scheduleLookup(Instant time) {
     dueAt = is(AuthorizationStatus.HELD) && lapsesAt().isBefore(time) ? lapsesAt() : time;
   }
@@ -187,35 +192,34 @@ public class PaymentAuthorization {
         now);
   }
 
-  private void end(AuthorizationStatus end, String reasonCode, Instant now) {
-    status = end;
+  private void end(AuthorizationStatus finalStatus, String reasonCode, Instant now) {
+    status = finalStatus;
     reason = reasonCode;
     dueAt = null;
     endedAt = now;
   }
 
-  public boolean is(AuthorizationStatus wanted) {
-    return status == wanted;
+  public boolean is(AuthorizationStatus expected) {
+    return status == expected;
   }
 
   /** Whether the payment has the reference of this hold or of its capture. */
-  public boolean matches(PaymentFact money) {
-    return provider.equals(money.provider())
-        && (providerRef.equals(money.providerRef()) || paymentRef.equals(money.providerRef()));
+  public boolean matches(PaymentFact payment) {
+    return provider.equals(payment.provider())
+        && (providerRef.equals(payment.providerRef()) || paymentRef.equals(payment.providerRef()));
   }
 
   /** Whether the provider knows this hold by the given page id; false for null. */
-  public boolean isOnPage(String someProvider, String page) {
-    return provider.equals(someProvider)
+  public boolean isOnPage(String providerName, String page) {
+    return provider.equals(providerName)
         && page != null
         && (page.equals(pageId) || page.equals(providerRef));
   }
 
-  public boolean covers(long totalMinor, String inCurrency) {
-    return amountMinor == totalMinor && currency.equals(inCurrency);
+  public boolean covers(long totalMinor, String orderCurrency) {
+    return amountMinor == totalMinor && currency.equals(orderCurrency);
   }
 
-  /** Whether the hold is being captured, or was captured, with this amount. */
   public boolean hasCapture(long minor) {
     return captureMinor != null && captureMinor == minor;
   }
@@ -254,7 +258,6 @@ public class PaymentAuthorization {
     return endedAt;
   }
 
-  /** The id of the provider's refund object that represents the release; null if none is known. */
   String releaseRef() {
     return releaseRef;
   }
@@ -275,7 +278,6 @@ public class PaymentAuthorization {
     return failedCaptures;
   }
 
-  /** The held amount, under the reference that it has as a payment. */
   public PaymentFact money() {
     return new PaymentFact(provider, paymentRef, orderId, amountMinor, currency);
   }

@@ -34,11 +34,11 @@ public final class ProviderEventErasure {
           "type|id|object|timestamp|created|status|currency|amount(Minor|_total|_received|_refunded)?|captureBefore"
               + "|provider|(provider|refund|dispute)Ref|(order|payment|refund)Id|payment_intent|charge");
 
-  private static final List<String> REFERENCES =
+  private static final List<String> PROVIDER_ID_FIELDS =
       List.of(
           "providerRef", "paymentId", "refundRef", "disputeRef", "id", "payment_intent", "charge");
 
-  private static final List<String> ORDER_REFERENCES =
+  private static final List<String> ORDER_ID_FIELDS =
       List.of("orderId", "orderReference", "reference", "client_reference_id");
 
   /** The queue sources, whose events name their provider in the body. */
@@ -48,7 +48,7 @@ public final class ProviderEventErasure {
   private static final String REFERENCE_IS_UNIQUE =
       "NOT EXISTS (SELECT 1 FROM order_reference r WHERE r.reference = o.reference AND r.tenant <> o.tenant)";
 
-  private static final String PAYMENTS =
+  private static final String PAYMENT_IDS_SQL =
       """
       SELECT p.id FROM payment p WHERE p.order_id = ?
       UNION SELECT p.id FROM payment p WHERE p.claimed_order_id = ?
@@ -58,7 +58,7 @@ public final class ProviderEventErasure {
         WHERE o.id = ? AND p.claimed_order_id = o.reference AND p.order_id IS NULL AND\s"""
           + REFERENCE_IS_UNIQUE;
 
-  private static final String OTHER_REFERENCES =
+  private static final String REFERENCES_SQL =
       """
       SELECT provider, provider_payment_id FROM payment_attempt WHERE order_id = ?
       UNION SELECT provider, provider_payment_id FROM payment_request WHERE order_id = ?
@@ -73,10 +73,11 @@ public final class ProviderEventErasure {
     this.database = database;
   }
 
-  /** A provider's id of a payment, page, refund or dispute, or (no provider) an order number. */
+  /** A provider's id of a payment, checkout or reversal; with a null provider, an order number. */
   private record Reference(String provider, String text) {}
 
-  private record StoredPayment(Reference reference, String event, boolean isOnlyEvidence) {}
+  private record StoredPayment(
+      Reference reference, String event, boolean isUnresolvedAndUnreadable) {}
 
   /** A stored event. Its source is a provider or a message consumer. */
   private record StoredEvent(String id, String source, String body) {}
@@ -89,13 +90,14 @@ public final class ProviderEventErasure {
     List<Reference> references =
         new ArrayList<>(
             read(
-                OTHER_REFERENCES,
+                REFERENCES_SQL,
                 row -> new Reference(row.getString(1), row.getString(2)),
                 Collections.nCopies(5, orderId)));
-    for (String id : read(PAYMENTS, row -> row.getString(1), Collections.nCopies(5, orderId))) {
+    for (String id :
+        read(PAYMENT_IDS_SQL, row -> row.getString(1), Collections.nCopies(5, orderId))) {
       StoredPayment payment = payment(id);
       references.add(payment.reference());
-      if (payment.event() != null && !payment.isOnlyEvidence()) {
+      if (payment.event() != null && !payment.isUnresolvedAndUnreadable()) {
         database.execute(
             "UPDATE payment SET raw_event = ? WHERE id = ?", redacted(payment.event()), id);
       }
@@ -126,42 +128,42 @@ public final class ProviderEventErasure {
     List<String> patterns =
         Stream.concat(
                 Stream.of(orderId),
-                references.stream().map(one -> JSON.createValue(one.text()).toString()))
+                references.stream().map(ref -> JSON.createValue(ref.text()).toString()))
             .map(text -> "%" + text.replaceAll("[!%_]", "!$0") + "%")
             .toList();
-    for (StoredEvent copy :
+    for (StoredEvent stored :
         read(
             sql,
             row -> new StoredEvent(row.getString(1), row.getString(2), row.getString(3)),
             patterns)) {
-      if (belongsToOrder(copy, orderId, references)) {
+      if (belongsToOrder(stored, orderId, references)) {
         database.execute(
-            "UPDATE " + table + " SET body = ? WHERE id = ?", redacted(copy.body()), copy.id());
+            "UPDATE " + table + " SET body = ? WHERE id = ?", redacted(stored.body()), stored.id());
       }
     }
   }
 
-  /** Anybody can choose a payment's reference, so it counts only in the fields that hold one. */
-  private boolean belongsToOrder(StoredEvent copy, String orderId, List<Reference> references) {
-    if (copy.body().toLowerCase(Locale.ROOT).contains(orderId)) {
+  /** A reference can be any string, so it is matched only against the event's id fields. */
+  private boolean belongsToOrder(StoredEvent stored, String orderId, List<Reference> references) {
+    if (stored.body().toLowerCase(Locale.ROOT).contains(orderId)) {
       return true;
     }
-    JsonObject event = parsed(copy.body());
-    JsonObject data = inner(event.containsKey("event") ? inner(event, "event") : event, "data");
-    JsonObject subject = data.containsKey("object") ? inner(data, "object") : data;
+    JsonObject event = parseOrEmpty(stored.body());
+    JsonObject data = child(event.containsKey("event") ? child(event, "event") : event, "data");
+    JsonObject payload = data.containsKey("object") ? child(data, "object") : data;
     String provider =
-        QUEUES.contains(copy.source())
-            ? subject.getString("provider", "")
-            : copy.source().replaceFirst("^webhook:", "");
+        QUEUES.contains(stored.source())
+            ? payload.getString("provider", "")
+            : stored.source().replaceFirst("^webhook:", "");
     String namedOrderId =
         Identifiers.inSmallLetters(
-            subject.getString("orderId", inner(subject, "metadata").getString("orderId", "")));
+            payload.getString("orderId", child(payload, "metadata").getString("orderId", "")));
     Stream<Reference> found =
         Stream.concat(
-            REFERENCES.stream()
-                .map(field -> new Reference(provider, subject.getString(field, null))),
-            ORDER_REFERENCES.stream()
-                .map(field -> new Reference(null, subject.getString(field, null))));
+            PROVIDER_ID_FIELDS.stream()
+                .map(field -> new Reference(provider, payload.getString(field, null))),
+            ORDER_ID_FIELDS.stream()
+                .map(field -> new Reference(null, payload.getString(field, null))));
     return found.anyMatch(references::contains)
         && read(
                 "SELECT id FROM customer_order WHERE id = ?",
@@ -170,7 +172,7 @@ public final class ProviderEventErasure {
             .isEmpty();
   }
 
-  private static JsonObject inner(JsonObject object, String field) {
+  private static JsonObject child(JsonObject object, String field) {
     return object.get(field) instanceof JsonObject inner ? inner : JsonValue.EMPTY_JSON_OBJECT;
   }
 
@@ -180,10 +182,10 @@ public final class ProviderEventErasure {
 
   /** Keeps only the allowed fields, and nothing of a body that is not a JSON object. */
   private static String redacted(String body) {
-    return keptFields(parsed(body)).add("erased", true).build().toString();
+    return keptFields(parseOrEmpty(body)).add("erased", true).build().toString();
   }
 
-  private static JsonObject parsed(String body) {
+  private static JsonObject parseOrEmpty(String body) {
     try {
       return StrictJson.object(body);
     } catch (StrictJson.Malformed e) {

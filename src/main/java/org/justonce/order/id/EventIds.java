@@ -27,9 +27,10 @@ public final class EventIds {
    * The id of the event that a refund or dispute reached a state and amount. It uses the provider's
    * reference, which a resent webhook always has, or otherwise our refund id.
    *
-   * @param round how often the refund or dispute had this state and amount before
+   * @param earlierOccurrences how often the refund or dispute had this state and amount before
    */
-  public static String of(String orderId, String type, PaymentReversalFact fact, int round) {
+  public static String of(
+      String orderId, String type, PaymentReversalFact fact, int earlierOccurrences) {
     return derived(
         orderId,
         type,
@@ -38,12 +39,12 @@ public final class EventIds {
             fact.payment().provider(),
             Objects.requireNonNullElse(fact.reference(), fact.refundId()),
             String.valueOf(fact.payment().amountMinor()),
-            String.valueOf(round)));
+            String.valueOf(earlierOccurrences)));
   }
 
-  /** The id of an event that can recur for an order. The subject identifies the occurrence. */
-  public static String derived(String orderId, String type, String subject) {
-    String hash = Sha256.hex(String.join("\n", orderId, type, subject));
+  /** The id of an event that can recur for an order. The key tells its occurrences apart. */
+  public static String derived(String orderId, String type, String occurrenceKey) {
+    String hash = Sha256.hex(String.join("\n", orderId, type, occurrenceKey));
     return orderId.substring(0, TIME_LENGTH)
         + '7'
         + Character.forDigit(EventAudience.TYPES.indexOf(type), 16)

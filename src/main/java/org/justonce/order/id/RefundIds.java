@@ -20,47 +20,48 @@ public final class RefundIds {
   private RefundIds() {}
 
   /**
-   * Derives the id from the reference, or otherwise the idempotency key. Without both it is random.
+   * Derives the id from the shop's refund reference or else the idempotency key; random if neither.
    *
-   * @param usedIds the ids of the order's refunds, since an expired key may request a new refund
+   * @param usedIds the ids of the order's refunds, to skip when an expired key is used again
    */
   public static String of(String orderId, AskRefund command, List<String> usedIds) {
     if (command.reference() != null) {
-      return derived(orderId, "reference", command.reference());
+      return hashToUuid(orderId, "reference", command.reference());
     }
     return command.key() == null
         ? Identifiers.next()
-        : unused(
-            derived(orderId, "key", command.key(), String.valueOf(command.amountMinor())), usedIds);
+        : firstUnused(
+            hashToUuid(orderId, "key", command.key(), String.valueOf(command.amountMinor())),
+            usedIds);
   }
 
   /**
-   * The id of the next refund of an unapplied payment.
+   * The id of the next refund of a payment that belongs to no order.
    *
    * @param reported the provider's refunds, which include failed refunds that a restore has lost
    */
   public static String of(Refundable payment, List<String> usedIds, List<ReportedRefund> reported) {
-    return unused(
-        derived(
+    return firstUnused(
+        hashToUuid(
             payment.provider(), payment.providerRef(), String.valueOf(payment.refundableMinor())),
         Stream.concat(
                 usedIds.stream(),
                 reported.stream()
-                    .filter(one -> one.status() == RefundStatus.FAILED)
+                    .filter(refund -> refund.status() == RefundStatus.FAILED)
                     .map(ReportedRefund::refundId))
             .toList());
   }
 
-  /** The id of one part of a refund request. Parts are numbered from 0. */
+  /** The id of one part, counted from 0, of a refund that spans several payments. */
   public static String ofPart(String requestId, int part) {
-    return part == 0 ? requestId : derived(requestId, String.valueOf(part));
+    return part == 0 ? requestId : hashToUuid(requestId, String.valueOf(part));
   }
 
-  private static String unused(String id, List<String> used) {
-    return used.contains(id) ? unused(derived(id, "again"), used) : id;
+  private static String firstUnused(String id, List<String> used) {
+    return used.contains(id) ? firstUnused(hashToUuid(id, "again"), used) : id;
   }
 
-  private static String derived(String... names) {
+  private static String hashToUuid(String... names) {
     return UUID.nameUUIDFromBytes(String.join("\n", names).getBytes(UTF_8)).toString();
   }
 }

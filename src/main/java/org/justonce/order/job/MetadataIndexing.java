@@ -20,7 +20,7 @@ public class MetadataIndexing {
   /** An order this old is committed or rolled back, even if its node's clock is off. */
   private static final Duration COMMIT_MARGIN = Duration.ofMinutes(5);
 
-  private static final int BATCH = 500;
+  private static final int BATCH_SIZE = 500;
 
   private MetadataIndex index;
   private MetadataBackfill backfill;
@@ -44,20 +44,21 @@ public class MetadataIndexing {
   /** Indexes the orders older than the commit margin, and in a node's first run all orders. */
   public synchronized void catchUp(Instant now) {
     Instant cutoff = now.minus(COMMIT_MARGIN);
-    for (String key : index.keys()) {
-      Instant from = backfill.completeUntil(key);
+    for (String metadataKey : index.keys()) {
+      Instant from = backfill.completeUntil(metadataKey);
       ListCursor last = null;
       do {
-        MetadataBackfill.Batch batch = backfill.read(key, from, hasRun ? cutoff : now, last, BATCH);
-        for (String order : batch.missing()) {
-          backfill.index(order, key);
+        MetadataBackfill.Batch batch =
+            backfill.read(metadataKey, from, hasRun ? cutoff : now, last, BATCH_SIZE);
+        for (String orderId : batch.missing()) {
+          backfill.index(orderId, metadataKey);
         }
         if (Thread.currentThread().isInterrupted()) {
           return;
         }
         last = batch.last();
       } while (last != null);
-      backfill.markComplete(key, cutoff);
+      backfill.markComplete(metadataKey, cutoff);
     }
     hasRun = true;
   }

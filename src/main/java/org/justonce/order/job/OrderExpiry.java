@@ -31,7 +31,7 @@ import org.justonce.setting.Setting;
 public class OrderExpiry {
 
   private static final Log LOG = Log.of(OrderExpiry.class);
-  private static final int BATCH = 200;
+  private static final int BATCH_SIZE = 200;
 
   @EJB private OrderService orders;
   @Inject private DeadlineService deadlines;
@@ -45,31 +45,33 @@ public class OrderExpiry {
   private Duration interval;
 
   void schedule(@Observes JobSchedule jobs) {
-    every(jobs, "Expiry of unpaid orders", queries::pastExpiry, orders::expire);
-    every(jobs, "Notices of overdue invoices", queries::pastDue, deadlines::announceOverdue);
+    scheduleJob(jobs, "Expiry of unpaid orders", queries::pastExpiry, orders::expire);
+    scheduleJob(jobs, "Notices of overdue invoices", queries::pastDue, deadlines::announceOverdue);
   }
 
-  private void every(
+  private void scheduleJob(
       JobSchedule jobs,
       String name,
-      BiFunction<Overdue, Integer, List<Overdue>> find,
-      Consumer<String> change) {
-    SparingLook look = new SparingLook();
-    jobs.every(interval, name, () -> changeAll(look, find, change));
+      BiFunction<Overdue, Integer, List<Overdue>> findBatch,
+      Consumer<String> action) {
+    SparingLook throttle = new SparingLook();
+    jobs.every(interval, name, () -> processAll(throttle, findBatch, action));
   }
 
   /**
    * One failing order must not block the others, so the first failure is thrown after all orders
    * were tried. It is thrown immediately only when the database is unavailable.
    */
-  private void changeAll(
-      SparingLook look, BiFunction<Overdue, Integer, List<Overdue>> find, Consumer<String> change) {
+  private void processAll(
+      SparingLook throttle,
+      BiFunction<Overdue, Integer, List<Overdue>> findBatch,
+      Consumer<String> action) {
     List<RuntimeException> failures = new ArrayList<>();
-    List<Overdue> batch = look.look(() -> find.apply(null, BATCH)).orElse(List.of());
+    List<Overdue> batch = throttle.look(() -> findBatch.apply(null, BATCH_SIZE)).orElse(List.of());
     if (!batch.isEmpty()) {
-      // Check for a database recovery first, which may have lost the payments of these orders.
+      // Check for a database restore first, which may have lost the payments of these orders.
       recoveries.checkNow();
-      batch = find.apply(null, BATCH);
+      batch = findBatch.apply(null, BATCH_SIZE);
     }
     while (!batch.isEmpty()) {
       List<Overdue> shuffled = new ArrayList<>(batch);
@@ -80,9 +82,9 @@ public class OrderExpiry {
         }
         CallContext.ofWork()
             .order(order.orderId())
-            .run(() -> change(order.orderId(), change, failures));
+            .run(() -> process(order.orderId(), action, failures));
       }
-      batch = find.apply(batch.get(batch.size() - 1), BATCH);
+      batch = findBatch.apply(batch.get(batch.size() - 1), BATCH_SIZE);
     }
     if (!failures.isEmpty()) {
       throw failures.get(0);
@@ -90,9 +92,9 @@ public class OrderExpiry {
   }
 
   /** A locked order is left to the next run. */
-  private void change(String orderId, Consumer<String> change, List<RuntimeException> failures) {
+  private void process(String orderId, Consumer<String> action, List<RuntimeException> failures) {
     try {
-      change.accept(orderId);
+      action.accept(orderId);
     } catch (RuntimeException e) {
       switch (database.classify(e)) {
         case UNAVAILABLE -> throw e;

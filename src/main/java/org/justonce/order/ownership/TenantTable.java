@@ -15,10 +15,10 @@ import org.justonce.platform.ListQuery;
 /**
  * The tables whose rows belong to a tenant, with the ownership rule as SQL.
  *
- * <p>A payment belongs to the tenant of the order that it has paid or, while it is unapplied, that
- * it names. If no such order exists, it belongs to the tenant that its provider served alone when
- * it arrived, or else to nobody. A refund or dispute belongs to the tenant of its order or, without
- * an order, to the owner of its payment. So no row has two owners.
+ * <p>A payment belongs to the tenant of the order that it has paid or was meant to pay. If no such
+ * order exists, it belongs to its provider's only tenant at the time, or to none if the provider
+ * was shared. A refund or dispute belongs to the tenant of its order or, without an order, to the
+ * owner of its payment. So no row has two owners.
  */
 public enum TenantTable {
   CUSTOMER_ORDER,
@@ -26,6 +26,7 @@ public enum TenantTable {
   PAYMENT,
   PAYMENT_ATTEMPT,
   REFUND,
+  /** The refunds and disputes that providers have reported. */
   MONEY_BACK;
 
   public static Optional<TenantTable> ofTable(String table) {
@@ -37,17 +38,15 @@ public enum TenantTable {
   }
 
   /**
-   * Returns SQL conditions with one parameter each, the tenant, who owns the rows that meet any of
-   * them. Run a query for each condition: joined by OR, they keep PostgreSQL from using its
-   * indexes.
+   * Returns SQL conditions whose one parameter is the tenant. The tenant owns a row that meets any
+   * of them. Run one query per condition, because an OR keeps PostgreSQL from using its indexes.
    */
   public List<String> conditions() {
-    return Stream.concat(byOrder(), byProvider()).toList();
+    return Stream.concat(conditionsViaOrder(), conditionsViaProvider()).toList();
   }
 
   /**
-   * Reads a page of the tenant's rows, by merging the pages of its conditions. Transaction:
-   * mandatory.
+   * Reads a page of the tenant's rows, merged from one query per condition. Transaction: mandatory.
    *
    * @param query reads a page under an ownership condition, which it must ignore if the scope is
    *     all tenants
@@ -63,9 +62,9 @@ public enum TenantTable {
       return query.apply(conditions().get(0));
     }
     Set<T> rows = new TreeSet<>(order);
-    byOrder().map(query).forEach(rows::addAll);
+    conditionsViaOrder().map(query).forEach(rows::addAll);
     if (hasPaymentsWithoutOrder(database, tenant.only().orElseThrow())) {
-      byProvider().map(query).forEach(rows::addAll);
+      conditionsViaProvider().map(query).forEach(rows::addAll);
     }
     return rows.stream().limit(limit).toList();
   }
@@ -78,7 +77,7 @@ public enum TenantTable {
         .isEmpty();
   }
 
-  private Stream<String> byOrder() {
+  private Stream<String> conditionsViaOrder() {
     return switch (this) {
       case CUSTOMER_ORDER, APPROVAL -> Stream.of("tenant = ?");
       case PAYMENT -> Stream.of(ownsOrder(orderOfPayment("payment")));
@@ -91,7 +90,7 @@ public enum TenantTable {
     };
   }
 
-  private Stream<String> byProvider() {
+  private Stream<String> conditionsViaProvider() {
     return switch (this) {
       case PAYMENT -> Stream.of(ownsWithoutOrder("payment"));
       // DISTINCT makes PostgreSQL start from these few payments.

@@ -43,7 +43,7 @@ public class OrderList {
       SELECT id, created_at, tenant, reference, status, currency, total_minor, paid_minor,
         refunded_minor, disputed_minor, partial_payments, authorization_status, due_at FROM customer_order""";
 
-  private static final Duration RECENT = Duration.ofDays(30);
+  private static final Duration OVER_REFUND_WINDOW = Duration.ofDays(30);
 
   private static final int MAX_IDS_PER_QUERY = 500;
 
@@ -68,7 +68,9 @@ public class OrderList {
     REFUNDED,
     DISPUTED,
     OVERDUE,
+    /** A card authorization holds the order's amount. */
     HELD,
+    /** The card authorization expires within a day. */
     LAPSING;
 
     /** Whether so few orders match that the state is more selective than the total. */
@@ -97,8 +99,8 @@ public class OrderList {
   /**
    * An order without its lines and payments.
    *
-   * @param reference the shop's number; null for none
-   * @param amountMinor its total
+   * @param reference the shop's order number; null for none
+   * @param amountMinor the order's total
    * @param marks the badges of an unpaid order: the status of its hold, and OVERDUE
    */
   public record Row(
@@ -121,7 +123,7 @@ public class OrderList {
    *
    * @param providerRef the reference of a payment that has paid the order, or names it
    * @param total in major units, such as 12.90
-   * @param metadata a value under a searchable key
+   * @param metadata the value of an indexed metadata key, such as an email address
    */
   public record Filter(
       TenantScope tenant,
@@ -139,7 +141,7 @@ public class OrderList {
    */
   public List<Row> page(Filter filter, Paging page) {
     if (filter.total() == null || (filter.state() != null && filter.state().isRare())) {
-      return matching(filter).andAmount(filter.total()).read(database, page, OrderList::row);
+      return queryFor(filter).andAmount(filter.total()).read(database, page, OrderList::row);
     }
     database.limitStatements();
     TenantScope callerScope = CurrentCaller.scope();
@@ -147,7 +149,7 @@ public class OrderList {
         .ranges(filter.total(), callerScope.isAll() ? filter.tenant() : callerScope).stream()
             .map(
                 range ->
-                    matching(filter)
+                    queryFor(filter)
                         .and("total_minor = ?", range.totalMinor())
                         .and("currency = ?", range.currency())
                         .and("tenant = ?", range.tenant()))
@@ -190,8 +192,7 @@ public class OrderList {
   }
 
   /**
-   * Returns a page of committed orders with their lines for the API, newest first. Transaction:
-   * mandatory.
+   * Returns a page of committed orders with their lines, newest first. Transaction: mandatory.
    *
    * @param after the last order of the previous page; null for the first page
    */
@@ -208,7 +209,7 @@ public class OrderList {
             null,
             new TimeRange(parameters.createdAfter(), parameters.createdBefore()));
     List<Object> ids =
-        narrow(select("SELECT id, created_at FROM customer_order"), filter, database)
+        applyFilter(select("SELECT id, created_at FROM customer_order"), filter, database)
             .query()
             .and("status = ?", parameters.status())
             .orderBy("created_at DESC", "id DESC")
@@ -231,15 +232,15 @@ public class OrderList {
         .toList();
   }
 
-  private SortedQuery matching(Filter filter) {
-    SortedQuery orders = narrow(callersOrders(), filter, database);
+  private SortedQuery queryFor(Filter filter) {
+    SortedQuery orders = applyFilter(callersOrders(), filter, database);
     if (filter.metadata() != null) {
       index.narrow(orders.query(), filter.metadata());
     }
     return orders;
   }
 
-  private static SortedQuery narrow(SortedQuery orders, Filter filter, Database database) {
+  private static SortedQuery applyFilter(SortedQuery orders, Filter filter, Database database) {
     return orders
         .and("tenant = ?", filter.tenant().only())
         .and(filter.state() == null ? null : filter.state().condition(database))
@@ -262,7 +263,7 @@ public class OrderList {
   }
 
   /**
-   * Returns the orders whose refunds and disputes exceed their payments, if one of these was
+   * Returns the orders whose refunds and disputes exceed their payments, if a refund or dispute was
    * reported in the last 30 days. Transaction: required.
    */
   public List<Row> overdrawn(Paging page) {
@@ -271,7 +272,7 @@ public class OrderList {
             """
             id IN (SELECT b.order_id FROM money_back b WHERE b.told_at > ?) AND refunded_minor + disputed_minor
               > COALESCE(paid_minor, CASE WHEN status = 'PAID' THEN total_minor ELSE 0 END)""",
-            Timestamp.from(StoredInstant.now().minus(RECENT)))
+            Timestamp.from(StoredInstant.now().minus(OVER_REFUND_WINDOW)))
         .read(database, page, OrderList::row);
   }
 
@@ -288,7 +289,7 @@ public class OrderList {
   }
 
   /**
-   * Returns the SQL after FROM for the holds {@code h} that lapse within a day. A hold without a
+   * Returns the SQL after FROM for the holds {@code h} that expire within a day. A hold without a
    * deadline is assumed to last a week, as it does for most cards.
    */
   public static String lapsingHolds(Database database) {
@@ -323,10 +324,10 @@ public class OrderList {
         row.getLong("refunded_minor"),
         row.getLong("disputed_minor"),
         row.getInt("partial_payments") == 1,
-        status == OrderStatus.INVENTORY_RESERVED ? marks(row) : List.of());
+        status == OrderStatus.INVENTORY_RESERVED ? badges(row) : List.of());
   }
 
-  private static List<String> marks(ResultSet row) throws SQLException {
+  private static List<String> badges(ResultSet row) throws SQLException {
     Instant dueAt = StoredInstant.of(row.getTimestamp("due_at"));
     return Stream.of(
             row.getString("authorization_status"),

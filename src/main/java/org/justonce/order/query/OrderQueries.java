@@ -81,7 +81,7 @@ public class OrderQueries {
   /**
    * Returns a page of an order's history, oldest first; empty if there is no such order.
    *
-   * @param tenant only the scope of all tenants sees the operators' names and notes
+   * @param tenant operators' names and notes are included only if this scope is unrestricted
    * @param limit does not count the first entry, "placed"
    */
   public Optional<List<HistoryView>> history(
@@ -112,7 +112,7 @@ public class OrderQueries {
 
   /**
    * Returns unpaid orders that are past their expiry by the database's clock, earliest expiry
-   * first. Omits orders whose payment may have been lost in a database recovery.
+   * first. Omits orders whose payment may have been lost in a database restore.
    */
   public List<Overdue> pastExpiry(Overdue after, int limit) {
     ListQuery expiring =
@@ -138,7 +138,6 @@ public class OrderQueries {
         .after(after, last -> List.of(last.since(), last.orderId()));
   }
 
-  /** Whether the order is an invoice, or is captured manually. */
   public boolean isBilledLater(String orderId) {
     String sql =
         "SELECT 1 FROM customer_order WHERE id = ? AND (due_at IS NOT NULL OR manual_capture = 1)";

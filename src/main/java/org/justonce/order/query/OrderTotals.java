@@ -30,26 +30,27 @@ record OrderTotals(Database database) {
             (decimals, codes) ->
                 SortedQuery.minorUnits(total, decimals)
                     .ifPresent(
-                        minor ->
-                            distinct("currency", minor, null)
+                        totalMinor ->
+                            distinct("currency", totalMinor, null)
                                 .filter(codes::contains)
                                 .forEach(
-                                    currency -> ranges.addAll(ranges(minor, currency, tenants)))));
+                                    currency ->
+                                        ranges.addAll(ranges(totalMinor, currency, tenants)))));
     return ranges;
   }
 
-  private List<Range> ranges(long minor, String currency, TenantScope tenants) {
-    return (tenants.isAll() ? distinct("tenant", minor, currency) : tenants.only().stream())
-        .map(tenant -> new Range(minor, currency, tenant))
+  private List<Range> ranges(long totalMinor, String currency, TenantScope tenants) {
+    return (tenants.isAll() ? distinct("tenant", totalMinor, currency) : tenants.only().stream())
+        .map(tenant -> new Range(totalMinor, currency, tenant))
         .toList();
   }
 
   /** Returns the distinct values of a column, at the cost of one index lookup per value. */
-  private Stream<String> distinct(String column, long minor, String currency) {
+  private Stream<String> distinct(String column, long totalMinor, String currency) {
     UnaryOperator<String> next =
         last ->
             new ListQuery("SELECT " + column + " FROM customer_order")
-                .and("total_minor = ?", minor)
+                .and("total_minor = ?", totalMinor)
                 .and("currency = ?", currency)
                 .orderBy(column)
                 .after(last)

@@ -44,10 +44,10 @@ public class PaymentList {
   /**
    * The search criteria. A payment must match every field that is not null.
    *
-   * @param order the id or the shop's number of an order that the payment has paid or names
+   * @param order the id or the shop's number of an order that the payment has paid or was meant for
    * @param amount in major units, such as 12.90
    * @param otherApplications true lists only payments of other applications on the same provider
-   *     account; false omits them from the status UNAPPLIED
+   *     account; false hides them when filtering for UNAPPLIED (accepted by no order)
    */
   public record Filter(
       Payment.Status status,
@@ -67,7 +67,7 @@ public class PaymentList {
     return readVisible(
         page,
         () ->
-            all()
+            selectAll()
                 .and("status = ?", filter.status())
                 .and("reason = ?", filter.otherApplications() ? Payment.OTHER_APPLICATION : null)
                 .and(
@@ -94,7 +94,7 @@ public class PaymentList {
     return readVisible(
         new Paging(Sort.NEWEST, null, limit),
         () ->
-            all()
+            selectAll()
                 .and(WAITING)
                 .and("reason = ?", "order-not-found")
                 .and("currency = ?", currency)
@@ -118,7 +118,7 @@ public class PaymentList {
         tenant,
         ownership ->
             TimeSlice.oldestFirst(after)
-                .applyTo(all().query(), "recorded_at", "id")
+                .applyTo(selectAll().query(), "recorded_at", "id")
                 .and(ownership, tenant.only())
                 .and("status = ?", status)
                 .committedRows(database, PaymentView::read, limit),
@@ -126,7 +126,7 @@ public class PaymentList {
         limit);
   }
 
-  private static SortedQuery all() {
+  private static SortedQuery selectAll() {
     return new SortedQuery(PaymentView.SELECT, "recorded_at", "COALESCE(amount_minor, -1)");
   }
 

@@ -30,7 +30,7 @@ public class PaymentQueries {
     this.database = database;
   }
 
-  /** Returns the refunded or disputed amount of a payment; 0 if it is unknown or unreadable. */
+  /** Returns the refunded or disputed amount of a payment; 0 if it is missing or has no amount. */
   public long reversedMinor(String paymentId) {
     database.connect();
     return payments
@@ -46,7 +46,7 @@ public class PaymentQueries {
     return payments.find(paymentId).map(PaymentView::withEvent);
   }
 
-  /** Returns the payments that have paid the order or name it, oldest first. */
+  /** Returns the payments that have paid the order or were meant for it, oldest first. */
   public List<PaymentView> ofOrder(String orderId, int limit) {
     database.connect();
     return payments.ofOrder(orderId, limit).stream().map(PaymentView::of).toList();

@@ -27,7 +27,7 @@ public class OrderReferenceStore {
     this.database = database;
   }
 
-  /** The newest order with this number, whatever its status, as committed. */
+  /** Finds the newest committed order with this number, whatever the order's status. */
   public Optional<OrderReference> newest(String tenant, String reference) {
     return entityManager
         .createQuery(
@@ -44,9 +44,7 @@ public class OrderReferenceStore {
 
   /**
    * Assigns the number to an order. Returns false if a concurrent transaction has assigned it since
-   * {@code newest} was read, and waits for such a transaction if it is still running.
-   *
-   * @param newest the result of {@link #newest}
+   * {@link #newest} was read, and waits for such a transaction if it is still running.
    */
   public boolean tryAssign(
       String tenant, String reference, Optional<OrderReference> newest, String orderId) {

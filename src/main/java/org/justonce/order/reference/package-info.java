@@ -1,2 +1,2 @@
-/** The shop's own order numbers: one live order for each. */
+/** Maps shops' order numbers to orders. A number has at most one unpaid or paid order. */
 package org.justonce.order.reference;

@@ -24,14 +24,14 @@ import org.justonce.platform.Database;
 
 /**
  * The daily reconciliation report: sums by provider and currency, to compare with the providers'
- * settlements. Days are in the business time zone.
+ * settlements. Days are in the business time zone. A movement is a payment, refund or dispute.
  *
  * <ul>
- *   <li>A payment counts once, on the day it was first reported, in its current state: applied,
- *       unapplied or refunded. If an operator has rebooked it with another reference or corrected
- *       data, the new payment's state and amount count on the original day.
- *   <li>An unreadable payment has no amount and is counted separately until it is rebooked or
- *       dismissed. A dismissed payment does not count.
+ *   <li>A payment counts once, on the day it was first reported, in its current state: applied to
+ *       an order, unapplied or refunded. If an operator has rebooked it with another reference or
+ *       corrected data, the new payment's state and amount count on the original day.
+ *   <li>A payment with an unreadable event has no amount and is counted separately until it is
+ *       rebooked or dismissed. A dismissed payment does not count.
  *   <li>A refund counts on the day it was first reported, unless it failed. If an operator marks an
  *       unapplied payment as refunded, the amount that no provider has reported counts that day.
  *   <li>Payments of other applications do not count, nor do their refunds and disputes.
@@ -59,7 +59,7 @@ public class MoneyByDay {
       WHERE (m.moved_at > ?1 OR m.id > ?3)%s%s%s
       ORDER BY m.moved_at, m.id FETCH FIRST %d ROWS ONLY""";
 
-  private static final String CHECK =
+  private static final String BALANCE_CHECK =
       """
       SELECT o.currency, CAST('ORDERS' AS VARCHAR(16)) AS state,
         SUM(CAST(CASE WHEN o.paid_minor IS NOT NULL THEN o.paid_minor
@@ -77,7 +77,7 @@ public class MoneyByDay {
       FROM %s WHERE m.order_id IS NULL AND m.currency IS NOT NULL GROUP BY m.currency, m.state"""
           .formatted(Movements.OF_ORDERS, Movements.BETWEEN);
 
-  private static final Instant END = Instant.parse("9999-12-31T00:00:00Z");
+  private static final Instant END_OF_TIME = Instant.parse("9999-12-31T00:00:00Z");
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -95,7 +95,7 @@ public class MoneyByDay {
   /** Returns the sums of a day by provider and currency, reading only that day's movements. */
   public List<MoneyOfDay> sums(TenantScope tenant, LocalDate day) {
     database.limitStatements();
-    Map<String, MoneyOfDay> found = new TreeMap<>();
+    Map<String, MoneyOfDay> totals = new TreeMap<>();
     Query query =
         query(
             SUMS.formatted(Movements.BETWEEN, Movements.ofTenant(tenant))
@@ -107,14 +107,14 @@ public class MoneyByDay {
       String provider = (String) row[0];
       String currency = (String) row[1];
       String key = provider + " " + currency;
-      MoneyOfDay subtotal = found.getOrDefault(key, new MoneyOfDay(day, provider, currency));
-      found.put(
+      MoneyOfDay subtotal = totals.getOrDefault(key, new MoneyOfDay(day, provider, currency));
+      totals.put(
           key,
           currency == null
               ? subtotal.plus(Map.of(), ((Number) row[3]).longValue())
-              : subtotal.plus(asFigure((String) row[2], integer(row[4])), 0));
+              : subtotal.plus(asFigure((String) row[2], toBigInteger(row[4])), 0));
     }
-    return List.copyOf(found.values());
+    return List.copyOf(totals.values());
   }
 
   private static Map<MoneyFigure, BigInteger> asFigure(String state, BigInteger sum) {
@@ -135,7 +135,7 @@ public class MoneyByDay {
       int limit) {
     database.limitStatements();
     Instant start = startOfDay(day);
-    boolean isFirst = after == null || after.createdAt().isBefore(start);
+    boolean isFirstPage = after == null || after.createdAt().isBefore(start);
     String sql =
         MOVEMENTS_PAGE.formatted(
             Movements.BETWEEN,
@@ -146,10 +146,10 @@ public class MoneyByDay {
     Query query =
         query(
                 sql + database.withoutWaiting(),
-                isFirst ? start : after.createdAt(),
+                isFirstPage ? start : after.createdAt(),
                 startOfDay(day.plusDays(1)),
                 tenant)
-            .setParameter(3, isFirst ? "" : after.id());
+            .setParameter(3, isFirstPage ? "" : after.id());
     if (provider != null) {
       query.setParameter(4, provider);
     }
@@ -183,20 +183,20 @@ public class MoneyByDay {
 
   /** As {@link #check(LocalDate)}, for all days at once. It reads all payments and orders. */
   public List<MoneyCheck> checkAllTime() {
-    return check(Instant.EPOCH, END);
+    return check(Instant.EPOCH, END_OF_TIME);
   }
 
   private List<MoneyCheck> check(Instant from, Instant to) {
     database.limitStatements();
     awaitWriters();
     List<MoneyCheck> checks = new ArrayList<>();
-    String sql = CHECK + database.ofOneMoment();
+    String sql = BALANCE_CHECK + database.ofOneMoment();
     for (Object[] row : rows(query(sql, from, to, TenantScope.ALL))) {
       String currency = (String) row[0];
       if (row[1].equals("ORDERS")) {
-        checks.add(ofOrders(currency, MoneyFigure.APPLIED, row[2]));
-        checks.add(ofOrders(currency, MoneyFigure.GIVEN_BACK, row[3]));
-        checks.add(ofOrders(currency, MoneyFigure.DISPUTED, row[4]));
+        checks.add(checkWithOrderSum(currency, MoneyFigure.APPLIED, row[2]));
+        checks.add(checkWithOrderSum(currency, MoneyFigure.GIVEN_BACK, row[3]));
+        checks.add(checkWithOrderSum(currency, MoneyFigure.DISPUTED, row[4]));
       } else {
         MoneyState.valueOf((String) row[1])
             .figure()
@@ -204,7 +204,11 @@ public class MoneyByDay {
             .map(
                 figure ->
                     new MoneyCheck(
-                        currency, figure, integer(row[2]), integer(row[3]), BigInteger.ZERO))
+                        currency,
+                        figure,
+                        toBigInteger(row[2]),
+                        toBigInteger(row[3]),
+                        BigInteger.ZERO))
             .ifPresent(checks::add);
       }
     }
@@ -222,11 +226,11 @@ public class MoneyByDay {
     database.holdStill("product", "customer_order");
   }
 
-  private static MoneyCheck ofOrders(String currency, MoneyFigure figure, Object sum) {
-    return new MoneyCheck(currency, figure, BigInteger.ZERO, BigInteger.ZERO, integer(sum));
+  private static MoneyCheck checkWithOrderSum(String currency, MoneyFigure figure, Object sum) {
+    return new MoneyCheck(currency, figure, BigInteger.ZERO, BigInteger.ZERO, toBigInteger(sum));
   }
 
-  private static BigInteger integer(Object sum) {
+  private static BigInteger toBigInteger(Object sum) {
     return ((BigDecimal) sum).toBigInteger();
   }
 
@@ -240,10 +244,7 @@ public class MoneyByDay {
   }
 
   private static List<Object[]> rows(Query query) {
-    List<Object[]> rows = new ArrayList<>();
-    for (Object row : query.getResultList()) {
-      rows.add((Object[]) row);
-    }
-    return rows;
+    List<?> rows = query.getResultList();
+    return rows.stream().map(Object[].class::cast).toList();
   }
 }

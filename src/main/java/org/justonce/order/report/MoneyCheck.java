@@ -12,8 +12,8 @@ import java.util.TreeMap;
 /**
  * A comparison of one sum of the daily report with the orders' balances, in minor units.
  *
- * @param listed the sum of the checked orders' movements and of the movements without an order
- * @param withoutOrder the part of {@code listed} that belongs to no order
+ * @param listed the report's sum of payments, refunds or disputes, with or without an order
+ * @param withoutOrder the part of the report's sum that belongs to no order
  * @param ofOrders the same sum according to the orders' balances
  */
 public record MoneyCheck(
@@ -23,7 +23,7 @@ public record MoneyCheck(
     BigInteger withoutOrder,
     BigInteger ofOrders) {
 
-  /** Adds up the checks by currency and figure. */
+  /** Adds up the checks by currency and report column. */
   static List<MoneyCheck> totals(List<MoneyCheck> parts) {
     Map<String, Map<MoneyFigure, MoneyCheck>> totals = new TreeMap<>();
     for (MoneyCheck part : parts) {

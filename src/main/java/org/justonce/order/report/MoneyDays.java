@@ -31,10 +31,10 @@ public record MoneyDays(LocalDate from, LocalDate to, TenantScope tenant) {
       first = last.minusDays(DEFAULT_DAYS - 1);
     }
     if (first.isAfter(last)) {
-      throw invalid("'from' must not be after 'to', which is today if it is left out.");
+      throw invalidParameter("'from' must not be after 'to', which is today if it is left out.");
     }
     if (first.plusDays(MAX_DAYS).compareTo(last) <= 0) {
-      throw invalid("'from' must be at most " + (MAX_DAYS - 1) + " days before 'to'.");
+      throw invalidParameter("'from' must be at most " + (MAX_DAYS - 1) + " days before 'to'.");
     }
     return new MoneyDays(first, last, tenant);
   }
@@ -44,24 +44,20 @@ public record MoneyDays(LocalDate from, LocalDate to, TenantScope tenant) {
    *
    * <p>Transaction: one for each day, so that a report for a whole year does not time out.
    */
-  public List<MoneyOfDay> list(MoneyByDay money) {
-    return daysDescending().flatMap(day -> money.sums(tenant, day).stream()).toList();
+  public List<MoneyOfDay> list(MoneyByDay report) {
+    return daysDescending().flatMap(day -> report.sums(tenant, day).stream()).toList();
   }
 
-  /**
-   * The totals of {@link MoneyByDay#check} for these days, of all tenants.
-   *
-   * <p>Transaction: one for each day.
-   */
-  public List<MoneyCheck> check(MoneyByDay money) {
-    return MoneyCheck.totals(daysDescending().flatMap(day -> money.check(day).stream()).toList());
+  /** Checks the report against all tenants' order balances. Transaction: one for each day. */
+  public List<MoneyCheck> check(MoneyByDay report) {
+    return MoneyCheck.totals(daysDescending().flatMap(day -> report.check(day).stream()).toList());
   }
 
   private Stream<LocalDate> daysDescending() {
     return Stream.iterate(to, day -> !day.isBefore(from), day -> day.minusDays(1));
   }
 
-  private static ProblemException invalid(String detail) {
+  private static ProblemException invalidParameter(String detail) {
     return new ProblemException(CommonProblem.INVALID_PARAMETER, detail);
   }
 }

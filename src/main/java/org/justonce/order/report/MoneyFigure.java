@@ -2,11 +2,11 @@ package org.justonce.order.report;
 
 /** The columns of the daily reconciliation report. */
 public enum MoneyFigure {
-  /** All payments received on the day: the sum of the next three figures. */
+  /** All payments received on the day: the sum of the next three columns. */
   ARRIVED("arrived", "Received"),
   /** The day's payments that are applied to orders. */
   APPLIED("applied", "Applied"),
-  /** The day's payments that are unapplied and wait for an operator. */
+  /** The day's payments that no order accepted, and that wait for an operator. */
   WAITING("waiting", "Unapplied"),
   /** The day's payments that were refunded without paying an order. */
   RETURNED("returned", "Not applied, refunded"),
@@ -27,7 +27,6 @@ public enum MoneyFigure {
     return title;
   }
 
-  /** Returns the figure's name in JSON. */
   public String wireName() {
     return wireName;
   }

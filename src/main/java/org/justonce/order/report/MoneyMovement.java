@@ -13,7 +13,7 @@ import org.justonce.application.paging.ListCursor;
  * currency are null if the provider's event was unreadable.
  *
  * @param at when the movement was first reported
- * @param state the current state
+ * @param providerRef the provider's id of the payment
  * @param backRef the provider's id of the refund or dispute; null for none
  * @param orderId null if the money belongs to no order
  */
@@ -32,7 +32,7 @@ public record MoneyMovement(
     return new ListCursor(at, id);
   }
 
-  /** Returns the JSON name of the figure that includes this movement; null for none. */
+  /** Returns the JSON name of the report column that includes this movement; null for none. */
   public String countsAs() {
     return amountMinor == null ? null : state.figure().map(MoneyFigure::wireName).orElse(null);
   }

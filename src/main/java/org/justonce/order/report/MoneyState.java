@@ -2,11 +2,11 @@ package org.justonce.order.report;
 
 import java.util.Optional;
 
-/** The state of a payment, refund or dispute, and the report figure that includes it. */
+/** The state of a payment, refund or dispute, and the report column that includes it. */
 public enum MoneyState {
   /** A payment that pays an order. */
   APPLIED("payment", MoneyFigure.APPLIED),
-  /** A payment that waits for an operator. */
+  /** A payment that no order accepted, and that waits for an operator. */
   UNAPPLIED("payment", MoneyFigure.WAITING),
   /** A payment that paid no order and was sent back. */
   REFUNDED("payment", MoneyFigure.RETURNED),
@@ -14,7 +14,7 @@ public enum MoneyState {
   DONE("refund", MoneyFigure.GIVEN_BACK),
   /** A refund that an operator has recorded and no provider has reported. */
   NOTED("refund", MoneyFigure.GIVEN_BACK),
-  /** A refund that could not be made, or came back. */
+  /** A refund that could not be made, or that the bank returned. */
   FAILED("refund", null),
   /** A dispute that is not decided. */
   OPEN("dispute", MoneyFigure.DISPUTED),

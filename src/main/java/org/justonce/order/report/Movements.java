@@ -7,15 +7,16 @@ import org.justonce.order.ownership.TenantTable;
 
 /**
  * SQL for the payments, refunds and disputes in the daily report. A payment is "rebooked" when it
- * is dismissed in favour of another row, {@code settled_as}, that has the corrected data.
+ * is dismissed in favour of another row, {@code settled_as}, that has the corrected data. "Other
+ * applications" share the provider account with this one.
  */
 public final class Movements {
-  /** The payment p is ours, is not dismissed, and is not the rebooking of an earlier payment. */
+  /** The payment p is this application's, is not dismissed, and replaces no earlier payment. */
   private static final String IS_ORDINARY =
       """
       p.status <> 'DISMISSED' AND NOT %s AND NOT EXISTS (
         SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at)"""
-          .formatted(ofOtherApplication("p"));
+          .formatted(isOfOtherApplication("p"));
 
   /** The payment p is the earliest payment that was rebooked as s. */
   private static final String IS_REBOOKED =
@@ -53,22 +54,22 @@ public final class Movements {
       WHERE b.told_at >= ?1 AND b.told_at < ?2 AND %3$s
       UNION ALL
       SELECT t.id, t.resolved_at, CAST('NOTED' AS VARCHAR(16)), t.provider, t.provider_ref,
-        CAST(NULL AS VARCHAR(255)), CAST(NULL AS VARCHAR(36)), t.amount_minor - t.told, t.currency
+        CAST(NULL AS VARCHAR(255)), CAST(NULL AS VARCHAR(36)), t.amount_minor - t.reported, t.currency
       FROM (
         SELECT p.id, p.resolved_at, p.provider, COALESCE(e.provider_ref, p.provider_ref)
             AS provider_ref, p.amount_minor, p.currency, COALESCE((
           SELECT SUM(b.amount_minor) FROM money_back b
           WHERE b.provider = p.provider AND b.provider_ref = COALESCE(e.provider_ref, p.provider_ref)
-            AND b.currency = p.currency AND b.kind = 'REFUND' AND b.state = 'DONE'), 0) AS told
+            AND b.currency = p.currency AND b.kind = 'REFUND' AND b.state = 'DONE'), 0) AS reported
         FROM payment p
         LEFT JOIN payment e ON e.settled_as = p.id AND e.provider_ref IS NOT NULL
         WHERE p.resolved_at >= ?1 AND p.resolved_at < ?2 AND p.status = 'REFUNDED'
           AND p.resolved_by <> '%1$s' || p.provider AND %2$s) t
-      WHERE t.amount_minor > t.told)
+      WHERE t.amount_minor > t.reported)
       m (id, moved_at, state, provider, provider_ref, back_ref, order_id, amount_minor, currency)"""
           .formatted(
               PaymentReversalStore.BY_PROVIDER,
-              "NOT " + ofOtherApplication("p"),
+              "NOT " + isOfOtherApplication("p"),
               excludeOtherApplications("b"),
               IS_ORDINARY,
               IS_REBOOKED);
@@ -102,15 +103,15 @@ public final class Movements {
 
   private Movements() {}
 
-  private static String ofOtherApplication(String payments) {
+  private static String isOfOtherApplication(String alias) {
     return "(%1$s.status <> 'APPLIED' AND %1$s.reason = '%2$s')"
-        .formatted(payments, Payment.OTHER_APPLICATION);
+        .formatted(alias, Payment.OTHER_APPLICATION);
   }
 
   /** Returns SQL that excludes the refunds and disputes of other applications' payments. */
   public static String excludeOtherApplications(String table) {
     return "NOT EXISTS (SELECT 1 FROM payment x WHERE x.provider = %1$s.provider AND x.provider_ref = %1$s.provider_ref AND %2$s)"
-        .formatted(table, ofOtherApplication("x"));
+        .formatted(table, isOfOtherApplication("x"));
   }
 
   /** Returns SQL that restricts the movements to the tenant ?6; empty for all tenants. */

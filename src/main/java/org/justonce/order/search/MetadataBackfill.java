@@ -15,8 +15,8 @@ import org.justonce.platform.ListQuery;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Indexes the orders that were placed without a searchable key being known: before it was
- * configured, or by a node with an older release or other settings. Nodes may run it concurrently.
+ * Adds orders to the metadata search index that were placed before a metadata key became
+ * searchable, or by a node with an older release or other settings. Nodes may run it concurrently.
  *
  * <p>Transaction: required, one for each method.
  */
@@ -119,9 +119,8 @@ public class MetadataBackfill {
   }
 
   private static Optional<String> value(String metadata, String key) {
-    if (metadata == null) {
-      return Optional.empty();
-    }
-    return MetadataIndex.value(StoredJson.object(metadata), key);
+    return metadata == null
+        ? Optional.empty()
+        : MetadataIndex.value(StoredJson.object(metadata), key);
   }
 }

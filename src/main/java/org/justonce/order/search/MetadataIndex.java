@@ -18,9 +18,7 @@ import org.justonce.setting.Setting;
 
 /**
  * The index from a metadata value, such as an e-mail address, to its orders. It holds the hashes of
- * the values under the searchable keys; case and spaces are ignored.
- *
- * <p>Transaction: the caller's.
+ * the values under the searchable keys; case and spaces are ignored. Transaction: the caller's.
  */
 @NodeSingleton
 public class MetadataIndex {
@@ -50,7 +48,6 @@ public class MetadataIndex {
             : Stream.of(setting.split(",")).map(String::strip).distinct().toList();
   }
 
-  /** The searchable keys. */
   public List<String> keys() {
     return keys;
   }
@@ -92,7 +89,7 @@ public class MetadataIndex {
   }
 
   static String hash(String value) {
-    String plain = Normalizer.normalize(value, Normalizer.Form.NFKC).replaceAll("\\s", "");
-    return Sha256.hex(plain.toLowerCase(Locale.ROOT)).substring(0, HASH_DIGITS);
+    String normalized = Normalizer.normalize(value, Normalizer.Form.NFKC).replaceAll("\\s", "");
+    return Sha256.hex(normalized.toLowerCase(Locale.ROOT)).substring(0, HASH_DIGITS);
   }
 }

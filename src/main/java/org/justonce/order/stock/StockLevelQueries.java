@@ -8,7 +8,6 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.persistence.Query;
 import jakarta.transaction.Transactional;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -36,35 +35,35 @@ public class StockLevelQueries implements StockLevels {
 
   private static final String LEVELS =
       """
-      SELECT p.sku, p.available, COALESCE(r.pieces, 0), p.opening + p.moved
+      SELECT p.sku, p.available, COALESCE(r.units, 0), p.opening + p.moved
       FROM product p LEFT JOIN (
-        SELECT l.sku, SUM(CAST(l.quantity AS BIGINT)) AS pieces
+        SELECT l.sku, SUM(CAST(l.quantity AS BIGINT)) AS units
         FROM customer_order o JOIN order_line l ON l.order_id = o.id
         WHERE o.status = 'INVENTORY_RESERVED' AND l.sku IN (%1$s) GROUP BY l.sku) r
       ON r.sku = p.sku WHERE p.sku IN (%1$s)""";
 
-  private static final String RESERVED =
+  private static final String FROM_RESERVED_LINES =
       """
       FROM customer_order o JOIN order_line l ON l.order_id = o.id
       WHERE o.status = 'INVENTORY_RESERVED'""";
 
-  private static final SqlQuery<String> ONE_UNCOUNTED =
+  private static final SqlQuery<String> ANY_WITHOUT_OPENING_STOCK =
       new SqlQuery<>(
           "SELECT sku FROM product WHERE opening IS NULL FETCH FIRST ROW ONLY",
           row -> row.getString(1));
 
   /**
-   * This is a union, because in a join Derby would lock a product while it waits for an order. New
-   * orders do not change a sum before it is stored.
+   * This is a union, because in a join Derby would lock a product while it waits for an order. A
+   * new order only turns available units into reserved ones, so the sum stays valid.
    */
-  private static final String UNCOUNTED =
+  private static final String MISSING_OPENING_STOCK =
       """
-      SELECT sku, SUM(pieces) FROM (
+      SELECT sku, SUM(units) FROM (
         SELECT sku, available - moved, 1 FROM product WHERE opening IS NULL
         UNION ALL
-        SELECT l.sku, CAST(l.quantity AS BIGINT), 0 %s) parts (sku, pieces, uncounted)
+        SELECT l.sku, CAST(l.quantity AS BIGINT), 0 %s) parts (sku, units, uncounted)
       GROUP BY sku HAVING MAX(uncounted) = 1"""
-          .formatted(RESERVED);
+          .formatted(FROM_RESERVED_LINES);
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -122,14 +121,14 @@ public class StockLevelQueries implements StockLevels {
   private long reservedUnits(String sku) {
     String sum =
         "SELECT SUM(CAST(l.quantity AS BIGINT)) %s AND l.sku = ?%s"
-            .formatted(RESERVED, database.withoutWaiting());
+            .formatted(FROM_RESERVED_LINES, database.withoutWaiting());
     return database.read(sum, row -> row.getLong(1), sku).get(0);
   }
 
   /**
    * Sold units are at least 0, because stock that was changed by SQL no longer matches the sum.
    *
-   * @param sum the opening stock plus movements; null when the product has not been counted
+   * @param sum the opening stock plus movements; null when the opening stock is not yet known
    */
   private static StockLevel level(long available, long reserved, Object sum) {
     long sold = sum == null ? 0 : Math.max(0, number(sum) - available - reserved);
@@ -137,11 +136,8 @@ public class StockLevelQueries implements StockLevels {
   }
 
   private static List<Object[]> rows(Query query) {
-    List<Object[]> rows = new ArrayList<>();
-    for (Object row : query.getResultList()) {
-      rows.add((Object[]) row);
-    }
-    return rows;
+    List<?> rows = query.getResultList();
+    return rows.stream().map(Object[].class::cast).toList();
   }
 
   private static long number(Object column) {
@@ -158,25 +154,23 @@ public class StockLevelQueries implements StockLevels {
 
   /**
    * Computes the opening stock of each product that has none: available and reserved units, minus
-   * stock movements. Units that were sold earlier are unknown.
-   *
-   * <p>Transaction: a new one.
+   * stock movements. Units that were sold earlier are unknown. Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public Map<String, Long> uncounted() {
-    if (database.read(ONE_UNCOUNTED).isEmpty()) {
+    if (database.read(ANY_WITHOUT_OPENING_STOCK).isEmpty()) {
       return Map.of();
     }
     Map<String, Long> openings = new HashMap<>();
-    for (Object[] row : rows(entityManager.createNativeQuery(UNCOUNTED))) {
+    for (Object[] row : rows(entityManager.createNativeQuery(MISSING_OPENING_STOCK))) {
       openings.put((String) row[0], number(row[1]));
     }
     return openings;
   }
 
   /**
-   * Stores a product's opening stock. On Derby, a product whose orders changed during the count
-   * stays uncounted.
+   * Stores a product's opening stock. On Derby, a product whose orders changed during the count is
+   * left for the next run.
    *
    * <p>Transaction: a new one, for this product alone, so that no order waits for others.
    *
@@ -191,12 +185,13 @@ public class StockLevelQueries implements StockLevels {
   }
 
   /**
-   * The first count saw only committed data, but no snapshot. This count is a snapshot, but may see
-   * a payment that is later rolled back. The result is reliable only if both agree.
+   * Recounts on Derby. The first count saw only committed data, but no snapshot. This count is a
+   * snapshot, but may see a payment that is later rolled back. The result is reliable only if both
+   * agree.
    */
   private boolean recountMatches(String sku, long units) {
-    String shelf = "SELECT available - moved FROM product WHERE sku = ?";
-    List<Long> onShelf = database.lock(new SqlQuery<>(shelf, row -> row.getLong(1)), sku);
-    return onShelf.contains(units - reservedUnits(sku));
+    String sql = "SELECT available - moved FROM product WHERE sku = ?";
+    List<Long> unreservedUnits = database.lock(new SqlQuery<>(sql, row -> row.getLong(1)), sku);
+    return unreservedUnits.contains(units - reservedUnits(sku));
   }
 }

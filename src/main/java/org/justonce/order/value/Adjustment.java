@@ -42,7 +42,6 @@ public record Adjustment(
     return array.build();
   }
 
-  /** Reads what {@link #json} wrote. */
   public static List<Adjustment> of(JsonArray stored) {
     return stored.stream().map(JsonValue::asJsonObject).map(Adjustment::of).toList();
   }

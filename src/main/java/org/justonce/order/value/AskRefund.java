@@ -16,8 +16,7 @@ import org.justonce.platform.StoredText;
  *
  * @param amountMinor in minor units of the order's currency; 0 only with returned lines
  * @param reason free text, 1 to 1024 characters; null for none
- * @param reference identifies this refund within the order: 1 to 64 characters; null when the
- *     idempotency key alone does
+ * @param reference the shop's id of this refund within the order, 1 to 64 characters; null for none
  * @param returnLines the returned units, each sku once; empty for none
  * @param paymentId the payment to refund; null for any
  * @param key the idempotency key of the request; null for none
@@ -46,11 +45,7 @@ public record AskRefund(
     return new AskRefund(amountMinor, reason, reference, returnLines, paymentId, unquoted);
   }
 
-  /**
-   * Reads the command.
-   *
-   * @throws ProblemException 422 {@code validation-failed}
-   */
+  /** Reads the command, or throws a {@link ProblemException}: 422 {@code validation-failed}. */
   public static AskRefund read(RequestDocument document) {
     AskRefund command =
         new AskRefund(

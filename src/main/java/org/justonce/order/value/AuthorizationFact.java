@@ -5,8 +5,8 @@ import java.time.Instant;
 /**
  * A provider's report of an authorization hold, active or ended.
  *
- * @param pageId the provider's id of the opened payment; null when it is not known
- * @param captureBefore when the hold lapses; null when it is not known
+ * @param pageId the provider's id of the hosted checkout page; null when it is not known
+ * @param captureBefore when the hold expires; null when it is not known
  */
 public record AuthorizationFact(PaymentFact money, String pageId, Instant captureBefore) {
 

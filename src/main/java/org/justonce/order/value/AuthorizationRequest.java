@@ -5,11 +5,11 @@ import java.time.Instant;
 /**
  * A snapshot of an authorization hold, for a call that looks it up, captures it or releases it.
  *
- * @param paymentId the provider's id of the hold: its page's id, or otherwise its reference
+ * @param paymentId the id for provider calls: the checkout page's id, or else the hold's reference
  * @param captureMinor the amount to capture; 0 if there is no capture
- * @param keyNumber how many idempotency keys are used up
+ * @param keyNumber how often the capture's idempotency key was replaced
  * @param sentAt when the release, or the capture with this key, was first sent; null until then
- * @param lapsesAt when the hold counts as lapsed, even if the provider named no deadline
+ * @param lapsesAt when the hold counts as expired, even if the provider named no deadline
  */
 public record AuthorizationRequest(
     String id,

@@ -9,7 +9,6 @@ public enum AuthorizationStatus {
   RELEASED,
   LAPSED;
 
-  /** Whether an order can still get the money. */
   public boolean securesOrder() {
     return this == HELD || this == CAPTURING;
   }

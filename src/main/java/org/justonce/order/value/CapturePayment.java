@@ -10,11 +10,7 @@ import org.justonce.application.json.RequestDocument;
  */
 public record CapturePayment(@Min(1) Long amountMinor) {
 
-  /**
-   * Reads the command.
-   *
-   * @throws org.justonce.platform.ProblemException 422 {@code validation-failed}
-   */
+  /** Reads the command, or throws the problem 422 {@code validation-failed}. */
   public static CapturePayment read(RequestDocument document) {
     // A JSON null is rejected: it may be a bug in the shop, and must not capture the full amount.
     CapturePayment command =

@@ -26,11 +26,11 @@ public class Deadlines {
   @Column(name = "due_at")
   private Instant dueAt;
 
-  /** Null unless {@code order.overdue} is still to be sent. */
+  /** When to publish the event {@code order.overdue}; null if none is outstanding. */
   @Column(name = "overdue_at")
   private Instant overdueAt;
 
-  /** Why the expiry must wait for a provider's response; null if it need not. */
+  /** Why the expiry must wait for a payment provider; null if it need not. */
   @Column(name = "provider_wait")
   @Enumerated(EnumType.STRING)
   private ProviderWait providerWait;
@@ -58,13 +58,14 @@ public class Deadlines {
   }
 
   /** Validates an order's dates against each other and the latest allowed expiry. */
-  public static List<FieldError> errors(Instant dueAt, Instant expiresAt, Instant latest) {
+  public static List<FieldError> errors(Instant dueAt, Instant expiresAt, Instant latestExpiry) {
     if (expiresAt != null
-        && (!expiresAt.isAfter(StoredInstant.now()) || expiresAt.isAfter(latest))) {
+        && (!expiresAt.isAfter(StoredInstant.now()) || expiresAt.isAfter(latestExpiry))) {
       return List.of(
-          new FieldError("expiresAt", "range", "must be in the future, and not after " + latest));
+          new FieldError(
+              "expiresAt", "range", "must be in the future, and not after " + latestExpiry));
     }
-    Instant end = expiresAt == null ? latest : expiresAt;
+    Instant end = expiresAt == null ? latestExpiry : expiresAt;
     return dueAt != null && dueAt.isAfter(end)
         ? List.of(new FieldError("dueAt", "range", "must not be after the order expires, " + end))
         : List.of();
@@ -85,7 +86,6 @@ public class Deadlines {
     return movesDue || movesExpiry;
   }
 
-  /** Sets why the expiry must wait for a provider; null if it need not. */
   public void awaitProvider(ProviderWait wait) {
     if (wait != providerWait) {
       providerWait = wait;
@@ -98,18 +98,17 @@ public class Deadlines {
   }
 
   /** Postpones the expiry, once per {@link ProviderWait}; returns whether this call did so. */
-  public boolean tryPostponeExpiry(Instant now, Instant latest) {
+  public boolean tryPostponeExpiry(Instant now, Instant latestExpiry) {
     if (providerWait == null || heldUntil != null) {
       return false;
     }
-    heldUntil = providerWait.end(now, latest);
+    heldUntil = providerWait.end(now, latestExpiry);
     return true;
   }
 
-  /** Suspends or resumes the order's expiry. */
-  public void setExpirySuspended(boolean suspends) {
-    if (suspends != isSuspended()) {
-      heldUntil = suspends ? NEVER : null;
+  public void setExpirySuspended(boolean suspended) {
+    if (suspended != isSuspended()) {
+      heldUntil = suspended ? NEVER : null;
     }
   }
 

@@ -8,11 +8,11 @@ public sealed interface DueResult {
   /**
    * The order is waiting for its payment.
    *
-   * @param amountMinor what is to be paid, in minor units of the currency, at least 1
+   * @param amountMinor the amount due, in minor units of the currency, at least 1
    * @param currency an ISO 4217 code
    * @param reference the shop's own number of the order; null for none
-   * @param expiresAt until when the order waits
-   * @param manualCapture whether the money is only to be held
+   * @param expiresAt when the order expires if it is not paid
+   * @param manualCapture whether the payment is only authorized, and the shop captures it later
    */
   record Due(
       long amountMinor, String currency, String reference, Instant expiresAt, boolean manualCapture)

@@ -5,13 +5,13 @@ import java.util.List;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.OutcomeCatalog;
 
-/** A repeated order, refund or capture that the domain recognized, and did not apply again. */
+/** The metric outcomes for a repeated order, refund or capture that was not applied again. */
 public enum DuplicateRequest implements Outcome {
   ALREADY_PLACED,
   REFUND_ALREADY_REQUESTED,
   CAPTURE_ALREADY_REQUESTED;
 
-  /** This is separate from the layer {@code domain}, whose counters add up to the payments. */
+  /** The metric group. It differs from {@code domain}, whose counters must count only payments. */
   @Override
   public String layer() {
     return "domain_requests";

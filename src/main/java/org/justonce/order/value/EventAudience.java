@@ -5,7 +5,7 @@ import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
 import org.justonce.platform.SqlChange;
 
-/** The recipients of a tenant's order events other than the JMS topic: outbound webhooks. */
+/** Queues a tenant's order events for delivery to its outbound webhooks. */
 public interface EventAudience {
 
   /** The types of order events. Add new types at the end, because event ids encode the index. */

@@ -7,11 +7,7 @@ import org.justonce.application.json.TimestampField;
 /** The command to move the dates of an unpaid order. Null leaves a date as it is. */
 public record ExtendOrder(Instant dueAt, Instant expiresAt) {
 
-  /**
-   * Reads the command.
-   *
-   * @throws org.justonce.platform.ProblemException 422 {@code validation-failed}
-   */
+  /** Reads the command, or throws the problem 422 {@code validation-failed}. */
   public static ExtendOrder read(RequestDocument document) {
     ExtendOrder command =
         new ExtendOrder(

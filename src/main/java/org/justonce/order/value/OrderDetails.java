@@ -5,7 +5,6 @@ import jakarta.json.JsonValue;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.justonce.application.json.Nfc;
 import org.justonce.application.json.RequestDocument;
@@ -18,11 +17,11 @@ import org.justonce.platform.StoredText;
  * @param reference the shop's own number of the order, 1 to 64 characters in Unicode's form NFC;
  *     null for none
  * @param metadata key-value strings for the shop's own use
- * @param adjustments up to {@value #MAX_ADJUSTMENTS}
+ * @param adjustments surcharges and discounts, up to {@value #MAX_ADJUSTMENTS}
  * @param expiresAt until when the stock stays reserved; null for the default
- * @param partialPayments whether payments of any amount add up; otherwise one must be exact
+ * @param partialPayments whether the total may be paid in several payments
  * @param dueAt makes the order an invoice, which stays payable after this time; null for none
- * @param manualCapture whether its payment is only held, until the shop captures it
+ * @param manualCapture whether its payment is only authorized, until the shop captures it
  */
 public record OrderDetails(
     @Size(min = 1, max = OrderDetails.MAX_REFERENCE_LENGTH) @StoredText String reference,
@@ -46,7 +45,9 @@ public record OrderDetails(
         new OrderDetails(
             Nfc.of(document.optionalText("reference")),
             Metadata.read(document),
-            adjustments(document),
+            document.optionalObjects("adjustments", MAX_ADJUSTMENTS).stream()
+                .map(Adjustment::read)
+                .toList(),
             TimestampField.optional(document, "expiresAt"),
             document.optionalTruth("partialPayments"),
             TimestampField.optional(document, "dueAt"),
@@ -58,14 +59,6 @@ public record OrderDetails(
       document.check(details);
     }
     return details;
-  }
-
-  private static List<Adjustment> adjustments(RequestDocument document) {
-    List<Adjustment> adjustments = new ArrayList<>();
-    for (RequestDocument item : document.optionalObjects("adjustments", MAX_ADJUSTMENTS)) {
-      adjustments.add(Adjustment.read(item));
-    }
-    return List.copyOf(adjustments);
   }
 
   private static boolean readManualCapture(RequestDocument document) {

@@ -7,8 +7,8 @@ import org.justonce.application.TenantScope;
  * The criteria of an order search. An order must match every criterion that is not null.
  *
  * @param reference the shop's own number of the order
- * @param providerRef the reference of a payment at any provider that is applied to the order, or
- *     that names the order and is applied to none
+ * @param providerRef a provider's id of a payment that paid the order, or was meant for it and paid
+ *     no order
  * @param createdAfter exclusive
  * @param createdBefore exclusive
  * @param onlyOverdue whether the orders must be unpaid invoices past their due date

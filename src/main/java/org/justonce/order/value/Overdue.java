@@ -2,5 +2,5 @@ package org.justonce.order.value;
 
 import java.time.Instant;
 
-/** An order that was seen waiting for its payment when its expiry or its due date had passed. */
+/** An unpaid order, and the expiry or due date that it has passed. */
 public record Overdue(String orderId, Instant since) {}

@@ -30,7 +30,8 @@ public record PaymentReversalFact(
   /**
    * The optional fields. Each is null when the provider omits it or sends an unreadable value.
    *
-   * @param occurredAt the provider's timestamp; a refund has one only if it may be a hold's release
+   * @param occurredAt the provider's timestamp; set for a refund only if that may really be the
+   *     release of a card authorization
    * @param dueBy the deadline for submitting evidence in a dispute
    * @param reason the code of a dispute's reason or a refund's failure, up to 64 characters
    */
@@ -81,10 +82,9 @@ public record PaymentReversalFact(
 
     /** The change that an event of this type reports; empty for other types. */
     public static Optional<Change> of(String type) {
-      return Arrays.stream(values()).filter(one -> one.type.equals(type)).findFirst();
+      return Arrays.stream(values()).filter(change -> change.type.equals(type)).findFirst();
     }
 
-    /** The change that gives a refund this status. */
     public static Change to(RefundStatus status) {
       return switch (status) {
         case PENDING -> REFUND_PENDING;
@@ -150,7 +150,6 @@ public record PaymentReversalFact(
     return fact;
   }
 
-  /** Returns a copy that refers to the payment with this provider and reference. */
   public PaymentReversalFact withPayment(String provider, String providerRef) {
     return new PaymentReversalFact(
         change,
@@ -183,7 +182,6 @@ public record PaymentReversalFact(
             .add("refundId", NullableText.of(refundId));
   }
 
-  /** The entry for the order's history. */
   public MoneyNote note(Arrival arrival) {
     return new MoneyNote(
         change.code(),

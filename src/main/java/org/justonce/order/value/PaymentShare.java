@@ -25,7 +25,6 @@ public record PaymentShare(
     @Min(1) long amountMinor,
     boolean acceptDifference) {
 
-  /** The maximum number of shares in one split. */
   public static final int MAX_SHARES = 100;
 
   /** Reads the field {@code shares}, and adds any errors to the document. */
@@ -34,7 +33,7 @@ public record PaymentShare(
     if (document.errors().isEmpty() && (items.isEmpty() || items.size() > MAX_SHARES)) {
       document.note("shares", "size", "must have 1 to " + MAX_SHARES + " items");
     }
-    Set<String> orders = new HashSet<>();
+    Set<String> orderIds = new HashSet<>();
     List<PaymentShare> shares = new ArrayList<>();
     for (RequestDocument item : items) {
       PaymentShare share =
@@ -43,7 +42,7 @@ public record PaymentShare(
               item.int64("amountMinor"),
               item.optionalTruth("acceptDifference"));
       item.check(share);
-      if (share.orderId() != null && !orders.add(share.orderId())) {
+      if (share.orderId() != null && !orderIds.add(share.orderId())) {
         item.note("orderId", "form", "must not have two shares");
       }
       shares.add(share);

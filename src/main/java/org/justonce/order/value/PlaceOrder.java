@@ -6,7 +6,6 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.justonce.application.json.Currencies;
@@ -16,13 +15,7 @@ import org.justonce.catalogue.PutProduct;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
-/**
- * The command to place an order.
- *
- * @param currency an ISO 4217 code
- * @param lines 1 to 100, each sku once
- * @param details the optional fields
- */
+/** The command to place an order: an ISO 4217 currency and 1 to 100 lines, each SKU once. */
 public record PlaceOrder(
     @NotNull @Size(min = 1, max = 3) @CurrencyCode String currency,
     @NotNull @Size(min = 1, max = PlaceOrder.MAX_LINES) @EachSkuOnce List<@Valid Line> lines,
@@ -92,18 +85,11 @@ public record PlaceOrder(
     this(currency, lines, OrderDetails.NONE);
   }
 
-  /**
-   * Reads the command.
-   *
-   * @throws ProblemException 422 {@code validation-failed}
-   */
+  /** Reads the command, or throws a {@link ProblemException}: 422 {@code validation-failed}. */
   public static PlaceOrder read(RequestDocument document) {
     String currency = Currencies.read(document, "currency");
-    List<Line> lines = new ArrayList<>();
-    for (RequestDocument line : document.objects("lines", MAX_LINES)) {
-      lines.add(Line.read(line));
-    }
-    PlaceOrder command = new PlaceOrder(currency, List.copyOf(lines), OrderDetails.read(document));
+    List<Line> lines = document.objects("lines", MAX_LINES).stream().map(Line::read).toList();
+    PlaceOrder command = new PlaceOrder(currency, lines, OrderDetails.read(document));
     document.check(command);
     document.refuseUnknownMembers();
     document.throwIfInvalid();

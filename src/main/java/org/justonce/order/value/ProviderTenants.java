@@ -40,7 +40,7 @@ public class ProviderTenants {
         .get(provider)
         .filter(tenants -> !tenants.contains(tenant))
         .map(
-            others ->
+            allowedTenants ->
                 new Refusal(
                     OrderProblem.PROVIDER_NOT_ALLOWED,
                     "The provider " + provider + " is not for the tenant " + tenant + "."));
@@ -48,6 +48,6 @@ public class ProviderTenants {
 
   /** The one tenant that the provider serves, if it serves no other. */
   public Optional<String> soleTenant(String provider) {
-    return byProvider.get(provider).filter(tenants -> tenants.size() == 1).map(one -> one.get(0));
+    return byProvider.get(provider).filter(tenants -> tenants.size() == 1).map(list -> list.get(0));
   }
 }

@@ -5,22 +5,22 @@ import java.time.Instant;
 
 /** Why the expiry of an order waits for a payment provider's response. */
 public enum ProviderWait {
-  /** The customer has a payment page, and may have paid there. */
+  /** The customer was sent to the provider's checkout page, and may have paid there. */
   PAGE,
   /** The customer has paid by a method that takes days, such as a bank debit. */
   PROCESSING;
 
   /** How long a provider that does not respond delays the expiry. */
-  private static final Duration GRACE = Duration.ofMinutes(15);
+  private static final Duration GRACE_PERIOD = Duration.ofMinutes(15);
 
   /**
    * When the order expires even without a response. The grace period starts when the order is found
    * overdue, so that our own downtime does not use it up.
    *
-   * @param latest the end of the order's longest reservation
+   * @param latestExpiry the latest time until which the order may reserve stock
    */
-  public Instant end(Instant now, Instant latest) {
-    Instant grace = now.plus(GRACE);
-    return this == PROCESSING && latest.isAfter(grace) ? latest : grace;
+  public Instant end(Instant now, Instant latestExpiry) {
+    Instant graceEnd = now.plus(GRACE_PERIOD);
+    return this == PROCESSING && latestExpiry.isAfter(graceEnd) ? latestExpiry : graceEnd;
   }
 }

@@ -9,8 +9,7 @@ import java.util.stream.Stream;
  * The part of a refund request that is taken from one payment.
  *
  * @param id the id of this part's refund
- * @param existingRefund the refund that the provider made with this id before the database was
- *     restored
+ * @param existingRefund the provider's refund with this id, if a database restore lost our record
  */
 public record RefundPart(
     String id, Refundable payment, long amountMinor, Optional<ReportedRefund> existingRefund) {
@@ -19,13 +18,13 @@ public record RefundPart(
    * Splits an amount over payments. It prefers a payment with exactly this refundable amount, then
    * the first payment with more, and otherwise uses all payments in turn.
    *
-   * @return the shares; they add up to less than the amount if there is not enough
+   * @return the payments used, each with the amount taken from it; the sum may fall short
    */
   public static List<Refundable> allocate(long amountMinor, List<Refundable> payments) {
     List<Refundable> sources =
         Stream.concat(
-                payments.stream().filter(one -> one.refundableMinor() == amountMinor),
-                payments.stream().filter(one -> one.refundableMinor() > amountMinor))
+                payments.stream().filter(source -> source.refundableMinor() == amountMinor),
+                payments.stream().filter(source -> source.refundableMinor() > amountMinor))
             .findFirst()
             .map(List::of)
             .orElse(payments);

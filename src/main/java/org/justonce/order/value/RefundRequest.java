@@ -7,12 +7,11 @@ import org.justonce.platform.StoredInstant;
  * A request to a provider to refund part or all of one payment.
  *
  * @param id our id of the refund, the same in every attempt
- * @param orderId null for an unapplied payment
+ * @param orderId null for a payment that belongs to no order
  * @param providerRef the provider's reference of the payment
  * @param amountMinor in minor units of the currency
  * @param reason free text; null for none
- * @param keyNumber above 0 when an earlier release sent the refund under several keys
- * @param requestedAt when the refund was requested here
+ * @param keyNumber above 0 when an earlier release sent the refund under several idempotency keys
  * @param firstSentAt when the refund was first sent; null until then
  * @param isToBeSent false once the provider has the refund, or an operator must decide
  * @param refundRef the provider's id of the refund; null until it is known
@@ -32,12 +31,13 @@ public record RefundRequest(
     String refundRef) {
 
   /**
-   * The earliest time at which the provider may have seen the idempotency key. A restore may have
-   * lost an attempt, so this is the request time unless the provider's list lacks the refund.
+   * The earliest time at which the provider may have seen the idempotency key. A database restore
+   * may have lost an attempt, so this is the request time unless a lookup has shown that the
+   * provider does not have the refund.
    */
-  public Instant keyUsedSince(boolean isKnownToBeUnlisted) {
+  public Instant keyUsedSince(boolean isAbsentAtProvider) {
     Instant first = firstSentAt == null ? StoredInstant.now() : firstSentAt;
-    return isKnownToBeUnlisted || first.isBefore(requestedAt) ? first : requestedAt;
+    return isAbsentAtProvider || first.isBefore(requestedAt) ? first : requestedAt;
   }
 
   /** Whether the provider's report is about this refund. */

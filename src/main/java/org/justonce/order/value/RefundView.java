@@ -12,8 +12,9 @@ import org.justonce.application.paging.ListCursor;
 /**
  * A refund as the API and the console show it. Fields that do not apply are null.
  *
- * @param orderId null for the refund of an unapplied payment
- * @param providerRef the reference of the refunded payment
+ * @param orderId null for the refund of a payment that belongs to no order
+ * @param reference the shop's id of the refund
+ * @param providerRef the provider's id of the refunded payment
  * @param refundRef the provider's id of the refund
  * @param partOf the id of the first refund of a request that spans several payments
  * @param askedBy the operator who requested the refund; null if the tenant did

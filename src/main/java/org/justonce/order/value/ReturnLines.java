@@ -7,7 +7,7 @@ import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import java.util.List;
 
-/** The JSON of the units that a refund returns to stock, in columns and in responses. */
+/** Converts the order lines that a refund restocks to and from JSON, for storage and the API. */
 public final class ReturnLines {
 
   private ReturnLines() {}

@@ -1,11 +1,11 @@
 package org.justonce.order.value;
 
 /**
- * The money at stake in an operator's decision, in minor units, for the approval threshold.
+ * The amounts, in minor units, that determine whether an operator's decision needs approval.
  *
  * @param orderId null when the decision concerns no order, or several
  * @param amountMinor the amount that the decision moves
- * @param atRiskMinor the amount that nobody but the operator vouches for
+ * @param atRiskMinor the amount that rests on the operator's word, without a provider's report
  * @param earlierMinor the sum of operators' earlier decisions in the same direction (in or out) for
  *     this order, or for this payment if it names no order
  * @param currency {@link #UNKNOWN} when the payment's amount is unreadable
