@@ -2,6 +2,6 @@
 <faces-config xmlns="https://jakarta.ee/xml/ns/jakartaee" version="4.0">
   <application>
     <action-listener>org.justonce.console.FormGuard</action-listener>
-    <view-handler>org.justonce.console.page.Links</view-handler>
+    <view-handler>org.justonce.console.page.PortableLinkViewHandler</view-handler>
   </application>
 </faces-config>

@@ -13,7 +13,7 @@ record Attempt(
     Optional<Duration> retryAfter,
     Optional<Throwable> failure) {
 
-  static Attempt responded(HttpResponse<byte[]> response, boolean hasKey, Instant now) {
+  static Attempt ofResponse(HttpResponse<byte[]> response, boolean hasKey, Instant now) {
     Optional<Problem> problem = Problem.of(response.headers(), response.body());
     return new Attempt(
         Verdict.ofResponse(response.statusCode(), response.headers(), problem, hasKey),
@@ -23,12 +23,12 @@ record Attempt(
         Optional.empty());
   }
 
-  static Attempt failed(Throwable failure) {
+  static Attempt ofFailure(Throwable failure) {
     return withoutResponse(Verdict.ofFailure(failure), failure);
   }
 
   /** Creates the result of a call that ended before anything was sent. */
-  static Attempt unsent(Throwable failure) {
+  static Attempt ofUnsentRequest(Throwable failure) {
     return withoutResponse(new Verdict(Verdict.Evidence.NO_EFFECT, true), failure);
   }
 

@@ -50,21 +50,21 @@ final class Call {
       request = RepeatableRequest.of(original, keyHeader, key, timeLeft());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return outcomeAfter(Attempt.unsent(e));
+      return outcomeAfter(Attempt.ofUnsentRequest(e));
     } catch (ExecutionException e) {
-      return outcomeAfter(Attempt.unsent(e.getCause()));
+      return outcomeAfter(Attempt.ofUnsentRequest(e.getCause()));
     } catch (TimeoutException e) {
-      return outcomeAfter(Attempt.unsent(e));
+      return outcomeAfter(Attempt.ofUnsentRequest(e));
     }
     if (!hasTimeLeft()) {
       return outcomeAfter(
-          Attempt.unsent(new TimeoutException("Reading the body took all the time")));
+          Attempt.ofUnsentRequest(new TimeoutException("Reading the body took all the time")));
     }
-    Duration timeout = original.timeout().orElse(schedule.tryTimeout());
+    Duration timeout = original.timeout().orElse(schedule.attemptTimeout());
     while (true) {
       Attempt lastAttempt = send(request, RetrySchedule.shorter(timeout, timeLeft()));
       Outcome outcome = outcomeAfter(lastAttempt);
-      if (!lastAttempt.verdict().retry() || !awaitRetry(outcome, onRetry)) {
+      if (!lastAttempt.verdict().shouldRetry() || !awaitRetry(outcome, onRetry)) {
         return outcome;
       }
     }
@@ -77,16 +77,16 @@ final class Call {
         http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
     try {
       HttpResponse<byte[]> response = pendingResponse.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-      return Attempt.responded(response, key.isPresent(), schedule.clock().instant());
+      return Attempt.ofResponse(response, key.isPresent(), schedule.clock().instant());
     } catch (ExecutionException e) {
-      return Attempt.failed(e.getCause());
+      return Attempt.ofFailure(e.getCause());
     } catch (TimeoutException e) {
       pendingResponse.cancel(true);
-      return Attempt.failed(new HttpTimeoutException("No whole answer within " + timeout));
+      return Attempt.ofFailure(new HttpTimeoutException("No whole answer within " + timeout));
     } catch (InterruptedException e) {
       pendingResponse.cancel(true);
       Thread.currentThread().interrupt();
-      return Attempt.failed(e);
+      return Attempt.ofFailure(e);
     }
   }
 
@@ -125,7 +125,7 @@ final class Call {
   }
 
   private static boolean isRejection(Attempt lastAttempt) {
-    return !lastAttempt.verdict().retry()
+    return !lastAttempt.verdict().shouldRetry()
         && lastAttempt.response().map(response -> response.statusCode() < 500).orElse(false);
   }
 

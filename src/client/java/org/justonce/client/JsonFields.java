@@ -22,7 +22,7 @@ final class JsonFields {
   }
 
   /** Returns the fields by name; empty if the text is not exactly one JSON object. */
-  static Map<String, Object> of(String json) {
+  static Map<String, Object> parse(String json) {
     try {
       return new JsonFields(json).readObject();
     } catch (IllegalArgumentException malformed) {
@@ -31,7 +31,7 @@ final class JsonFields {
   }
 
   /** Returns the fields of each object in a field's array value; empty if it is no array. */
-  static List<Map<String, Object>> ofElements(Object value) {
+  static List<Map<String, Object>> parseElements(Object value) {
     try {
       return value instanceof RawJson raw ? new JsonFields(raw.json()).readArray() : List.of();
     } catch (IllegalArgumentException noArray) {
@@ -43,7 +43,7 @@ final class JsonFields {
     List<Map<String, Object>> elements = new ArrayList<>();
     expect('[');
     do {
-      elements.add(readValue() instanceof RawJson element ? of(element.json()) : Map.of());
+      elements.add(readValue() instanceof RawJson element ? parse(element.json()) : Map.of());
     } while (tryConsume(','));
     expect(']');
     return elements;

@@ -248,7 +248,7 @@ public final class JustonceClient {
     }
 
     /** Replaces the clock, the sleeping and the source of jitter, for tests. */
-    Builder time(InstantSource clock, RetrySchedule.Sleeper sleeper, DoubleSupplier random) {
+    Builder testTiming(InstantSource clock, RetrySchedule.Sleeper sleeper, DoubleSupplier random) {
       this.clock = clock;
       this.sleeper = sleeper;
       this.random = random;

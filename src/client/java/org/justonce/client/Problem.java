@@ -60,11 +60,11 @@ public record Problem(
    * @return empty unless it is a JSON object with {@code code} and {@code retryable}
    */
   public static Optional<Problem> parse(String json) {
-    Map<String, Object> fields = JsonFields.of(json);
+    Map<String, Object> fields = JsonFields.parse(json);
     if (fields.get("code") instanceof String code
         && fields.get("retryable") instanceof Boolean retryable) {
       List<FieldError> errors =
-          JsonFields.ofElements(fields.get("errors")).stream()
+          JsonFields.parseElements(fields.get("errors")).stream()
               .filter(error -> error.get("field") instanceof String)
               .map(
                   error ->

@@ -10,14 +10,14 @@ import java.util.function.DoubleSupplier;
  * Decides how long an attempt may take and when the next one starts.
  *
  * @param deadline the time limit of a call, with all its attempts and backoffs
- * @param tryTimeout the time limit of one attempt
+ * @param attemptTimeout the time limit of one attempt
  * @param initialBackoff the ceiling of the first backoff; it doubles with each attempt
  * @param maxBackoff the highest ceiling
  * @param random the source of jitter, from 0 to 1
  */
 record RetrySchedule(
     Duration deadline,
-    Duration tryTimeout,
+    Duration attemptTimeout,
     Duration initialBackoff,
     Duration maxBackoff,
     InstantSource clock,
@@ -42,7 +42,7 @@ record RetrySchedule(
    */
   Optional<Duration> backoff(int attempts, Duration retryAfter, Duration timeLeft) {
     // An attempt that has no time for its response would only turn "not done" into "unknown".
-    Duration maxWait = timeLeft.minus(shorter(tryTimeout, deadline.dividedBy(10)));
+    Duration maxWait = timeLeft.minus(shorter(attemptTimeout, deadline.dividedBy(10)));
     if (maxWait.isNegative() || maxWait.isZero() || retryAfter.compareTo(maxWait) > 0) {
       return Optional.empty();
     }

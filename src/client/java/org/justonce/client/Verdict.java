@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What one attempt proves about the request's effect, and whether a retry can help. */
-record Verdict(Evidence evidence, boolean retry) {
+record Verdict(Evidence evidence, boolean shouldRetry) {
 
   /** What an attempt proves about the effect. */
   enum Evidence {

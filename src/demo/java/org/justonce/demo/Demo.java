@@ -6,9 +6,9 @@ import java.util.Map;
 /** The demo's main class. Runs the {@link Scenario}, checks the totals, and prints a report. */
 public final class Demo {
 
-  static final int AGREED = 0;
-  static final int DISAGREED = 1;
-  static final int ABORTED = 2;
+  static final int EXIT_OK = 0;
+  static final int EXIT_MISMATCH = 1;
+  static final int EXIT_ABORTED = 2;
 
   private Demo() {}
 
@@ -25,13 +25,13 @@ public final class Demo {
       try (Broker broker = new Broker(addresses);
           CardProvider cardProvider = CardProvider.start(addresses)) {
         Report report = new Report(out);
-        Books books = new Books(api, cardProvider);
-        new Scenario(api, broker, cardProvider, books, report).play();
-        return report.printSummary(books.read()) ? AGREED : DISAGREED;
+        ExpectedTotals books = new ExpectedTotals(api, cardProvider);
+        new Scenario(api, broker, cardProvider, books, report).run();
+        return report.printSummary(books.compareWithActual()) ? EXIT_OK : EXIT_MISMATCH;
       }
     } catch (DemoException e) {
       out.println("The demo stopped. " + e.getMessage());
-      return ABORTED;
+      return EXIT_ABORTED;
     }
   }
 }

@@ -57,17 +57,17 @@ final class Report {
   }
 
   /** Prints the totals and the result. Returns whether all steps and totals are correct. */
-  boolean printSummary(List<Books.Figure> totals) {
+  boolean printSummary(List<ExpectedTotals.Total> totals) {
     out.println();
     out.printf(TOTAL_FORMAT, "the books, read back", "expected", "found", "");
-    for (Books.Figure total : totals) {
-      allCorrect &= total.agrees();
+    for (ExpectedTotals.Total total : totals) {
+      allCorrect &= total.matches();
       out.printf(
           TOTAL_FORMAT,
           total.name(),
           total.expected(),
-          total.found(),
-          total.agrees() ? "" : "  WRONG");
+          total.actual(),
+          total.matches() ? "" : "  WRONG");
     }
     out.println();
     out.printf(

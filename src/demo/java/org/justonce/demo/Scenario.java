@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The demo's script: a coffee roaster's orders, payments and refunds, sent with duplicates. Each
- * step reports the server's responses, and adds its intended effect to the {@link Books}.
+ * step reports the server's responses, and adds its intended effect to the {@link ExpectedTotals}.
  */
 final class Scenario {
 
@@ -27,11 +27,11 @@ final class Scenario {
   private final Api api;
   private final Broker broker;
   private final CardProvider cardProvider;
-  private final Books books;
+  private final ExpectedTotals books;
   private final Report report;
   private final List<String> cardOrderIds = new ArrayList<>();
 
-  Scenario(Api api, Broker broker, CardProvider cardProvider, Books books, Report report) {
+  Scenario(Api api, Broker broker, CardProvider cardProvider, ExpectedTotals books, Report report) {
     this.api = api;
     this.broker = broker;
     this.cardProvider = cardProvider;
@@ -39,7 +39,7 @@ final class Scenario {
     this.report = report;
   }
 
-  void play() {
+  void run() {
     int firstNumber = 10_390 + 10 * restock();
     books.recordInitialStock();
     report.printHeader();
@@ -163,7 +163,7 @@ final class Scenario {
         """
         {"tenant":"%s","reference":"%s","currency":"EUR","lines":[%s],
          "metadata":{"email":"purchasing@example.com","company":"Example Cafés"}}"""
-            .formatted(Books.TENANT, reference, ESPRESSO.line(12));
+            .formatted(ExpectedTotals.TENANT, reference, ESPRESSO.line(12));
     Response firstReply = broker.placeOrder(id, body);
     Response secondReply = broker.placeOrder(id, body);
     // Only the inbox repeats a 201; the domain layer would reply with 200.

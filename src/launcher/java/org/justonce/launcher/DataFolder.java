@@ -62,7 +62,7 @@ final class DataFolder implements AutoCloseable {
     return root.resolve("database-kind");
   }
 
-  static Optional<String> read(Path file) throws IOException {
+  static Optional<String> readIfPresent(Path file) throws IOException {
     return Files.exists(file)
         ? Optional.of(Files.readString(file).strip()).filter(text -> !text.isEmpty())
         : Optional.empty();
@@ -78,7 +78,7 @@ final class DataFolder implements AutoCloseable {
     for (Path store : List.of(root.resolve("derby"), root.resolve("broker"))) {
       if (Files.exists(store)
           && Files.getFileStore(store).supportsFileAttributeView("posix")
-          && Files.getOwner(store).equals(Files.getOwner(liberty()))) {
+          && Files.getOwner(store).equals(Files.getOwner(libertyDir()))) {
         String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(store));
         Files.setPosixFilePermissions(
             store, PosixFilePermissions.fromString(mode.substring(0, 6) + "---"));
@@ -104,16 +104,17 @@ final class DataFolder implements AutoCloseable {
     }
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       String checksum = checksumOf(zip);
-      if (!Files.exists(keystorePasswordFile()) || !read(stamp).equals(Optional.of(checksum))) {
+      if (!Files.exists(keystorePasswordFile())
+          || !readIfPresent(stamp).equals(Optional.of(checksum))) {
         Files.writeString(stamp, "");
-        delete(liberty());
-        restrictToOwner(Files.createDirectory(liberty()));
+        delete(libertyDir());
+        restrictToOwner(Files.createDirectory(libertyDir()));
         extract(jar, LIBERTY_FOLDER + "/.*", root);
         Files.writeString(keystorePasswordFile(), UUID.randomUUID().toString());
         Files.writeString(stamp, checksum);
       }
     }
-    restrictToOwner(liberty());
+    restrictToOwner(libertyDir());
     copyOperatorConfiguration();
   }
 
@@ -133,7 +134,7 @@ final class DataFolder implements AutoCloseable {
   }
 
   private void copyOperatorConfiguration() throws IOException {
-    Path overrides = server().resolve("configDropins/overrides");
+    Path overrides = serverDir().resolve("configDropins/overrides");
     delete(overrides);
     Files.createDirectories(overrides);
     Files.createDirectories(root.resolve("config"));
@@ -185,18 +186,18 @@ final class DataFolder implements AutoCloseable {
   }
 
   private Path keystorePasswordFile() {
-    return liberty().resolve("keystore-password");
+    return libertyDir().resolve("keystore-password");
   }
 
-  Path liberty() {
+  Path libertyDir() {
     return root.resolve(LIBERTY_FOLDER);
   }
 
-  Path server() {
-    return liberty().resolve("usr/servers").resolve(SERVER_NAME);
+  Path serverDir() {
+    return libertyDir().resolve("usr/servers").resolve(SERVER_NAME);
   }
 
-  Path logs() {
+  Path logDir() {
     return root.resolve("logs");
   }
 

@@ -91,7 +91,7 @@ final class DataFolderCheck {
   /** A forgotten variable would open an empty database, in which every idempotency key is new. */
   private static Optional<String> changedDatabaseError(Settings settings) throws IOException {
     String kind = settings.databaseKind();
-    return DataFolder.read(DataFolder.databaseKindFile(settings.dataFolder()))
+    return DataFolder.readIfPresent(DataFolder.databaseKindFile(settings.dataFolder()))
         .filter(previousKind -> !previousKind.equals(kind) && settings.get("db.kind").isEmpty())
         .map(
             previousKind ->

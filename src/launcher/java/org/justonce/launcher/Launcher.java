@@ -50,7 +50,7 @@ public final class Launcher {
         default -> {
           System.err.println("Justonce does not know the command " + command);
           System.out.println(USAGE);
-          System.exit(StartFailure.WRONG_SETTINGS);
+          System.exit(StartFailure.EXIT_BAD_SETTINGS);
         }
       }
     } catch (StartFailure e) {
@@ -62,7 +62,7 @@ public final class Launcher {
 
   private static int run(Path jar, Settings settings) throws StartFailure, InterruptedException {
 
-    StartCheck.require(settings);
+    StartCheck.verify(settings);
     try (DataFolder folder = DataFolder.open(settings)) {
       String readyMessage = readyMessage(settings, folder);
       folder.unpack(jar);

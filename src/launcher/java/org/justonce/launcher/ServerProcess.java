@@ -40,7 +40,7 @@ final class ServerProcess {
       throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(command(jar, folder, settings))
-            .directory(folder.server().toFile())
+            .directory(folder.serverDir().toFile())
             .redirectErrorStream(true);
     Map<String, String> environment = builder.environment();
     environment
@@ -50,12 +50,12 @@ final class ServerProcess {
                 Settings.isSetting(name)
                     || name.matches("WLP_(USER_DIR|OUTPUT_DIR|LOGGING_CONSOLE_LOGLEVEL)"));
     environment.putAll(settings.serverEnvironment());
-    OptionalFeatures.configure(folder.server(), settings, environment);
+    OptionalFeatures.configure(folder.serverDir(), settings, environment);
     // Otherwise glibc would retain much freed memory for the hundreds of threads.
     environment.putIfAbsent("MALLOC_ARENA_MAX", "2");
-    environment.put("LOG_DIR", folder.logs().toString());
+    environment.put("LOG_DIR", folder.logDir().toString());
     environment.put("keystore_password", folder.keystorePassword());
-    ServerProcess server = new ServerProcess(builder.start(), out, folder.logs());
+    ServerProcess server = new ServerProcess(builder.start(), out, folder.logDir());
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> server.drainAndStop(settings.drainTime())));
     return server;
@@ -64,15 +64,15 @@ final class ServerProcess {
   /** Builds the same command as Open Liberty's start script, which would need a shell. */
   private static List<String> command(Path jar, DataFolder folder, Settings settings)
       throws IOException {
-    Path tools = folder.liberty().resolve("bin/tools");
+    Path tools = folder.libertyDir().resolve("bin/tools");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-javaagent:" + tools.resolve("ws-javaagent.jar"));
     command.add("-javaagent:" + jar);
     command.add("-Djava.awt.headless=true");
     command.add("-Djdk.attach.allowAttachSelf=true");
-    command.addAll(options(folder.liberty().resolve("lib/platform/java/java9.options")));
-    command.addAll(options(folder.server().resolve("jvm.options")));
+    command.addAll(options(folder.libertyDir().resolve("lib/platform/java/java9.options")));
+    command.addAll(options(folder.serverDir().resolve("jvm.options")));
     if (System.getProperty("os.name").equals("Linux")) {
       // On Linux the JVM knows all options above, so an unknown one is a mistake in JVM_ARGS.
       command.add("-XX:-IgnoreUnrecognizedVMOptions");
@@ -106,7 +106,7 @@ final class ServerProcess {
     StartLog log = new StartLog();
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       boolean hadFailed = log.hasFailed();
-      if (log.accept(line)) {
+      if (log.parseLine(line)) {
         print(line);
       }
       if (log.hasStarted()) {
@@ -119,7 +119,7 @@ final class ServerProcess {
     if (stopRequested) {
       return false;
     }
-    throw new StartFailure(log.reason() + " (more in " + logs.resolve("messages.log") + ")");
+    throw new StartFailure(log.failureReason() + " (more in " + logs.resolve("messages.log") + ")");
   }
 
   /** Prints the server's output until it exits, and returns its exit status. */

@@ -33,7 +33,7 @@ final class StartCheck {
   }
 
   /** Checks settings, their files, the data folder and ports, and throws all errors at once. */
-  static void require(Settings settings) throws StartFailure {
+  static void verify(Settings settings) throws StartFailure {
     StartCheck check = new StartCheck(settings);
     check.checkCredentials();
     check.checkWebhookSecrets();

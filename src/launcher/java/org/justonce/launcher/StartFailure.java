@@ -7,7 +7,7 @@ final class StartFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
   /** The exit status for a wrong setting, where a restart does not help: {@code EX_CONFIG}. */
-  static final int WRONG_SETTINGS = 78;
+  static final int EXIT_BAD_SETTINGS = 78;
 
   private final int exitStatus;
 
@@ -23,7 +23,7 @@ final class StartFailure extends Exception {
 
   /** Creates a failure that lists all errors in the settings, with exit status 78. */
   static StartFailure ofSettings(List<String> errors) {
-    return new StartFailure(String.join("; ", errors), WRONG_SETTINGS);
+    return new StartFailure(String.join("; ", errors), EXIT_BAD_SETTINGS);
   }
 
   int exitStatus() {

@@ -39,7 +39,7 @@ final class StartLog {
    * @return whether to print the line; stack traces and lines after a failure are only in the log
    *     file
    */
-  boolean accept(String line) {
+  boolean parseLine(String line) {
     applicationStarted |= line.contains("CWWKZ0001I");
     serverStarted |= line.contains("CWWKF0011I");
     hasFailed |= APPLICATION_FAILED.matcher(line).find();
@@ -68,7 +68,7 @@ final class StartLog {
   }
 
   /** The most specific reason for the failure that the output contained. */
-  String reason() {
+  String failureReason() {
     String reason =
         applicationError != null
             ? applicationError

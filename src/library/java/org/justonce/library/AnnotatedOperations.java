@@ -80,8 +80,8 @@ final class AnnotatedOperations {
   }
 
   private static void failOrWarn(String fault, boolean takesRequests) {
-    if (takesRequests && !Compatibility.readVersion100()) {
-      throw new SetupException("Justonce cannot start. " + fault + Compatibility.HINT);
+    if (takesRequests && !Compatibility.isVersion100Configured()) {
+      throw new SetupException("Justonce cannot start. " + fault + Compatibility.V1_0_HINT);
     }
     Warnings.logOnce(fault);
   }

@@ -9,8 +9,8 @@ import java.io.Serializable;
 import java.util.Optional;
 
 /**
- * Intercepts the application's transactional beans, so that {@link KeyedWork} can track their calls
- * in a request with an idempotency key. Runs inside the container's transaction interceptor.
+ * Intercepts the application's transactional beans, so that {@link BeanCallTracker} can track their
+ * calls in a request with an idempotency key. Runs inside the container's transaction interceptor.
  */
 @Interceptor
 @RequiresTransaction
@@ -19,11 +19,11 @@ class BoundaryInterceptor implements Serializable {
 
   private static final long serialVersionUID = 1L;
 
-  @Inject private KeyedTransactions trackers;
+  @Inject private BeanCallTrackers trackers;
 
   @AroundInvoke
   Object intercept(InvocationContext call) throws Exception {
-    Optional<KeyedWork> tracker = trackers.current();
+    Optional<BeanCallTracker> tracker = trackers.current();
     return tracker.isPresent() ? tracker.get().call(call) : call.proceed();
   }
 }

@@ -13,10 +13,10 @@ class Compatibility {
   private static final String SETTING = "justonce.idempotency.compatibility";
 
   /** The last sentence of a log entry about behaviour that differs from version 1.0.0. */
-  static final String HINT = " For the behaviour of 1.0.0, set " + SETTING + "=1.0.0.";
+  static final String V1_0_HINT = " For the behaviour of 1.0.0, set " + SETTING + "=1.0.0.";
 
   /** The last sentence of a log entry about behaviour that differs from version 1.1.0. */
-  static final String HINT_FOR_110 = " For the behaviour of 1.1.0, set " + SETTING + "=1.1.0.";
+  static final String V1_1_HINT = " For the behaviour of 1.1.0, set " + SETTING + "=1.1.0.";
 
   private final String version = readVersion();
 
@@ -31,7 +31,7 @@ class Compatibility {
   }
 
   /** Like {@link #isVersion100}, but usable before beans exist. Throws for an unknown version. */
-  static boolean readVersion100() {
+  static boolean isVersion100Configured() {
     return new Compatibility().isVersion100();
   }
 

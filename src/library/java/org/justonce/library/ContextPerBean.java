@@ -118,7 +118,7 @@ final class ContextPerBean {
       entityManager.setFlushMode(originalFlushMode);
       entityManager.flush();
     } else {
-      detachedEntities.recordStaleReads(managedEntities.changed());
+      detachedEntities.recordStaleReads(managedEntities.dirtyEntities());
     }
   }
 
@@ -144,7 +144,7 @@ final class ContextPerBean {
       return;
     }
     if (!sharesContext) {
-      List<Object> changed = managedEntities.changed();
+      List<Object> changed = managedEntities.dirtyEntities();
       if (hasPendingWrites) {
         wroteOutsideBeans = !changed.isEmpty() || (mode == Mode.DETACH && !hasInterceptors);
       }
@@ -156,12 +156,12 @@ final class ContextPerBean {
     if (hasInterceptors || sharesContext) {
       mode = Mode.KEEP_MANAGED;
     }
-    if (keyRequired && sharesContext && !managedEntities.changed().isEmpty()) {
+    if (keyRequired && sharesContext && !managedEntities.dirtyEntities().isEmpty()) {
       Warnings.logOnce(
           operation,
           "changes an entity and then calls a bean. The entity stays managed, so beans see the change,"
               + " and later changes are saved too."
-              + Compatibility.HINT_FOR_110);
+              + Compatibility.V1_1_HINT);
     }
   }
 
@@ -205,7 +205,7 @@ final class ContextPerBean {
         || (managedEntities.isProviderSupported()
             && (managedEntities.hasFlushedWrites()
                 || managedEntities.hasInsertsOrDeletes()
-                || (mode != Mode.DETACH && !managedEntities.changed().isEmpty())));
+                || (mode != Mode.DETACH && !managedEntities.dirtyEntities().isEmpty())));
   }
 
   /**
@@ -222,7 +222,7 @@ final class ContextPerBean {
     detachedEntities.recordMergesByOperation();
     boolean shouldSave = reliesOnKeyTransaction(succeeded);
     if (!shouldSave && mode == Mode.DETACH) {
-      detachedEntities.detachAll(managedEntities.changed());
+      detachedEntities.detachAll(managedEntities.dirtyEntities());
     }
     mode = Mode.UNTOUCHED;
 
@@ -236,7 +236,7 @@ final class ContextPerBean {
       Warnings.logOnce(
           operation,
           "writes outside its transactional beans, which works only with a key. Add @Transactional."
-              + Compatibility.HINT);
+              + Compatibility.V1_0_HINT);
       return Optional.empty();
     }
     for (String attribute : detachedEntities.changedAttributes()) {
@@ -246,7 +246,7 @@ final class ContextPerBean {
               + attribute
               + " outside its transactional beans, and the key's transaction did not save that."
               + " To save it, add @Transactional."
-              + Compatibility.HINT);
+              + Compatibility.V1_0_HINT);
     }
     return Optional.empty();
   }
@@ -262,6 +262,6 @@ final class ContextPerBean {
   }
 
   private boolean hasChangedAManagedEntity() {
-    return detachedEntities.hasUnmergedChange() || !managedEntities.changed().isEmpty();
+    return detachedEntities.hasUnmergedChange() || !managedEntities.dirtyEntities().isEmpty();
   }
 }

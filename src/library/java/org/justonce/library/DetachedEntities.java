@@ -98,7 +98,7 @@ final class DetachedEntities {
         changes.stream()
             .anyMatch(
                 attribute ->
-                    EntityState.isOwnColumn(attribute)
+                    EntityState.isBasicOrEmbedded(attribute)
                         && managedState.hasSameValue(copy.savedState, attribute));
     changes.stream()
         .filter(attribute -> managedState.hasSameValue(current, attribute))
@@ -184,7 +184,7 @@ final class DetachedEntities {
     if (!changes.stream()
         .allMatch(
             attribute ->
-                EntityState.isOwnColumn(attribute)
+                EntityState.isBasicOrEmbedded(attribute)
                     && storedState.hasSameValue(copy.savedState, attribute))) {
       return false;
     }

@@ -50,7 +50,7 @@ final class EntityState {
   }
 
   /** Whether the attribute is basic or embedded, and so neither a relationship nor a collection. */
-  static boolean isOwnColumn(Attribute<?, ?> attribute) {
+  static boolean isBasicOrEmbedded(Attribute<?, ?> attribute) {
     PersistentAttributeType type = attribute.getPersistentAttributeType();
     return type == PersistentAttributeType.BASIC || type == PersistentAttributeType.EMBEDDED;
   }
@@ -78,7 +78,7 @@ final class EntityState {
   /** Reads the attribute's value from the entity into this snapshot, even if it is lazy. */
   void load(Attribute<?, ?> attribute, Object entity) {
     try {
-      if (isOwnColumn(attribute)
+      if (isBasicOrEmbedded(attribute)
           && !factory.getPersistenceUnitUtil().isLoaded(entity, attribute.getName())) {
         // EclipseLink weaves this method into an entity with a lazy column.
         ManagedEntities.invoke(entity, "_persistence_checkFetched", attribute.getName());

@@ -49,7 +49,7 @@ public class HostApplication implements Extension {
   private final LibraryEjbs libraryEjbs = new LibraryEjbs();
   private final TransactionBoundaries boundaries = new TransactionBoundaries();
   private final UninterceptedBeans uninterceptedBeans = new UninterceptedBeans();
-  private final BorrowedUnit persistenceUnit = new BorrowedUnit();
+  private final EjbModuleUnit persistenceUnit = new EjbModuleUnit();
 
   void recordContainer(@Observes BeforeBeanDiscovery event) {
     ContainerCheck.recordContainerFound();

@@ -33,7 +33,7 @@ public class JustonceStartCheck {
 
   private static final Log LOG = Log.of(JustonceStartCheck.class);
 
-  static final String SETTING = "justonce.db.start.check";
+  static final String ENABLED_SETTING = "justonce.db.start.check";
 
   private static final List<String> IDEMPOTENCY_TABLES =
       List.of("idempotency_record", "fail_fast_switch");
@@ -45,7 +45,7 @@ public class JustonceStartCheck {
   @Inject private Database database;
 
   @Inject
-  @ConfigProperty(name = SETTING, defaultValue = "true")
+  @ConfigProperty(name = ENABLED_SETTING, defaultValue = "true")
   private boolean enabled;
 
   @Inject
@@ -59,7 +59,7 @@ public class JustonceStartCheck {
   @PostConstruct
   void check() {
     // An unknown version stops the start, instead of failing each request.
-    Compatibility.readVersion100();
+    Compatibility.isVersion100Configured();
     if (enabled) {
       tryBuildReport().ifPresent(StartReport::requireNothingMissing);
     }
@@ -101,6 +101,6 @@ public class JustonceStartCheck {
         defects,
         tables.containsAll(MESSAGE_TABLES) ? entities.missing() : List.of(),
         messagingUsers,
-        ListedClasses.missingIn(host.applications()));
+        ListedClasses.missingProvidersIn(host.applications()));
   }
 }

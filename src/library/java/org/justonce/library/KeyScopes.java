@@ -54,7 +54,7 @@ class KeyScopes {
                 Warnings.logOnce(
                     "Callers may be identified later than version 1.0.0 required, so each new key is also looked for where"
                         + " 1.0.0 stored it. When no such keys are left, give your login filter @Priority(Priorities.AUTHENTICATION)."
-                        + Compatibility.HINT);
+                        + Compatibility.V1_0_HINT);
               });
     }
     return caller;

@@ -25,11 +25,14 @@ final class ListedClasses {
   private ListedClasses() {}
 
   /** Names the providers that are missing in an application which may have protected operations. */
-  static List<String> missingIn(Set<Class<?>> applications) {
-    return applications.stream().flatMap(one -> missingIn(one).stream()).distinct().toList();
+  static List<String> missingProvidersIn(Set<Class<?>> applications) {
+    return applications.stream()
+        .flatMap(one -> missingProvidersIn(one).stream())
+        .distinct()
+        .toList();
   }
 
-  private static List<String> missingIn(Class<?> application) {
+  private static List<String> missingProvidersIn(Class<?> application) {
     return inspect(
             application,
             "getProperties",
@@ -48,7 +51,7 @@ final class ListedClasses {
       return List.of();
     }
     List<Class<?>> earlyProviders =
-        Compatibility.readVersion100() ? LibraryFeature.EARLY_PROVIDERS : List.of();
+        Compatibility.isVersion100Configured() ? LibraryFeature.EARLY_PROVIDERS : List.of();
     return Stream.concat(LibraryFeature.PROVIDERS.stream(), earlyProviders.stream())
         .filter(provider -> !listedClasses.contains(provider))
         .map(Class::getName)

@@ -21,13 +21,14 @@ public class ListedClassesCheck implements ServletContainerInitializer {
   public void onStartup(Set<Class<?>> applications, ServletContext context) {
     boolean enabled =
         ConfigProvider.getConfig()
-            .getOptionalValue(JustonceStartCheck.SETTING, Boolean.class)
+            .getOptionalValue(JustonceStartCheck.ENABLED_SETTING, Boolean.class)
             .orElse(true);
     if (!enabled) {
       return;
     }
     Set<Class<?>> applicationClasses = applications == null ? Set.of() : applications;
-    new StartReport(List.of(), List.of(), List.of(), ListedClasses.missingIn(applicationClasses))
+    new StartReport(
+            List.of(), List.of(), List.of(), ListedClasses.missingProvidersIn(applicationClasses))
         .requireNothingMissing();
     for (ServletRegistration servlet : context.getServletRegistrations().values()) {
       if (ListedClasses.isOff(servlet.getInitParameter(ListedClasses.LOAD_SERVICES))

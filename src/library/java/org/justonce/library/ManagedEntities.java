@@ -50,7 +50,7 @@ record ManagedEntities(EntityManager entityManager) {
   }
 
   /** The entities whose existing rows the next flush would update. */
-  List<Object> changed() {
+  List<Object> dirtyEntities() {
     if (isProviderPackage("org.hibernate.")) {
       return hibernateEntries()
           .filter(entry -> isChangedForHibernate(entry.getKey(), entry.getValue()))

@@ -18,7 +18,7 @@ enum RejectionReason {
   LATE_LOGIN(
       "its caller or tenant was set after the key was claimed. Set both in a request filter with"
           + " @Priority(Priorities.AUTHENTICATION)."
-          + Compatibility.HINT),
+          + Compatibility.V1_0_HINT),
   OWN_TRANSACTION(
       "it uses a UserTransaction or calls a bean that forbids a transaction, but with a key it runs"
           + " in the transaction of the key. Use @Transactional with its default type instead."),
@@ -30,7 +30,7 @@ enum RejectionReason {
       "it changed an entity outside its transactional beans, and the change concerns a relationship, or"
           + " a query or a bean may have used the old value. To save the change, put @Transactional on"
           + " the operation. Otherwise change a copy."
-          + Compatibility.HINT);
+          + Compatibility.V1_0_HINT);
 
   private static final Log LOG = Log.of(RejectionReason.class);
 

@@ -50,7 +50,7 @@ class RoutedOperation {
   @Inject private Database database;
   @Inject private EffectCheck effectCheck;
 
-  @Inject private KeyedTransactions trackers;
+  @Inject private BeanCallTrackers trackers;
 
   @Inject
   @ConfigProperty(name = "justonce.idempotency.key-required", defaultValue = "false")
@@ -60,7 +60,7 @@ class RoutedOperation {
   private HttpServletRequest request;
   private Method method;
   private Providers providers;
-  private Optional<KeyedWork> tracker = Optional.empty();
+  private Optional<BeanCallTracker> tracker = Optional.empty();
   private boolean hasKey;
   private Thread admittedThread;
   private Exception failure;
@@ -140,7 +140,7 @@ class RoutedOperation {
     if (tracker.isEmpty()) {
       return Optional.empty();
     }
-    KeyedWork endedTracker = tracker.get();
+    BeanCallTracker endedTracker = tracker.get();
     tracker = Optional.empty();
     if (endedTracker.wasEndedByTheOperation()) {
       return Optional.of(reject(RejectionReason.OWN_TRANSACTION, false));
@@ -179,7 +179,7 @@ class RoutedOperation {
   }
 
   /** Ignores temporary database failures, because a retry may succeed. */
-  private boolean hasCaughtRollbackCause(KeyedWork calls) {
+  private boolean hasCaughtRollbackCause(BeanCallTracker calls) {
     return calls
         .rollbackCause()
         .filter(cause -> database.classify(cause) == StoreFailure.OTHER)

@@ -16,7 +16,7 @@ import jakarta.transaction.Transactional;
 class SuccessObservers {
 
   @Resource private TransactionSynchronizationRegistry transactions;
-  @Inject private KeyedTransactions keyedTransactions;
+  @Inject private BeanCallTrackers keyedTransactions;
   @Inject private RoutedOperation routedOperation;
   @Inject private WithoutTransaction withoutTransaction;
 

@@ -32,7 +32,7 @@ public class UnknownCallerFilter implements ContainerRequestFilter {
   @Context private Configuration configuration;
   @Inject private RoutedOperation routedOperation;
   @Inject private KeyScopes scopes;
-  @Inject private LateFilters lateFilters;
+  @Inject private LateFilterWarning lateFilters;
 
   @Override
   public void filter(ContainerRequestContext context) {
@@ -45,7 +45,7 @@ public class UnknownCallerFilter implements ContainerRequestFilter {
       throw RejectionReason.NO_FILTER.reject(resource.getResourceMethod());
     }
     if (mayReadTheServletRequest(context)
-        && !WebModuleSetup.hasGuard(request.getServletContext())) {
+        && !WebModuleSetup.hasServletFilter(request.getServletContext())) {
       throw RejectionReason.NO_SERVLET_FILTER.reject(resource.getResourceMethod());
     }
     lateFilters.reportOnce(configuration);

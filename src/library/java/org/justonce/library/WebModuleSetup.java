@@ -62,7 +62,7 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
   }
 
   private static void setUp(ServletContext module) {
-    if (!hasGuard(module)) {
+    if (!hasServletFilter(module)) {
       FilterRegistration.Dynamic filter =
           module.addFilter(ProtectedCallGuard.class.getName(), ProtectedCallGuard.class);
       filter.setAsyncSupported(true);
@@ -72,7 +72,7 @@ public class WebModuleSetup implements ServletContainerInitializer, ServletConte
     addPage(module, PolicyPage.class);
   }
 
-  static boolean hasGuard(ServletContext module) {
+  static boolean hasServletFilter(ServletContext module) {
     return isRegistered(module.getFilterRegistrations(), ProtectedCallGuard.class);
   }
 

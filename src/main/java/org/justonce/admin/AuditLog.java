@@ -103,7 +103,7 @@ public class AuditLog implements AuditTrail {
 
   @Override
   @Transactional
-  public void recordMoney(
+  public void recordMoneyDecision(
       String actor, AuditAction action, String target, String reason, AuditedMoney money) {
     SqlQuery<Optional<String>> reference =
         new SqlQuery<>(

@@ -39,8 +39,8 @@ public class AuditedEndpoints {
   public Resend resend(ResendEvents command, String operator) {
     Resend resend =
         command.endpointId() == null
-            ? resends.toTopic(command.choice())
-            : resends.toEndpoint(TenantScope.ALL, command.endpointId(), command.choice());
+            ? resends.resendToTopic(command.selection())
+            : resends.resendToEndpoint(TenantScope.ALL, command.endpointId(), command.selection());
     auditLog.record(
         operator,
         AuditAction.EVENTS_RESENT,

@@ -33,7 +33,8 @@ public class BacklogMetrics {
             "justonce_approvals_oldest_waiting_seconds",
             "For how long the oldest request has waited for a second person."),
         () -> ageSeconds(approvals));
-    jobs.every(INTERVAL, "Count of approval requests", () -> approvals = backlogs.approvals());
+    jobs.every(
+        INTERVAL, "Count of approval requests", () -> approvals = backlogs.pendingApprovals());
     metrics.gauge(
         metadata(
             "justonce_authorizations_lapsing",

@@ -28,8 +28,9 @@ public class BrokerReadiness implements HealthCheck {
   @Override
   public HealthCheckResponse call() {
     HealthCheckResponseBuilder response = HealthCheckResponse.named("broker").up();
-    boolean isDegraded = !relay.reachesBroker().orElse(true) || !destinations.dropping().isEmpty();
-    if (pair.split().isPresent()) {
+    boolean isDegraded =
+        !relay.reachesBroker().orElse(true) || !destinations.lossyDestinations().isEmpty();
+    if (pair.splitBrain().isPresent()) {
       isDegraded = true;
       response.withData("split", true);
     }

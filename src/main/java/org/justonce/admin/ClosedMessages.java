@@ -45,7 +45,7 @@ public class ClosedMessages {
    * @param body the text of a dead letter, up to 65,536 characters; null if there is none
    * @param isConfirmed false if the broker has not confirmed that it deleted the dead letter
    */
-  public record Closed(
+  public record ClosedMessage(
       String consumer,
       String messageId,
       AuditAction action,
@@ -58,10 +58,10 @@ public class ClosedMessages {
 
   /** Returns the latest 25 entries for the message id, newest first. Transaction: required. */
   @Transactional
-  public List<Closed> findByMessageId(String messageId) {
-    SqlQuery.RowReader<Closed> reader =
+  public List<ClosedMessage> findByMessageId(String messageId) {
+    SqlQuery.RowReader<ClosedMessage> reader =
         row ->
-            new Closed(
+            new ClosedMessage(
                 row.getString(1),
                 messageId,
                 AuditAction.valueOf(row.getString(2)),
@@ -90,7 +90,7 @@ public class ClosedMessages {
       return false;
     }
     insertAndAudit(
-        new Closed(
+        new ClosedMessage(
             message.consumer(),
             message.messageId(),
             AuditAction.FAILURE_ACKNOWLEDGED,
@@ -108,7 +108,7 @@ public class ClosedMessages {
   String saveBeforeDiscard(ConsumedQueue queue, DeadLetter letter, String reason, String operator) {
     String text = letter.message().text();
     return insertAndAudit(
-        new Closed(
+        new ClosedMessage(
             queue.consumer(),
             letter.message().id().name(),
             AuditAction.DEAD_LETTER_DISCARDED,
@@ -127,7 +127,7 @@ public class ClosedMessages {
     database.execute("UPDATE closed_message SET confirmed = 1 WHERE id = ?", id);
   }
 
-  private String insertAndAudit(Closed message) {
+  private String insertAndAudit(ClosedMessage message) {
     String id = Identifiers.next();
     database.execute(
         INSERT,

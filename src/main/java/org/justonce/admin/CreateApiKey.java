@@ -53,7 +53,7 @@ public record CreateApiKey(NewApiKey key, String reason, String operator) {
     if (isRight(document, "tenant")) {
       checkTenant(document, members.tenant(), members.roles());
     }
-    Instant expiresAt = TimestampField.optional(document, "expiresAt");
+    Instant expiresAt = TimestampField.readOptional(document, "expiresAt");
     if (expiresAt != null && !expiresAt.isAfter(StoredInstant.now())) {
       document.note("expiresAt", "range", "must be in the future");
     }

@@ -67,7 +67,10 @@ public class DeadLetterFigures {
     List<Dead> found = new ArrayList<>();
     for (ConsumedQueue queue : ConsumedQueues.all()) {
       OptionalInt counted = letters.count(queue, MOST);
-      sum += counted.isPresent() ? counted.getAsInt() + unreadable.of(queue).size() : Double.NaN;
+      sum +=
+          counted.isPresent()
+              ? counted.getAsInt() + unreadable.messageIds(queue).size()
+              : Double.NaN;
       if (counted.orElse(0) > 0) {
         found.add(new Dead(queue, counted.getAsInt(), firstSentAt(queue)));
       }

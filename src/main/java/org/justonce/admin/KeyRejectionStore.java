@@ -43,25 +43,25 @@ public class KeyRejectionStore {
   /**
    * The rejections of one key with one problem code.
    *
-   * @param request the method and path of the last rejected request
+   * @param lastRequest the method and path of the last rejected request
    */
   public record RejectionCount(
-      RecordId id, String code, long times, String request, Instant first, Instant last) {
+      RecordId id, String code, long times, String lastRequest, Instant firstAt, Instant lastAt) {
 
     RejectionCount plus(RejectionCount other) {
-      RejectionCount later = other.last.isBefore(last) ? this : other;
+      RejectionCount later = other.lastAt.isBefore(lastAt) ? this : other;
       return new RejectionCount(
           id,
           code,
           times + other.times,
-          later.request,
-          first.isBefore(other.first) ? first : other.first,
-          later.last);
+          later.lastRequest,
+          firstAt.isBefore(other.firstAt) ? firstAt : other.firstAt,
+          later.lastAt);
     }
   }
 
   /** Returns the rejections of a key, newest first. Transaction: required. */
-  public List<RejectionCount> of(RecordId id) {
+  public List<RejectionCount> findByKey(RecordId id) {
     SqlQuery.RowReader<RejectionCount> reader =
         row ->
             new RejectionCount(
@@ -85,10 +85,10 @@ public class KeyRejectionStore {
 
   private void addOne(RejectionCount count) {
     RecordId id = count.id();
-    Timestamp last = Timestamp.from(count.last());
+    Timestamp last = Timestamp.from(count.lastAt());
     database.insertIfAbsent(
-        INSERT, id.tenant(), id.key(), count.code(), Timestamp.from(count.first()), last);
+        INSERT, id.tenant(), id.key(), count.code(), Timestamp.from(count.firstAt()), last);
     database.execute(
-        UPDATE, count.times(), count.request(), last, id.tenant(), id.key(), count.code());
+        UPDATE, count.times(), count.lastRequest(), last, id.tenant(), id.key(), count.code());
   }
 }

@@ -18,7 +18,7 @@ class ResendAfterSplit {
   @Inject private Resends resends;
 
   void resend(@Observes EventsInDoubt events) {
-    Resend resend = resends.toTopic(new EventChoice(null, events.from(), null));
+    Resend resend = resends.resendToTopic(new EventChoice(null, events.from(), null));
     LOG.warn(
         "The brokers were split, so the events since %s are sent again, as resend %s"
             .formatted(events.from(), resend.id()));

@@ -10,7 +10,7 @@ import org.justonce.platform.ProblemException;
  * @param endpointId the webhook endpoint to send to; null for the JMS topic
  * @param reason the operator's reason, 1 to 1024 characters
  */
-public record ResendEvents(String endpointId, EventChoice choice, String reason) {
+public record ResendEvents(String endpointId, EventChoice selection, String reason) {
 
   /**
    * Reads the command, which must name either an endpoint or the topic. The topic is not the

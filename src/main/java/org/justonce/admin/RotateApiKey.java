@@ -3,8 +3,8 @@ package org.justonce.admin;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
-import org.justonce.application.json.Overlap;
 import org.justonce.application.json.RequestDocument;
+import org.justonce.application.json.SecretOverlap;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 
@@ -31,7 +31,7 @@ public record RotateApiKey(Duration overlap, String reason, String operator) {
     Duration overlap = Duration.ZERO;
     if (members.overlap() != null
         && document.errors().stream().noneMatch(error -> error.field().equals("overlap"))) {
-      overlap = Overlap.read(document, members.overlap());
+      overlap = SecretOverlap.read(document, members.overlap());
     }
     document.refuseUnknownMembers();
     document.throwIfInvalid();

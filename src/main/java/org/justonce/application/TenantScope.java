@@ -3,7 +3,7 @@ package org.justonce.application;
 import java.util.Optional;
 
 /** The tenants whose rows a call may see: a single tenant, or all tenants if that is empty. */
-public record TenantScope(Optional<String> only) {
+public record TenantScope(Optional<String> singleTenant) {
 
   /** The scope of operators, providers and background jobs. */
   public static final TenantScope ALL = new TenantScope(Optional.empty());
@@ -19,10 +19,10 @@ public record TenantScope(Optional<String> only) {
   }
 
   public boolean isAll() {
-    return only.isEmpty();
+    return singleTenant.isEmpty();
   }
 
   public boolean includes(String tenant) {
-    return only.map(name -> name.equals(tenant)).orElse(true);
+    return singleTenant.map(name -> name.equals(tenant)).orElse(true);
   }
 }

@@ -13,7 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class WebhookSignature {
 
-  public static final String VERSION = "v1,";
+  public static final String VERSION_PREFIX = "v1,";
 
   /** The prefix of a base64-encoded secret. */
   public static final String SECRET_PREFIX = "whsec_";
@@ -23,12 +23,13 @@ public final class WebhookSignature {
   private WebhookSignature() {}
 
   /** Returns the signature with its version prefix. Pass the header values unchanged. */
-  public static String of(byte[] secret, String idHeader, String timestampHeader, byte[] body) {
+  public static String compute(
+      byte[] secret, String idHeader, String timestampHeader, byte[] body) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(new SecretKeySpec(secret, ALGORITHM));
       mac.update((idHeader + "." + timestampHeader + ".").getBytes(StandardCharsets.US_ASCII));
-      return VERSION + Base64.getEncoder().encodeToString(mac.doFinal(body));
+      return VERSION_PREFIX + Base64.getEncoder().encodeToString(mac.doFinal(body));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java platform has HMAC-SHA256", e);
     }

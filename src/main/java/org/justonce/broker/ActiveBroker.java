@@ -22,13 +22,13 @@ final class ActiveBroker {
     this.adapters = adapters;
   }
 
-  boolean isUsed(BrokerProbe broker) {
+  boolean isCurrent(BrokerProbe broker) {
     return broker.address().equals(currentAddress);
   }
 
   /** Probes a broker and switches to it if needed. May hang, so use one thread per broker. */
   void check(BrokerProbe broker) {
-    if (isUsed(broker) || !currentResponds) {
+    if (isCurrent(broker) || !currentResponds) {
       recordPing(broker, broker.ping());
     } else {
       broker.disconnect();
@@ -36,7 +36,7 @@ final class ActiveBroker {
   }
 
   private synchronized void recordPing(BrokerProbe broker, Optional<Connection> connection) {
-    if (isUsed(broker)) {
+    if (isCurrent(broker)) {
       currentResponds = connection.isPresent();
     } else if (connection.isPresent() && !currentResponds && !isReleased) {
       try {
@@ -59,6 +59,6 @@ final class ActiveBroker {
   /** Leaves the choice of broker to the resource adapter from now on. */
   synchronized void release() {
     isReleased = true;
-    adapters.forEach(ArtemisPair::release);
+    adapters.forEach(ArtemisPair::restoreConnectors);
   }
 }

@@ -142,7 +142,7 @@ final class ArtemisPair {
   }
 
   /** Gives the connectors their configured addresses back: the adapter outlives the application. */
-  void release() {
+  void restoreConnectors() {
     for (int i = 0; i < connectors.size(); i++) {
       overwrite(connectors.get(i), originalParameters.get(i));
     }

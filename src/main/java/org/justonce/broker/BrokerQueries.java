@@ -49,7 +49,7 @@ record BrokerQueries(ConnectionFactory factory) {
    * The id and timestamp of the queue's next message; empty if none is due. Always empty for
    * providers other than Artemis, which may also list messages that await a redelivery delay.
    */
-  Optional<String> firstWaiting(String queue) throws JMSException {
+  Optional<String> peekMessageId(String queue) throws JMSException {
     if (!ArtemisActivation.isArtemis(factory)) {
       return Optional.empty();
     }
@@ -89,7 +89,7 @@ record BrokerQueries(ConnectionFactory factory) {
   }
 
   /** Maps each dead letter's id in its original queue to its {@code messageID}, in queue order. */
-  Map<Long, String> deadLetters(ConsumedQueue queue) {
+  Map<Long, String> deadLetterIds(ConsumedQueue queue) {
     Map<Long, String> ids = new LinkedHashMap<>();
     for (JsonObject letter :
         json(queryDeadLetters(queue, "listMessagesAsJSON").orElse("[]"))

@@ -5,14 +5,15 @@ import java.time.Instant;
 /**
  * A split brain: both brokers of a primary/backup pair are active.
  *
- * @param older the address of the broker that has been active for longer, and should keep running
- * @param newer the address of the other broker
+ * @param olderBroker the address of the broker that has been active for longer, and should keep
+ *     running
+ * @param newerBroker the address of the other broker
  */
-public record BrokerSplit(String older, String newer, Instant since) {
+public record BrokerSplit(String olderBroker, String newerBroker, Instant since) {
 
   /** The instruction for the operator. */
   public String advice() {
     return "Stop %s, which became active after %s. Events are then sent again."
-        .formatted(newer, older);
+        .formatted(newerBroker, olderBroker);
   }
 }

@@ -38,7 +38,7 @@ public class DestinationWatch {
 
   private static final int MAX_BACKOFF_DOUBLINGS = 8;
 
-  @Inject private PulledQueues pulledQueues;
+  @Inject private QueuePoller pulledQueues;
   @Inject @Any private Instance<QueueReader> readers;
   @Inject private ConsumerActivity activity;
   @Inject private Figures gauges;
@@ -49,7 +49,7 @@ public class DestinationWatch {
   private String brokerKind;
 
   private final List<Supplier<QueueState>> states = new CopyOnWriteArrayList<>();
-  private volatile List<String> dropping = List.of();
+  private volatile List<String> lossyDestinations = List.of();
   private Instant nextQueryAt = Instant.MIN;
   private int failedQueries;
 
@@ -76,7 +76,7 @@ public class DestinationWatch {
     gauges.show(
         "justonce_destinations_dropping",
         "Destinations for which the broker says that it drops messages when they are full.",
-        () -> dropping.size());
+        () -> lossyDestinations.size());
     if (brokerKind.equals("remote")) {
       jobs.every(QUERY_INTERVAL, "Questions to the broker", this::queryBroker);
     }
@@ -85,7 +85,7 @@ public class DestinationWatch {
   private void watchProgress(JobSchedule jobs, WatchedQueue queue, String name) {
     QueueProgress progress =
         new QueueProgress(queue.state().queue(), activity, InstantSource.system());
-    Supplier<QueueState> state = () -> progress.addTo(queue.state());
+    Supplier<QueueState> state = () -> progress.withStall(queue.state());
     states.add(state);
     gauges.show(
         "justonce_queue_stalled",
@@ -109,15 +109,15 @@ public class DestinationWatch {
   }
 
   /** The destinations for which the broker has reported the policy {@code DROP}. */
-  public List<String> dropping() {
-    return dropping;
+  public List<String> lossyDestinations() {
+    return lossyDestinations;
   }
 
   private void checkConsumers(WatchedQueue queue) {
-    OptionalInt pollers = pulledQueues.consumers(queue.state().queue());
+    OptionalInt pollers = pulledQueues.consumerCount(queue.state().queue());
     try {
       if (pollers.isPresent()) {
-        queue.checkPullers(pollers.getAsInt());
+        queue.checkPollers(pollers.getAsInt());
       } else {
         queue.checkListener(BrokerQueries.ofApplication());
       }
@@ -135,7 +135,7 @@ public class DestinationWatch {
     BrokerQueries broker = BrokerQueries.ofApplication();
     boolean gotPolicies = checkPolicies(broker);
     boolean gotDeadLetters =
-        queues().stream().allMatch(state -> unreadableLetters.check(state.queue(), broker));
+        queues().stream().allMatch(state -> unreadableLetters.tryRefresh(state.queue(), broker));
     // Back off, because a broker that forbids management queries may log each one.
     failedQueries =
         gotPolicies || gotDeadLetters ? 0 : Math.min(failedQueries + 1, MAX_BACKOFF_DOUBLINGS);
@@ -159,13 +159,13 @@ public class DestinationWatch {
         found.add(name);
       }
     }
-    if (!found.isEmpty() && !found.equals(dropping)) {
+    if (!found.isEmpty() && !found.equals(lossyDestinations)) {
       LOG.warn(
           "The broker confirms and drops messages to "
               + found
               + " when they are full. Replace its policy DROP by PAGE, BLOCK or FAIL");
     }
-    dropping = List.copyOf(found);
+    lossyDestinations = List.copyOf(found);
     return true;
   }
 }

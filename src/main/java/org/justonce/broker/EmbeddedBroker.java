@@ -123,7 +123,7 @@ public class EmbeddedBroker {
   /** Schedules the job that restarts the broker if it has stopped by itself. */
   public void schedule(@Observes JobSchedule jobs) {
     if (broker != null) {
-      jobs.every(Duration.ofSeconds(3), "Embedded broker", broker::keepRunning);
+      jobs.every(Duration.ofSeconds(3), "Embedded broker", broker::restartIfStopped);
     }
   }
 

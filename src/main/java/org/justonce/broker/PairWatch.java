@@ -69,7 +69,7 @@ public class PairWatch {
     gauges.show(
         "justonce_broker_split",
         "1 while both brokers of a pair are active.",
-        () -> split().isPresent() ? 1 : 0);
+        () -> splitBrain().isPresent() ? 1 : 0);
   }
 
   private void watch(JobSchedule jobs, ArtemisPair pair)
@@ -98,13 +98,13 @@ public class PairWatch {
   }
 
   /** The split that any node has detected. It lasts until one broker has been gone for 30 s. */
-  public Optional<BrokerSplit> split() {
-    return Optional.ofNullable(detector).flatMap(SplitDetector::split);
+  public Optional<BrokerSplit> splitBrain() {
+    return Optional.ofNullable(detector).flatMap(SplitDetector::splitBrain);
   }
 
   /** Consumes from the second active broker, whose messages may be wiped after the split. */
   private void readDuringSplit(BrokerProbe broker) {
-    if (split().isEmpty() || activeBroker.isUsed(broker)) {
+    if (splitBrain().isEmpty() || activeBroker.isCurrent(broker)) {
       return;
     }
     try (Connection connection = broker.connect()) {
@@ -126,7 +126,7 @@ public class PairWatch {
         if (message == null) {
           return;
         }
-        PulledQueues.deliver(message, reader, session);
+        QueuePoller.deliver(message, reader, session);
       }
     }
   }

@@ -31,10 +31,10 @@ final class QueueProgress {
   /**
    * The result of one check. The queue makes no progress while checks give equal snapshots.
    *
-   * @param ended the number of deliveries that this node has finished
-   * @param first identifies the first waiting message
+   * @param finishedCount the number of deliveries that this node has finished
+   * @param firstMessage identifies the first waiting message
    */
-  private record Snapshot(String fault, long ended, String first) {}
+  private record Snapshot(String fault, long finishedCount, String firstMessage) {}
 
   private record Stall(Snapshot snapshot, Instant since) {}
 
@@ -45,11 +45,11 @@ final class QueueProgress {
   }
 
   /** Returns the state with the current stall as its fault, unless it already has a fault. */
-  QueueState addTo(QueueState state) {
+  QueueState withStall(QueueState state) {
     Stall current = stall;
     return state.fault() != null
             || current == null
-            || current.snapshot().ended() != deliveryCounts().ended()
+            || current.snapshot().finishedCount() != deliveryCounts().ended()
         ? state
         : new QueueState(queue, state.consumers(), current.snapshot().fault(), current.since());
   }
@@ -79,7 +79,7 @@ final class QueueProgress {
     }
     try {
       return broker
-          .firstWaiting(queue.queue())
+          .peekMessageId(queue.queue())
           .map(first -> new Snapshot(NOT_DELIVERED, count.ended(), first))
           .orElse(null);
     } catch (JMSSecurityException e) {

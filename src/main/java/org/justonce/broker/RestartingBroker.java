@@ -43,7 +43,7 @@ final class RestartingBroker {
    * @throws IllegalStateException when no broker can run yet: the old broker does not stop, the
    *     disk is full, or the backoff has not elapsed. The next call retries
    */
-  synchronized void keepRunning() {
+  synchronized void restartIfStopped() {
     if (isClosed || broker.isRunning()) {
       return;
     }

@@ -39,7 +39,7 @@ final class SplitDetector {
 
   private final Map<String, Instant> respondingSince = new HashMap<>();
   private Instant lastCheckAt = Instant.EPOCH;
-  private volatile BrokerSplit split;
+  private volatile BrokerSplit splitBrain;
 
   /**
    * Creates a detector for the brokers at these addresses.
@@ -57,8 +57,8 @@ final class SplitDetector {
     this.databaseClock = databaseClock;
   }
 
-  Optional<BrokerSplit> split() {
-    return Optional.ofNullable(split);
+  Optional<BrokerSplit> splitBrain() {
+    return Optional.ofNullable(splitBrain);
   }
 
   /** Pings the brokers and updates their terms (periods of activity). Transaction: none. */
@@ -115,11 +115,11 @@ final class SplitDetector {
                 splitTerms.get(0).address(),
                 splitTerms.get(1).address(),
                 splitTerms.get(0).splitAt());
-    if (found != null && split == null) {
+    if (found != null && splitBrain == null) {
       LOG.warn("Both brokers are active. " + found.advice());
-    } else if (found == null && split != null) {
+    } else if (found == null && splitBrain != null) {
       LOG.info("Only one broker is active again");
     }
-    split = found;
+    splitBrain = found;
   }
 }

@@ -27,29 +27,29 @@ public class UnreadableDeadLetters {
   private final Map<ConsumedQueue, Map<Long, String>> idsByQueue = new ConcurrentHashMap<>();
 
   /** The broker's {@code messageID} of each unreadable dead letter, as of the last check. */
-  public List<String> of(ConsumedQueue queue) {
+  public List<String> messageIds(ConsumedQueue queue) {
     return List.copyOf(idsByQueue.getOrDefault(queue, Map.of()).values());
   }
 
   /** Finds unreadable messages, and makes listings skip them. False if the broker query fails. */
-  boolean check(ConsumedQueue queue, BrokerQueries broker) {
+  boolean tryRefresh(ConsumedQueue queue, BrokerQueries broker) {
     Optional<Long> total = broker.countDeadLetters(queue);
     if (total.isEmpty()) {
       return false;
     }
-    if (of(queue).isEmpty()
+    if (messageIds(queue).isEmpty()
         && (total.get() == 0
             || letters.count(queue, MAX_CHECKED).orElse(0) >= Math.min(total.get(), MAX_CHECKED))) {
       return true;
     }
     Map<Long, String> previousIds = idsByQueue.getOrDefault(queue, Map.of());
     Set<Long> unreadableIds =
-        broker.deadLetters(queue).keySet().stream()
+        broker.deadLetterIds(queue).keySet().stream()
             .limit(MAX_CHECKED)
             .filter(number -> letters.find(queue, new DeadLetterId(null, number, "")).isEmpty())
             .collect(Collectors.toSet());
     // Query again: a message that an operator has just removed would also seem unreadable.
-    Map<Long, String> found = broker.deadLetters(queue);
+    Map<Long, String> found = broker.deadLetterIds(queue);
     found.keySet().retainAll(unreadableIds);
     letters.stepOver(queue, found.keySet());
     idsByQueue.put(queue, found);

@@ -73,8 +73,8 @@ final class WatchedQueue {
     }
   }
 
-  /** Checks a queue that {@link PulledQueues} consumes, which reconnects by itself. */
-  void checkPullers(int consumers) {
+  /** Checks a queue that {@link QueuePoller} consumes, which reconnects by itself. */
+  void checkPollers(int consumers) {
     cause = "The broker is away, or lacks the queue. The log has the cause.";
     updateState(consumers, 1);
   }

@@ -44,12 +44,12 @@ public class AuditedCatalogue {
         ProductResult.Changed.class::isInstance);
   }
 
-  public MovementResult move(MoveStock command, String actor) {
+  public MovementResult moveStock(MoveStock command, String actor) {
     return audit.runAndRecord(
         AuditAction.STOCK_MOVED,
         command.sku(),
         command.quantity() + ", " + command.reference(),
-        () -> catalogue.move(command, actor),
+        () -> catalogue.moveStock(command, actor),
         MovementResult.Moved.class::isInstance);
   }
 

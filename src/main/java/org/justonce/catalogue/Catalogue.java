@@ -104,7 +104,7 @@ public class Catalogue {
    *
    * @param actor the user or client that sent the command, 1 to 64 characters
    */
-  public MovementResult move(MoveStock command, String actor) {
+  public MovementResult moveStock(MoveStock command, String actor) {
     database.connect();
     Optional<Product> found = lock(command.sku());
     if (found.isEmpty()) {

@@ -33,7 +33,7 @@ public record MoveStock(
         new MoveStock(
             sku,
             document.int32("quantity"),
-            Nfc.of(document.text("reference")),
+            Nfc.normalize(document.text("reference")),
             document.optionalText("reason"));
     document.check(command);
     if (document.errors().isEmpty() && command.quantity() == 0) {

@@ -25,9 +25,10 @@ public record ProductChange(
    * @param delta the counted units minus the units in stock at that time
    * @param reportedQuantity the quantity in the file, or its bitwise complement if it includes
    *     reserved units; null if an earlier release read the file
-   * @param countedBefore the sum of the product's earlier stock count corrections at that time
+   * @param correctionSumBefore the sum of the product's earlier stock count corrections at that
+   *     time
    */
-  public record Count(int delta, Integer reportedQuantity, long countedBefore) {}
+  public record Count(int delta, Integer reportedQuantity, long correctionSumBefore) {}
 
   boolean canCreateProduct() {
     return name != null && priceMinor != null;

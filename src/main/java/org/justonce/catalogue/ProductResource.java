@@ -135,7 +135,7 @@ public class ProductResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response move(@PathParam("sku") String sku, RequestDocument body) {
     MovementResult result =
-        catalogue.move(
+        catalogue.moveStock(
             MoveStock.read(requireUntruncated(sku), body), request.getUserPrincipal().getName());
     if (result instanceof MovementResult.Moved moved) {
       return Response.status(Response.Status.CREATED).entity(moved.movement().json()).build();

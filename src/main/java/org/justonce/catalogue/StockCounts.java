@@ -36,7 +36,7 @@ record StockCounts(Database database) {
       return isRepeated
           ? 0
           : Math.toIntExact(
-              Math.max(-available, count.delta() - (correctionSum - count.countedBefore())));
+              Math.max(-available, count.delta() - (correctionSum - count.correctionSumBefore())));
     }
   }
 

@@ -39,7 +39,7 @@ public class StockMovementsListener implements MessageListener {
   }
 
   private CommandResult move(MoveStock command) {
-    MovementResult result = catalogue.move(command, "justonce.stock-movements");
+    MovementResult result = catalogue.moveStock(command, "justonce.stock-movements");
     if (result instanceof MovementResult.Moved moved) {
       return new CommandResult.Done(CREATED, moved.movement().json());
     }

@@ -109,12 +109,12 @@ public class Access {
     return page.equals("/admin/") ? "index" : page.replaceAll("^/admin/|\\.xhtml$", "");
   }
 
-  static boolean maySend(ApiClient caller, String form) {
+  static boolean maySubmit(ApiClient caller, String form) {
     return caller.isAtLeast(ROLE_BY_FORM.getOrDefault(form, Roles.OPS));
   }
 
-  public boolean offers(String form) {
-    return maySend(CurrentCaller.get(), form);
+  public boolean allowsForm(String form) {
+    return maySubmit(CurrentCaller.get(), form);
   }
 
   public boolean isOps() {
@@ -123,6 +123,6 @@ public class Access {
 
   /** Returns the operator's tenant, or null if the operator may see all tenants. */
   public String getTenant() {
-    return CurrentCaller.scope().only().orElse(null);
+    return CurrentCaller.scope().singleTenant().orElse(null);
   }
 }

@@ -89,7 +89,7 @@ public class ApiKeyPage {
       RotateApiKey command =
           RotateApiKey.read(
               new FormFields().with("overlap", overlap).with("reason", reason).document(),
-              ConsolePage.operator());
+              ConsolePage.operatorName());
       if (!deeds.isKnown(form)) {
         ConsolePage.showErrorHere(
             "This page has expired. Nothing was changed. Open the page again.");
@@ -124,7 +124,7 @@ public class ApiKeyPage {
     if (!ConsolePage.validateReason(reason, MAX_REASON)) {
       return null;
     }
-    KeyChange change = changes.revoke(id, reason, ConsolePage.operator());
+    KeyChange change = changes.revoke(id, reason, ConsolePage.operatorName());
     if (change instanceof KeyChange.Refused refused) {
       ConsolePage.showErrorHere(words(refused.problem()));
       return null;

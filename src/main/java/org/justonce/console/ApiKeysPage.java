@@ -112,7 +112,7 @@ public class ApiKeysPage extends PagedList<ApiKeyView> {
    */
   public String create() {
     try {
-      CreateApiKey command = CreateApiKey.read(members().document(), ConsolePage.operator());
+      CreateApiKey command = CreateApiKey.read(members().document(), ConsolePage.operatorName());
       Optional<FormDeeds.Done> done = deeds.once(form, () -> create(command));
       if (done.isEmpty()) {
         ConsolePage.showErrorHere(

@@ -4,8 +4,8 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.Concern;
+import org.justonce.console.page.PageUrls;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
@@ -15,8 +15,8 @@ import org.justonce.security.Roles;
 public class Attention {
 
   @Inject private BusinessConcerns businessConcerns;
-  @Inject private RecentConcerns concernCache;
-  @Inject private Address urls;
+  @Inject private ConcernCache concernCache;
+  @Inject private PageUrls urls;
 
   private List<Concern> concerns;
 
@@ -33,14 +33,17 @@ public class Attention {
 
   /** Returns how many items on the given page need an operator. */
   public long count(String page) {
-    return getAll().stream().filter(concern -> concern.isOn(page)).mapToLong(Concern::count).sum();
+    return getAll().stream()
+        .filter(concern -> concern.linksTo(page))
+        .mapToLong(Concern::count)
+        .sum();
   }
 
   /** Returns the concerns that link to the current page with a different filter. */
   public List<Concern> getOnCurrentPage() {
     return getAll().stream()
-        .filter(concern -> concern.count() > 0 && concern.isOn(urls.getPage()))
-        .filter(concern -> !urls.getSelf().startsWith(concern.address()))
+        .filter(concern -> concern.count() > 0 && concern.linksTo(urls.getPage()))
+        .filter(concern -> !urls.getCurrentUrl().startsWith(concern.address()))
         .toList();
   }
 }

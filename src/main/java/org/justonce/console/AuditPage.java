@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.TimeRange;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
+import org.justonce.console.page.PageUrls;
 import org.justonce.idempotency.RecordId;
 import org.justonce.inquiry.AuditList;
 import org.justonce.security.AuditAction;
@@ -30,15 +30,15 @@ public class AuditPage extends ListPage<AuditList.Row> {
   private List<String> actors;
 
   @Override
-  protected List<AuditList.Row> read(String after, int limit) {
+  protected List<AuditList.Row> readRows(String after, int limit) {
     String actor = PageParameters.text("operator");
     String action = PageParameters.text("action");
     TimeRange span =
-        PageParameters.span(
+        PageParameters.timeRange(
             "done", (actor != null && action != null) || !PageParameters.sort().isByTime());
     return log.page(
         new AuditList.Filter(actor, action, PageParameters.text("target"), span),
-        PageParameters.page(after, limit));
+        PageParameters.paging(after, limit));
   }
 
   @Override
@@ -47,18 +47,18 @@ public class AuditPage extends ListPage<AuditList.Row> {
   }
 
   @Override
-  protected Optional<Function<AuditList.Row, String>> orderOfRow() {
+  protected Optional<Function<AuditList.Row, String>> orderIdExtractor() {
     return Optional.of(this::orderOf);
   }
 
   @Override
-  protected List<FileColumn<AuditList.Row>> columns() {
+  protected List<FileColumn<AuditList.Row>> exportColumns() {
     return List.of(
         new FileColumn<>(BusinessTime.withZoneName("Time"), AuditList.Row::at),
         new FileColumn<>("Operator", AuditList.Row::actor),
         new FileColumn<>("Action", row -> new Labels().of(row.action())),
         new FileColumn<>("Target", AuditList.Row::target),
-        new FileColumn<>("Reason", row -> new Amounts().formatted(row.reason())),
+        new FileColumn<>("Reason", row -> new Amounts().formatAmountsIn(row.reason())),
         new FileColumn<>("Credential", AuditList.Row::credential),
         new FileColumn<>("Currency", AuditList.Row::currency),
         new FileColumn<>("Amount", row -> Amounts.decimal(row.amountMinor(), row.currency())),
@@ -97,20 +97,20 @@ public class AuditPage extends ListPage<AuditList.Row> {
         .filter(action -> action.name().equals(row.action()))
         .map(action -> pageOf(action, target))
         .findFirst()
-        .orElse(Address.of("search", "q", target));
+        .orElse(PageUrls.of("search", "q", target));
   }
 
   private static String pageOf(AuditAction action, String target) {
     return switch (action) {
       case FAIL_FAST_CLOSED, FAIL_FAST_AUTOMATIC -> "fail-fast.xhtml";
       case RECOVERY_CHECKED -> "recoveries.xhtml";
-      case LOGGED_IN, LOGIN_FAILED, LOGGED_OUT -> Address.of("audit", "target", target);
+      case LOGGED_IN, LOGIN_FAILED, LOGGED_OUT -> PageUrls.of("audit", "target", target);
       case APPROVAL_REQUESTED, APPROVAL_GRANTED, APPROVAL_REJECTED ->
-          Address.of("approval", "id", target);
-      case PRODUCT_SAVED, PRODUCT_WITHDRAWN, STOCK_MOVED -> Address.of("product", "sku", target);
-      case PRODUCTS_IMPORTED -> Address.of("product-import", "id", target);
-      case PROVIDER_CHECKED -> Address.of("provider", "id", target);
-      case REFUND_RESOLVED -> Address.of("refund", "id", target);
+          PageUrls.of("approval", "id", target);
+      case PRODUCT_SAVED, PRODUCT_WITHDRAWN, STOCK_MOVED -> PageUrls.of("product", "sku", target);
+      case PRODUCTS_IMPORTED -> PageUrls.of("product-import", "id", target);
+      case PROVIDER_CHECKED -> PageUrls.of("provider", "id", target);
+      case REFUND_RESOLVED -> PageUrls.of("refund", "id", target);
       case ORDER_MARKED_PAID,
           ORDER_CANCELLED,
           PAYMENT_CAPTURED,
@@ -118,17 +118,18 @@ public class AuditPage extends ListPage<AuditList.Row> {
           PAYMENT_ATTEMPT_ENDED,
           PROVIDER_ASKED,
           METADATA_ERASED ->
-          Address.of("order", "id", target);
+          PageUrls.of("order", "id", target);
       case PAYMENT_APPLIED, PAYMENT_REFUNDED, PAYMENT_DISMISSED, PAYMENT_SPLIT ->
-          Address.of("payment", "id", target);
-      case DEAD_LETTER_REDRIVEN -> Address.of("search", "q", target);
+          PageUrls.of("payment", "id", target);
+      case DEAD_LETTER_REDRIVEN -> PageUrls.of("search", "q", target);
       case DEAD_LETTERS_REDRIVEN -> "dead-letters.xhtml";
       case DEAD_LETTER_DISCARDED, FAILURE_ACKNOWLEDGED ->
-          Address.of("closed-message", "id", target);
-      case OUTBOX_EVENT_RETRIED, OUTBOX_EVENT_PARKED -> Address.of("outbox-event", "id", target);
+          PageUrls.of("closed-message", "id", target);
+      case OUTBOX_EVENT_RETRIED, OUTBOX_EVENT_PARKED -> PageUrls.of("outbox-event", "id", target);
       case KEY_RELEASED, RECORD_EXPIRED -> pageOfKey(target);
-      case API_KEY_CREATED, API_KEY_ROTATED, API_KEY_REVOKED -> Address.of("api-key", "id", target);
-      case ENDPOINT_ENABLED, ENDPOINT_DISABLED -> Address.of("endpoint", "id", target);
+      case API_KEY_CREATED, API_KEY_ROTATED, API_KEY_REVOKED ->
+          PageUrls.of("api-key", "id", target);
+      case ENDPOINT_ENABLED, ENDPOINT_DISABLED -> PageUrls.of("endpoint", "id", target);
       case EVENTS_RESENT -> "resends.xhtml";
     };
   }
@@ -138,7 +139,7 @@ public class AuditPage extends ListPage<AuditList.Row> {
     int blank = target.indexOf(' ');
     return blank < 0
         ? "records.xhtml"
-        : Address.of(
+        : PageUrls.of(
             "record",
             "id",
             new RecordId(target.substring(0, blank), target.substring(blank + 1)).encode());

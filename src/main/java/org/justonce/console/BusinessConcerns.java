@@ -39,11 +39,11 @@ class BusinessConcerns {
     TenantScope scope = CurrentCaller.scope();
     PaymentList.Filter unapplied =
         new PaymentList.Filter(
-            Payment.Status.UNAPPLIED, null, null, null, null, TimeRange.ALWAYS, false);
+            Payment.Status.UNAPPLIED, null, null, null, null, TimeRange.UNBOUNDED, false);
     return Stream.of(
-            approvals(),
-            overdrawn(),
-            lapsing(),
+            pendingApprovals(),
+            overrefundedOrders(),
+            expiringAuthorizations(),
             concern(
                 payments.page(unapplied, OLDEST_FIRST).stream().map(PaymentView::at),
                 "unapplied payment",
@@ -54,13 +54,13 @@ class BusinessConcerns {
                     .list(scope, RefundStatus.PENDING, TimeSlice.oldestFirst(null), MAX_COUNT)
                     .stream()
                     .filter(RefundView::needsOperator)
-                    .map(RefundView::askedAt),
+                    .map(RefundView::requestedAt),
                 "manual refund",
                 "Finance checks the provider's dashboard, and records the result.",
                 "refunds.xhtml?status=PENDING"),
             concern(
                 disputes
-                    .page(scope, DisputeList.State.OPEN, TimeRange.ALWAYS, OLDEST_FIRST)
+                    .page(scope, DisputeList.State.OPEN, TimeRange.UNBOUNDED, OLDEST_FIRST)
                     .stream()
                     .map(DisputeList.Row::at),
                 "open dispute",
@@ -70,7 +70,7 @@ class BusinessConcerns {
         .toList();
   }
 
-  Concern approvals() {
+  Concern pendingApprovals() {
     TenantScope scope = CurrentCaller.scope();
     return concern(
         approvals
@@ -82,18 +82,18 @@ class BusinessConcerns {
         "approvals.xhtml");
   }
 
-  Concern overdrawn() {
+  Concern overrefundedOrders() {
     return concern(
-        orders.overdrawn(OLDEST_FIRST).stream().map(OrderList.Row::at),
+        orders.overRefundedOrders(OLDEST_FIRST).stream().map(OrderList.Row::at),
         "overrefunded order",
         "Refunds and disputes exceed the payments. Finance compares them with the provider's dashboard.",
         "orders.xhtml?overdrawn=true");
   }
 
-  Concern lapsing() {
+  Concern expiringAuthorizations() {
     OrderList.Filter filter =
         new OrderList.Filter(
-            TenantScope.ALL, OrderList.State.LAPSING, null, null, null, null, TimeRange.ALWAYS);
+            TenantScope.ALL, OrderList.State.LAPSING, null, null, null, null, TimeRange.UNBOUNDED);
     return concern(
         orders.page(filter, OLDEST_FIRST).stream().map(OrderList.Row::at),
         "lapsing authorization",

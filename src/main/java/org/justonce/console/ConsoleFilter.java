@@ -46,7 +46,7 @@ public class ConsoleFilter extends HttpFilter {
 
   @Inject private transient Access access;
   @Inject private transient Database database;
-  @Inject private transient RecentConcerns concerns;
+  @Inject private transient ConcernCache concerns;
   @Inject private transient UnprotectedCalls unprotected;
 
   @Override
@@ -85,7 +85,7 @@ public class ConsoleFilter extends HttpFilter {
         return;
       }
       if (access.authorize(request, response) && awaitTurn(request, response)) {
-        CurrentCaller.serve(request, served, chain);
+        CurrentCaller.runChainAsCaller(request, served, chain);
       }
     } catch (ServletException | RuntimeException e) {
       if (served.isCommitted()) {

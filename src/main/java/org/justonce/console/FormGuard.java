@@ -35,7 +35,7 @@ public class FormGuard implements ActionListener {
             .findFirst();
     // Only the login page can be reached without a caller.
     if (form.isEmpty()
-        || CurrentCaller.find().map(caller -> Access.maySend(caller, form.get())).orElse(true)) {
+        || CurrentCaller.find().map(caller -> Access.maySubmit(caller, form.get())).orElse(true)) {
       delegate.processAction(event);
       return;
     }

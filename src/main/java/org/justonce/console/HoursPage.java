@@ -14,8 +14,8 @@ import org.justonce.console.page.Chart;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.PageParameters;
-import org.justonce.inquiry.HourlyFigure;
-import org.justonce.inquiry.HourlyFigures;
+import org.justonce.inquiry.HourlyStatistic;
+import org.justonce.inquiry.HourlyStatisticsStore;
 
 /** The console page that charts a day's hourly figures against the previous day and week. */
 @Named("hours")
@@ -24,9 +24,9 @@ public class HoursPage {
 
   private static final int DAYS_PER_WEEK = 7;
 
-  @Inject private HourlyFigures figures;
+  @Inject private HourlyStatisticsStore figures;
 
-  private final Map<HourlyFigure, Chart> charts = new EnumMap<>(HourlyFigure.class);
+  private final Map<HourlyStatistic, Chart> charts = new EnumMap<>(HourlyStatistic.class);
   private LocalDate day = BusinessTime.today();
 
   /** Reads the {@code day} parameter, which defaults to today. */
@@ -36,7 +36,8 @@ public class HoursPage {
 
   private static LocalDate requestedDay() {
     LocalDate today = BusinessTime.today();
-    LocalDate earliestDay = today.minusDays(HourlyFigures.RETENTION.toDays() - DAYS_PER_WEEK - 1);
+    LocalDate earliestDay =
+        today.minusDays(HourlyStatisticsStore.RETENTION.toDays() - DAYS_PER_WEEK - 1);
     LocalDate day = Objects.requireNonNullElse(PageParameters.day("day"), today);
     if (day.isAfter(today) || day.isBefore(earliestDay)) {
       throw PageParameters.invalid("'day' must be between %s and today.".formatted(earliestDay));
@@ -49,18 +50,18 @@ public class HoursPage {
   }
 
   public List<Chart> getCharts() {
-    return Stream.of(HourlyFigure.values()).map(this::chart).toList();
+    return Stream.of(HourlyStatistic.values()).map(this::chart).toList();
   }
 
   public List<Chart> getMainCharts() {
-    return List.of(chart(HourlyFigure.ORDERS_PLACED), chart(HourlyFigure.PAYMENTS_RECEIVED));
+    return List.of(chart(HourlyStatistic.ORDERS_PLACED), chart(HourlyStatistic.PAYMENTS_RECEIVED));
   }
 
-  private Chart chart(HourlyFigure figure) {
+  private Chart chart(HourlyStatistic figure) {
     return charts.computeIfAbsent(figure, this::buildChart);
   }
 
-  private Chart buildChart(HourlyFigure figure) {
+  private Chart buildChart(HourlyStatistic figure) {
     boolean isToday = day.equals(BusinessTime.today());
     return Chart.ofDays(
         new Labels().of(figure),
@@ -71,7 +72,7 @@ public class HoursPage {
         isToday);
   }
 
-  private Chart.Line series(String name, HourlyFigure figure, int daysBack) {
+  private Chart.Line series(String name, HourlyStatistic figure, int daysBack) {
     return new Chart.Line(
         name,
         figures.ofDay(figure, day.minusDays(daysBack)).stream().map(Long::doubleValue).toList());

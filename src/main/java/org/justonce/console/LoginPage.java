@@ -9,14 +9,14 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.PageUrls;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoreFailure;
 import org.justonce.security.ConsoleAnswer;
 import org.justonce.security.ConsoleSession;
-import org.justonce.security.LoginAddress;
+import org.justonce.security.LoginRedirects;
 import org.justonce.security.SingleSignOn;
 
 /** Logs operators in and out of the console. */
@@ -66,7 +66,7 @@ public class LoginPage {
   /** Back to the page that was asked for without a session; else to the overview. */
   private static String toPage() throws IOException {
     HttpServletRequest request = ConsolePage.request();
-    String page = LoginAddress.pageOrOverview(request.getParameter("page"));
+    String page = LoginRedirects.pageOrOverview(request.getParameter("page"));
     FacesContext.getCurrentInstance()
         .getExternalContext()
         .redirect(request.getContextPath() + page);
@@ -94,7 +94,7 @@ public class LoginPage {
     return singleSignOn.isConfigured()
         ? request.getContextPath()
             + "/sso/login?"
-            + Address.pair("page", LoginAddress.pageOrOverview(page))
+            + PageUrls.parameter("page", LoginRedirects.pageOrOverview(page))
         : null;
   }
 

@@ -63,7 +63,7 @@ public class Menu {
       return pages.get(0);
     }
 
-    public String current(String currentPage) {
+    public String ariaCurrent(String currentPage) {
       return page().equals(currentPage) ? "page" : String.valueOf(pages.contains(currentPage));
     }
   }

@@ -28,7 +28,7 @@ public class NodePage {
     return outcomes.counts().stream().filter(outcome -> outcome.count() > 0).toList();
   }
 
-  public List<RunningKey> getRunning() {
+  public List<RunningKey> getRunningRequests() {
     return records.running();
   }
 

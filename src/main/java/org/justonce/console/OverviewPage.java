@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import org.justonce.application.BusinessTime;
 import org.justonce.console.page.Chart;
-import org.justonce.inquiry.HourlyFigure;
-import org.justonce.inquiry.HourlyFigures;
-import org.justonce.order.report.MoneyByDay;
-import org.justonce.order.report.MoneyOfDay;
+import org.justonce.inquiry.HourlyStatistic;
+import org.justonce.inquiry.HourlyStatisticsStore;
+import org.justonce.order.report.DailyTotals;
+import org.justonce.order.report.ReconciliationReport;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoreFailure;
 import org.justonce.security.CurrentCaller;
@@ -23,12 +23,12 @@ import org.justonce.security.Roles;
 @RequestScoped
 public class OverviewPage {
 
-  @Inject private MoneyByDay money;
-  @Inject private HourlyFigures figures;
+  @Inject private ReconciliationReport money;
+  @Inject private HourlyStatisticsStore figures;
   @Inject private HoursPage hours;
   @Inject private Database database;
 
-  private List<MoneyOfDay> totals = List.of();
+  private List<DailyTotals> totals = List.of();
   private List<Duplicates> duplicates = List.of();
   private List<Chart> charts = List.of();
   private boolean isComplete;
@@ -46,15 +46,15 @@ public class OverviewPage {
       if (CurrentCaller.scope().isAll()) {
         duplicates =
             List.of(
-                duplicates("api", "Same idempotency key", HourlyFigure.API_DUPLICATES),
-                duplicates("domain", "Same reference", HourlyFigure.DOMAIN_DUPLICATES),
-                duplicates("message", "Same message id", HourlyFigure.MESSAGE_DUPLICATES));
+                duplicates("api", "Same idempotency key", HourlyStatistic.API_DUPLICATES),
+                duplicates("domain", "Same reference", HourlyStatistic.DOMAIN_DUPLICATES),
+                duplicates("message", "Same message id", HourlyStatistic.MESSAGE_DUPLICATES));
       }
       if (CurrentCaller.get().isAtLeast(Roles.OPS)) {
         charts = hours.getMainCharts();
       }
       totals =
-          MoneyOfDay.totals(money.sums(CurrentCaller.scope(), BusinessTime.today())).stream()
+          DailyTotals.totals(money.sums(CurrentCaller.scope(), BusinessTime.today())).stream()
               .filter(total -> total.currency() != null)
               .toList();
       isComplete = true;
@@ -65,14 +65,14 @@ public class OverviewPage {
     }
   }
 
-  private Duplicates duplicates(String layer, String recognizedBy, HourlyFigure figure) {
+  private Duplicates duplicates(String layer, String recognizedBy, HourlyStatistic figure) {
     long count =
         figures.ofDay(figure, BusinessTime.today()).stream().mapToLong(Long::longValue).sum();
     return new Duplicates(layer, recognizedBy, String.format(Locale.ENGLISH, "%,d", count));
   }
 
   /** One for each currency. */
-  public List<MoneyOfDay> getTotals() {
+  public List<DailyTotals> getTotals() {
     return totals;
   }
 

@@ -82,9 +82,10 @@ public class RecordPage {
 
   /** Of the requests with this key, since its record was made. */
   public List<KeyRejectionStore.RejectionCount> getRefusals() {
-    return found.map(StoredRecord::id).map(refusals::of).orElse(List.of()).stream()
+    return found.map(StoredRecord::id).map(refusals::findByKey).orElse(List.of()).stream()
         .filter(
-            refused -> refused.last().isAfter(found.orElseThrow().createdAt().minus(CLOCKS_DIFFER)))
+            refused ->
+                refused.lastAt().isAfter(found.orElseThrow().createdAt().minus(CLOCKS_DIFFER)))
         .toList();
   }
 
@@ -100,7 +101,7 @@ public class RecordPage {
       default ->
           (first == null
                   ? "It was another request than the first"
-                  : first.equals(refused.request())
+                  : first.equals(refused.lastRequest())
                       ? "Its body or query was not that of the first request"
                       : "Its method or path was not that of the first request")
               + ". "
@@ -145,7 +146,8 @@ public class RecordPage {
         name()
             .map(
                 one ->
-                    changes.release(one, new ReleaseRecord(owner, reason), ConsolePage.operator()))
+                    changes.release(
+                        one, new ReleaseRecord(owner, reason), ConsolePage.operatorName()))
             .orElse(IdempotencyRecords.Release.UNKNOWN);
     switch (outcome) {
       case RELEASED ->
@@ -171,7 +173,7 @@ public class RecordPage {
     }
     IdempotencyRecords.Expiry outcome =
         name()
-            .map(one -> changes.expire(one, new Reason(reason), ConsolePage.operator()))
+            .map(one -> changes.expire(one, new Reason(reason), ConsolePage.operatorName()))
             .orElse(IdempotencyRecords.Expiry.UNKNOWN);
     switch (outcome) {
       case EXPIRED -> ConsolePage.showSuccess("The key has expired and can be used again.");

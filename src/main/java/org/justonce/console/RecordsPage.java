@@ -22,7 +22,7 @@ public class RecordsPage extends ListPage<StoredRecord> {
   @Inject private KeyScopes scopes;
 
   @Override
-  protected List<StoredRecord> read(String after, int limit) {
+  protected List<StoredRecord> readRows(String after, int limit) {
     RecordSearch.Page page =
         new RecordSearch(
                 PageParameters.text("tenant"),
@@ -40,7 +40,7 @@ public class RecordsPage extends ListPage<StoredRecord> {
   }
 
   @Override
-  protected List<FileColumn<StoredRecord>> columns() {
+  protected List<FileColumn<StoredRecord>> exportColumns() {
     return List.of(
         new FileColumn<>(BusinessTime.withZoneName("Created"), StoredRecord::createdAt),
         new FileColumn<>("Tenant", row -> row.id().tenant()),

@@ -30,7 +30,7 @@ public class RecoveriesPage extends ReasonForm {
         1,
         recovery.noticedAt(),
         "Orders and payments after %s may be lost. Work through the checklist."
-            .formatted(Times.exactly(recovery.completeUntil())),
+            .formatted(Times.formatExact(recovery.completeUntil())),
         "recoveries.xhtml",
         true);
   }
@@ -63,7 +63,7 @@ public class RecoveriesPage extends ReasonForm {
   }
 
   /** Marks the recovery shown in the form as checked, even if a newer one has been detected. */
-  public String check() {
+  public String markChecked() {
     if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
@@ -71,7 +71,7 @@ public class RecoveriesPage extends ReasonForm {
         .markChecked(
             ConsolePage.request().getParameter("recovery"),
             new Reason(getReason()),
-            ConsolePage.operator())
+            ConsolePage.operatorName())
         .ifPresentOrElse(
             checked -> ConsolePage.showSuccess("Marked as checked by " + checked.checkedBy() + "."),
             () -> ConsolePage.showError("This recovery does not exist. Nothing was changed."));

@@ -11,13 +11,13 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.justonce.admin.DeadLetterFigures;
 import org.justonce.console.messages.DeadLettersPage;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.PageParameters;
+import org.justonce.console.page.PageUrls;
 import org.justonce.idempotency.RecordId;
-import org.justonce.inquiry.Hit;
 import org.justonce.inquiry.Search;
+import org.justonce.inquiry.SearchHit;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.order.query.OrderList;
@@ -39,16 +39,16 @@ public class SearchPage {
   @Inject private DeadLetters letters;
   @Inject private OrderList orderList;
 
-  private List<Found> items = List.of();
+  private List<ResultRow> items = List.of();
   private List<OrderList.Row> orders = List.of();
   private String allOrdersUrl;
 
   /**
-   * A {@link Hit} with the URL of its page.
+   * A {@link SearchHit} with the URL of its page.
    *
    * @param kind the display label of the hit's type
    */
-  public record Found(
+  public record ResultRow(
       String kind,
       String id,
       String owner,
@@ -63,14 +63,15 @@ public class SearchPage {
     if (text == null) {
       return;
     }
-    List<Found> deadLetters =
+    List<ResultRow> deadLetters =
         CurrentCaller.get().isAtLeast(Roles.OPS) ? findDeadLetters(text) : List.of();
     Search.Result result = search.find(text);
     items =
         Stream.concat(
                 deadLetters.stream(),
                 result.hits().stream()
-                    .filter(hit -> hit.kind() != Hit.Kind.FAILED_MESSAGE || deadLetters.isEmpty())
+                    .filter(
+                        hit -> hit.kind() != SearchHit.Kind.FAILED_MESSAGE || deadLetters.isEmpty())
                     .map(SearchPage::toResultRow))
             .toList();
     // A match by order total may be a coincidence, so it is listed rather than opened.
@@ -84,14 +85,17 @@ public class SearchPage {
       return;
     }
     List<String> ids =
-        result.hits().stream().filter(hit -> hit.kind() == Hit.Kind.ORDER).map(Hit::id).toList();
+        result.hits().stream()
+            .filter(hit -> hit.kind() == SearchHit.Kind.ORDER)
+            .map(SearchHit::id)
+            .toList();
     Map<String, OrderList.Row> rows = orderList.byId(ids);
     orders = ids.stream().map(rows::get).filter(Objects::nonNull).toList();
     items = items.stream().filter(item -> !item.address().startsWith("order.xhtml")).toList();
     if (result.metadata() != null) {
-      allOrdersUrl = Address.of("orders", "metadata", result.metadata());
+      allOrdersUrl = PageUrls.of("orders", "metadata", result.metadata());
     } else if (result.total() != null) {
-      allOrdersUrl = Address.of("orders", "total", result.total().toPlainString());
+      allOrdersUrl = PageUrls.of("orders", "total", result.total().toPlainString());
     }
   }
 
@@ -99,7 +103,7 @@ public class SearchPage {
    * Finds dead letters by their whole message id. This scans each queue, so long queues are
    * skipped. The database search still finds the failure records of skipped dead letters.
    */
-  private List<Found> findDeadLetters(String messageId) {
+  private List<ResultRow> findDeadLetters(String messageId) {
     if (!deadLetterFigures.isKnown()) {
       ConsolePage.warn(BROKER_UNAVAILABLE);
       return List.of();
@@ -111,14 +115,14 @@ public class SearchPage {
               backlog -> letters.list(backlog.queue(), messageId, null, Search.MAX_HITS).stream())
           .map(
               letter ->
-                  new Found(
+                  new ResultRow(
                       "Dead letter",
                       messageId,
                       letter.message().queue(),
                       letter.failure().map(DeadLetter.Failure::reason).orElse(null),
                       null,
                       letter.message().sentAt(),
-                      DeadLettersPage.addressOf(letter)))
+                      DeadLettersPage.detailUrlOf(letter)))
           .toList();
     } catch (ProblemException e) {
       ConsolePage.warn(BROKER_UNAVAILABLE);
@@ -126,8 +130,8 @@ public class SearchPage {
     }
   }
 
-  private static Found toResultRow(Hit hit) {
-    return new Found(
+  private static ResultRow toResultRow(SearchHit hit) {
+    return new ResultRow(
         new Labels().of(hit.kind()),
         hit.id(),
         hit.owner(),
@@ -137,21 +141,21 @@ public class SearchPage {
         urlOf(hit));
   }
 
-  private static String urlOf(Hit hit) {
+  private static String urlOf(SearchHit hit) {
     return switch (hit.kind()) {
-      case ORDER -> Address.of("order", "id", hit.id());
-      case PAYMENT -> Address.of("payment", "id", hit.id());
-      case REFUND -> Address.of("refund", "id", hit.id());
+      case ORDER -> PageUrls.of("order", "id", hit.id());
+      case PAYMENT -> PageUrls.of("payment", "id", hit.id());
+      case REFUND -> PageUrls.of("refund", "id", hit.id());
       case IDEMPOTENCY_KEY ->
-          Address.of("record", "id", new RecordId(hit.owner(), hit.id()).encode());
-      case MESSAGE -> Address.of("inbox", "messageId", hit.id());
-      case FAILED_MESSAGE -> Address.of("message-failures", "messageId", hit.id());
-      case CLOSED_MESSAGE -> Address.of("closed-message", "id", hit.id());
-      case EVENT -> Address.of("outbox-event", "id", hit.id());
-      case PROVIDER_EVENT -> Address.of("provider-event", "id", hit.id());
-      case PRODUCT -> Address.of("product", "sku", hit.id());
-      case API_KEY -> Address.of("api-key", "id", hit.id());
-      case WEBHOOK_ENDPOINT -> Address.of("endpoint", "id", hit.id());
+          PageUrls.of("record", "id", new RecordId(hit.owner(), hit.id()).encode());
+      case MESSAGE -> PageUrls.of("inbox", "messageId", hit.id());
+      case FAILED_MESSAGE -> PageUrls.of("message-failures", "messageId", hit.id());
+      case CLOSED_MESSAGE -> PageUrls.of("closed-message", "id", hit.id());
+      case EVENT -> PageUrls.of("outbox-event", "id", hit.id());
+      case PROVIDER_EVENT -> PageUrls.of("provider-event", "id", hit.id());
+      case PRODUCT -> PageUrls.of("product", "sku", hit.id());
+      case API_KEY -> PageUrls.of("api-key", "id", hit.id());
+      case WEBHOOK_ENDPOINT -> PageUrls.of("endpoint", "id", hit.id());
     };
   }
 
@@ -160,21 +164,21 @@ public class SearchPage {
   }
 
   /** Returns the URL of all orders with the searched total or metadata value, or null. */
-  public String getAllOrders() {
+  public String getAllOrdersUrl() {
     return allOrdersUrl;
   }
 
   /** Returns the results other than orders. */
-  public List<Found> getItems() {
+  public List<ResultRow> getItems() {
     return items;
   }
 
-  public String getLimits() {
+  public String getSearchLimitsNote() {
     return String.format(
         Locale.ENGLISH,
         "Up to %d results of each type are shown. A partial match needs %d characters, and covers the newest %,d entries of each type.",
         Search.MAX_HITS,
         Search.MIN_SUBSTRING_LENGTH,
-        Search.NEWEST_ROWS);
+        Search.MAX_SCANNED_ROWS);
   }
 }

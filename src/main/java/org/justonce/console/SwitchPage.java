@@ -72,7 +72,7 @@ public class SwitchPage {
       return null;
     }
     try {
-      service.set(new SetFailFast(mode, reason, ConsolePage.operator()));
+      service.set(new SetFailFast(mode, reason, ConsolePage.operatorName()));
       failFast.look();
       ConsolePage.showSuccess(done);
     } catch (RuntimeException e) {

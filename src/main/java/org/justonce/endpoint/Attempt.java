@@ -13,7 +13,7 @@ import org.justonce.application.json.NullableText;
  * One attempt to deliver an event to a webhook endpoint.
  *
  * @param status the HTTP status; null if there was no response
- * @param answer the first kilobyte of the response body, or the reason why there was no response
+ * @param response the first kilobyte of the response body, or the reason why there was no response
  * @param retryAfter the delay that the endpoint requested with {@code Retry-After}; not stored
  */
 public record Attempt(
@@ -22,15 +22,15 @@ public record Attempt(
     Instant triedAt,
     int durationMs,
     Integer status,
-    String answer,
+    String response,
     Duration retryAfter) {
 
   Attempt(
-      String id, String eventId, Instant triedAt, int durationMs, Integer status, String answer) {
-    this(id, eventId, triedAt, durationMs, status, answer, Duration.ZERO);
+      String id, String eventId, Instant triedAt, int durationMs, Integer status, String response) {
+    this(id, eventId, triedAt, durationMs, status, response, Duration.ZERO);
   }
 
-  public boolean isTaken() {
+  public boolean isSuccessful() {
     return status != null && status / 100 == 2;
   }
 
@@ -50,8 +50,8 @@ public record Attempt(
         .add("triedAt", triedAt.toString())
         .add("durationMs", durationMs)
         .add("status", status == null ? JsonValue.NULL : JSON.createValue(status.intValue()))
-        .add("answer", NullableText.of(status == null ? null : answer))
-        .add("failure", NullableText.of(status == null ? answer : null))
+        .add("answer", NullableText.of(status == null ? null : response))
+        .add("failure", NullableText.of(status == null ? response : null))
         .build();
   }
 }

@@ -205,6 +205,6 @@ final class DeliveryQueue {
         Timestamps.of(attempt.triedAt()),
         attempt.durationMs(),
         attempt.status(),
-        attempt.answer());
+        attempt.response());
   }
 }

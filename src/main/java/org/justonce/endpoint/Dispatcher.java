@@ -40,7 +40,7 @@ final class Dispatcher {
     RUNNING
   }
 
-  /** Runs a turn; see {@link DeliveryTurns#recordAndClaim}. */
+  /** Runs a turn; see {@link DeliveryTransactions#recordAndClaim}. */
   interface Turns {
     Optional<List<ClaimedDelivery>> recordAndClaim(
         String endpointId, List<ClaimedDelivery.Result> results, DeliveryWindow capacity);
@@ -67,9 +67,9 @@ final class Dispatcher {
   }
 
   /** Queues a turn for each lane that can send or has results to record. Not thread-safe. */
-  void dispatch(List<DeliveryTurns.Backlog> backlogs) {
+  void dispatch(List<DeliveryTransactions.Backlog> backlogs) {
     Set<String> enabledIds = new HashSet<>();
-    for (DeliveryTurns.Backlog backlog : backlogs) {
+    for (DeliveryTransactions.Backlog backlog : backlogs) {
       enabledIds.add(backlog.endpointId());
       lanes.computeIfAbsent(backlog.endpointId(), Lane::new).offer(backlog);
     }
@@ -96,20 +96,20 @@ final class Dispatcher {
       return turnState == TurnState.NONE && running.isEmpty() && results.isEmpty();
     }
 
-    synchronized void offer(DeliveryTurns.Backlog backlog) {
+    synchronized void offer(DeliveryTransactions.Backlog backlog) {
       DeliveryWindow capacity = capacity();
       if ((backlog.hasNew() && capacity.freeSlots(backlog.isDown()) > 0)
           || (backlog.hasRetries() && capacity.freeRetrySlots(backlog.isDown()) > 0)) {
         long failures =
             backlog.failures()
-                + results.stream().filter(result -> !result.attempt().isTaken()).count();
+                + results.stream().filter(result -> !result.attempt().isSuccessful()).count();
         requestTurn(failures == 0 || (backlog.hasNew() && failures < INITIAL_WINDOW));
       }
     }
 
     synchronized void requestTurnForResults() {
       if (!results.isEmpty()) {
-        requestTurn(results.stream().anyMatch(result -> result.attempt().isTaken()));
+        requestTurn(results.stream().anyMatch(result -> result.attempt().isSuccessful()));
       }
     }
 
@@ -184,7 +184,8 @@ final class Dispatcher {
       results.add(new ClaimedDelivery.Result(claim, attempt));
       window =
           Math.min(
-              maxWindow, attempt.isTaken() ? window + 1 : Math.max(INITIAL_WINDOW, window - 1));
+              maxWindow,
+              attempt.isSuccessful() ? window + 1 : Math.max(INITIAL_WINDOW, window - 1));
       requestTurnForResults();
     }
   }

@@ -13,7 +13,7 @@ import org.justonce.application.json.NullableText;
  * A webhook endpoint: a URL to which a tenant's events are posted.
  *
  * @param events the event types that the endpoint subscribes to
- * @param offSince when the endpoint was switched off; null while it is enabled
+ * @param disabledSince when the endpoint was switched off; null while it is enabled
  * @param oldestWaitingSince when the oldest pending event was queued; null if there is none
  */
 public record Endpoint(
@@ -24,7 +24,7 @@ public record Endpoint(
     List<String> headerNames,
     State state,
     Instant createdAt,
-    Instant offSince,
+    Instant disabledSince,
     Health health,
     Instant oldestWaitingSince) {
 
@@ -47,10 +47,10 @@ public record Endpoint(
    * @param failures the number of consecutive failures
    * @param failingSince the time of the first of these failures; null if there are none
    * @param pausedUntil the end of the endpoint's backoff; null unless it counts as down
-   * @param lastTakenAt when the endpoint last accepted an event; null if never
+   * @param lastSuccessAt when the endpoint last accepted an event; null if never
    */
   public record Health(
-      int failures, Instant failingSince, Instant pausedUntil, Instant lastTakenAt) {
+      int failures, Instant failingSince, Instant pausedUntil, Instant lastSuccessAt) {
 
     Health afterSuccess(Instant now) {
       return new Health(0, null, null, now);
@@ -67,16 +67,16 @@ public record Endpoint(
           failures + 1,
           failingSince == null ? now : failingSince,
           backoff.isZero() ? null : now.plus(backoff),
-          lastTakenAt);
+          lastSuccessAt);
     }
 
     Health withoutFailures() {
-      return new Health(0, null, null, lastTakenAt);
+      return new Health(0, null, null, lastSuccessAt);
     }
 
     /** Allows an attempt now. The result of {@link #isDown} does not change. */
     Health withBackoffEnded(Instant now) {
-      return new Health(failures, failingSince, isDown() ? now : null, lastTakenAt);
+      return new Health(failures, failingSince, isDown() ? now : null, lastSuccessAt);
     }
 
     boolean isDown() {
@@ -101,9 +101,9 @@ public record Endpoint(
         .add("headerNames", JSON.createArrayBuilder(headerNames))
         .add("state", state.name())
         .add("createdAt", createdAt.toString())
-        .add("offSince", NullableText.of(offSince))
+        .add("offSince", NullableText.of(disabledSince))
         .add("failingSince", NullableText.of(health.failingSince()))
-        .add("lastTakenAt", NullableText.of(health.lastTakenAt()))
+        .add("lastTakenAt", NullableText.of(health.lastSuccessAt()))
         .add("oldestWaitingSince", NullableText.of(oldestWaitingSince))
         .build();
   }

@@ -2,7 +2,7 @@ package org.justonce.endpoint;
 
 import java.util.List;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.order.value.EventAudience;
+import org.justonce.order.value.WebhookEventQueue;
 import org.justonce.platform.ProblemException;
 
 /**
@@ -26,9 +26,9 @@ public record EndpointChange(
    *
    * @throws ProblemException 422 {@code validation-failed}
    */
-  static EndpointChange readNew(RequestDocument document, TargetPolicy targets) {
+  static EndpointChange parseCreation(RequestDocument document, TargetPolicy targets) {
     String url = url(document, targets);
-    List<String> events = document.has("events") ? events(document) : EventAudience.TYPES;
+    List<String> events = document.has("events") ? events(document) : WebhookEventQueue.TYPES;
     return requireValid(document, new EndpointChange(url, events, true, headers(document)));
   }
 
@@ -37,7 +37,7 @@ public record EndpointChange(
    *
    * @throws ProblemException 422 {@code validation-failed}
    */
-  static EndpointChange read(RequestDocument document, TargetPolicy targets) {
+  static EndpointChange parseUpdate(RequestDocument document, TargetPolicy targets) {
     return requireValid(
         document,
         new EndpointChange(
@@ -63,17 +63,17 @@ public record EndpointChange(
 
   private static List<String> events(RequestDocument document) {
     int errorsBefore = document.errors().size();
-    List<String> events = document.texts("events", EventAudience.TYPES.size());
+    List<String> events = document.texts("events", WebhookEventQueue.TYPES.size());
     if (document.errors().size() > errorsBefore) {
       return List.of();
     }
-    if (events.isEmpty() || events.size() > EventAudience.TYPES.size()) {
-      document.note("events", "size", "must have one or more of " + EventAudience.TYPES);
+    if (events.isEmpty() || events.size() > WebhookEventQueue.TYPES.size()) {
+      document.note("events", "size", "must have one or more of " + WebhookEventQueue.TYPES);
       return List.of();
     }
     for (int i = 0; i < events.size(); i++) {
-      if (!EventAudience.TYPES.contains(events.get(i))) {
-        document.noteItem("events", i, "form", "must be one of " + EventAudience.TYPES);
+      if (!WebhookEventQueue.TYPES.contains(events.get(i))) {
+        document.noteItem("events", i, "form", "must be one of " + WebhookEventQueue.TYPES);
       }
     }
     return events.stream().distinct().toList();

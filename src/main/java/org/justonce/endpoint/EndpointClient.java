@@ -88,7 +88,7 @@ final class EndpointClient implements AutoCloseable {
     this.proxy = proxy;
     this.httpClient = client(new PermittedAddresses(false), tls, OutboundProxy.none());
     this.httpsClient = client(new PermittedAddresses(true), tls, OutboundProxy.none());
-    this.proxyClient = client(SystemDefaultDnsResolver.INSTANCE, tls, proxy.withoutExceptions());
+    this.proxyClient = client(SystemDefaultDnsResolver.INSTANCE, tls, proxy.withoutBypassList());
   }
 
   /** Connecting gets half of the timeout, which leaves time to try a second address. */
@@ -201,7 +201,7 @@ final class EndpointClient implements AutoCloseable {
   private ClassicHttpResponse open(HttpPost post) throws IOException {
     HttpHost host = new HttpHost(post.getScheme(), post.getAuthority());
     boolean isTls = host.getSchemeName().equals("https");
-    if (isTls && proxy.serves(host.getHostName())) {
+    if (isTls && proxy.isUsedFor(host.getHostName())) {
       InetAddress checkedAddress = new PermittedAddresses(true).resolve(host.getHostName())[0];
       return proxyClient.executeOpen(
           new HttpHost("https", checkedAddress.getHostAddress(), host.getPort()), post, null);

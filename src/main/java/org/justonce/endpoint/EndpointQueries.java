@@ -49,7 +49,7 @@ public class EndpointQueries {
         .flatMap(
             validId ->
                 new EndpointStore(database)
-                    .where("e.id = ? AND e.state <> 'DELETED'", validId).stream().findFirst());
+                    .findWhere("e.id = ? AND e.state <> 'DELETED'", validId).stream().findFirst());
   }
 
   /** Lists endpoints; optionally only those that are failing or were switched off automatically. */
@@ -61,7 +61,7 @@ public class EndpointQueries {
             : "e.state <> 'DELETED'";
     return new ListQuery(EndpointStore.SELECT_WITH_OLDEST_WAITING)
         .and(stateCondition)
-        .and("e.tenant = ?", tenant.only())
+        .and("e.tenant = ?", tenant.singleTenant())
         .orderBy("e.id DESC")
         .after(after)
         .rows(database, EndpointStore::mapWithOldestWaiting, limit);

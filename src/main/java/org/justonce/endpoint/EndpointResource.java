@@ -22,9 +22,9 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import org.justonce.application.TenantScope;
-import org.justonce.application.json.Overlap;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.json.RequestDocumentReader;
+import org.justonce.application.json.SecretOverlap;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.ShownOnce;
 import org.justonce.platform.CallerTenant;
@@ -54,7 +54,7 @@ public class EndpointResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response create(RequestDocument body) {
     EndpointService.WithSecret result =
-        endpoints.create(tenant(), EndpointChange.readNew(body, settings.targets()));
+        endpoints.create(tenant(), EndpointChange.parseCreation(body, settings.targetPolicy()));
     return Response.status(Response.Status.CREATED)
         .header(
             HttpHeaders.LOCATION,
@@ -91,7 +91,7 @@ public class EndpointResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response change(@PathParam("id") String id, RequestDocument body) {
     TenantScope scope = TenantScope.of(tenant());
-    EndpointChange change = EndpointChange.read(body, settings.targets());
+    EndpointChange change = EndpointChange.parseUpdate(body, settings.targetPolicy());
     return Response.ok(endpoints.change(scope, id, change).json()).build();
   }
 
@@ -115,7 +115,7 @@ public class EndpointResource {
     Duration overlap =
         text == null || !document.errors().isEmpty()
             ? DEFAULT_SECRET_OVERLAP
-            : Overlap.read(document, text);
+            : SecretOverlap.read(document, text);
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return Response.ok(shownOnce(endpoints.rotate(tenant, id, overlap))).build();
@@ -160,7 +160,8 @@ public class EndpointResource {
     EventChoice choice = EventChoice.read(body);
     body.refuseUnknownMembers();
     body.throwIfInvalid();
-    return Response.accepted(resends.toEndpoint(TenantScope.of(tenant), id, choice).json()).build();
+    return Response.accepted(resends.resendToEndpoint(TenantScope.of(tenant), id, choice).json())
+        .build();
   }
 
   /** 200 with a page of resends; 400. */

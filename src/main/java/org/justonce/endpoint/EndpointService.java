@@ -51,7 +51,7 @@ public class EndpointService {
    */
   WithSecret create(String tenant, EndpointChange settings) {
     EndpointStore store = new EndpointStore(database);
-    if (store.where("e.tenant = ? AND e.state <> 'DELETED'", tenant).size() >= MAX_PER_TENANT) {
+    if (store.findWhere("e.tenant = ? AND e.state <> 'DELETED'", tenant).size() >= MAX_PER_TENANT) {
       throw EndpointProblem.ENDPOINT_LIMIT.exception(
           "You have " + MAX_PER_TENANT + " endpoints already.");
     }
@@ -160,6 +160,6 @@ public class EndpointService {
   }
 
   private Endpoint reload(String id) {
-    return new EndpointStore(database).where("e.id = ?", id).get(0);
+    return new EndpointStore(database).findWhere("e.id = ?", id).get(0);
   }
 }

@@ -44,7 +44,7 @@ class EndpointSettings {
     return new DeliveryRules(timeout, maxBackoff, giveUpAfter, maxConcurrent);
   }
 
-  TargetPolicy targets() {
+  TargetPolicy targetPolicy() {
     List<Network> networks = new ArrayList<>(isDevelopment ? TargetPolicy.LOOPBACK : List.of());
     try {
       allowedNetworks.ifPresent(

@@ -44,7 +44,7 @@ final class EndpointStore {
   }
 
   private Optional<Locked> lockWhere(String condition, String id) {
-    SecretKeys cipher = SecretKeys.configured();
+    SecretCipher cipher = SecretCipher.configured();
     SqlQuery<Locked> query =
         new SqlQuery<>(
             SELECT + ", e.secrets FROM webhook_endpoint e WHERE " + condition,
@@ -57,7 +57,7 @@ final class EndpointStore {
   }
 
   /** Finds the endpoints that match an SQL condition, without waiting for locks. */
-  List<Endpoint> where(String condition, Object... values) {
+  List<Endpoint> findWhere(String condition, Object... values) {
     return database.readWithoutWaiting(
         SELECT_WITH_OLDEST_WAITING + " WHERE " + condition,
         EndpointStore::mapWithOldestWaiting,
@@ -74,7 +74,7 @@ final class EndpointStore {
         row.getString("tenant"),
         row.getString("url"),
         List.of(row.getString("events").split(" ")),
-        new EndpointHeaders(SecretKeys.configured().decrypt(row.getString("headers"))).names(),
+        new EndpointHeaders(SecretCipher.configured().decrypt(row.getString("headers"))).names(),
         Endpoint.State.valueOf(row.getString("state")),
         Timestamps.instant(row, "created_at"),
         Timestamps.instant(row, "off_since"),
@@ -97,7 +97,7 @@ final class EndpointStore {
         tenant,
         url,
         String.join(" ", events),
-        SecretKeys.configured().encrypt(secrets.stored()),
+        SecretCipher.configured().encrypt(secrets.stored()),
         Timestamps.of(Timestamps.now(database)));
     subscribe(tenant, id, events);
     return id;
@@ -162,14 +162,14 @@ final class EndpointStore {
         health.failures(),
         Timestamps.of(health.failingSince()),
         Timestamps.of(health.pausedUntil()),
-        Timestamps.of(health.lastTakenAt()),
+        Timestamps.of(health.lastSuccessAt()),
         id);
   }
 
   void setSecrets(String id, Secrets secrets) {
     database.execute(
         "UPDATE webhook_endpoint SET secrets = ? WHERE id = ?",
-        SecretKeys.configured().encrypt(secrets.stored()),
+        SecretCipher.configured().encrypt(secrets.stored()),
         id);
   }
 
@@ -178,7 +178,7 @@ final class EndpointStore {
     if (headers != null) {
       database.execute(
           "UPDATE webhook_endpoint SET headers = ? WHERE id = ?",
-          SecretKeys.configured().encrypt(headers.stored()),
+          SecretCipher.configured().encrypt(headers.stored()),
           id);
     }
   }

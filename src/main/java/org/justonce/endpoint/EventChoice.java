@@ -21,8 +21,8 @@ public record EventChoice(String eventId, Instant from, Instant to) {
     EventChoice choice =
         new EventChoice(
             Identifiers.inSmallLetters(document.optionalText("eventId")),
-            TimestampField.optional(document, "from"),
-            TimestampField.optional(document, "to"));
+            TimestampField.readOptional(document, "from"),
+            TimestampField.readOptional(document, "to"));
     if (document.errors().size() == errorsBefore) {
       choice.check(document);
     }

@@ -51,7 +51,7 @@ public class Resends {
    *     endpoint-off}, {@code endpoint-limit}
    */
   @Transactional(dontRollbackOn = ProblemException.class)
-  public Resend toEndpoint(TenantScope tenant, String endpointId, EventChoice choice) {
+  public Resend resendToEndpoint(TenantScope tenant, String endpointId, EventChoice choice) {
     Endpoint endpoint =
         EndpointService.requireEnabled(
             EndpointService.lock(database, tenant, endpointId).endpoint());
@@ -87,7 +87,7 @@ public class Resends {
    * @throws ProblemException 404 {@code event-not-found}
    */
   @Transactional(dontRollbackOn = ProblemException.class)
-  public Resend toTopic(EventChoice choice) {
+  public Resend resendToTopic(EventChoice choice) {
     if (choice.eventId() != null && findInOutbox(choice, PastEvents.PastEvent::isSent).isEmpty()) {
       throw notFound();
     }
@@ -166,7 +166,7 @@ public class Resends {
             ? TenantScope.ALL
             : TenantScope.of(
                 new EndpointStore(database)
-                    .where("e.id = ?", resend.endpointId()).stream()
+                    .findWhere("e.id = ?", resend.endpointId()).stream()
                         .map(Endpoint::tenant)
                         .findFirst()
                         .orElse(""));

@@ -59,7 +59,7 @@ record Secrets(String stored) {
             secret ->
                 Base64.getDecoder()
                     .decode(secret.text().substring(WebhookSignature.SECRET_PREFIX.length())))
-        .map(key -> WebhookSignature.of(key, id, String.valueOf(now.getEpochSecond()), body))
+        .map(key -> WebhookSignature.compute(key, id, String.valueOf(now.getEpochSecond()), body))
         .collect(Collectors.joining(" "));
   }
 

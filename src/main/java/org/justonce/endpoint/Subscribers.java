@@ -1,14 +1,14 @@
 package org.justonce.endpoint;
 
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.order.value.EventAudience;
+import org.justonce.order.value.WebhookEventQueue;
 import org.justonce.platform.Database;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
 
 /** Queues each event for the webhook endpoints that subscribe to it, in the event's transaction. */
 @NodeSingleton
-class Subscribers implements EventAudience {
+class Subscribers implements WebhookEventQueue {
 
   private static final String ENQUEUE =
       DeliveryQueue.INSERT
@@ -18,7 +18,7 @@ class Subscribers implements EventAudience {
       FROM webhook_subscription WHERE tenant = ? AND type = ?""";
 
   @Override
-  public SqlChange keeping(String tenant, WaitingEvent event) {
+  public SqlChange enqueueStatement(String tenant, WaitingEvent event) {
     return SqlChange.of(
         ENQUEUE,
         event.id(),
@@ -30,7 +30,7 @@ class Subscribers implements EventAudience {
   }
 
   @Override
-  public boolean keeps(Database database, String orderId, String eventId) {
+  public boolean hasDelivery(Database database, String orderId, String eventId) {
     String sql = "SELECT event_id FROM webhook_delivery WHERE stream = ?";
     return database.readWithoutWaiting(sql, row -> row.getString(1), orderId).contains(eventId);
   }

@@ -42,7 +42,7 @@ class CallerAuthenticator {
    *     overloaded}
    */
   Optional<Caller> authenticate(
-      Service service,
+      UpstreamService service,
       ServiceRequestFactory requests,
       HttpServletRequest request,
       CallerResponse response)
@@ -53,7 +53,7 @@ class CallerAuthenticator {
     }
     if (route.authUrl().isEmpty()) {
       return login
-          .authenticate(request, response.forProblem())
+          .authenticate(request, response.errorResponse())
           .map(CallerAuthenticator::fromApiKey);
     }
     StoredAnswer checkResponse = callLoginCheck(service, requests);
@@ -71,14 +71,14 @@ class CallerAuthenticator {
       throw new ProblemException(CommonProblem.FORBIDDEN, "The API key lacks the role gateway.");
     }
     return new Caller(
-        Target.encodeForHeader(client.name()),
-        client.tenant() == null ? null : Target.encodeForHeader(client.tenant()),
+        RequestTarget.encodeForHeader(client.name()),
+        client.tenant() == null ? null : RequestTarget.encodeForHeader(client.tenant()),
         client.tenant() == null ? CallerTenant.scopeOf(client.name()) : client.tenant());
   }
 
-  private StoredAnswer callLoginCheck(Service service, ServiceRequestFactory requests) {
+  private StoredAnswer callLoginCheck(UpstreamService service, ServiceRequestFactory requests) {
     URI authUrl = service.route().authUrl().orElseThrow();
-    Service.Permit permit = service.acquirePermit();
+    UpstreamService.Permit permit = service.acquirePermit();
     try (permit) {
       return service.sendLoginCheck(authUrl, requests.loginCheck(authUrl));
     } catch (NoResponseException e) {

@@ -1,8 +1,8 @@
 package org.justonce.gateway;
 
 import static org.justonce.gateway.HeaderFields.CONSOLE_COOKIE;
-import static org.justonce.gateway.HeaderFields.endToEnd;
 import static org.justonce.gateway.HeaderFields.normalizeName;
+import static org.justonce.gateway.HeaderFields.withoutHopByHop;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -59,7 +59,7 @@ final class CallerResponse {
         new UrlRewriter(
             route.url(), scheme + "://" + host, request.getContextPath() + route.prefix());
     Stream<Header> headers =
-        endToEnd(serviceResponse.headers())
+        withoutHopByHop(serviceResponse.headers())
             .filter(header -> HeaderFields.VALID_NAME.matcher(header.name()).matches())
             .filter(header -> VALID_HEADER_VALUE.matcher(header.value()).matches())
             .filter(header -> !SERVER_HEADERS.contains(normalizeName(header.name())))
@@ -100,7 +100,7 @@ final class CallerResponse {
   /** Sends the rejection from a login check, and adds CORS headers if it has none. */
   void writeRejection(StoredAnswer rejection) {
     if (!HeaderFields.has(rejection.headers(), "Access-Control-Allow-Origin")) {
-      forProblem().setStatus(rejection.status());
+      errorResponse().setStatus(rejection.status());
     }
     write(rewriteHeaders(rejection));
   }
@@ -151,7 +151,7 @@ final class CallerResponse {
   }
 
   /** The response for the gateway's own errors. Setting a status adds CORS and wait headers. */
-  HttpServletResponse forProblem() {
+  HttpServletResponse errorResponse() {
     return new HttpServletResponseWrapper(response) {
       @Override
       public void setStatus(int status) {

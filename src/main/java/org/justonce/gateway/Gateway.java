@@ -46,13 +46,13 @@ class Gateway {
   @Configured(Setting.ADMISSION_WAIT)
   private Duration admissionWait;
 
-  private final Map<String, Service> services = new ConcurrentHashMap<>();
+  private final Map<String, UpstreamService> services = new ConcurrentHashMap<>();
   private volatile ScheduledThreadPoolExecutor deadlines;
   private volatile GatewayStore store;
   private volatile HeldKeys heldKeys;
   private volatile boolean isStopping;
   private volatile Semaphore streamPermits;
-  private volatile StoreWatch storeHealth = new StoreWatch(true);
+  private volatile StoreHealth storeHealth = new StoreHealth(true);
 
   /** Makes the gateway reject writes after SIGTERM, which Payara would accept and then abort. */
   private final Thread shutdownHook = new Thread(() -> isStopping = true);
@@ -76,7 +76,7 @@ class Gateway {
     GatewaySettings settings =
         GatewaySettings.read(
             config.getPropertyNames(), name -> config.getOptionalValue(name, String.class));
-    storeHealth = new StoreWatch(settings.checksPersistence());
+    storeHealth = new StoreHealth(settings.checksPersistence());
     gauges.show(
         "justonce_gateway_store_failing",
         "1 while Redis takes no new keys.",
@@ -111,7 +111,7 @@ class Gateway {
       ServiceClient client = new ServiceClient(route, maxResponseBytes, deadlines, proxy);
       services.put(
           route.name(),
-          new Service(
+          new UpstreamService(
               route, client, new RouteMetrics(route, meters), admissionWait, streamPermits));
       LOG.info("The gateway forwards " + route.prefix() + "/ to " + route.url() + "/");
       if (route.delivery().isEmpty()) {
@@ -126,7 +126,7 @@ class Gateway {
     return true;
   }
 
-  Optional<Service> service(String route) {
+  Optional<UpstreamService> service(String route) {
     return Optional.ofNullable(services.get(route));
   }
 
@@ -145,7 +145,7 @@ class Gateway {
   }
 
   /** Returns null if no route is configured. */
-  HeldKeys keys() {
+  HeldKeys heldKeys() {
     return heldKeys;
   }
 
@@ -155,7 +155,7 @@ class Gateway {
    *
    * @throws ProblemException 503 {@code idempotency-unavailable}
    */
-  void requireOpen() {
+  void requireAcceptingWrites() {
     if (isStopping) {
       throw new ProblemException(CommonProblem.IDEMPOTENCY_UNAVAILABLE, "This node is stopping.");
     }
@@ -169,7 +169,7 @@ class Gateway {
   private void close() {
     if (store != null) {
       heldKeys.flushBeforeStop();
-      services.values().forEach(Service::close);
+      services.values().forEach(UpstreamService::close);
       deadlines.shutdownNow();
       store.close();
       try {

@@ -43,12 +43,12 @@ public class GatewayServlet extends HttpServlet {
   @Override
   protected void service(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
-    Optional<Service> service = Optional.empty();
+    Optional<UpstreamService> service = Optional.empty();
     HttpServletResponse problemResponse = response;
     try {
       String path = request.getRequestURI().substring(request.getContextPath().length());
-      Optional<Target> target = Target.parse(path, request.getQueryString());
-      service = target.map(Target::route).flatMap(gateway::service);
+      Optional<RequestTarget> target = RequestTarget.parse(path, request.getQueryString());
+      service = target.map(RequestTarget::route).flatMap(gateway::service);
       if (service.isEmpty()) {
         throw new ProblemException(CommonProblem.NOT_FOUND, "The gateway has no such route.");
       }
@@ -58,7 +58,7 @@ public class GatewayServlet extends HttpServlet {
       CrossOrigin crossOrigin = new CrossOrigin(request, keyHeader.names());
       CallerResponse callerResponse =
           new CallerResponse(service.get().route(), crossOrigin, request, response);
-      problemResponse = callerResponse.forProblem();
+      problemResponse = callerResponse.errorResponse();
       rejectTraceAndConnect(request, response);
       if (requests.remainingForwards().filter(remaining -> remaining == 0).isPresent()) {
         callerResponse.write(
@@ -87,8 +87,8 @@ public class GatewayServlet extends HttpServlet {
     }
   }
 
-  private static StoredAnswer preflight(Service service, ServiceRequestFactory requests) {
-    Service.Permit permit = service.acquirePermit();
+  private static StoredAnswer preflight(UpstreamService service, ServiceRequestFactory requests) {
+    UpstreamService.Permit permit = service.acquirePermit();
     try (permit;
         ServiceResponse response = service.send(requests.preflight())) {
       service.metrics().count(RouteMetrics.Outcome.UNKEYED);
@@ -100,7 +100,7 @@ public class GatewayServlet extends HttpServlet {
 
   /** Returns the response to write, or empty if it has already been sent. */
   private Optional<StoredAnswer> serve(
-      Service service,
+      UpstreamService service,
       ServiceRequestFactory requests,
       HttpServletRequest request,
       CallerResponse response)
@@ -112,7 +112,7 @@ public class GatewayServlet extends HttpServlet {
     }
     boolean isSafe = KeyHeader.isSafe(request.getMethod());
     if (!isSafe) {
-      gateway.requireOpen();
+      gateway.requireAcceptingWrites();
     }
     try (Upload body =
         Upload.receive(
@@ -123,11 +123,11 @@ public class GatewayServlet extends HttpServlet {
       Optional<KeyClaim> claim =
           isSafe ? Optional.empty() : claimOf(service.route(), caller.get(), request, body);
       ServiceRequest serviceRequest = requests.request(caller.get(), claim.map(KeyClaim::id), body);
-      try (Service.Permit permit = service.acquirePermit()) {
+      try (UpstreamService.Permit permit = service.acquirePermit()) {
         ResponseStreamer streamer =
             new ResponseStreamer(service, permit, response, request.getMethod());
         return claim.isPresent()
-            ? new GatewayCall(rules, gateway.keys(), streamer, request)
+            ? new GatewayCall(rules, gateway.heldKeys(), streamer, request)
                 .respond(claim.get(), serviceRequest)
             : streamer.forward(serviceRequest);
       }

@@ -31,7 +31,7 @@ final class HeaderFields {
 
   private HeaderFields() {}
 
-  static Stream<Header> endToEnd(List<Header> headers) {
+  static Stream<Header> withoutHopByHop(List<Header> headers) {
     Set<String> connectionOptions =
         headers.stream()
             .filter(header -> normalizeName(header.name()).equals("connection"))

@@ -14,7 +14,7 @@ import org.justonce.platform.KeyHeader;
  * streamed, and the methods then return empty.
  */
 record ResponseStreamer(
-    Service service, Service.Permit permit, CallerResponse caller, String method) {
+    UpstreamService service, UpstreamService.Permit permit, CallerResponse caller, String method) {
 
   /** A request with such a method may be repeated without harm: RFC 9110, section 9.2.2. */
   private static final Set<String> IDEMPOTENT_METHODS =
@@ -45,16 +45,16 @@ record ResponseStreamer(
   /** Without a free stream permit, rejects only safe methods: others have had their effect. */
   Optional<StoredAnswer> relay(StoredAnswer head, ServiceResponse response)
       throws NoResponseException {
-    if (response.isSmall() || !trySwitchToStream(response)) {
+    if (response.fitsInBuffer() || !trySwitchToStream(response)) {
       Optional<StoredAnswer> buffered =
           response.arrivesWithin(WAIT_FOR_BODY) ? response.readFully() : Optional.empty();
       if (buffered.isPresent()) {
         return Optional.of(HeaderFields.withHeaders(buffered.get(), head.headers().stream()));
       }
-      if (response.isSmall()) {
+      if (response.fitsInBuffer()) {
         trySwitchToStream(response);
       } else if (KeyHeader.isSafe(method)) {
-        throw Service.tooManyStreams();
+        throw UpstreamService.tooManyStreams();
       }
     }
     caller.stream(head, response, buffered -> {});
@@ -63,7 +63,7 @@ record ResponseStreamer(
 
   /** Waits briefly, and returns whether the body has then ended or exceeded the buffer limit. */
   static boolean arrivesQuickly(ServiceResponse response) throws NoResponseException {
-    return response.arrivesWithin(response.isSmall() ? WAIT_FOR_BODY : WAIT_FOR_CHUNKS);
+    return response.arrivesWithin(response.fitsInBuffer() ? WAIT_FOR_BODY : WAIT_FOR_CHUNKS);
   }
 
   /**

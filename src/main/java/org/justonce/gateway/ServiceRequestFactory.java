@@ -1,8 +1,8 @@
 package org.justonce.gateway;
 
 import static org.justonce.gateway.HeaderFields.CONSOLE_COOKIE;
-import static org.justonce.gateway.HeaderFields.endToEnd;
 import static org.justonce.gateway.HeaderFields.normalizeName;
+import static org.justonce.gateway.HeaderFields.withoutHopByHop;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -46,14 +46,14 @@ final class ServiceRequestFactory {
       List.of("justonce-", "x-forwarded-", "x-original-", "$ws", ":");
 
   private final Route route;
-  private final Target target;
+  private final RequestTarget target;
   private final List<String> keyHeaders;
   private final HttpServletRequest request;
   private final HttpServletResponse response;
 
   ServiceRequestFactory(
       Route route,
-      Target target,
+      RequestTarget target,
       List<String> keyHeaders,
       HttpServletRequest request,
       HttpServletResponse response) {
@@ -85,7 +85,7 @@ final class ServiceRequestFactory {
                 .matches(
                     "origin|access-control-request-.*|user-agent|via|x-forwarded-.*|x-request-id|justonce-secret"));
     return new ServiceRequest(
-        "OPTIONS", target.resolveAgainst(route.url().getRawPath()), headers, Upload.NONE);
+        "OPTIONS", target.resolveAgainst(route.url().getRawPath()), headers, Upload.EMPTY);
   }
 
   /** Builds the login check's request: the caller's headers, method and URI, but no body. */
@@ -95,7 +95,7 @@ final class ServiceRequestFactory {
     headers.add(new Header("X-Original-Method", request.getMethod()));
     headers.add(new Header("X-Original-URI", target.resolveAgainst(route.url().getRawPath())));
     String path = authUrl.getRawPath();
-    return new ServiceRequest("GET", path.isEmpty() ? "/" : path, headers, Upload.NONE);
+    return new ServiceRequest("GET", path.isEmpty() ? "/" : path, headers, Upload.EMPTY);
   }
 
   /** Builds the request to forward. A response to be stored for retries must not be compressed. */
@@ -134,7 +134,7 @@ final class ServiceRequestFactory {
       }
     }
     List<Header> headers = new ArrayList<>();
-    endToEnd(callerHeaders)
+    withoutHopByHop(callerHeaders)
         .filter(this::isForwardable)
         .flatMap(ServiceRequestFactory::withoutConsoleCookie)
         .forEach(headers::add);

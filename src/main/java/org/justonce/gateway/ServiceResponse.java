@@ -73,7 +73,7 @@ final class ServiceResponse implements AutoCloseable {
   }
 
   /** Whether the body is known to be within the limit. */
-  boolean isSmall() {
+  boolean fitsInBuffer() {
     return contentLength() >= 0 && contentLength() <= maxBytes;
   }
 

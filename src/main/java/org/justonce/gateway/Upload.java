@@ -24,7 +24,7 @@ import org.justonce.platform.ProblemException;
  */
 final class Upload implements AutoCloseable {
 
-  static final Upload NONE = new Upload(new byte[0]);
+  static final Upload EMPTY = new Upload(new byte[0]);
 
   private static final int BUFFER_BYTES = 1 << 16;
 
@@ -89,7 +89,7 @@ final class Upload implements AutoCloseable {
     try {
       if (overflowFile == null) {
         if (!streamPermits.tryAcquire()) {
-          throw Service.tooManyStreams();
+          throw UpstreamService.tooManyStreams();
         }
         releasePermit = streamPermits::release;
         // On Unix the file is unlinked at once, so a killed node leaves nothing behind.

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.AnswerException;
-import org.justonce.platform.OwnApplication;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
+import org.justonce.platform.StandaloneMode;
 
 /**
  * The way out of a protected operation: the whole answer is written into memory, recorded and
@@ -50,7 +50,7 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
   private boolean responsesMayBeRewritten;
 
   @Inject
-  void runIn(Instance<OwnApplication> own) {
+  void runIn(Instance<StandaloneMode> own) {
     responsesMayBeRewritten = own.isUnsatisfied();
   }
 
@@ -102,7 +102,7 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
       context.getOutputStream().write(written);
       return;
     }
-    if (GzipCoding.isAppliedTo(written)) {
+    if (GzipCoding.isCompressed(written)) {
       context.getHeaders().remove(HttpHeaders.CONTENT_ENCODING);
     }
     call.response().setStatus(other.get().status());

@@ -27,13 +27,13 @@ final class GzipCoding {
    * Whether the bytes begin with the gzip magic number (RFC 1952, section 2.3.1). They are still
    * uncompressed if a response filter compresses by wrapping the server's stream.
    */
-  static boolean isAppliedTo(byte[] body) {
+  static boolean isCompressed(byte[] body) {
     return body.length > 1 && body[0] == 0x1f && body[1] == (byte) 0x8b;
   }
 
   /** Decompresses the body. An uncompressed body is returned unchanged. */
   static byte[] decode(byte[] body) throws IOException {
-    if (!isAppliedTo(body)) {
+    if (!isCompressed(body)) {
       return body;
     }
     try (InputStream plain = new GZIPInputStream(new ByteArrayInputStream(body))) {
@@ -43,7 +43,7 @@ final class GzipCoding {
 
   /** Compresses the body if the application's own output is compressed. */
   static byte[] encodeLike(byte[] applicationOutput, byte[] body) throws IOException {
-    if (!isAppliedTo(applicationOutput)) {
+    if (!isCompressed(applicationOutput)) {
       return body;
     }
     if (Arrays.equals(decode(applicationOutput), body)) {

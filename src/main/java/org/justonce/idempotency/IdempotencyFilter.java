@@ -31,8 +31,8 @@ import org.justonce.platform.RequestBody;
  * <ul>
  *   <li><b>Claim.</b> The key is new. A transaction begins, {@link JpaIdempotencyStore} inserts the
  *       record, and the operation runs in that transaction. {@link AnswerRecorder} then stores the
- *       response and commits record and effect together, before it sends the first byte. A failure
- *       rolls both back and frees the key.
+ *       response and commits record and effect together, before it sends the first byte. The
+ *       operation's rejections are stored too, but a 5xx rolls everything back and frees the key.
  *   <li><b>Replay.</b> The same request has completed before. It gets the stored response, and the
  *       operation does not run.
  *   <li><b>Conflict.</b> The key belongs to a different request, or the first request is still

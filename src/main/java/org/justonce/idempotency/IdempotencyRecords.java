@@ -181,7 +181,7 @@ public class IdempotencyRecords {
    */
   @Transactional
   public Optional<String> request(RecordId id) {
-    return RecordRows.request(database, id);
+    return RecordRows.methodAndPath(database, id);
   }
 
   /**

@@ -19,9 +19,9 @@ import org.justonce.platform.Claim;
 import org.justonce.platform.Database;
 import org.justonce.platform.LayersUnit;
 import org.justonce.platform.NodeSingleton;
-import org.justonce.platform.OwnApplication;
 import org.justonce.platform.PostponedChanges;
 import org.justonce.platform.SqlChange;
+import org.justonce.platform.StandaloneMode;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -71,7 +71,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
 
   @Inject
   void configure(
-      Instance<OwnApplication> own,
+      Instance<StandaloneMode> own,
       PostponedChanges changes,
       @LayersUnit Instance<DataSource> dataSources) {
     ownUnit = !own.isUnsatisfied();

@@ -93,7 +93,7 @@ final class RecordRows {
   }
 
   /** Method and path of the request that has claimed the key; empty if they were not kept. */
-  static Optional<String> request(Database database, RecordId id) {
+  static Optional<String> methodAndPath(Database database, RecordId id) {
     return first(database, REQUEST, id);
   }
 

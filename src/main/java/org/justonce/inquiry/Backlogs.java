@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
-import org.justonce.order.report.Movements;
+import org.justonce.order.report.MovementSql;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 
@@ -22,7 +22,7 @@ import org.justonce.platform.StoredInstant;
 public class Backlogs {
 
   /** A request that holds its idempotency key for longer counts as stuck. */
-  public static final Duration LONGEST_HOLD = Duration.ofMinutes(2);
+  public static final Duration STUCK_KEY_AGE = Duration.ofMinutes(2);
 
   private static final String ONLY_IGNORED =
       " AND reason NOT IN ('webhook-missed', 'refund-doubled')";
@@ -39,22 +39,22 @@ public class Backlogs {
 
   /** Counts unapplied payments, except those of other applications. */
   public Backlog unappliedPayments() {
-    return count("recorded_at", "payment WHERE " + PaymentList.WAITING);
+    return count("recorded_at", "payment WHERE " + PaymentList.NEEDS_OPERATOR);
   }
 
-  public Backlog approvals() {
+  public Backlog pendingApprovals() {
     return count("requested_at", "approval WHERE status = 'WAITING'");
   }
 
   /** Counts uncaptured payment authorizations that expire within a day. */
   public Backlog lapsingAuthorizations() {
-    return count("recorded_at", OrderList.lapsingHolds(database));
+    return count("recorded_at", OrderList.expiringHoldsSql(database));
   }
 
   public Backlog openDisputes() {
     return count(
         "told_at",
-        "money_back b WHERE state = 'OPEN' AND " + Movements.excludeOtherApplications("b"));
+        "money_back b WHERE state = 'OPEN' AND " + MovementSql.excludeOtherApplications("b"));
   }
 
   /** Counts providers whose reconciliation began failing before the time and is still retried. */
@@ -88,14 +88,14 @@ public class Backlogs {
         Timestamp.from(since));
   }
 
-  /** Counts idempotency keys that have been leased for more than {@link #LONGEST_HOLD}. */
+  /** Counts idempotency keys that have been leased for more than {@link #STUCK_KEY_AGE}. */
   public Backlog stuckKeys() {
     Instant now = StoredInstant.now();
     return count(
         "created_at",
         "idempotency_record WHERE lease_until > ? AND created_at < ?",
         Timestamp.from(now),
-        Timestamp.from(now.minus(LONGEST_HOLD)));
+        Timestamp.from(now.minus(STUCK_KEY_AGE)));
   }
 
   /** Counts unsent outbox events that an operator has parked. */
@@ -113,7 +113,7 @@ public class Backlogs {
   }
 
   /** Counts the provider events that were ignored or rejected since the given time. */
-  public Backlog providerEvents(Instant since) {
+  public Backlog ignoredProviderEvents(Instant since) {
     return count(
         "received_at",
         "provider_event WHERE repeated_at > ?" + ONLY_IGNORED,
@@ -129,7 +129,7 @@ public class Backlogs {
   }
 
   /** Returns the ids of the oldest ignored provider events whose body contains the order's id. */
-  public List<String> providerEventsNaming(String orderId, Instant since, int limit) {
+  public List<String> ignoredEventIdsOfOrder(String orderId, Instant since, int limit) {
     String sql =
         "SELECT id FROM provider_event WHERE received_at >= ? AND body LIKE ?"
             + ONLY_IGNORED

@@ -14,7 +14,7 @@ import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.SortedQuery;
 import org.justonce.application.paging.TimeRange;
 import org.justonce.order.ownership.TenantTable;
-import org.justonce.order.report.Movements;
+import org.justonce.order.report.MovementSql;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
@@ -63,7 +63,7 @@ public class DisputeList {
         page,
         () ->
             selectAll()
-                .and("kind = 'DISPUTE' AND " + Movements.excludeOtherApplications("money_back"))
+                .and("kind = 'DISPUTE' AND " + MovementSql.excludeOtherApplications("money_back"))
                 .and("state = ?", state)
                 .within(period));
   }
@@ -93,7 +93,10 @@ public class DisputeList {
         database,
         tenant,
         ownership ->
-            query.get().and(ownership, tenant.only()).read(database, page, DisputeList::row),
+            query
+                .get()
+                .and(ownership, tenant.singleTenant())
+                .read(database, page, DisputeList::row),
         page.sort().comparator(),
         page.limit());
   }

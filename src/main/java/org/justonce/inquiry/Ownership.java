@@ -29,7 +29,7 @@ public class Ownership {
     }
     String storedId = Identifiers.inSmallLetters(id);
     return Identifiers.isWellFormed(storedId)
-        && table.conditions().stream()
+        && table.ownershipConditions().stream()
             .map(
                 condition ->
                     "SELECT id FROM %s WHERE id = ? AND %s%s"
@@ -37,7 +37,7 @@ public class Ownership {
             .anyMatch(
                 sql ->
                     !database
-                        .read(sql, row -> true, storedId, tenant.only().orElseThrow())
+                        .read(sql, row -> true, storedId, tenant.singleTenant().orElseThrow())
                         .isEmpty());
   }
 }

@@ -46,7 +46,7 @@ public class Search {
   public static final int MIN_SUBSTRING_LENGTH = 4;
 
   /** A substring search has no index, so it scans only this many newest rows of each table. */
-  public static final int NEWEST_ROWS = 100_000;
+  public static final int MAX_SCANNED_ROWS = 100_000;
 
   /** The maximum number of hits per table. */
   public static final int MAX_HITS = 10;
@@ -75,7 +75,7 @@ public class Search {
    * @param metadata the metadata value by which orders were found; null for none
    * @param total the amount by which orders or payments were found; null for none
    */
-  public record Result(List<Hit> hits, boolean isExact, String metadata, BigDecimal total) {}
+  public record Result(List<SearchHit> hits, boolean isExact, String metadata, BigDecimal total) {}
 
   /**
    * Searches for the operator's input. Waits for no lock. Transaction: required.
@@ -89,8 +89,8 @@ public class Search {
     }
     database.limitStatements();
     String trimmed = PADDING.matcher(input).replaceAll("");
-    String lowerCase = Nfc.of(trimmed).toLowerCase(Locale.ROOT);
-    List<Hit> hits = new ArrayList<>(findExact(input, trimmed));
+    String lowerCase = Nfc.normalize(trimmed).toLowerCase(Locale.ROOT);
+    List<SearchHit> hits = new ArrayList<>(findExact(input, trimmed));
     Matcher mailbox = MAILBOX.matcher(input);
     for (String value :
         new LinkedHashSet<>(List.of(input, mailbox.matches() ? mailbox.group(1) : trimmed))) {
@@ -121,8 +121,8 @@ public class Search {
     return new Result(distinct(hits.stream()), isExact, null, total);
   }
 
-  private List<Hit> findExact(String input, String trimmed) {
-    List<Hit> hits = inAllTables(table -> findExact(table, input));
+  private List<SearchHit> findExact(String input, String trimmed) {
+    List<SearchHit> hits = inAllTables(table -> findExact(table, input));
     if (hits.isEmpty() && !trimmed.equals(input)) {
       hits = inAllTables(table -> findExact(table, trimmed));
     }
@@ -130,12 +130,13 @@ public class Search {
     String upperCase = trimmed.toUpperCase(Locale.ROOT);
     return hits.isEmpty() && !upperCase.equals(trimmed)
         ? inAllTables(
-            table -> table.kind() == Hit.Kind.ORDER ? findExact(table, upperCase) : Stream.empty())
+            table ->
+                table.kind() == SearchHit.Kind.ORDER ? findExact(table, upperCase) : Stream.empty())
         : hits;
   }
 
-  private List<Hit> findPartial(String text) {
-    List<Hit> hits =
+  private List<SearchHit> findPartial(String text) {
+    List<SearchHit> hits =
         isUuidPrefix(text)
             ? preferNonEvents(inAllTables(table -> findPrefix(table, text)))
             : List.of();
@@ -145,17 +146,17 @@ public class Search {
   }
 
   /** Finds unapplied payments, since a customer who paid a wrong amount quotes that amount. */
-  private Stream<Hit> findUnapplied(BigDecimal amount) {
+  private Stream<SearchHit> findUnapplied(BigDecimal amount) {
     return payments
         .page(
             new PaymentList.Filter(
-                Payment.Status.UNAPPLIED, null, null, null, amount, TimeRange.ALWAYS, false),
+                Payment.Status.UNAPPLIED, null, null, null, amount, TimeRange.UNBOUNDED, false),
             new Paging(Sort.NEWEST, null, MAX_HITS))
         .stream()
         .map(
             row ->
-                new Hit(
-                    Hit.Kind.PAYMENT,
+                new SearchHit(
+                    SearchHit.Kind.PAYMENT,
                     row.id(),
                     row.provider(),
                     row.storedRef(),
@@ -164,17 +165,17 @@ public class Search {
   }
 
   /** Finds the newest orders by total or by metadata value; pass null for the other. */
-  private List<Hit> findOrders(BigDecimal total, String metadata) {
+  private List<SearchHit> findOrders(BigDecimal total, String metadata) {
     return orders
         .page(
             new OrderList.Filter(
-                TenantScope.ALL, null, null, null, total, metadata, TimeRange.ALWAYS),
+                TenantScope.ALL, null, null, null, total, metadata, TimeRange.UNBOUNDED),
             new Paging(Sort.NEWEST, null, MAX_HITS))
         .stream()
         .map(
             row ->
-                new Hit(
-                    Hit.Kind.ORDER,
+                new SearchHit(
+                    SearchHit.Kind.ORDER,
                     row.id(),
                     row.tenant(),
                     row.reference(),
@@ -184,12 +185,13 @@ public class Search {
   }
 
   /** Drops events if there are other hits, since an event's id starts like its order's id. */
-  private static List<Hit> preferNonEvents(List<Hit> hits) {
-    List<Hit> others = hits.stream().filter(hit -> hit.kind() != Hit.Kind.EVENT).toList();
+  private static List<SearchHit> preferNonEvents(List<SearchHit> hits) {
+    List<SearchHit> others =
+        hits.stream().filter(hit -> hit.kind() != SearchHit.Kind.EVENT).toList();
     return others.isEmpty() ? hits : others;
   }
 
-  private static List<Hit> inAllTables(Function<SearchTable, Stream<Hit>> search) {
+  private static List<SearchHit> inAllTables(Function<SearchTable, Stream<SearchHit>> search) {
     return distinct(
         SearchTable.ALL.stream()
             .filter(
@@ -200,13 +202,13 @@ public class Search {
             .filter(hit -> hit.id() != null));
   }
 
-  private static List<Hit> distinct(Stream<Hit> all) {
-    Map<List<Object>, Hit> hits = new LinkedHashMap<>();
-    all.forEach(hit -> hits.putIfAbsent(hit.identity(), hit));
+  private static List<SearchHit> distinct(Stream<SearchHit> all) {
+    Map<List<Object>, SearchHit> hits = new LinkedHashMap<>();
+    all.forEach(hit -> hits.putIfAbsent(hit.deduplicationKey(), hit));
     return List.copyOf(hits.values());
   }
 
-  private Stream<Hit> findExact(SearchTable table, String text) {
+  private Stream<SearchHit> findExact(SearchTable table, String text) {
     Set<String> forms = new LinkedHashSet<>(Nfc.storedForms(text));
     forms.add(Identifiers.inSmallLetters(text));
     return table.exactConditions().stream()
@@ -223,7 +225,7 @@ public class Search {
   }
 
   /** Both bounds are complete UUIDs, because a collation may ignore hyphens. */
-  private Stream<Hit> findPrefix(SearchTable table, String text) {
+  private Stream<SearchHit> findPrefix(SearchTable table, String text) {
     return table.exactConditions().contains(SearchTable.BY_ID)
         ? read(
             table,
@@ -233,7 +235,7 @@ public class Search {
         : Stream.empty();
   }
 
-  private Stream<Hit> findSubstring(SearchTable table, String text) {
+  private Stream<SearchHit> findSubstring(SearchTable table, String text) {
     String pattern = "%" + text.replaceAll("[!%_]", "!$0") + "%";
     UnaryOperator<String> from =
         visibleRows ->
@@ -242,7 +244,7 @@ public class Search {
                     table.columnNames(),
                     visibleRows,
                     table.recencyColumn(),
-                    NEWEST_ROWS,
+                    MAX_SCANNED_ROWS,
                     table.substringColumns().stream()
                         .map("LOWER(%s) LIKE ? ESCAPE '!'"::formatted)
                         .collect(Collectors.joining(" OR ")));
@@ -255,23 +257,23 @@ public class Search {
     List<String> conditions =
         CurrentCaller.scope().isAll()
             ? List.of("1 = 1")
-            : TenantTable.ofTable(table.table()).orElseThrow().conditions();
+            : TenantTable.ofTable(table.table()).orElseThrow().ownershipConditions();
     return conditions.stream().map(condition -> table.table() + " WHERE " + condition);
   }
 
-  private Stream<Hit> read(
+  private Stream<SearchHit> read(
       SearchTable table, UnaryOperator<String> addCondition, Object... values) {
     return visibleFromClauses(table)
         .flatMap(from -> query(table, addCondition.apply(from), values));
   }
 
-  private Stream<Hit> query(SearchTable table, String from, Object... values) {
+  private Stream<SearchHit> query(SearchTable table, String from, Object... values) {
     String sql =
         "SELECT %s FROM %s FETCH FIRST %s ROWS ONLY%s"
             .formatted(table.columns(), from, MAX_HITS, database.withoutWaiting());
-    SqlQuery.RowReader<Hit> reader =
+    SqlQuery.RowReader<SearchHit> reader =
         row ->
-            new Hit(
+            new SearchHit(
                 table.kind(),
                 row.getString(1),
                 row.getString(2),
@@ -282,7 +284,8 @@ public class Search {
         .read(
             sql,
             reader,
-            Stream.concat(CurrentCaller.scope().only().stream(), Stream.of(values)).toArray())
+            Stream.concat(CurrentCaller.scope().singleTenant().stream(), Stream.of(values))
+                .toArray())
         .stream();
   }
 }

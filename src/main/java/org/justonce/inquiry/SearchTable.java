@@ -8,13 +8,13 @@ import java.util.stream.Collectors;
 /**
  * A table that the global search covers. All fields but the kind are SQL.
  *
- * @param columns the select list for the fields of a {@link Hit}, from {@code id} on
+ * @param columns the select list for the fields of a {@link SearchHit}, from {@code id} on
  * @param recencyColumn an indexed column that orders the rows by age
  * @param exactConditions the conditions of an exact match; each has one parameter, and uses an
  *     index unless the table is small
  */
 record SearchTable(
-    Hit.Kind kind,
+    SearchHit.Kind kind,
     String table,
     String columns,
     String recencyColumn,
@@ -30,7 +30,7 @@ record SearchTable(
   static final List<SearchTable> ALL =
       List.of(
           new SearchTable(
-              Hit.Kind.ORDER,
+              SearchHit.Kind.ORDER,
               "customer_order",
               "id, tenant, reference, status, created_at",
               "created_at",
@@ -38,7 +38,7 @@ record SearchTable(
                   BY_ID, "id IN (SELECT r.order_id FROM order_reference r WHERE r.reference = ?)"),
               List.of("id", "reference")),
           new SearchTable(
-              Hit.Kind.PAYMENT,
+              SearchHit.Kind.PAYMENT,
               "payment",
               "id, provider, provider_ref, status, recorded_at",
               "recorded_at",
@@ -46,84 +46,84 @@ record SearchTable(
                   BY_ID, "provider_ref = ?", "claimed_order_id = ? AND reason = 'order-not-found'"),
               List.of("id", "provider_ref")),
           new SearchTable(
-              Hit.Kind.ORDER,
+              SearchHit.Kind.ORDER,
               "payment_attempt",
               "order_id, provider, provider_payment_id, " + SQL_NULL + ", begun_at",
               "order_id",
               List.of(),
               List.of("provider_payment_id")),
           new SearchTable(
-              Hit.Kind.REFUND,
+              SearchHit.Kind.REFUND,
               "refund",
               "id, provider, back_ref, status, asked_at",
               "asked_at",
               List.of(BY_ID),
               List.of("id", "reference", "back_ref")),
           new SearchTable(
-              Hit.Kind.ORDER,
+              SearchHit.Kind.ORDER,
               "money_back",
               "order_id, provider, back_ref, " + SQL_NULL + ", told_at",
               "told_at",
               List.of(),
               List.of("back_ref")),
           new SearchTable(
-              Hit.Kind.IDEMPOTENCY_KEY,
+              SearchHit.Kind.IDEMPOTENCY_KEY,
               "idempotency_record",
               "idempotency_key, tenant, first_request, " + SQL_NULL + ", created_at",
               "expires_at",
               List.of("idempotency_key = ? AND tenant IN (SELECT k.tenant FROM api_key k)"),
               List.of("idempotency_key")),
           new SearchTable(
-              Hit.Kind.MESSAGE,
+              SearchHit.Kind.MESSAGE,
               "inbox",
               "message_id, consumer, " + SQL_NULL + ", " + SQL_NULL + ", received_at",
               "received_at",
               List.of("message_id = ?"),
               List.of("message_id")),
           new SearchTable(
-              Hit.Kind.FAILED_MESSAGE,
+              SearchHit.Kind.FAILED_MESSAGE,
               "message_failure",
               "message_id, consumer, reason, " + SQL_NULL + ", failed_at",
               "failed_at",
               List.of("message_id = ?"),
               List.of("message_id")),
           new SearchTable(
-              Hit.Kind.CLOSED_MESSAGE,
+              SearchHit.Kind.CLOSED_MESSAGE,
               "closed_message",
               "message_id, consumer, reason, " + SQL_NULL + ", closed_at",
               "closed_at",
               List.of("message_id = ?"),
               List.of("message_id")),
           new SearchTable(
-              Hit.Kind.EVENT,
+              SearchHit.Kind.EVENT,
               "outbox",
               "id, " + SQL_NULL + ", type, " + SQL_NULL + ", created_at",
               "created_at",
               List.of(BY_ID),
               List.of("id")),
           new SearchTable(
-              Hit.Kind.PROVIDER_EVENT,
+              SearchHit.Kind.PROVIDER_EVENT,
               "provider_event",
               "id, provider, delivery_id, " + SQL_NULL + ", received_at",
               "received_at",
               List.of(BY_ID, "delivery_id = ?"),
               List.of("id", "delivery_id")),
           new SearchTable(
-              Hit.Kind.PRODUCT,
+              SearchHit.Kind.PRODUCT,
               "product",
               "sku, " + SQL_NULL + ", name, " + SQL_NULL + ", CAST(NULL AS TIMESTAMP)",
               "sku",
               List.of("sku = ?"),
               List.of("sku", "name")),
           new SearchTable(
-              Hit.Kind.API_KEY,
+              SearchHit.Kind.API_KEY,
               "api_key",
               "id, tenant, client, " + SQL_NULL + ", created_at",
               "created_at",
               List.of(BY_ID, "client = ?"),
               List.of("id", "client")),
           new SearchTable(
-              Hit.Kind.WEBHOOK_ENDPOINT,
+              SearchHit.Kind.WEBHOOK_ENDPOINT,
               "webhook_endpoint",
               "id, tenant, url, state, created_at",
               "id",

@@ -7,32 +7,32 @@ import java.util.function.LongSupplier;
 final class BatchLinger {
 
   /** The wait ends early after this long without a new event. */
-  static final Duration LULL = Duration.ofMillis(10);
+  static final Duration IDLE_TIMEOUT = Duration.ofMillis(10);
 
   /** Sleeps the calling thread; tests replace it. */
-  interface Sleep {
-    void nanos(long nanos) throws InterruptedException;
+  interface Sleeper {
+    void sleepNanos(long nanos) throws InterruptedException;
   }
 
   private final LongSupplier eventCount;
   private final LongSupplier nanoClock;
-  private final Sleep sleep;
+  private final Sleeper sleep;
 
   /** {@code eventCount} supplies the number of events committed on this node so far. */
-  BatchLinger(LongSupplier eventCount, LongSupplier nanoClock, Sleep sleep) {
+  BatchLinger(LongSupplier eventCount, LongSupplier nanoClock, Sleeper sleep) {
     this.nanoClock = nanoClock;
     this.eventCount = eventCount;
     this.sleep = sleep;
   }
 
-  /** Waits for the given time, or until no event has arrived for {@link #LULL}. */
+  /** Waits for the given time, or until no event has arrived for {@link #IDLE_TIMEOUT}. */
   void await(Duration maxWait) throws InterruptedException {
     long end = nanoClock.getAsLong() + maxWait.toNanos();
     for (long remainingNanos = maxWait.toNanos();
         remainingNanos > 0;
         remainingNanos = end - nanoClock.getAsLong()) {
       long before = eventCount.getAsLong();
-      sleep.nanos(Math.min(remainingNanos, LULL.toNanos()));
+      sleep.sleepNanos(Math.min(remainingNanos, IDLE_TIMEOUT.toNanos()));
       if (eventCount.getAsLong() == before) {
         return;
       }

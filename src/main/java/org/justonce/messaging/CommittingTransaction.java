@@ -16,7 +16,7 @@ import org.justonce.platform.NodeSingleton;
 @NodeSingleton
 class CommittingTransaction {
 
-  static final String ROLLED_BACK =
+  static final String ROLLBACK_MESSAGE =
       "The effect returned, but its transaction was rolled back. It may have timed out, or"
           + " caught an exception of a transactional bean or of the database.";
 
@@ -47,19 +47,19 @@ class CommittingTransaction {
         });
     // A timeout can mark the transaction between the last check and the commit.
     if (completion.failed) {
-      throw rolledBack();
+      throw rollbackException();
     }
   }
 
   /** Throws a {@link RollbackException} unless the current transaction can still commit. */
   void requireActive() {
     if (transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
-      throw rolledBack();
+      throw rollbackException();
     }
   }
 
-  static RollbackException rolledBack() {
-    return new RollbackException(ROLLED_BACK);
+  static RollbackException rollbackException() {
+    return new RollbackException(ROLLBACK_MESSAGE);
   }
 
   /** Begins a transaction if the caller has none. */

@@ -242,7 +242,7 @@ class DeadLetterQueue {
     Long number = message.getObjectProperty(ORIGINAL_NUMBER) instanceof Long given ? given : null;
     // Artemis gives an AMQP message another JMSMessageID at each look
     String brokersId =
-        number != null && message.propertyExists(MessageOrigin.AMQP_ID)
+        number != null && message.propertyExists(MessageOrigin.AMQP_ID_PROPERTY)
             ? null
             : message.getJMSMessageID();
     return brokersId == null && number == null
@@ -252,7 +252,7 @@ class DeadLetterQueue {
 
   private static DeadLetter.DeadMessage read(
       Message message, DeadLetterId id, String queue, int textLength) throws JMSException {
-    String text = MessageText.of(message).orElse(null);
+    String text = MessageText.tryRead(message).orElse(null);
     return new DeadLetter.DeadMessage(
         id,
         queue,
@@ -291,10 +291,10 @@ class DeadLetterQueue {
 
   private static ConnectionFactory broker() {
     try {
-      return ReferencedBroker.lookUp();
+      return ConnectionFactoryLookup.lookUp();
     } catch (NamingException e) {
       throw new IllegalStateException(
-          "Dead letters need the JNDI resource " + ReferencedBroker.NAMES, e);
+          "Dead letters need the JNDI resource " + ConnectionFactoryLookup.JNDI_NAMES_TEXT, e);
     }
   }
 }

@@ -56,13 +56,15 @@ class DeadLetterSender {
   private void prepare(Message message) throws JMSException {
     Map<String, Object> properties = applicationProperties(message);
     String jmsMessageId = message.getJMSMessageID();
-    if (!properties.containsKey(MessageOrigin.AMQP_ID)) {
+    if (!properties.containsKey(MessageOrigin.AMQP_ID_PROPERTY)) {
       properties.putIfAbsent(
           IdempotentReceiver.MESSAGE_ID,
           jmsMessageId != null ? jmsMessageId : "redriven-" + Identifiers.next());
     }
     if (message.getJMSReplyTo() != null) {
-      properties.put(MessageOrigin.FIRST_ID, Objects.toString(MessageOrigin.nativeId(message), ""));
+      properties.put(
+          MessageOrigin.ORIGINAL_ID_PROPERTY,
+          Objects.toString(MessageOrigin.nativeId(message), ""));
     }
     if (message instanceof BytesMessage) {
       DeclaredCharset.of(message)

@@ -101,7 +101,7 @@ class EventOwner {
   }
 
   /** The JPQL condition that this application may send the event with this alias. */
-  String owns(String alias) {
+  String ownershipCondition(String alias) {
     String column = alias + ".claimedBy";
     return patterns.stream()
         .map(pattern -> " OR " + column + " LIKE '" + pattern + "'")
@@ -121,7 +121,7 @@ class EventOwner {
   }
 
   /** Returns the new value of {@code claimed_by} when the relay claims an event. */
-  String claim(String claimedBy, String relayId) {
+  String claimValue(String claimedBy, String relayId) {
     if (!isReserved(claimedBy)) {
       return relayId;
     }
@@ -135,7 +135,7 @@ class EventOwner {
   }
 
   /** The LIKE pattern of the relay's claims on reserved events. */
-  static String claimsOf(String relayId) {
+  static String claimPattern(String relayId) {
     return "@" + "_".repeat(2 * HASH_LENGTH) + token(relayId);
   }
 

@@ -150,7 +150,7 @@ public class IdempotentReceiver {
           Delivery delivery =
               new Delivery(
                   consumer,
-                  MessageValidator.id(id.read(message)),
+                  MessageValidator.requireValidId(id.read(message)),
                   Objects.requireNonNull(fingerprint.read(message), "The fingerprint is null."));
           CallContext.current().message(delivery.messageId());
           List<SqlChange> forgetting =
@@ -166,8 +166,8 @@ public class IdempotentReceiver {
 
   private void receiving(String consumer, Message message, Reception reception) {
     CallContext.ofMessage(
-            MessageValidator.traceField(message, TraceContext.PARENT),
-            MessageValidator.traceField(message, TraceContext.STATE))
+            MessageValidator.traceProperty(message, TraceContext.PARENT),
+            MessageValidator.traceProperty(message, TraceContext.STATE))
         .run(() -> activity.during(consumer, () -> reporting(consumer, message, reception)));
   }
 
@@ -177,7 +177,8 @@ public class IdempotentReceiver {
       deliveryCount = message.getIntProperty(DELIVERY_COUNT);
       reception.run();
     } catch (JMSException | RuntimeException e) {
-      throw new FailureReport(failures, outcomes).report(consumer, message, deliveryCount, e);
+      throw new DeliveryFailureReporter(failures, outcomes)
+          .report(consumer, message, deliveryCount, e);
     }
   }
 
@@ -277,7 +278,7 @@ public class IdempotentReceiver {
       MessageValidator.text(message);
       return Optional.empty();
     } catch (JMSException | RuntimeException e) {
-      return Optional.of(FailureReport.reason(e));
+      return Optional.of(DeliveryFailureReporter.reason(e));
     }
   }
 

@@ -17,8 +17,8 @@ import org.justonce.platform.LayersUnit;
 import org.justonce.platform.MixedResources;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.Outcomes;
-import org.justonce.platform.OwnApplication;
 import org.justonce.platform.SetupException;
+import org.justonce.platform.StandaloneMode;
 
 /**
  * The message layer: makes a message take effect once, however often it is delivered. An {@link
@@ -55,7 +55,7 @@ public class Inbox {
   }
 
   @Inject
-  void runIn(CommittingTransaction transaction, Instance<OwnApplication> own) {
+  void runIn(CommittingTransaction transaction, Instance<StandaloneMode> own) {
     inTransaction = transaction::run;
     requireActive = transaction::requireActive;
     effectsMayHideErrors = own.isUnsatisfied();
@@ -112,7 +112,7 @@ public class Inbox {
     // After a JDBC error that the effect has caught, the database may have rolled back without the
     // server's knowledge. Then this query fails, or no longer finds the row.
     if (effectsMayHideErrors && storedHash(delivery.consumer(), delivery.messageId()).isEmpty()) {
-      throw CommittingTransaction.rolledBack();
+      throw CommittingTransaction.rollbackException();
     }
   }
 

@@ -28,7 +28,8 @@ record MessageIdentity(String name, String bodyHash) {
 
   /** Of any message. */
   static MessageIdentity of(Message message) throws JMSException {
-    return new MessageIdentity(name(message), MessageText.of(message).map(Sha256::hex).orElse(""));
+    return new MessageIdentity(
+        name(message), MessageText.tryRead(message).map(Sha256::hex).orElse(""));
   }
 
   /** Whether it can be stored and compared as it is. */

@@ -14,16 +14,16 @@ import java.util.List;
 public record MessageOrigin(String sender, String id, String correlationId) {
 
   /** The property in which Artemis keeps AMQP's {@code message-id}, prefixed with its type. */
-  static final String AMQP_ID = "NATIVE_MESSAGE_ID";
+  static final String AMQP_ID_PROPERTY = "NATIVE_MESSAGE_ID";
 
   /** The property in which a resent dead letter keeps its original {@code JMSMessageID}. */
-  static final String FIRST_ID = "justonceFirstMessageId";
+  static final String ORIGINAL_ID_PROPERTY = "justonceFirstMessageId";
 
   /** Takes the id from {@link IdempotentReceiver#MESSAGE_ID}, AMQP or JMS, in that order. */
   public static MessageOrigin of(Message message) throws JMSException {
     String sender = message.getStringProperty("justonceSender");
     String explicitId = message.getStringProperty(IdempotentReceiver.MESSAGE_ID);
-    String amqpId = message.getStringProperty(AMQP_ID);
+    String amqpId = message.getStringProperty(AMQP_ID_PROPERTY);
     if (explicitId == null && amqpId != null) {
       // Existing inbox entries have an AMQP UUID in the form of its JMSMessageID.
       return new MessageOrigin(
@@ -38,7 +38,7 @@ public record MessageOrigin(String sender, String id, String correlationId) {
    * else the {@code JMSMessageID} from before any resend as a dead letter. Null if there is none.
    */
   public static String nativeId(Message message) throws JMSException {
-    for (String property : List.of(AMQP_ID, FIRST_ID)) {
+    for (String property : List.of(AMQP_ID_PROPERTY, ORIGINAL_ID_PROPERTY)) {
       if (message.propertyExists(property)) {
         return message.getStringProperty(property);
       }

@@ -30,7 +30,7 @@ final class MessageText {
   private MessageText() {}
 
   /** Returns empty if the message has no readable text. */
-  static Optional<String> of(Message message) throws JMSException {
+  static Optional<String> tryRead(Message message) throws JMSException {
     try {
       return Optional.of(read(message));
     } catch (UnusableMessageException e) {

@@ -10,10 +10,10 @@ final class MessageValidator {
   private MessageValidator() {}
 
   static String messageId(Message message) throws JMSException {
-    return id(MessageOrigin.of(message).inboxId());
+    return requireValidId(MessageOrigin.of(message).inboxId());
   }
 
-  static String id(String id) {
+  static String requireValidId(String id) {
     if (id == null || id.isBlank()) {
       throw new UnusableMessageException("The message has no id.");
     }
@@ -34,7 +34,7 @@ final class MessageValidator {
   }
 
   /** Returns null for an unreadable property, because tracing must not fail a delivery. */
-  static String traceField(Message message, String name) {
+  static String traceProperty(Message message, String name) {
     try {
       return message.getStringProperty(name);
     } catch (JMSException | RuntimeException e) {

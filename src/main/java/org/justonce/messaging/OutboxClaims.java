@@ -165,7 +165,7 @@ class OutboxClaims {
             FROM OutboxEvent head, OutboxEvent e
             WHERE %s AND %s AND e.stream = head.stream AND e.sequence >= head.sequence
             ORDER BY head.sentAt, head.id, e.sequence"""
-                .formatted(heads, application.owns("head")),
+                .formatted(heads, application.ownershipCondition("head")),
             Object[].class);
     parameters.forEach(query::setParameter);
     return query.setMaxResults(limit).getResultList();
@@ -176,7 +176,7 @@ class OutboxClaims {
     return entityManager
         .createQuery(
             "SELECT head.id FROM OutboxEvent head WHERE %s AND %s ORDER BY head.sentAt, head.id"
-                .formatted(IS_HEAD, application.owns("head")),
+                .formatted(IS_HEAD, application.ownershipCondition("head")),
             String.class)
         .setParameter("after", after)
         .setMaxResults(limit)
@@ -221,7 +221,7 @@ class OutboxClaims {
             .formatted(database.now()),
         streams.stream()
             .map(stream -> stream.get(0).id())
-            .map(id -> new Object[] {application.claim(claimedBy.get(id), owner), id})
+            .map(id -> new Object[] {application.claimValue(claimedBy.get(id), owner), id})
             .toList());
   }
 
@@ -273,7 +273,7 @@ class OutboxClaims {
         heads.stream()
             .map(WaitingEvent::id)
             .sorted()
-            .map(id -> new Object[] {id, owner, EventOwner.claimsOf(owner)})
+            .map(id -> new Object[] {id, owner, EventOwner.claimPattern(owner)})
             .toList());
   }
 
@@ -285,7 +285,8 @@ class OutboxClaims {
         "SELECT MIN(head.id) FROM OutboxEvent head WHERE %s AND head.id < :before AND NOT %s";
     return Optional.ofNullable(
         entityManager
-            .createQuery(query.formatted(IS_HEAD, application.owns("head")), String.class)
+            .createQuery(
+                query.formatted(IS_HEAD, application.ownershipCondition("head")), String.class)
             .setParameter("after", START)
             .setParameter("before", before)
             .getSingleResult());

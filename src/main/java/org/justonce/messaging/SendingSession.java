@@ -49,7 +49,7 @@ final class SendingSession {
   }
 
   /** Returns once the broker has stored all messages. After a failure the caller rolls back. */
-  void commit(List<OutgoingMessage> messages) throws JMSException {
+  void sendAndCommit(List<OutgoingMessage> messages) throws JMSException {
     Optional<Exception> rejection = send(messages);
     if (rejection.isPresent()) {
       throw BrokerSession.unchecked(rejection.get());

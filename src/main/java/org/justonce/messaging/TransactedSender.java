@@ -61,7 +61,9 @@ public final class TransactedSender {
   static TransactedSender on(Optional<String> factory, String duplicateIdProperty) {
     try {
       return new TransactedSender(
-          factory.isPresent() ? InitialContext.doLookup(factory.get()) : ReferencedBroker.lookUp(),
+          factory.isPresent()
+              ? InitialContext.doLookup(factory.get())
+              : ConnectionFactoryLookup.lookUp(),
           duplicateIdProperty,
           factory.isPresent());
     } catch (NamingException | ClassCastException e) {
@@ -73,7 +75,9 @@ public final class TransactedSender {
                           + " is '"
                           + name
                           + "', but the server has no connection factory of that name")
-              .orElse("Sending messages needs the JNDI resource " + ReferencedBroker.NAMES),
+              .orElse(
+                  "Sending messages needs the JNDI resource "
+                      + ConnectionFactoryLookup.JNDI_NAMES_TEXT),
           e);
     }
   }
@@ -221,7 +225,7 @@ public final class TransactedSender {
     private Optional<RuntimeException> commit(SendingSession session, List<T> items)
         throws JMSException {
       try {
-        session.commit(items.stream().map(toMessage).toList());
+        session.sendAndCommit(items.stream().map(toMessage).toList());
         return Optional.empty();
       } catch (JMSException | RuntimeException e) {
         session.rollback();

@@ -13,7 +13,7 @@ import org.justonce.order.authorization.PaymentAuthorization;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.Door;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.ProviderWorkDue;
@@ -49,7 +49,7 @@ class AuthorizationLifecycle {
   }
 
   /** The order's holds. This costs no query unless the order is captured manually. */
-  List<PaymentAuthorization> of(Order order) {
+  List<PaymentAuthorization> holdsOf(Order order) {
     return order.isManualCapture() ? store.ofOrder(order.id()) : List.of();
   }
 
@@ -57,29 +57,30 @@ class AuthorizationLifecycle {
   void attachOrRelease(Order order, PaymentAuthorization hold, Arrival arrival) {
     if (!order.isWaiting()) {
       releaseUnneeded(order);
-    } else if (!hold.covers(order.totalMinor(), order.currency())) {
+    } else if (!hold.hasAmount(order.totalMinor(), order.currency())) {
       requestRelease(order, hold, OrderProblem.AMOUNT_MISMATCH.code());
     } else if (order.isHeld()) {
       requestRelease(order, hold, PaymentAuthorization.SECOND_AUTHORIZATION);
     } else {
-      hold.markAnnounced();
+      hold.markAttachedToOrder();
       order.setCurrentHold(hold);
-      addToHistory(order, hold.note("authorized", null, arrival));
+      addToHistory(order, hold.toHistoryNote("authorized", null, arrival));
       publish(order, hold, "order.authorized", "", JSON.createObjectBuilder());
     }
   }
 
   void requestCapture(Order order, PaymentAuthorization hold, long amountMinor, Arrival arrival) {
     hold.beginCapture(amountMinor);
-    scheduleProviderCall(order, hold, hold.note("capture-requested", null, arrival));
+    scheduleProviderCall(order, hold, hold.toHistoryNote("capture-requested", null, arrival));
   }
 
   void requestRelease(Order order, PaymentAuthorization hold, String reason) {
     hold.beginRelease(reason);
-    scheduleProviderCall(order, hold, hold.note("release-requested", reason, Arrival.byNobody()));
+    scheduleProviderCall(
+        order, hold, hold.toHistoryNote("release-requested", reason, Arrival.byNobody()));
   }
 
-  private void scheduleProviderCall(Order order, PaymentAuthorization hold, MoneyNote note) {
+  private void scheduleProviderCall(Order order, PaymentAuthorization hold, HistoryNote note) {
     copyToOrder(order, hold);
     addToHistory(order, note);
     workDue.fire(new ProviderWorkDue(note.provider()));
@@ -91,12 +92,12 @@ class AuthorizationLifecycle {
    */
   void releaseUnneeded(Order order) {
     for (PaymentAuthorization hold :
-        order.isWaiting() ? List.<PaymentAuthorization>of() : of(order)) {
+        order.isWaiting() ? List.<PaymentAuthorization>of() : holdsOf(order)) {
       Optional<Payment> appliedPayment =
-          payment(hold).filter(payment -> payment.isAppliedTo(order));
+          findPayment(hold).filter(payment -> payment.isAppliedTo(order));
       if (hold.isCaptureSent()) {
         appliedPayment.ifPresent(payment -> markCaptured(order, hold, payment.factFor(order)));
-      } else if (hold.status().securesOrder()) {
+      } else if (hold.status().isHeldOrCapturing()) {
         requestRelease(order, hold, "order-ended");
       }
       appliedPayment.ifPresent(payment -> order.setCurrentHold(hold));
@@ -104,9 +105,9 @@ class AuthorizationLifecycle {
   }
 
   /** Rejects a reported payment that is only an uncaptured hold. */
-  Optional<Refusal> refusalToBook(Order order, PaymentFact fact, Door channel) {
-    return of(order).stream()
-        .filter(hold -> hold.matches(fact) && hold.status().securesOrder())
+  Optional<Refusal> rejectIfUncaptured(Order order, PaymentFact fact, Door channel) {
+    return holdsOf(order).stream()
+        .filter(hold -> hold.matches(fact) && hold.status().isHeldOrCapturing())
         .filter(hold -> channel != Door.OPERATOR || !hold.isCaptureSent())
         .findFirst()
         .map(
@@ -117,8 +118,8 @@ class AuthorizationLifecycle {
   }
 
   /** Finds the recorded payment that has the hold's provider reference. */
-  Optional<Payment> payment(PaymentAuthorization hold) {
-    return payments.find(hold.money());
+  Optional<Payment> findPayment(PaymentAuthorization hold) {
+    return payments.find(hold.asPayment());
   }
 
   /**
@@ -128,13 +129,13 @@ class AuthorizationLifecycle {
    */
   boolean recordCapture(Order order, PaymentFact fact) {
     Optional<PaymentAuthorization> matchingHold =
-        of(order).stream().filter(hold -> hold.matches(fact)).findFirst();
+        holdsOf(order).stream().filter(hold -> hold.matches(fact)).findFirst();
     matchingHold.ifPresent(hold -> markCaptured(order, hold, fact));
     return matchingHold.filter(hold -> isPartialCapture(order, hold, fact)).isPresent();
   }
 
   static boolean isPartialCapture(Order order, PaymentAuthorization hold, PaymentFact captured) {
-    return hold.covers(order.totalMinor(), order.currency())
+    return hold.hasAmount(order.totalMinor(), order.currency())
         && captured.amountMinor() < order.totalMinor();
   }
 
@@ -147,13 +148,13 @@ class AuthorizationLifecycle {
   }
 
   void failCapture(Order order, PaymentAuthorization hold, String reason, Arrival arrival) {
-    MoneyNote note = hold.note("capture-failed", reason, arrival);
+    HistoryNote note = hold.toHistoryNote("capture-failed", reason, arrival);
     hold.failCapture(reason);
     copyToOrder(order, hold);
     reportCaptureFailure(order, hold, note);
   }
 
-  private void reportCaptureFailure(Order order, PaymentAuthorization hold, MoneyNote note) {
+  private void reportCaptureFailure(Order order, PaymentAuthorization hold, HistoryNote note) {
     addToHistory(order, note);
     publish(
         order,
@@ -168,16 +169,16 @@ class AuthorizationLifecycle {
 
   /** Ends an active hold that the provider has cancelled or let expire. */
   void end(Order order, PaymentAuthorization hold, boolean isCancelled, Arrival arrival) {
-    Optional<MoneyNote> failure =
-        Optional.of(hold.note("capture-failed", "authorization-ended", arrival))
+    Optional<HistoryNote> failure =
+        Optional.of(hold.toHistoryNote("capture-failed", "authorization-ended", arrival))
             .filter(any -> hold.is(AuthorizationStatus.CAPTURING));
     failure.ifPresent(note -> hold.failCapture(note.reason()));
     hold.end(isCancelled, StoredInstant.now());
     store.deleteReleaseRefund(hold);
     copyToOrder(order, hold);
     failure.ifPresent(note -> reportCaptureFailure(order, hold, note));
-    addToHistory(order, hold.note("authorization-ended", hold.reason(), arrival));
-    if (hold.isAnnounced()) {
+    addToHistory(order, hold.toHistoryNote("authorization-ended", hold.reason(), arrival));
+    if (hold.wasAttachedToOrder()) {
       publish(order, hold, "order.authorization-ended", "", JSON.createObjectBuilder());
     }
   }
@@ -189,7 +190,7 @@ class AuthorizationLifecycle {
     }
   }
 
-  private void addToHistory(Order order, MoneyNote note) {
+  private void addToHistory(Order order, HistoryNote note) {
     history.noted(order.id(), note, StoredInstant.now());
   }
 

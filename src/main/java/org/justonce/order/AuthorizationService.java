@@ -67,20 +67,22 @@ public class AuthorizationService {
         .filter(
             order ->
                 order.isManualCapture()
-                    && providerTenants.refusal(paymentFact.provider(), order.tenant()).isEmpty())
-        .filter(order -> store.orderOf(paymentFact).orElse(order.id()).equals(order.id()));
+                    && providerTenants
+                        .checkAllowed(paymentFact.provider(), order.tenant())
+                        .isEmpty())
+        .filter(order -> store.findOrderId(paymentFact).orElse(order.id()).equals(order.id()));
   }
 
   /** Matches by reference, or else by page. A page may be paid again after a hold was released. */
   private List<PaymentAuthorization> matchingHolds(Order order, AuthorizationFact fact) {
-    List<PaymentAuthorization> all = lifecycle.of(order);
+    List<PaymentAuthorization> all = lifecycle.holdsOf(order);
     List<PaymentAuthorization> byReference =
-        all.stream().filter(hold -> hold.matches(fact.money())).toList();
+        all.stream().filter(hold -> hold.matches(fact.payment())).toList();
     return !byReference.isEmpty()
         ? byReference
         : all.stream()
-            .filter(hold -> hold.status().isLive() || hold.is(AuthorizationStatus.CAPTURED))
-            .filter(hold -> hold.isOnPage(fact.money().provider(), fact.pageId()))
+            .filter(hold -> hold.status().isActive() || hold.is(AuthorizationStatus.CAPTURED))
+            .filter(hold -> hold.isOnPage(fact.payment().provider(), fact.pageId()))
             .toList();
   }
 
@@ -90,7 +92,7 @@ public class AuthorizationService {
    * @param fallbackPageId used if the report has no page id and no hold has this one; nullable
    */
   public void recordHold(AuthorizationFact fact, String fallbackPageId, Arrival arrival) {
-    Order order = lockEligibleOrder(fact.money()).orElseThrow();
+    Order order = lockEligibleOrder(fact.payment()).orElseThrow();
     List<PaymentAuthorization> holds = matchingHolds(order, fact);
     for (PaymentAuthorization hold : holds) {
       hold.updateFrom(fact);
@@ -103,7 +105,7 @@ public class AuthorizationService {
           store.add(usesFallback ? fact.withPageId(fallbackPageId) : fact, StoredInstant.now());
       // Only a provider's own report (a channel that stores rejected payments) proves a capture.
       Optional<Payment> reported =
-          lifecycle.payment(hold).filter(payment -> payment.door().keepsRefused());
+          lifecycle.findPayment(hold).filter(payment -> payment.door().keepsRefused());
       reported.ifPresentOrElse(
           payment -> applyEarlyCapture(order, hold, payment),
           () -> lifecycle.attachOrRelease(order, hold, arrival));
@@ -116,7 +118,7 @@ public class AuthorizationService {
    * @param isCancelled whether the provider reports the hold as cancelled rather than expired
    */
   public void end(AuthorizationFact fact, boolean isCancelled, Arrival arrival) {
-    Order order = lockEligibleOrder(fact.money()).orElseThrow();
+    Order order = lockEligibleOrder(fact.payment()).orElseThrow();
     List<PaymentAuthorization> holds = matchingHolds(order, fact);
     if (holds.isEmpty()) {
       // Store the hold as ended, so that a late report of its authorization does not revive it.
@@ -125,7 +127,7 @@ public class AuthorizationService {
       store.deleteReleaseRefund(endedHold);
     }
     holds.stream()
-        .filter(hold -> hold.status().isLive())
+        .filter(hold -> hold.status().isActive())
         .forEach(hold -> lifecycle.end(order, hold, isCancelled, arrival));
   }
 
@@ -157,7 +159,7 @@ public class AuthorizationService {
     for (PaymentAuthorization hold : holds) {
       if (!hold.is(AuthorizationStatus.CAPTURED)) {
         hold.setCaptureDetails(paymentFact.providerRef(), capturedAt);
-        lifecycle.payment(hold).ifPresent(payment -> applyEarlyCapture(order, hold, payment));
+        lifecycle.findPayment(hold).ifPresent(payment -> applyEarlyCapture(order, hold, payment));
       }
     }
   }
@@ -178,7 +180,7 @@ public class AuthorizationService {
           null,
           true,
           new Decision(
-              PaymentReversalStore.BY_PROVIDER + paymentFact.provider(),
+              PaymentReversalStore.PROVIDER_ACTOR_PREFIX + paymentFact.provider(),
               "It was captured from the order's authorization."));
     }
     lifecycle.releaseUnneeded(order);
@@ -192,16 +194,18 @@ public class AuthorizationService {
   }
 
   /** Whether the payment's reference belongs to a hold that is not known to have ended. */
-  public boolean isLive(PaymentFact paymentFact) {
-    return holdOf(paymentFact).filter(hold -> hold.status().isLive()).isPresent();
+  public boolean hasActiveHold(PaymentFact paymentFact) {
+    return holdOf(paymentFact).filter(hold -> hold.status().isActive()).isPresent();
   }
 
   private Optional<PaymentAuthorization> holdOf(PaymentFact paymentFact) {
     return store
-        .orderOf(paymentFact)
+        .findOrderId(paymentFact)
         .flatMap(id -> orders.lock(TenantScope.ALL, id))
         .flatMap(
             order ->
-                lifecycle.of(order).stream().filter(hold -> hold.matches(paymentFact)).findFirst());
+                lifecycle.holdsOf(order).stream()
+                    .filter(hold -> hold.matches(paymentFact))
+                    .findFirst());
   }
 }

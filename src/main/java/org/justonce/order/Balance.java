@@ -66,7 +66,7 @@ public class Balance {
   }
 
   /** Whether the currency matches and the amount is due exactly, or is an allowed partial one. */
-  boolean fits(PaymentFact payment) {
+  boolean accepts(PaymentFact payment) {
     return payment.currency().equals(currency)
         && (allowsPartialPayments()
             ? payment.amountMinor() <= dueMinor()
@@ -74,11 +74,11 @@ public class Balance {
   }
 
   /** Whether the currency matches, but the amount differs from the amount due. */
-  boolean differsFrom(PaymentFact payment) {
+  boolean hasAmountMismatch(PaymentFact payment) {
     return payment.currency().equals(currency) && payment.amountMinor() != dueMinor();
   }
 
-  /** Adds a payment that {@link #fits}, and returns whether the total is now paid. */
+  /** Adds a payment that {@link #accepts}, and returns whether the total is now paid. */
   boolean addPayment(PaymentFact payment) {
     long paid = paidMinor(false) + payment.amountMinor();
     paidMinor = paid == totalMinor ? null : paid;

@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import org.justonce.application.TenantScope;
 import org.justonce.order.authorization.PaymentAuthorization;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AuthorizationRequest;
+import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.DuplicateRequest;
@@ -61,13 +61,13 @@ public class CaptureService {
       return new ChangeResult.Refused(Refusal.orderNotFound(orderId));
     }
     PaymentAuthorization hold =
-        lifecycle.of(order).stream().filter(order::isCurrentHold).findFirst().orElse(null);
+        lifecycle.holdsOf(order).stream().filter(order::isCurrentHold).findFirst().orElse(null);
     if (hold == null) {
       return conflict("No payment of the order is authorized.");
     }
-    long heldMinor = hold.money().amountMinor();
-    long captureMinor = command.amountOf(heldMinor);
-    if (hold.hasCapture(captureMinor)) {
+    long heldMinor = hold.asPayment().amountMinor();
+    long captureMinor = command.amountToCapture(heldMinor);
+    if (hold.hasCaptureAmount(captureMinor)) {
       outcomes.fire(DuplicateRequest.CAPTURE_ALREADY_REQUESTED);
       return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), true);
     }
@@ -80,9 +80,9 @@ public class CaptureService {
     }
     if (!hold.is(AuthorizationStatus.HELD) || !order.isWaiting()) {
       return conflict(
-          hold.request().captureMinor() > 0
+          hold.snapshot().captureMinor() > 0
               ? "The order already has a capture of %d %s in minor units."
-                  .formatted(hold.request().captureMinor(), order.currency())
+                  .formatted(hold.snapshot().captureMinor(), order.currency())
               : "The order's authorization is " + hold.status() + ".");
     }
     if (hasExpired(hold)) {
@@ -98,14 +98,14 @@ public class CaptureService {
   }
 
   private static boolean hasExpired(PaymentAuthorization hold) {
-    return !hold.lapsesAt().isAfter(StoredInstant.now());
+    return !hold.expiresAt().isAfter(StoredInstant.now());
   }
 
   /** The holds of an order at a provider that have not ended, oldest first. */
-  public List<AuthorizationRequest> live(String orderId, String provider) {
-    return orders.lock(TenantScope.ALL, orderId).map(lifecycle::of).orElse(List.of()).stream()
-        .filter(hold -> hold.status().isLive() && hold.money().provider().equals(provider))
-        .map(PaymentAuthorization::request)
+  public List<AuthorizationSnapshot> activeHolds(String orderId, String provider) {
+    return orders.lock(TenantScope.ALL, orderId).map(lifecycle::holdsOf).orElse(List.of()).stream()
+        .filter(hold -> hold.status().isActive() && hold.asPayment().provider().equals(provider))
+        .map(PaymentAuthorization::snapshot)
         .toList();
   }
 
@@ -115,12 +115,13 @@ public class CaptureService {
    *
    * @param isStillHeld whether a lookup at the provider has just shown that nothing was captured
    */
-  public AuthorizationRequest beginSending(AuthorizationRequest request, boolean isStillHeld) {
+  public AuthorizationSnapshot prepareProviderCall(
+      AuthorizationSnapshot request, boolean isStillHeld) {
     Order order = lock(request.orderId());
     PaymentAuthorization hold = find(order, request);
     // A node of release 1.0.0 may have ended the order without releasing its holds.
     lifecycle.releaseUnneeded(order);
-    if (hold.isSpare() && order.isWaiting() && !order.isHeld()) {
+    if (hold.isUnreleasedDuplicate() && order.isWaiting() && !order.isHeld()) {
       lifecycle.attachOrRelease(order, hold, Arrival.byNobody());
     }
     if (hold.is(AuthorizationStatus.HELD) && hasExpired(hold)) {
@@ -133,21 +134,21 @@ public class CaptureService {
     if (hold.is(AuthorizationStatus.CAPTURING) || hold.is(AuthorizationStatus.RELEASING)) {
       hold.markSent(StoredInstant.now());
     }
-    return hold.request();
+    return hold.snapshot();
   }
 
   /** Schedules a status lookup at the provider, unless the hold's status or key has changed. */
-  public void checkAgain(AuthorizationRequest request, Duration delay) {
+  public void scheduleLookup(AuthorizationSnapshot request, Duration delay) {
     ifUnchanged(request, (order, hold) -> hold.scheduleLookup(StoredInstant.now().plus(delay)));
   }
 
   /** Replaces a capture's idempotency key, once the provider shows that nothing was captured. */
-  public void changeKey(AuthorizationRequest request) {
-    ifUnchanged(request, (order, hold) -> hold.changeKey());
+  public void rotateIdempotencyKey(AuthorizationSnapshot request) {
+    ifUnchanged(request, (order, hold) -> hold.rotateIdempotencyKey());
   }
 
   /** Records a declined capture and its code (up to 64 characters). The money stays held. */
-  public void fail(AuthorizationRequest request, String reason) {
+  public void failCapture(AuthorizationSnapshot request, String reason) {
     ifUnchanged(
         request,
         (order, hold) -> {
@@ -159,7 +160,7 @@ public class CaptureService {
   }
 
   private void ifUnchanged(
-      AuthorizationRequest request, BiConsumer<Order, PaymentAuthorization> change) {
+      AuthorizationSnapshot request, BiConsumer<Order, PaymentAuthorization> change) {
     Order order = lock(request.orderId());
     PaymentAuthorization hold = find(order, request);
     if (hold.isUnchangedSince(request)) {
@@ -171,8 +172,8 @@ public class CaptureService {
     return orders.lock(TenantScope.ALL, orderId).orElseThrow();
   }
 
-  private PaymentAuthorization find(Order order, AuthorizationRequest request) {
-    return lifecycle.of(order).stream()
+  private PaymentAuthorization find(Order order, AuthorizationSnapshot request) {
+    return lifecycle.holdsOf(order).stream()
         .filter(hold -> hold.id().equals(request.id()))
         .findFirst()
         .orElseThrow();

@@ -12,7 +12,7 @@ import org.justonce.application.TenantScope;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Deadlines;
 import org.justonce.order.value.ExtendOrder;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.StoredInstant;
@@ -60,7 +60,7 @@ public class DeadlineService {
     boolean hasChanged = order.deadlines().reschedule(command.dueAt(), command.expiresAt());
     if (hasChanged) {
       history.noted(
-          order.id(), new MoneyNote("extended", null, null, null, arrival), StoredInstant.now());
+          order.id(), new HistoryNote("extended", null, null, null, arrival), StoredInstant.now());
       orders.flush();
     }
     return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), !hasChanged);
@@ -72,7 +72,7 @@ public class DeadlineService {
       return List.of(
           new FieldError("dueAt", "form", "is only for an order that was placed with one"));
     }
-    return Deadlines.errors(
+    return Deadlines.validate(
         command.dueAt() == null ? dueAt.orElse(null) : command.dueAt(),
         command.expiresAt(),
         command.expiresAt() == null
@@ -101,7 +101,7 @@ public class DeadlineService {
         now);
     history.noted(
         order.id(),
-        new MoneyNote(
+        new HistoryNote(
             "overdue", null, null, order.dueMinor(), order.currency(), null, Arrival.byNobody()),
         now);
   }

@@ -62,7 +62,7 @@ public class MetadataErasure {
         order -> {
           order.eraseMetadata();
           orders.flush();
-          database.executeTogether(List.of(MetadataIndex.removal(order.id())));
+          database.executeTogether(List.of(MetadataIndex.deleteStatement(order.id())));
           new ProviderEventErasure(database).erase(order.id());
           eraseInResponses(order.id());
           eraseInReplies(order.id());
@@ -131,7 +131,7 @@ public class MetadataErasure {
   }
 
   private static boolean hasField(JsonObject object, String field, String text) {
-    return text.equals(Nfc.of(object.getString(field, null)));
+    return text.equals(Nfc.normalize(object.getString(field, null)));
   }
 
   /** Returns the JSON without the order's metadata; empty if there is nothing to erase. */

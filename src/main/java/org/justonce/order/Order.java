@@ -204,7 +204,7 @@ public class Order {
   }
 
   boolean isPaymentProcessing() {
-    return isWaiting() && deadlines.awaitsProcessing() && !isHeld();
+    return isWaiting() && deadlines.isPaymentProcessing() && !isHeld();
   }
 
   boolean isWaiting() {
@@ -221,7 +221,7 @@ public class Order {
 
   /** Whether the order is open and secured by an authorization hold at a provider. */
   boolean isHeld() {
-    return isWaiting() && authorization.securesOrder();
+    return isWaiting() && authorization.isHeldOrCapturing();
   }
 
   boolean isCapturing() {
@@ -230,7 +230,7 @@ public class Order {
 
   /** Copies the state of the authorization hold. The order cannot expire while it is held. */
   void setCurrentHold(PaymentAuthorization hold) {
-    authorization.copy(hold);
+    authorization.copyFrom(hold);
     deadlines.setExpirySuspended(isHeld());
   }
 
@@ -259,7 +259,7 @@ public class Order {
   /** Why the order rejects the payment; empty if it does not. The state is checked first. */
   Optional<Refusal> refusalToPay(PaymentFact fact) {
     Optional<Refusal> rejection = refusalUnlessWaiting();
-    if (rejection.isEmpty() && !balance.fits(fact)) {
+    if (rejection.isEmpty() && !balance.accepts(fact)) {
       return Optional.of(amountMismatch());
     }
     return rejection;
@@ -310,7 +310,7 @@ public class Order {
 
   /** Whether the order is open, and the payment has its currency but not the amount due. */
   boolean canAccept(PaymentFact fact) {
-    return status == OrderStatus.INVENTORY_RESERVED && balance.differsFrom(fact);
+    return status == OrderStatus.INVENTORY_RESERVED && balance.hasAmountMismatch(fact);
   }
 
   /** The amount that has been paid towards the order. */
@@ -435,7 +435,9 @@ public class Order {
   }
 
   List<Adjustment> adjustments() {
-    return adjustments == null ? List.of() : Adjustment.of(parseJson(adjustments).asJsonArray());
+    return adjustments == null
+        ? List.of()
+        : Adjustment.fromJson(parseJson(adjustments).asJsonArray());
   }
 
   private static JsonStructure parseJson(String json) {

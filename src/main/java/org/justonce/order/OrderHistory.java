@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.Identifiers;
@@ -104,12 +104,12 @@ class OrderHistory {
             : entry.withProvider(payment.provider()));
   }
 
-  void noted(String orderId, MoneyNote note, Instant now) {
+  void noted(String orderId, HistoryNote note, Instant now) {
     entityManager.persist(new OrderNote(orderId, note, now));
   }
 
   /** Whether the same was noted before, however it came to be known. */
-  boolean has(String orderId, MoneyNote note) {
+  boolean has(String orderId, HistoryNote note) {
     return !entityManager
         .createQuery(
             """

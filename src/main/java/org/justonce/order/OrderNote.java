@@ -9,7 +9,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.time.Instant;
 import org.justonce.order.value.Door;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.platform.Identifiers;
 
 /** An immutable history entry of an order, such as a refund, dispute, capture or extension. */
@@ -57,7 +57,7 @@ public class OrderNote {
   /** For JPA. */
   protected OrderNote() {}
 
-  OrderNote(String orderId, MoneyNote content, Instant now) {
+  OrderNote(String orderId, HistoryNote content, Instant now) {
     this.orderId = orderId;
     this.id = Identifiers.next();
     this.occurredAt = now;

@@ -207,7 +207,7 @@ class OrderPlacement {
       errors.add(new FieldError("dueAt", "form", "is only for an order that reserves no stock"));
     } else {
       Instant latest = latestExpiry(dueAt != null, holdsStock(products), StoredInstant.now());
-      errors.addAll(Deadlines.errors(dueAt, command.details().expiresAt(), latest));
+      errors.addAll(Deadlines.validate(dueAt, command.details().expiresAt(), latest));
     }
     return errors;
   }

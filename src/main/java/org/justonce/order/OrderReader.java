@@ -21,7 +21,7 @@ import org.justonce.platform.SqlQuery;
 @NodeSingleton
 class OrderReader {
 
-  static final SqlQuery<Row> WITH_LINES =
+  static final SqlQuery<Row> ORDER_WITH_LINES =
       new SqlQuery<>(
           """
           SELECT o.id, o.tenant, o.status, o.last_sequence, o.version, o.created_at, o.expires_at,
@@ -55,7 +55,7 @@ class OrderReader {
 
   Optional<OrderView> read(String tenant, String id) {
     try (Connection connection = dataSource.getConnection()) {
-      List<Row> rows = WITH_LINES.on(connection, id);
+      List<Row> rows = ORDER_WITH_LINES.on(connection, id);
       if (rows.isEmpty() || !rows.get(0).order().belongsTo(tenant)) {
         return Optional.empty();
       }

@@ -14,7 +14,7 @@ import org.justonce.messaging.WaitingEvent;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.DueResult;
 import org.justonce.order.value.DuplicateRequest;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentOutcome;
@@ -40,7 +40,7 @@ public class OrderService {
   private OrderSettlement settlement;
   private Reservations reservations;
   private PaymentStore payments;
-  private OrderEnding ending;
+  private OrderTermination ending;
   private OrderHistory history;
   private Event<Outcome> outcomes;
 
@@ -54,7 +54,7 @@ public class OrderService {
       OrderSettlement settlement,
       Reservations reservations,
       PaymentStore payments,
-      OrderEnding ending,
+      OrderTermination ending,
       OrderHistory history,
       Event<Outcome> outcomes) {
     this.orders = orders;
@@ -207,7 +207,7 @@ public class OrderService {
    *
    * @return whether there is such an order
    */
-  public boolean addNote(String orderId, MoneyNote note) {
+  public boolean addNote(String orderId, HistoryNote note) {
     Optional<Order> found = orders.lock(TenantScope.ALL, orderId);
     found.ifPresent(order -> history.noted(order.id(), note, StoredInstant.now()));
     return found.isPresent();
@@ -251,7 +251,7 @@ public class OrderService {
     orders
         .lock(TenantScope.ALL, orderId)
         .filter(Order::isWaiting)
-        .ifPresent(order -> order.deadlines().awaitProvider(wait));
+        .ifPresent(order -> order.deadlines().setProviderWait(wait));
     orders.flush();
   }
 
@@ -264,7 +264,7 @@ public class OrderService {
    * <p>Transaction: required.
    */
   public ChangeResult cancel(TenantScope tenant, String orderId, Arrival arrival) {
-    reservations.lockBeforeOrder(orderId);
+    reservations.lockProducts(orderId);
     return orders
         .lock(tenant, orderId)
         .map(order -> ending.cancel(order, arrival))
@@ -283,7 +283,7 @@ public class OrderService {
    * @return whether this call expired it
    */
   public boolean expire(String orderId) {
-    reservations.lockBeforeOrder(orderId);
+    reservations.lockProducts(orderId);
     Optional<Order> expiring =
         orders.lockPastExpiry(orderId).filter(order -> !postponeExpiry(order));
     expiring.ifPresent(ending::expire);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.ProviderTenants;
@@ -55,8 +55,8 @@ class OrderSettlement {
     boolean isDifferenceAccepted = (isPartialCapture || acceptsDifference) && order.canAccept(fact);
     Optional<Refusal> rejection =
         providerTenants
-            .refusal(fact.provider(), order.tenant())
-            .or(() -> authorizations.refusalToBook(order, fact, arrival.door()))
+            .checkAllowed(fact.provider(), order.tenant())
+            .or(() -> authorizations.rejectIfUncaptured(order, fact, arrival.door()))
             .or(() -> isDifferenceAccepted ? Optional.empty() : order.refusalToPay(fact));
     Optional<PaymentStore.Recorded> recorded =
         rejection.isEmpty() ? payments.recordNew(fact, arrival.door(), now) : Optional.empty();
@@ -99,7 +99,7 @@ class OrderSettlement {
    * order's operators could then refund it.
    */
   private boolean isOtherTenantsAccount(String provider, Order order) {
-    return providerTenants.refusal(provider, order.tenant()).isPresent();
+    return providerTenants.checkAllowed(provider, order.tenant()).isPresent();
   }
 
   private PaymentResult apply(
@@ -139,7 +139,7 @@ class OrderSettlement {
       long difference = fact.amountMinor() - order.dueMinor();
       history.noted(
           order.id(),
-          new MoneyNote(
+          new HistoryNote(
               "difference-accepted",
               fact.provider(),
               fact.providerRef(),

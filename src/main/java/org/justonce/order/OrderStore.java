@@ -19,9 +19,9 @@ import org.justonce.messaging.Outbox;
 import org.justonce.messaging.WaitingEvent;
 import org.justonce.order.id.EventIds;
 import org.justonce.order.search.MetadataIndex;
-import org.justonce.order.value.EventAudience;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.WebhookEventQueue;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
@@ -58,7 +58,7 @@ public class OrderStore {
   @Inject private Inventory inventory;
   @Inject private MetadataIndex index;
   @Inject private Outbox outbox;
-  @Inject private EventAudience audience;
+  @Inject private WebhookEventQueue audience;
   @Inject private Database database;
   @Inject private PostponedChanges postponed;
 
@@ -71,7 +71,7 @@ public class OrderStore {
       Inventory inventory,
       MetadataIndex index,
       Outbox outbox,
-      EventAudience audience,
+      WebhookEventQueue audience,
       Database database,
       PostponedChanges postponed) {
     this.entityManager = entityManager;
@@ -88,7 +88,7 @@ public class OrderStore {
    * Locks an order until the transaction ends; it waits for a transaction that holds the lock.
    *
    * <p>Call it before writing a payment, refund or dispute, even one without an order. On Derby
-   * that makes {@code MoneyByDay.check} wait for the writer; else the two can deadlock.
+   * that makes {@code ReconciliationReport.check} wait for the writer; else the two can deadlock.
    *
    * @param tenant who must own the order
    * @param orderId null for none
@@ -205,7 +205,7 @@ public class OrderStore {
    * As {@link #appendEvent}, for a refund or dispute. No second event is appended when the same
    * refund or dispute is attached to the order again with its payment.
    *
-   * @param recurrence {@link PaymentReversal#recurrence}
+   * @param recurrence {@link PaymentReversal#earlierOccurrences}
    */
   void appendReversalEvent(
       Order order, PaymentReversalFact fact, int recurrence, Instant occurredAt) {
@@ -222,7 +222,7 @@ public class OrderStore {
   void appendEventAbout(
       Order order, String type, String subject, JsonObjectBuilder extraData, Instant now) {
     appendEventOnce(
-        EventIds.derived(order.id(), type, subject),
+        EventIds.derive(order.id(), type, subject),
         order,
         type,
         now,
@@ -231,7 +231,7 @@ public class OrderStore {
 
   private void appendEventOnce(
       String id, Order order, String type, Instant at, JsonObjectBuilder data) {
-    if (!isInOutbox(id) && !audience.keeps(database, order.id(), id)) {
+    if (!isInOutbox(id) && !audience.hasDelivery(database, order.id(), id)) {
       write(
           eventInserts(
               order, Outbox.event(id, order.id(), order.nextSequence(), type, at, data.build())));
@@ -269,7 +269,7 @@ public class OrderStore {
   }
 
   private List<SqlChange> eventInserts(Order order, WaitingEvent event) {
-    return List.of(outbox.appending(event), audience.keeping(order.tenant(), event));
+    return List.of(outbox.appending(event), audience.enqueueStatement(order.tenant(), event));
   }
 
   private static JsonObjectBuilder eventData(Order order) {
@@ -294,7 +294,7 @@ public class OrderStore {
   /** Whether the order is past its expiry, and no database recovery has suspended expiry. */
   boolean isAboutToExpire(Order order, Instant now) {
     return order.isPastExpiry(now)
-        && order.createdAt().isAfter(new Recoveries(database).ordersHeldUpTo());
+        && order.createdAt().isAfter(new Recoveries(database).expirySuspendedUpTo());
   }
 
   /** As {@link #lockPastExpiry}, if the order's due date has passed and no event says so yet. */

@@ -276,7 +276,7 @@ public class Payment {
   /** Whether an operator has applied it as this fact. */
   boolean isResolvedAs(PaymentFact fact) {
     Payment settled = settledAs == null ? this : settledAs;
-    String reference = Nfc.of(settled.providerRef);
+    String reference = Nfc.normalize(settled.providerRef);
     return isResolvedBy(ResolutionAction.APPLY)
         && fact.orderId().equals(settled.orderId)
         && (fact.providerRef().equals(reference)

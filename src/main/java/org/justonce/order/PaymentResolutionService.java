@@ -41,7 +41,7 @@ public class PaymentResolutionService {
   private AuthorizationLifecycle authorizations;
   private PaymentStore payments;
   private PaymentReversalStore reversals;
-  private Refundables refundables;
+  private RefundableAmounts refundables;
   private OrderHistory history;
   private Database database;
   private ProviderTenants accounts;
@@ -57,7 +57,7 @@ public class PaymentResolutionService {
       AuthorizationLifecycle authorizations,
       PaymentStore payments,
       PaymentReversalStore reversals,
-      Refundables refundables,
+      RefundableAmounts refundables,
       OrderHistory history,
       Database database,
       ProviderTenants accounts) {
@@ -104,7 +104,8 @@ public class PaymentResolutionService {
     if (order.isEmpty()) {
       return new ResolutionResult.Refused(Refusal.orderNotFound(orderId));
     }
-    Optional<Refusal> foreign = accounts.refusal(payment.get().provider(), order.get().tenant());
+    Optional<Refusal> foreign =
+        accounts.checkAllowed(payment.get().provider(), order.get().tenant());
     if (foreign.isPresent()) {
       return new ResolutionResult.Refused(foreign.get());
     }

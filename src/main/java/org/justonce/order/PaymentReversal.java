@@ -77,11 +77,11 @@ public class PaymentReversal {
     return Objects.equals(orderId, order == null ? null : order.id());
   }
 
-  boolean isDoneFor(Refund refund) {
-    return state == State.DONE && matches(refund);
+  boolean isCompletionOf(Refund refund) {
+    return state == State.DONE && hasOrderAndAmountOf(refund);
   }
 
-  boolean matches(Refund refund) {
+  boolean hasOrderAndAmountOf(Refund refund) {
     return Objects.equals(refund.orderId(), orderId) && refund.amountMinor() == amountMinor;
   }
 
@@ -116,7 +116,7 @@ public class PaymentReversal {
   }
 
   /** The reversal's current state, in the form of a provider's report. */
-  PaymentReversalFact fact() {
+  PaymentReversalFact toFact() {
     PaymentReversalFact.Change change =
         Stream.of(PaymentReversalFact.Change.values())
             .filter(candidate -> candidate.state() == state)
@@ -180,7 +180,7 @@ public class PaymentReversal {
    * How often the reversal had its current state and amount before. This distinguishes the two
    * losses of a dispute that is lost, won, and lost again.
    */
-  int recurrence() {
+  int earlierOccurrences() {
     return formerStates == null
         ? 0
         : Collections.frequency(List.of(formerStates.split(" ", -1)), stateAndAmount());

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PaymentReversalResult;
@@ -88,17 +88,17 @@ public class PaymentReversalService {
             : routed;
     if (!fact.change().isDispute()
         && payment.filter(found -> !paymentFact.currency().equals(found.currency())).isPresent()) {
-      return PaymentReversalResult.UNKNOWN_SUBJECT;
+      return PaymentReversalResult.UNMATCHED;
     }
     if (hasAmountMismatch(fact)) {
-      return PaymentReversalResult.OTHER_AMOUNT;
+      return PaymentReversalResult.AMOUNT_MISMATCH;
     }
     PaymentReversalResult result =
         fact.change().state() == null
             ? recordPending(fact, namedOrder, arrival)
             : book(fact, payment, settledOrderId, namedOrder, arrival);
     if (isDuplicateRefund(fact)) {
-      return PaymentReversalResult.DOUBLED;
+      return PaymentReversalResult.DUPLICATE_REFUND;
     }
     return payment.filter(Payment::isOfOtherApplication).isPresent()
         ? PaymentReversalResult.RECORDED
@@ -135,7 +135,7 @@ public class PaymentReversalService {
   private boolean namesRefundOfOtherPayment(PaymentReversalFact fact) {
     return Optional.ofNullable(fact.refundId())
         .flatMap(refunds::find)
-        .filter(refund -> !Nfc.of(refund.providerRef()).equals(fact.payment().providerRef()))
+        .filter(refund -> !Nfc.normalize(refund.providerRef()).equals(fact.payment().providerRef()))
         .isPresent();
   }
 
@@ -143,7 +143,7 @@ public class PaymentReversalService {
   private PaymentReversalResult recordPending(
       PaymentReversalFact fact, Optional<Order> namedOrder, Arrival arrival) {
     boolean isInquiry = fact.change().isDispute();
-    MoneyNote note = fact.note(arrival);
+    HistoryNote note = fact.toHistoryNote(arrival);
     if (isInquiry || (store.find(fact).isEmpty() && refunds.addPending(fact))) {
       namedOrder
           .filter(order -> !history.has(order.id(), note))
@@ -152,7 +152,7 @@ public class PaymentReversalService {
     if (!isInquiry) {
       refunds
           .findFor(fact)
-          .filter(requested -> requested.isPending() && requested.backRef() == null)
+          .filter(requested -> requested.isPending() && requested.refundRef() == null)
           .ifPresent(requested -> requested.recordRefundRef(fact.reference()));
     }
     return recordedIf(!isInquiry || namedOrder.isPresent());
@@ -162,8 +162,8 @@ public class PaymentReversalService {
     if (fact.refundId() == null) {
       return false;
     }
-    String known = refunds.findFor(fact).map(Refund::backRef).orElse(null);
-    return refunds.reported(fact.payment().provider(), fact.payment().providerRef()).stream()
+    String known = refunds.findFor(fact).map(Refund::refundRef).orElse(null);
+    return refunds.reportedRefunds(fact.payment().provider(), fact.payment().providerRef()).stream()
             .filter(it -> fact.refundId().equals(it.refundId()) || it.refundRef().equals(known))
             .filter(it -> it.status() != RefundStatus.FAILED)
             .count()
@@ -182,7 +182,7 @@ public class PaymentReversalService {
     Optional<Order> owningOrder =
         namedOrder.filter(order -> !isUnapplied && order.currency().equals(paymentFact.currency()));
     if (!tryRecord(fact, owningOrder.orElse(null), namedOrder, arrival, now)) {
-      return PaymentReversalResult.UNKNOWN_SUBJECT;
+      return PaymentReversalResult.UNMATCHED;
     }
     if (settledOrderId.isPresent() && fact.change().isDispute()) {
       // A dispute may exceed the refundable amount, and may be in another currency.
@@ -191,7 +191,7 @@ public class PaymentReversalService {
     if (!isUnapplied) {
       boolean isOverReversed = payment.filter(store::isOverReversed).isPresent();
       return isOverReversed
-          ? PaymentReversalResult.OTHER_AMOUNT
+          ? PaymentReversalResult.AMOUNT_MISMATCH
           : recordedIf(owningOrder.isPresent());
     }
     if (store.reopenUnlessRefunded(payment.get())) {
@@ -200,13 +200,13 @@ public class PaymentReversalService {
     boolean isRefunded = store.resolveIfRefunded(payment.get(), now);
     if (payment.get().isRemainder() && store.isOverReversed(payment.get())) {
       // The excess came out of the orders' shares, and only an operator can find out which.
-      return PaymentReversalResult.OTHER_AMOUNT;
+      return PaymentReversalResult.AMOUNT_MISMATCH;
     }
     return recordedIf(fact.change() == PaymentReversalFact.Change.REFUNDED && isRefunded);
   }
 
   private static PaymentReversalResult recordedIf(boolean isRecorded) {
-    return isRecorded ? PaymentReversalResult.RECORDED : PaymentReversalResult.UNKNOWN_SUBJECT;
+    return isRecorded ? PaymentReversalResult.RECORDED : PaymentReversalResult.UNMATCHED;
   }
 
   /** Whether the report's amount contradicts the known amount of the refund. */
@@ -253,10 +253,10 @@ public class PaymentReversalService {
       orders.appendReversalEvent(
           order,
           requested.map(refund -> fact.withRefundId(refund.id())).orElse(fact),
-          known.map(PaymentReversal::recurrence).orElse(0),
+          known.map(PaymentReversal::earlierOccurrences).orElse(0),
           now);
     }
-    namedOrder.ifPresent(found -> history.noted(found.id(), fact.note(arrival), now));
+    namedOrder.ifPresent(found -> history.noted(found.id(), fact.toHistoryNote(arrival), now));
     orders.flush();
     return true;
   }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.PaymentOutcome;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PaymentReversalFact.Kind;
@@ -33,7 +33,7 @@ import org.justonce.platform.Outcome;
 public class PaymentReversalStore {
 
   /** The prefix of the actor's name when a provider, not an operator, resolved a payment. */
-  public static final String BY_PROVIDER = "payment provider ";
+  public static final String PROVIDER_ACTOR_PREFIX = "payment provider ";
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -106,20 +106,20 @@ public class PaymentReversalStore {
    * newer than this request, or carry one of our refund ids, as after a database restore.
    */
   Optional<PaymentReversal> findUnlinked(Refund refund) {
-    PaymentReversalFact fact = refund.fact(PaymentReversalFact.Change.REFUNDED, null);
+    PaymentReversalFact fact = refund.toFact(PaymentReversalFact.Change.REFUNDED, null);
     return entityManager
         .createQuery(
             """
             SELECT b FROM PaymentReversal b
             WHERE b.kind = :refund AND b.provider = :provider AND b.providerRef IN :payments
             AND b.amountMinor = :amount AND (b.reportedAt >= :since OR b.refundId IS NOT NULL) AND NOT EXISTS (
-              SELECT r FROM Refund r WHERE r.provider = b.provider AND r.backRef = b.reference)""",
+              SELECT r FROM Refund r WHERE r.provider = b.provider AND r.refundRef = b.reference)""",
             PaymentReversal.class)
         .setParameter("refund", Kind.REFUND)
         .setParameter("provider", fact.payment().provider())
         .setParameter("payments", Nfc.storedForms(fact.payment().providerRef()))
         .setParameter("amount", fact.payment().amountMinor())
-        .setParameter("since", refund.askedAt())
+        .setParameter("since", refund.requestedAt())
         .getResultStream()
         .findFirst();
   }
@@ -207,9 +207,10 @@ public class PaymentReversalStore {
       updateBalance(order);
       reversals.forEach(
           reversal ->
-              orders.appendReversalEvent(order, reversal.fact(), reversal.recurrence(), now));
+              orders.appendReversalEvent(
+                  order, reversal.toFact(), reversal.earlierOccurrences(), now));
       reversals.stream()
-          .map(reversal -> reversal.fact().note(Arrival.byNobody()))
+          .map(reversal -> reversal.toFact().toHistoryNote(Arrival.byNobody()))
           .filter(note -> !history.has(order.id(), note))
           .forEach(note -> history.noted(order.id(), note, now));
     }
@@ -246,7 +247,7 @@ public class PaymentReversalStore {
    * Makes the partial payments of an order unapplied before it is cancelled or expires. An operator
    * must refund them, unless the provider has already reported a full refund.
    */
-  void releasePayments(Order order, String reason, Arrival arrival, Instant now) {
+  void unapplyPayments(Order order, String reason, Arrival arrival, Instant now) {
     long paid = order.paidMinor();
     if (paid == 0) {
       return;
@@ -261,7 +262,7 @@ public class PaymentReversalStore {
     }
     history.noted(
         order.id(),
-        new MoneyNote("payments-released", null, null, paid, order.currency(), reason, arrival),
+        new HistoryNote("payments-released", null, null, paid, order.currency(), reason, arrival),
         now);
     outcomes.fire(PaymentOutcome.UNAPPLIED);
   }
@@ -277,7 +278,7 @@ public class PaymentReversalStore {
     if (bookedPayment.refusalTo(ResolutionAction.REFUND).isEmpty()
         && refunded >= bookedPayment.amountMinor()) {
       Decision decision =
-          new Decision(BY_PROVIDER + payment.provider(), "The provider has told of it.");
+          new Decision(PROVIDER_ACTOR_PREFIX + payment.provider(), "The provider has told of it.");
       bookedPayment.end(ResolutionAction.REFUND, decision, now);
     }
     return bookedPayment.isResolvedBy(ResolutionAction.REFUND);
@@ -294,7 +295,7 @@ public class PaymentReversalStore {
     Payment bookedPayment = replacementOrSelf(payment);
     boolean mustReopen =
         bookedPayment.isResolvedBy(ResolutionAction.REFUND)
-            && bookedPayment.resolvedBy().equals(BY_PROVIDER + payment.provider())
+            && bookedPayment.resolvedBy().equals(PROVIDER_ACTOR_PREFIX + payment.provider())
             && refunded < bookedPayment.amountMinor();
     if (mustReopen) {
       bookedPayment.reopen();

@@ -33,7 +33,7 @@ public class PaymentSplitService {
 
   private OrderStore orders;
   private PaymentStore payments;
-  private Refundables refundables;
+  private RefundableAmounts refundables;
   private PaymentResolutionService resolutions;
   private ProviderTenants providerTenants;
 
@@ -44,7 +44,7 @@ public class PaymentSplitService {
   PaymentSplitService(
       OrderStore orders,
       PaymentStore payments,
-      Refundables refundables,
+      RefundableAmounts refundables,
       PaymentResolutionService resolutions,
       ProviderTenants providerTenants) {
     this.orders = orders;
@@ -164,7 +164,7 @@ public class PaymentSplitService {
             payment.currency());
     String name = Objects.requireNonNullElse(order.reference(), order.id());
     return providerTenants
-        .refusal(payment.provider(), order.tenant())
+        .checkAllowed(payment.provider(), order.tenant())
         .or(
             () ->
                 share.acceptDifference() && order.canAccept(fact)

@@ -259,8 +259,8 @@ public class PaymentStore {
         : List.of();
   }
 
-  SharedReferences shared() {
-    return new SharedReferences(this, database);
+  PaymentShareStore shared() {
+    return new PaymentShareStore(this, database);
   }
 
   /** The unique index takes other forms of Unicode, which earlier releases stored, for others. */

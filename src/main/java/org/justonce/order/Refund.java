@@ -18,13 +18,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.RefundPart;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
@@ -49,7 +49,7 @@ public class Refund {
   /** The failure code when the provider gives no reason. */
   private static final String FAILED_BY_PROVIDER = "provider";
 
-  static final String BY_OPERATOR = "operator";
+  static final String FAILED_BY_OPERATOR = "operator";
 
   @Id private String id;
 
@@ -86,7 +86,7 @@ public class Refund {
 
   /** The provider's id of the refund; null until it is known. */
   @Column(name = "back_ref")
-  private String backRef;
+  private String refundRef;
 
   private String failure;
 
@@ -95,7 +95,7 @@ public class Refund {
   private int keyNumber;
 
   @Column(name = "asked_at")
-  private Instant askedAt;
+  private Instant requestedAt;
 
   @Column(name = "first_tried_at")
   private Instant firstTriedAt;
@@ -109,7 +109,7 @@ public class Refund {
 
   /** The operator who requested the refund; null when the tenant did. */
   @Column(name = "asked_by")
-  private String askedBy;
+  private String requestedBy;
 
   @Column(name = "ended_by")
   private String endedBy;
@@ -131,7 +131,7 @@ public class Refund {
       RefundPart part,
       String orderId,
       String currency,
-      AskRefund command,
+      RefundOrder command,
       String operator) {
     boolean isFirst = part.id().equals(requestId);
     this.id = part.id();
@@ -147,28 +147,28 @@ public class Refund {
         !isFirst || command.returnLines().isEmpty()
             ? null
             : ReturnLines.json(command.returnLines()).toString();
-    this.backRef = part.existingRefund().map(ReportedRefund::refundRef).orElse(null);
+    this.refundRef = part.existingRefund().map(ReportedRefund::refundRef).orElse(null);
     this.status =
         part.existingRefund()
             .map(ReportedRefund::status)
             .orElse(amountMinor == 0 ? RefundStatus.DONE : RefundStatus.PENDING);
     this.failure = status == RefundStatus.FAILED ? FAILED_BY_PROVIDER : null;
-    this.askedBy = operator;
-    this.askedAt = StoredInstant.now();
-    this.dueAt = status == RefundStatus.PENDING && backRef == null ? askedAt : null;
-    this.endedAt = status == RefundStatus.PENDING ? null : askedAt;
+    this.requestedBy = operator;
+    this.requestedAt = StoredInstant.now();
+    this.dueAt = status == RefundStatus.PENDING && refundRef == null ? requestedAt : null;
+    this.endedAt = status == RefundStatus.PENDING ? null : requestedAt;
   }
 
   boolean isPartOf(Refund first) {
     return first.id.equals(partOf);
   }
 
-  boolean hasReferenceOf(AskRefund command) {
+  boolean hasReferenceOf(RefundOrder command) {
     return reference.equals(command.reference());
   }
 
   /** Whether the command returns the same SKUs and quantities. */
-  boolean hasLinesOf(AskRefund command) {
+  boolean hasLinesOf(RefundOrder command) {
     Map<String, Integer> quantities = new TreeMap<>();
     command.returnLines().forEach(line -> quantities.put(line.sku(), line.quantity()));
     return returnedQuantities().equals(quantities);
@@ -199,8 +199,8 @@ public class Refund {
 
   /** Whether the refund is pending, is no longer sent, and no provider report is expected. */
   boolean needsOperator() {
-    boolean isLate = askedAt.plus(MAX_PENDING_TIME).isBefore(StoredInstant.now());
-    return isPending() && dueAt == null && (backRef == null || isLate);
+    boolean isLate = requestedAt.plus(MAX_PENDING_TIME).isBefore(StoredInstant.now());
+    return isPending() && dueAt == null && (refundRef == null || isLate);
   }
 
   /** Whether the refund is being sent to the provider, or will be. */
@@ -210,7 +210,7 @@ public class Refund {
 
   /** Records the provider's id of the refund, and stops sending it. */
   void recordRefundRef(String providerRefundId) {
-    backRef = providerRefundId;
+    refundRef = providerRefundId;
     dueAt = null;
   }
 
@@ -234,7 +234,7 @@ public class Refund {
 
   /** Applies the provider's result. A duplicate refund does not overwrite a completed one. */
   void applyResult(PaymentReversalFact fact, Instant now) {
-    if (status != RefundStatus.DONE || fact.reference().equals(Nfc.of(backRef))) {
+    if (status != RefundStatus.DONE || fact.reference().equals(Nfc.normalize(refundRef))) {
       recordRefundRef(fact.reference());
       end(
           fact.change().refundStatus(),
@@ -245,13 +245,13 @@ public class Refund {
 
   /** Whether this may be a retry, under a new key, of a refund lost in a database restore. */
   boolean mayDuplicate(ReportedRefund lostRefund) {
-    return askedBy == null
+    return requestedBy == null
         && lostRefund.amountMinor() == amountMinor
         && lostRefund.status() != RefundStatus.FAILED;
   }
 
   /** Builds the request to the provider, which knows the payment as {@code paymentRef}. */
-  RefundRequest request(String paymentRef) {
+  RefundRequest toProviderRequest(String paymentRef) {
     return new RefundRequest(
         id,
         orderId,
@@ -261,13 +261,13 @@ public class Refund {
         currency,
         reason,
         keyNumber,
-        askedAt,
+        requestedAt,
         firstTriedAt,
         isToBeSent(),
-        backRef);
+        refundRef);
   }
 
-  void beginSending(Instant now) {
+  void recordFirstAttempt(Instant now) {
     firstTriedAt = wasSent() ? firstTriedAt : now;
   }
 
@@ -276,24 +276,24 @@ public class Refund {
   }
 
   /** The refund's result in the form of a provider's report. The failure code may be null. */
-  PaymentReversalFact fact(PaymentReversalFact.Change change, String failureCode) {
+  PaymentReversalFact toFact(PaymentReversalFact.Change change, String failureCode) {
     return new PaymentReversalFact(
         change,
         new PaymentFact(provider, providerRef, orderId, amountMinor, currency),
-        backRef,
+        refundRef,
         id,
         new PaymentReversalFact.Details(null, null, failureCode));
   }
 
   /** The rejection of an operator's decision that the refund's status does not allow. */
-  Refusal conflict() {
+  Refusal stateConflict() {
     return new Refusal(
         OrderProblem.REFUND_STATE_CONFLICT,
         isPending() ? "The provider is still being asked." : "The refund is " + status + ".");
   }
 
-  MoneyNote note(String type, Arrival arrival) {
-    return new MoneyNote(type, provider, backRef, amountMinor, currency, failure, arrival);
+  HistoryNote toHistoryNote(String type, Arrival arrival) {
+    return new HistoryNote(type, provider, refundRef, amountMinor, currency, failure, arrival);
   }
 
   boolean hasProvider(String providerName) {
@@ -316,12 +316,12 @@ public class Refund {
     return providerRef;
   }
 
-  String backRef() {
-    return backRef;
+  String refundRef() {
+    return refundRef;
   }
 
-  Instant askedAt() {
-    return askedAt;
+  Instant requestedAt() {
+    return requestedAt;
   }
 
   String orderId() {
@@ -344,13 +344,13 @@ public class Refund {
         lines(),
         provider,
         providerRef,
-        backRef,
+        refundRef,
         failure,
         partOf,
         needsOperator(),
-        askedAt,
+        requestedAt,
         endedAt,
-        askedBy,
+        requestedBy,
         endedBy,
         endNote);
   }

@@ -34,7 +34,7 @@ public class RefundOutcomeService {
   private PaymentReversalStore reversalStore;
   private PaymentReversalService reversals;
   private RefundStore refunds;
-  private Refundables refundables;
+  private RefundableAmounts refundables;
   private OrderHistory history;
   private Database database;
 
@@ -48,7 +48,7 @@ public class RefundOutcomeService {
       PaymentReversalStore reversalStore,
       PaymentReversalService reversals,
       RefundStore refunds,
-      Refundables refundables,
+      RefundableAmounts refundables,
       OrderHistory history,
       Database database) {
     this.orders = orders;
@@ -67,14 +67,14 @@ public class RefundOutcomeService {
    * Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public boolean beginSending(String id) {
+  public boolean tryBeginAttempt(String id) {
     Refund refund = lock(id);
     if (!refund.isToBeSent()) {
       return false;
     }
     Optional<Order> order = orders.lock(TenantScope.ALL, refund.orderId());
     if (refund.amountMinor() <= refundables.refundableMinorFor(refund, order)) {
-      refund.beginSending(StoredInstant.now());
+      refund.recordFirstAttempt(StoredInstant.now());
       return true;
     }
     if (refund.wasSent() || reversalStore.findUnlinked(refund).isPresent()) {
@@ -93,13 +93,13 @@ public class RefundOutcomeService {
 
   /** The refund with this id, unless it has ended. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public Optional<RefundRequest> pending(String id) {
+  public Optional<RefundRequest> findPending(String id) {
     database.connect();
     return refunds.find(id).filter(Refund::isPending).map(this::request);
   }
 
   private RefundRequest request(Refund refund) {
-    return refund.request(
+    return refund.toProviderRequest(
         payments
             .find(refund.provider(), refund.providerRef())
             .map(Payment::reportedRef)
@@ -112,7 +112,7 @@ public class RefundOutcomeService {
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public boolean mayDuplicateLostRefund(RefundRequest request) {
-    return refunds.reported(request.provider(), request.providerRef()).stream()
+    return refunds.reportedRefunds(request.provider(), request.providerRef()).stream()
         .filter(
             other ->
                 Identifiers.isWellFormed(other.refundId())
@@ -142,7 +142,7 @@ public class RefundOutcomeService {
     }
     Optional<PaymentReversal> reversal = reversalStore.find(refund.provider(), reference);
     if (belongsToOtherRefund(refund, reference)
-        || reversal.filter(other -> !other.matches(refund)).isPresent()) {
+        || reversal.filter(other -> !other.hasOrderAndAmountOf(refund)).isPresent()) {
       LOG.warn(
           "The provider calls refund " + refund.id() + " as it calls another one: " + reference);
       refund.leaveToOperator();
@@ -152,10 +152,11 @@ public class RefundOutcomeService {
     refund.recordRefundRef(reference);
     orders.flush();
     if (reversal.isPresent()) {
-      refund.applyResult(reversal.get().fact(), StoredInstant.now());
+      refund.applyResult(reversal.get().toFact(), StoredInstant.now());
     } else if (status != RefundStatus.PENDING) {
       reversals.record(
-          refund.fact(PaymentReversalFact.Change.to(status), failureCode), Arrival.byNobody());
+          refund.toFact(PaymentReversalFact.Change.ofRefundStatus(status), failureCode),
+          Arrival.byNobody());
     }
   }
 
@@ -174,9 +175,9 @@ public class RefundOutcomeService {
     refund.end(RefundStatus.FAILED, failureCode, now);
     found.ifPresent(
         order -> {
-          history.noted(order.id(), refund.note("refund-failed", arrival), now);
+          history.noted(order.id(), refund.toHistoryNote("refund-failed", arrival), now);
           orders.appendReversalEvent(
-              order, refund.fact(PaymentReversalFact.Change.REFUND_FAILED, failureCode), 0, now);
+              order, refund.toFact(PaymentReversalFact.Change.REFUND_FAILED, failureCode), 0, now);
         });
     orders.flush();
   }
@@ -192,7 +193,8 @@ public class RefundOutcomeService {
    * @param reference the provider's id of the refund; null for none
    */
   @Transactional
-  public RefundResult decide(String id, boolean isRefunded, String reference, Decision decision) {
+  public RefundResult resolveManually(
+      String id, boolean isRefunded, String reference, Decision decision) {
     database.connect();
     Optional<Refund> found = refunds.find(id);
     if (found.isEmpty()) {
@@ -205,14 +207,14 @@ public class RefundOutcomeService {
       return new RefundResult.Repeated(refund);
     }
     if (!refund.isPending() || refund.isToBeSent()) {
-      return new RefundResult.Refused(refund.conflict());
+      return new RefundResult.Refused(refund.stateConflict());
     }
     if (!isRefunded) {
       refund.recordDecision(decision);
-      fail(refund, Refund.BY_OPERATOR, Arrival.byOperator(decision));
+      fail(refund, Refund.FAILED_BY_OPERATOR, Arrival.byOperator(decision));
       return new RefundResult.Accepted(refund);
     }
-    return tryRecordRefund(refund, Nfc.of(reference), decision)
+    return tryRecordRefund(refund, Nfc.normalize(reference), decision)
         ? new RefundResult.Accepted(refund)
         : new RefundResult.Refused(
             new Refusal(
@@ -227,13 +229,13 @@ public class RefundOutcomeService {
    * @return false when the id belongs to a different or failed refund, and nothing was changed
    */
   private boolean tryRecordRefund(Refund refund, String reference, Decision decision) {
-    String refundRef = reference == null ? refund.backRef() : reference;
+    String refundRef = reference == null ? refund.refundRef() : reference;
     Optional<PaymentReversal> reversal =
         refundRef == null
             ? reversalStore.findUnlinked(refund)
             : reversalStore.find(refund.provider(), refundRef);
     if ((refundRef != null && belongsToOtherRefund(refund, refundRef))
-        || reversal.filter(other -> !other.isDoneFor(refund)).isPresent()) {
+        || reversal.filter(other -> !other.isCompletionOf(refund)).isPresent()) {
       return false;
     }
     Arrival arrival = Arrival.byOperator(decision);
@@ -247,12 +249,12 @@ public class RefundOutcomeService {
       Instant now = StoredInstant.now();
       refund.end(RefundStatus.DONE, null, now);
       if (refund.orderId() != null) {
-        history.noted(refund.orderId(), refund.note("refunded", arrival), now);
+        history.noted(refund.orderId(), refund.toHistoryNote("refunded", arrival), now);
       }
       orders.flush();
       return true;
     }
-    reversals.record(refund.fact(PaymentReversalFact.Change.REFUNDED, null), arrival);
+    reversals.record(refund.toFact(PaymentReversalFact.Change.REFUNDED, null), arrival);
     return refund.is(RefundStatus.DONE);
   }
 

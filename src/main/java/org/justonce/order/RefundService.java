@@ -19,11 +19,11 @@ import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.MovementResult;
 import org.justonce.order.id.RefundIds;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.DuplicateRequest;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.ProviderWorkDue;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.RefundPart;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.RefundView;
@@ -47,7 +47,7 @@ public class RefundService {
   public static final String RETURN_REASON = "returned, order ";
 
   private OrderStore orders;
-  private Refundables refundables;
+  private RefundableAmounts refundables;
   private RefundStore refunds;
   private OrderHistory history;
   private Catalogue catalogue;
@@ -62,7 +62,7 @@ public class RefundService {
   @Inject
   RefundService(
       OrderStore orders,
-      Refundables refundables,
+      RefundableAmounts refundables,
       RefundStore refunds,
       OrderHistory history,
       Catalogue catalogue,
@@ -95,7 +95,7 @@ public class RefundService {
    * @throws ProblemException 422 when the stock would exceed its limit; nothing is recorded
    */
   public RefundResult request(
-      TenantScope tenant, String orderId, AskRefund command, Arrival arrival) {
+      TenantScope tenant, String orderId, RefundOrder command, Arrival arrival) {
     RefundResult result = plan(tenant, orderId, command, arrival.actor());
     if (result instanceof RefundResult.Accepted planned) {
       Order order = orders.find(tenant, orderId).orElseThrow();
@@ -107,9 +107,10 @@ public class RefundService {
   }
 
   /** A dry run of {@link #request}, which takes the same locks and changes nothing. */
-  public RefundResult plan(TenantScope tenant, String orderId, AskRefund command, String operator) {
+  public RefundResult plan(
+      TenantScope tenant, String orderId, RefundOrder command, String operator) {
     database.connect();
-    reservations.lockBeforeOrder(command.returnLines());
+    reservations.lockProducts(command.returnLines());
     Optional<Order> found = orders.lock(tenant, orderId);
     if (found.isEmpty()) {
       return new RefundResult.Refused(Refusal.orderNotFound(orderId));
@@ -148,7 +149,7 @@ public class RefundService {
   }
 
   private RefundResult resultOfRepeat(
-      Order order, Refund first, List<Refund> all, AskRefund command) {
+      Order order, Refund first, List<Refund> all, RefundOrder command) {
     List<Refund> parts =
         Stream.concat(Stream.of(first), all.stream().filter(other -> other.isPartOf(first)))
             .toList();
@@ -168,7 +169,7 @@ public class RefundService {
   }
 
   private List<Refundable> refundablePayments(
-      Order order, List<Refund> earlier, AskRefund command) {
+      Order order, List<Refund> earlier, RefundOrder command) {
     return refundables.of(order, earlier).stream()
         .filter(
             other -> command.paymentId() == null || other.paymentId().equals(command.paymentId()))
@@ -185,7 +186,8 @@ public class RefundService {
     Map<String, RefundPart> parts = new HashMap<>();
     List<Refundable> unusedPayments = new ArrayList<>(refundable);
     for (Refundable payment : refundable) {
-      for (ReportedRefund reported : refunds.reported(payment.provider(), payment.providerRef())) {
+      for (ReportedRefund reported :
+          refunds.reportedRefunds(payment.provider(), payment.providerRef())) {
         if (reported.refundId() != null && ids.contains(reported.refundId())) {
           parts.put(
               reported.refundId(),
@@ -213,11 +215,11 @@ public class RefundService {
   private void record(Order order, Refund refund, Arrival arrival) {
     refunds.add(refund);
     restock(order, refund);
-    MoneyNote note =
+    HistoryNote note =
         refund.amountMinor() == 0
-            ? new MoneyNote("returned", null, null, null, arrival)
-            : refund.note("refund-requested", arrival);
-    history.noted(refund.orderId(), note, refund.askedAt());
+            ? new HistoryNote("returned", null, null, null, arrival)
+            : refund.toHistoryNote("refund-requested", arrival);
+    history.noted(refund.orderId(), note, refund.requestedAt());
     workDue.fire(new ProviderWorkDue(refund.provider()));
   }
 
@@ -237,7 +239,7 @@ public class RefundService {
   }
 
   private static Optional<Refusal> checkReturnLines(
-      Order order, List<Refund> earlier, AskRefund command) {
+      Order order, List<Refund> earlier, RefundOrder command) {
     Map<String, Integer> returnable = new TreeMap<>();
     order.lines().stream()
         .filter(line -> line.sku() != null)
@@ -267,7 +269,7 @@ public class RefundService {
                 refund.returnedQuantities().get(line.sku()),
                 "refund:" + refund.id(),
                 RETURN_REASON + order.id());
-        if (catalogue.move(command, "refund") instanceof MovementResult.Rejected refused) {
+        if (catalogue.moveStock(command, "refund") instanceof MovementResult.Rejected refused) {
           throw new ProblemException(refused.problem());
         }
       }

@@ -68,7 +68,7 @@ class RefundStore {
   List<Refund> ofOrder(String orderId) {
     return entityManager
         .createQuery(
-            "SELECT r FROM Refund r WHERE r.orderId = :order ORDER BY r.askedAt, r.id",
+            "SELECT r FROM Refund r WHERE r.orderId = :order ORDER BY r.requestedAt, r.id",
             Refund.class)
         .setParameter("order", orderId)
         .getResultList();
@@ -95,7 +95,7 @@ class RefundStore {
   Optional<Refund> find(String provider, String refundRef) {
     return entityManager
         .createQuery(
-            "SELECT r FROM Refund r WHERE r.provider = :provider AND r.backRef IN :references",
+            "SELECT r FROM Refund r WHERE r.provider = :provider AND r.refundRef IN :references",
             Refund.class)
         .setParameter("provider", provider)
         .setParameter("references", Nfc.storedForms(refundRef))
@@ -107,14 +107,14 @@ class RefundStore {
   List<Refund> page(TenantScope tenant, RefundStatus status, TimeSlice slice, int limit) {
     database.limitStatements();
     Comparator<Refund> oldestFirst =
-        Comparator.comparing(Refund::askedAt).thenComparing(Refund::id);
+        Comparator.comparing(Refund::requestedAt).thenComparing(Refund::id);
     return TenantTable.REFUND.page(
         database,
         tenant,
         ownership ->
             slice
                 .applyTo(new ListQuery("SELECT * FROM refund"), "asked_at", "id")
-                .and(ownership, tenant.only())
+                .and(ownership, tenant.singleTenant())
                 .and("status = ?", status)
                 .nativeEntities(entityManager, database, Refund.class, limit),
         slice.isNewestFirst() ? oldestFirst.reversed() : oldestFirst,
@@ -131,7 +131,7 @@ class RefundStore {
   List<Refund> ofPayment(String provider, String providerRef) {
     return entityManager
         .createQuery(
-            "SELECT r FROM Refund r WHERE r.provider = :provider AND r.providerRef = :payment ORDER BY r.askedAt",
+            "SELECT r FROM Refund r WHERE r.provider = :provider AND r.providerRef = :payment ORDER BY r.requestedAt",
             Refund.class)
         .setParameter("provider", provider)
         .setParameter("payment", providerRef)
@@ -139,8 +139,8 @@ class RefundStore {
   }
 
   /** The refunds that the provider has reported for a payment. */
-  List<ReportedRefund> reported(String provider, String providerRef) {
-    String paymentRef = Nfc.of(providerRef);
+  List<ReportedRefund> reportedRefunds(String provider, String providerRef) {
+    String paymentRef = Nfc.normalize(providerRef);
     // Derby may scan the rows of other payments, and must not wait for their locks.
     return database.readWithoutWaiting(
         REPORTED_REFUNDS.sql(),

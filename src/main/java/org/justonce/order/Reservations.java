@@ -46,14 +46,14 @@ class Reservations {
   }
 
   /** Locks an unpaid order's products. JPA is avoided, since it would cache the unlocked order. */
-  void lockBeforeOrder(String orderId) {
+  void lockProducts(String orderId) {
 
     OrderStore.normalizeId(orderId)
         .filter(id -> database.read(STATUS, id).contains(OrderStatus.INVENTORY_RESERVED))
         .ifPresent(id -> inventory.lock(database.read(SKUS, id)));
   }
 
-  void lockBeforeOrder(List<PlaceOrder.Line> returnedLines) {
+  void lockProducts(List<PlaceOrder.Line> returnedLines) {
 
     inventory.lock(returnedLines.stream().map(PlaceOrder.Line::sku).toList());
   }

@@ -10,11 +10,11 @@ import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.order.id.RefundIds;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.ProviderWorkDue;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.RefundPart;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.Refundable;
@@ -32,7 +32,7 @@ public class UnappliedPayments {
   private OrderStore orders;
   private PaymentStore payments;
   private PaymentReversalStore reversalStore;
-  private Refundables refundables;
+  private RefundableAmounts refundables;
   private RefundStore refunds;
   private Database database;
   private Event<ProviderWorkDue> workDue;
@@ -45,7 +45,7 @@ public class UnappliedPayments {
       OrderStore orders,
       PaymentStore payments,
       PaymentReversalStore reversalStore,
-      Refundables refundables,
+      RefundableAmounts refundables,
       RefundStore refunds,
       Database database,
       Event<ProviderWorkDue> workDue) {
@@ -132,14 +132,14 @@ public class UnappliedPayments {
         RefundIds.of(
             refundable,
             earlier.stream().map(Refund::id).toList(),
-            refunds.reported(refundable.provider(), refundable.providerRef()));
+            refunds.reportedRefunds(refundable.provider(), refundable.providerRef()));
     Refund refund =
         new Refund(
             id,
             new RefundPart(id, refundable, refundable.refundableMinor(), Optional.empty()),
             null,
             payment.currency(),
-            new AskRefund(refundable.refundableMinor(), decision.note(), null, List.of()),
+            new RefundOrder(refundable.refundableMinor(), decision.note(), null, List.of()),
             decision.operator());
     refunds.add(refund);
     workDue.fire(new ProviderWorkDue(refund.provider()));

@@ -78,21 +78,21 @@ public final class OutboundClients {
   /** A client that throws {@link ConnectException} if the proxy rejects the login or tunnel. */
   public static HttpClientBuilder builder(HttpClientConnectionManager pool, OutboundProxy proxy) {
     CredentialsProviderBuilder logins = CredentialsProviderBuilder.create();
-    proxy.login().ifPresent(login -> logins.add(proxy.host().orElseThrow(), login));
+    proxy.credentials().ifPresent(login -> logins.add(proxy.host().orElseThrow(), login));
     return HttpClients.custom()
         .setConnectionManager(pool)
         .setRoutePlanner(
             new DefaultRoutePlanner(null) {
               @Override
               protected HttpHost determineProxy(HttpHost target, HttpContext context) {
-                return proxy.serves(target.getHostName()) ? proxy.host().orElseThrow() : null;
+                return proxy.isUsedFor(target.getHostName()) ? proxy.host().orElseThrow() : null;
               }
             })
         .setDefaultCredentialsProvider(logins.build())
         .setDefaultRequestConfig(
             RequestConfig.custom()
                 .setProtocolUpgradeEnabled(false)
-                .setAuthenticationEnabled(proxy.login().isPresent())
+                .setAuthenticationEnabled(proxy.credentials().isPresent())
                 .setTargetPreferredAuthSchemes(List.of())
                 .build())
         .disableAutomaticRetries()
@@ -107,10 +107,10 @@ public final class OutboundClients {
             SENT_ATTRIBUTE,
             (request, scope, chain) -> {
               scope.clientContext.setAttribute(SENT_ATTRIBUTE, true);
-              if (isProxiedWithoutTunnel(scope) && proxy.login().isPresent()) {
+              if (isProxiedWithoutTunnel(scope) && proxy.credentials().isPresent()) {
                 // Authenticate preemptively, because the body may be readable only once.
                 BasicScheme basic = new BasicScheme();
-                basic.initPreemptive(proxy.login().get());
+                basic.initPreemptive(proxy.credentials().get());
                 request.setHeader(
                     "Proxy-Authorization",
                     basic.generateAuthResponse(

@@ -48,11 +48,11 @@ public class OutboundProxy {
     return new OutboundProxy(Optional.empty(), "");
   }
 
-  public OutboundProxy withoutExceptions() {
+  public OutboundProxy withoutBypassList() {
     return new OutboundProxy(url.map(Matcher::group), "");
   }
 
-  public boolean serves(String host) {
+  public boolean isUsedFor(String host) {
     String name = host.toLowerCase(Locale.ROOT).replace("[", "").replace("]", "");
     return url.isPresent()
         && directHosts.stream()
@@ -63,7 +63,7 @@ public class OutboundProxy {
     return url.map(parts -> new HttpHost(parts.group(3), Integer.parseInt(parts.group(4))));
   }
 
-  Optional<UsernamePasswordCredentials> login() {
+  Optional<UsernamePasswordCredentials> credentials() {
     return url.filter(parts -> parts.group(1) != null)
         .map(
             parts ->

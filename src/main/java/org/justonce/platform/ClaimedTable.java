@@ -31,7 +31,7 @@ enum ClaimedTable {
   }
 
   /** Returns a query, with its parameters, for the row that has the INSERT's primary key. */
-  static Optional<SqlChange> rowOf(String insertSql, Object... values) {
+  static Optional<SqlChange> selectByKeyOf(String insertSql, Object... values) {
     return of(insertSql)
         .flatMap(
             candidate ->

@@ -10,7 +10,7 @@ import java.io.Serializable;
 
 /** Reports each bean call from inside its transaction, so that separate commits are detected. */
 @Interceptor
-@EndsTransactions
+@TransactionBoundary
 @Priority(Interceptor.Priority.LIBRARY_BEFORE)
 class CommitInterceptor implements Serializable {
 

@@ -27,11 +27,11 @@ class CommitWatch {
     }
 
     /** Whether another transaction was committed, or may have been. */
-    boolean hasCommitted() {
+    boolean hasCommittedSeparately() {
       return committedSeparately;
     }
 
-    boolean hasWorkedOutside() {
+    boolean hasRunWithoutTransaction() {
       return ranWithoutTransaction;
     }
   }

@@ -29,7 +29,7 @@ public class Database extends DatabaseSql {
   @Inject @LayersUnit private EntityManager entityManager;
 
   private volatile SqlDialect dialect;
-  private volatile UnitConnection unit;
+  private volatile JpaConnectionAccess unit;
 
   /** For the container. */
   public Database() {}
@@ -313,10 +313,10 @@ public class Database extends DatabaseSql {
     return known;
   }
 
-  <T> T run(UnitConnection.Work<T> work) {
-    UnitConnection known = unit;
+  <T> T run(JpaConnectionAccess.Work<T> work) {
+    JpaConnectionAccess known = unit;
     if (known == null) {
-      known = UnitConnection.of(entityManager);
+      known = JpaConnectionAccess.of(entityManager);
       unit = known;
     }
     return known.run(entityManager, work);

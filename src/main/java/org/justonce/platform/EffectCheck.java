@@ -80,8 +80,8 @@ public class EffectCheck {
     }
     return switch (onFailure(request)) {
       case ROLLED_BACK ->
-          !operation.hasCommitted()
-              && (effectsInTransactions || !operation.hasWorkedOutside())
+          !operation.hasCommittedSeparately()
+              && (effectsInTransactions || !operation.hasRunWithoutTransaction())
               && !isCommitOutcomeUnknown(thrown);
       case REPEATABLE -> true;
       case UNKNOWN -> false;

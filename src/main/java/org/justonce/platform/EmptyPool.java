@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class EmptyPool {
 
   /** How long an empty pool is tolerated: longer than the driver waits for a hung database. */
-  static final Duration LONGEST = Duration.ofSeconds(30);
+  static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
 
   /** Matches the connection wait timeouts of Open Liberty, WildFly and Payara. */
   private static final Pattern POOL_TIMEOUT_MESSAGE =
@@ -48,7 +48,7 @@ public final class EmptyPool {
     }
     long now = nanoClock.getAsLong();
     emptySinceNanos = OptionalLong.of(emptySinceNanos.orElse(now));
-    return now - emptySinceNanos.getAsLong() < LONGEST.toNanos();
+    return now - emptySinceNanos.getAsLong() < GRACE_PERIOD.toNanos();
   }
 
   /** Records that a check got a connection, so that the pool is no longer empty. */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * can corrupt.
  */
 @Interceptor
-@EndsTransactions
+@TransactionBoundary
 @Priority(Interceptor.Priority.PLATFORM_BEFORE)
 class FailedCommitInterceptor implements Serializable {
 

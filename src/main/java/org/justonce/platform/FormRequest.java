@@ -120,8 +120,8 @@ final class FormRequest extends HttpServletRequestWrapper {
       state.form.decoded = decoded;
       state.form.parameters = null;
     }
-    if (state.rereadable != null) {
-      state.rereadable.setBody(decoded);
+    if (state.rereadableRequest != null) {
+      state.rereadableRequest.setBody(decoded);
     }
   }
 

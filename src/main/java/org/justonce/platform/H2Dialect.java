@@ -42,7 +42,7 @@ final class H2Dialect extends PlainDialect {
   /** Locks the row first, since H2's INSERT does not reliably wait for its update or deletion. */
   @Override
   int insertIfAbsent(Connection connection, String insert, Object... values) throws SQLException {
-    Optional<SqlChange> keyQuery = ClaimedTable.rowOf(insert, values);
+    Optional<SqlChange> keyQuery = ClaimedTable.selectByKeyOf(insert, values);
     return keyQuery.isPresent() && exists(connection, keyQuery.get(), " FOR UPDATE")
         ? 0
         : super.insertIfAbsent(connection, insert, values);

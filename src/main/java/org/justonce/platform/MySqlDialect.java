@@ -103,7 +103,7 @@ final class MySqlDialect extends PlainDialect {
 
   private int insertUnderNamedLock(
       Connection connection, boolean waits, String insert, Object... values) throws SQLException {
-    Optional<SqlChange> keyQuery = ClaimedTable.rowOf(insert, values);
+    Optional<SqlChange> keyQuery = ClaimedTable.selectByKeyOf(insert, values);
     if (keyQuery.isEmpty()) {
       return super.insertIfAbsent(connection, insert, values);
     }

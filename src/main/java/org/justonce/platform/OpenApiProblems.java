@@ -51,7 +51,7 @@ public class OpenApiProblems implements OASFilter {
     if (document.getPaths() == null) {
       return;
     }
-    SharedComponents shared = new SharedComponents(document.getComponents());
+    SharedOpenApiComponents shared = new SharedOpenApiComponents(document.getComponents());
     document
         .getPaths()
         .getPathItems()
@@ -73,7 +73,7 @@ public class OpenApiProblems implements OASFilter {
                           contributions.forEach(module -> module.complete(method, path, operation));
                           shared.share(operation, firstCodes);
                         }));
-    shared.add();
+    shared.writeToDocument();
   }
 
   /** Its own empty list stands for none, in place of the whole document's. */
@@ -142,7 +142,7 @@ public class OpenApiProblems implements OASFilter {
 
   /** Returns the first code of each status. */
   private static Map<String, String> addResponses(
-      Operation operation, List<ProblemType> problems, SharedComponents shared) {
+      Operation operation, List<ProblemType> problems, SharedOpenApiComponents shared) {
     Map<Integer, List<ProblemType>> byStatus =
         problems.stream()
             .distinct()
@@ -163,7 +163,10 @@ public class OpenApiProblems implements OASFilter {
   }
 
   private static APIResponse complete(
-      APIResponses responses, String status, List<ProblemType> types, SharedComponents shared) {
+      APIResponses responses,
+      String status,
+      List<ProblemType> types,
+      SharedOpenApiComponents shared) {
     APIResponse response =
         responses.hasAPIResponse(status)
             ? responses.getAPIResponse(status)

@@ -61,7 +61,7 @@ public class Pace {
         : report.lag.plusNanos(ageNanos);
   }
 
-  Duration pause() {
+  Duration currentDelay() {
     Duration excessLag = behind().minus(TOLERATED_LAG);
     if (excessLag.isNegative()) {
       return Duration.ZERO;
@@ -72,7 +72,7 @@ public class Pace {
 
   /** Delays the calling operation, which must hold no connection and no lock. */
   public void await() {
-    Duration delay = pause();
+    Duration delay = currentDelay();
     if (!delay.isZero()) {
       try {
         TimeUnit.NANOSECONDS.sleep(delay.toNanos());

@@ -46,7 +46,7 @@ public class RequestBody {
 
   /** Lets such a request have the parts of a multipart body, too. */
   public static void parseWith(Providers providers, HttpServletRequest request) {
-    RereadableRequest kept = RequestState.of(request).rereadable;
+    RereadableRequest kept = RequestState.of(request).rereadableRequest;
     if (kept != null) {
       kept.parseWith(providers);
     }

@@ -27,7 +27,7 @@ final class RequestState {
   byte[] body;
 
   FormRequest form;
-  RereadableRequest rereadable;
+  RereadableRequest rereadableRequest;
 
   /** The database rows that the request is expected to lock. */
   LockedRows lockedRows;

@@ -34,7 +34,7 @@ final class RereadableRequest extends HttpServletRequestWrapper {
 
   RereadableRequest(HttpServletRequest request) {
     super(request);
-    RequestState.of(request).rereadable = this;
+    RequestState.of(request).rereadableRequest = this;
   }
 
   static boolean isMultipart(ServletRequest request) {

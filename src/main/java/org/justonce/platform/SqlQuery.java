@@ -24,11 +24,11 @@ public record SqlQuery<T>(String sql, RowReader<T> reader) {
   public List<T> on(Connection connection, Object... values) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql);
         ResultSet row = SqlDialect.bind(statement, values).executeQuery()) {
-      return all(row);
+      return readAll(row);
     }
   }
 
-  List<T> all(ResultSet row) throws SQLException {
+  List<T> readAll(ResultSet row) throws SQLException {
     List<T> results = new ArrayList<>();
     while (row.next()) {
       results.add(reader.read(row));

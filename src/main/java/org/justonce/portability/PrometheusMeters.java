@@ -41,7 +41,7 @@ final class PrometheusMeters implements Meters {
         Timer.builder(metadata.getName())
             .description(metadata.getDescription())
             .tags(labels(tags))
-            .serviceLevelObjectives(buckets.of(metadata.getName()))
+            .serviceLevelObjectives(buckets.boundsFor(metadata.getName()))
             .register(registry);
     return timer::record;
   }

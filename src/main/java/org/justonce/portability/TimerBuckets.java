@@ -30,7 +30,7 @@ record TimerBuckets(String setting) {
           "h",
           ChronoUnit.HOURS);
 
-  Duration[] of(String timerName) {
+  Duration[] boundsFor(String timerName) {
     String bounds = "";
     for (String entry : setting.split(";", -1)) {
       String[] nameAndBounds = entry.split("=", 2);

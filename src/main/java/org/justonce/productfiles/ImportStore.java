@@ -112,7 +112,7 @@ class ImportStore {
 
   /** Renews the leases of imports whose files are still to be read. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void keepAlive(List<String> ids) {
+  void renewLeases(List<String> ids) {
     if (!ids.isEmpty()) {
       database.executeBatch(
           "UPDATE product_import SET alive_until = %s WHERE id = ? AND state = 'READING'"
@@ -130,7 +130,7 @@ class ImportStore {
 
   /** Marks imports as lost whose reading lease has expired. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void markExpiredLost() {
+  void abandonExpiredImports() {
     database.execute(
         "UPDATE product_import SET state = 'LOST' WHERE state = 'READING' AND alive_until < "
             + database.now());

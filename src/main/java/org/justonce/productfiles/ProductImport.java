@@ -92,11 +92,11 @@ public class ProductImport {
             .add("startedAt", startedAt.toString())
             .add("rowsRead", rowsRead)
             .add("rowsApplied", rowsApplied);
-    StoredJson.object(report).forEach(json::add);
+    StoredJson.parseObject(report).forEach(json::add);
     return json.build();
   }
 
   public ImportView view() {
-    return ImportView.of(rowsRead, rowsApplied, StoredJson.object(report));
+    return ImportView.of(rowsRead, rowsApplied, StoredJson.parseObject(report));
   }
 }

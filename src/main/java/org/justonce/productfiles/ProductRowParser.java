@@ -159,7 +159,10 @@ final class ProductRowParser {
 
   private static Cell toSingleLine(Cell cell) {
     return new Cell(
-        cell.row(), cell.column(), WHITESPACE.matcher(cell.text()).replaceAll(" "), cell.number());
+        cell.row(),
+        cell.column(),
+        WHITESPACE.matcher(cell.text()).replaceAll(" "),
+        cell.isNumeric());
   }
 
   private static void requireText(Cell cell, String field, int maxLength) {

@@ -24,7 +24,7 @@ final class SimilarSkus {
   private SimilarSkus() {}
 
   /** Normalizes case and number format, so that similar SKUs like 00123 and 123 are equal. */
-  static String likeness(String sku) {
+  static String similarityKey(String sku) {
     String text = Normalizer.normalize(sku, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
     return NUMBER.matcher(text).matches()
         ? new BigDecimal(text.replace(',', '.')).stripTrailingZeros().toPlainString()

@@ -56,11 +56,11 @@ class StagedRowStore {
             product.priceMinor(),
             count.map(ProductChange.Count::delta).orElse(null),
             toFlag(product.withdrawn()),
-            toFlag(staged.isChanging()),
+            toFlag(staged.changesProduct()),
             count.map(ProductChange.Count::reportedQuantity).orElse(null),
-            count.map(ProductChange.Count::countedBefore).orElse(null),
+            count.map(ProductChange.Count::correctionSumBefore).orElse(null),
             toFlag(product.trackStock()),
-            staged.isNew() ? SimilarSkus.likeness(product.sku()) : null
+            staged.createsProduct() ? SimilarSkus.similarityKey(product.sku()) : null
           });
     }
     if (!rows.isEmpty()) {
@@ -180,7 +180,7 @@ class StagedRowStore {
   List<TableProblem> findSimilarSkus(String importId, List<String> existingSkus) {
     Map<String, String> skusBySimilarityKey =
         existingSkus.stream()
-            .collect(Collectors.toMap(SimilarSkus::likeness, sku -> sku, (one, other) -> one));
+            .collect(Collectors.toMap(SimilarSkus::similarityKey, sku -> sku, (one, other) -> one));
     String sql =
         "SELECT line, sku, likeness FROM product_import_row WHERE import_id = ? AND likeness IN (%s) ORDER BY line"
             .formatted(String.join(", ", Collections.nCopies(skusBySimilarityKey.size(), "?")));

@@ -15,7 +15,7 @@ import org.justonce.application.json.StoredJson;
  * @param begunAt when the attempt was first sent
  * @param orderReference the shop's number of the order; null for none
  * @param orderExpiresAt until when the order waits for its payment
- * @param installation the id by which this installation recognizes its own payments
+ * @param installationId the id by which this installation recognizes its own payments
  */
 public record CheckoutRequest(
     String key,
@@ -23,9 +23,9 @@ public record CheckoutRequest(
     Instant begunAt,
     String orderReference,
     Instant orderExpiresAt,
-    String installation) {
+    String installationId) {
 
-  public JsonObject json() {
-    return StoredJson.object(body);
+  public JsonObject parseBody() {
+    return StoredJson.parseObject(body);
   }
 }

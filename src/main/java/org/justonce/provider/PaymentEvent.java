@@ -55,7 +55,7 @@ public sealed interface PaymentEvent {
 
     /** Composes the reference: it is the same in every form of Unicode. */
     public Ended {
-      providerRef = Nfc.of(providerRef);
+      providerRef = Nfc.normalize(providerRef);
     }
   }
 

@@ -155,7 +155,7 @@ public final class PaymentEventReader {
   }
 
   private static Instant time(JsonObject parent, String name) {
-    Instant time = TimestampField.optional(new RequestDocument(parent), name);
+    Instant time = TimestampField.readOptional(new RequestDocument(parent), name);
     return time == null || !StoredInstant.isStorable(time)
         ? null
         : time.truncatedTo(ChronoUnit.MICROS);
@@ -177,7 +177,7 @@ public final class PaymentEventReader {
   }
 
   private static Optional<String> page(JsonObject event) {
-    return Optional.ofNullable(Nfc.of(data(event).getString("paymentId", null)))
+    return Optional.ofNullable(Nfc.normalize(data(event).getString("paymentId", null)))
         .filter(id -> id.length() <= MAX_ID_LENGTH && StoredText.FORM.matcher(id).matches());
   }
 

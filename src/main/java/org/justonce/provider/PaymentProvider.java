@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import org.justonce.order.value.AuthorizationRequest;
+import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
@@ -110,7 +110,7 @@ public final class PaymentProvider {
 
   /** The key of an attempt, which the provider is to know again. */
   public String key(String orderId, int attempt) {
-    return settings.keys().of(orderId, settings.name(), attempt);
+    return settings.keys().ofPaymentAttempt(orderId, settings.name(), attempt);
   }
 
   /** Whether it may have forgotten a key of that time when a request arrives. */
@@ -120,9 +120,9 @@ public final class PaymentProvider {
   }
 
   /** Reads a webhook. */
-  Callback read(Function<String, List<String>> headers, byte[] body) {
-    Callback read = protocol.readWebhook(name(), headers, body);
-    if (!(read instanceof Callback.Rejected)) {
+  WebhookResult read(Function<String, List<String>> headers, byte[] body) {
+    WebhookResult read = protocol.readWebhook(name(), headers, body);
+    if (!(read instanceof WebhookResult.Rejected)) {
       lastWebhook.set(StoredInstant.now());
     }
     return read;
@@ -154,12 +154,12 @@ public final class PaymentProvider {
   }
 
   /** As {@link ProviderAuthorizations#capture}, if it {@link #holds}. */
-  public ProviderOutcome<Optional<Callback.Verified>> capture(AuthorizationRequest hold) {
+  public ProviderOutcome<Optional<WebhookResult.Verified>> capture(AuthorizationSnapshot hold) {
     return logged(outcome(() -> protocol.authorizations(settings).orElseThrow().capture(hold)));
   }
 
   /** As {@link ProviderAuthorizations#release}, if it {@link #holds}. */
-  public ProviderOutcome<Boolean> release(AuthorizationRequest hold) {
+  public ProviderOutcome<Boolean> release(AuthorizationSnapshot hold) {
     return logged(
         outcome(
             () -> {
@@ -168,19 +168,19 @@ public final class PaymentProvider {
             }));
   }
 
-  public ProviderOutcome<ProviderLookups.Page> authorization(AuthorizationRequest hold) {
-    return lookUp("read authorizations", provider -> provider.authorization(hold));
+  public ProviderOutcome<ProviderLookups.PaymentLookup> authorization(AuthorizationSnapshot hold) {
+    return lookUp("read authorizations", provider -> provider.lookUpHold(hold));
   }
 
-  public ProviderOutcome<ProviderLookups.Page> page(String orderId, String paymentId) {
-    return lookUp("read payment pages", provider -> provider.page(orderId, paymentId));
+  public ProviderOutcome<ProviderLookups.PaymentLookup> page(String orderId, String paymentId) {
+    return lookUp("read payment pages", provider -> provider.lookUpPage(orderId, paymentId));
   }
 
   public ProviderOutcome<Boolean> cancel(String paymentId) {
     return lookUp("end payment pages", provider -> provider.cancel(paymentId));
   }
 
-  public ProviderOutcome<List<Callback.Verified>> refunds(String providerRef) {
+  public ProviderOutcome<List<WebhookResult.Verified>> refunds(String providerRef) {
     return lookUp(REFUNDS, provider -> provider.refunds(providerRef));
   }
 

@@ -85,7 +85,8 @@ public class PaymentProviders {
    * Reads a callback as its provider sends them. One of a provider that is not configured takes as
    * long as one that is wrongly signed.
    */
-  public Callback callback(String provider, Function<String, List<String>> headers, byte[] body) {
+  public WebhookResult callback(
+      String provider, Function<String, List<String>> headers, byte[] body) {
     PaymentProvider known = providers.get(provider);
     return known == null
         ? protocols.get(ProviderSettings.DEFAULT_TYPE).readWebhook(provider, headers, body)

@@ -7,18 +7,18 @@ import org.justonce.platform.StoredInstant;
 /**
  * A provider's reconciliation state, shared by all nodes. Fields without a value are null.
  *
- * @param installation the id with which this deployment tags its payments at the provider
+ * @param installationId the id with which this deployment tags its payments at the provider
  * @param reconciledAt when the last poll ended
  * @param failure why the provider counts as failing
- * @param denied the permissions that the provider's API key lacks
+ * @param missingPermissions the permissions that the provider's API key lacks
  */
 public record ProviderAccount(
-    String installation,
+    String installationId,
     String eventCursor,
     Instant reconciledAt,
     Instant failingSince,
     String failure,
-    String denied,
+    String missingPermissions,
     Instant lastWebhookAt) {
 
   /** How long the provider has been failing; zero while it works. */

@@ -71,7 +71,7 @@ public class ProviderAccountStore {
     this.database = database;
   }
 
-  public ProviderAccount of(String provider) {
+  public ProviderAccount findOrCreate(String provider) {
     return readOrAdd(provider);
   }
 
@@ -82,13 +82,13 @@ public class ProviderAccountStore {
 
   /** The id with which this installation tags its payments. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
-  public String installation(String provider) {
-    return readOrAdd(provider).installation();
+  public String installationId(String provider) {
+    return readOrAdd(provider).installationId();
   }
 
   /** Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
-  public ProviderAccount read(String provider) {
+  public ProviderAccount findOrCreateInCallerTransaction(String provider) {
     return readOrAdd(provider);
   }
 
@@ -151,7 +151,7 @@ public class ProviderAccountStore {
   }
 
   /** Makes a poll due now, and ends the backoff after a rate limit. */
-  public void pollNow(String provider) {
+  public void schedulePollNow(String provider) {
     update(
         provider,
         "events_due_at = ?, next_run_at = CURRENT_TIMESTAMP",

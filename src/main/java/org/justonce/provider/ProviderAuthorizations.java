@@ -3,7 +3,7 @@ package org.justonce.provider;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import org.justonce.order.value.AuthorizationRequest;
+import org.justonce.order.value.AuthorizationSnapshot;
 
 /**
  * The calls that capture and release authorization holds at one provider. Failures are thrown as by
@@ -13,14 +13,14 @@ public interface ProviderAuthorizations {
 
   /**
    * Captures the hold, or returns the earlier capture with the same idempotency key, {@link
-   * ProviderKeys#ofCapture}.
+   * ProviderKeyFormat#ofCapture}.
    *
    * @return the payment event, with the hold's {@code paymentId}; empty for a pending capture
    */
-  Optional<Callback.Verified> capture(AuthorizationRequest hold)
+  Optional<WebhookResult.Verified> capture(AuthorizationSnapshot hold)
       throws IOException, TimeoutException, InterruptedException;
 
   /** Releases the hold. Also returns normally if the hold was already released or captured. */
-  void release(AuthorizationRequest hold)
+  void release(AuthorizationSnapshot hold)
       throws IOException, TimeoutException, InterruptedException;
 }

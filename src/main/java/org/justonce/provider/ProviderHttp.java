@@ -54,7 +54,7 @@ public class ProviderHttp {
         request, Duration.ofNanos(deadlineNanos - System.nanoTime()), maxResponseBytes);
   }
 
-  public static String encoded(String id) {
+  public static String urlEncode(String id) {
     return URLEncoder.encode(id, UTF_8).replace("+", "%20");
   }
 }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import org.justonce.order.value.AuthorizationRequest;
+import org.justonce.order.value.AuthorizationSnapshot;
 
 /**
  * The calls that look up payments, refunds and events at one provider. Each result comes with the
@@ -24,11 +24,12 @@ public interface ProviderLookups {
   }
 
   /** The state of a payment page, and the event that reports this state if there is one. */
-  record Page(PageState state, Optional<Callback.Verified> event) {
-    public static final Page OPEN = new Page(PageState.OPEN, Optional.empty());
-    public static final Page PENDING = new Page(PageState.PROCESSING, Optional.empty());
+  record PaymentLookup(PageState state, Optional<WebhookResult.Verified> event) {
+    public static final PaymentLookup OPEN = new PaymentLookup(PageState.OPEN, Optional.empty());
+    public static final PaymentLookup PROCESSING =
+        new PaymentLookup(PageState.PROCESSING, Optional.empty());
 
-    public Page(PageState state, Callback.Verified event) {
+    public PaymentLookup(PageState state, WebhookResult.Verified event) {
       this(state, Optional.of(event));
     }
   }
@@ -39,24 +40,24 @@ public interface ProviderLookups {
    * @param cursor where to continue after this batch is processed, up to 512 characters
    * @param hasMore whether another batch can be read immediately
    */
-  record Events(List<Callback.Verified> events, String cursor, boolean hasMore) {}
+  record Events(List<WebhookResult.Verified> events, String cursor, boolean hasMore) {}
 
   /** Looks up the payment that was opened under this id. */
-  Page page(String orderId, String paymentId)
+  PaymentLookup lookUpPage(String orderId, String paymentId)
       throws IOException, TimeoutException, InterruptedException;
 
   /**
    * Looks up an authorization. The event has the hold's {@code paymentId}. An ended hold yields
    * {@link PaymentEventReader#AUTHORIZATION_ENDED}, and a pending capture yields no event.
    */
-  Page authorization(AuthorizationRequest hold)
+  PaymentLookup lookUpHold(AuthorizationSnapshot hold)
       throws IOException, TimeoutException, InterruptedException;
 
   /** Makes a page unpayable if it is still open; false when the provider cannot do that. */
   boolean cancel(String paymentId) throws IOException, TimeoutException, InterruptedException;
 
   /** Returns an event with the current status of each refund of a payment. */
-  List<Callback.Verified> refunds(String providerRef)
+  List<WebhookResult.Verified> refunds(String providerRef)
       throws IOException, TimeoutException, InterruptedException;
 
   boolean listsEvents();

@@ -41,26 +41,26 @@ public sealed interface ProviderOutcome<T> {
     /** This request was throttled. An earlier request with the same key may have succeeded. */
     RATE_LIMITED,
     /** The provider will give this failure to each retry with the same key. */
-    STORED_FAILURE,
+    REPLAYED_FAILURE,
     /** The failure, such as a 404, concerns one page or payment and not the whole provider. */
     ITEM_FAILURE,
     FAILURE
   }
 
   /** The successful outcome of work that has no result. */
-  static ProviderOutcome<Boolean> finished() {
+  static ProviderOutcome<Boolean> success() {
     return new Done<>(true);
   }
 
   /** Describes the failure for operators; empty if the call succeeded. */
-  default Optional<String> failure(String provider) {
+  default Optional<String> failureMessage(String provider) {
     if (this instanceof Unknown<T> unknown) {
       return Optional.of("The provider " + provider + " " + unknown.detail());
     }
     return this instanceof NotDone<T> rejected ? Optional.of(rejected.detail()) : Optional.empty();
   }
 
-  default Optional<T> done() {
+  default Optional<T> resultIfDone() {
     return this instanceof Done<T> done ? Optional.of(done.result()) : Optional.empty();
   }
 }

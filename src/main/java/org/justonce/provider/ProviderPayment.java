@@ -24,7 +24,7 @@ public record ProviderPayment(
 
   /** Composes the id: it is the same in every form of Unicode. */
   public ProviderPayment {
-    id = Nfc.of(id);
+    id = Nfc.normalize(id);
   }
 
   /**

@@ -54,7 +54,9 @@ public interface ProviderProtocol {
   ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
       throws IOException, TimeoutException, InterruptedException;
 
-  /** Makes a refund, or returns the earlier refund with its {@link ProviderKeys#ofRefund key}. */
+  /**
+   * Makes a refund, or returns the earlier refund with its {@link ProviderKeyFormat#ofRefund key}.
+   */
   ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
       throws IOException, TimeoutException, InterruptedException;
 
@@ -68,7 +70,7 @@ public interface ProviderProtocol {
    * @param headers returns all values of the request header with a given name
    * @throws org.justonce.platform.ProblemException 400 when a header cannot be used
    */
-  Callback readWebhook(String provider, Function<String, List<String>> headers, byte[] body);
+  WebhookResult readWebhook(String provider, Function<String, List<String>> headers, byte[] body);
 
   /** The lookups that make up for lost webhooks; empty if the provider has none. */
   Optional<ProviderLookups> lookups(ProviderSettings provider);

@@ -12,17 +12,17 @@ import org.justonce.platform.StoredText;
  * A provider's response to a refund request.
  *
  * @param id the provider's id of the refund, which later events refer to; 1 to 255 characters
- * @param failure the provider's failure code; null for none
+ * @param failureCode the provider's failure code; null for none
  */
 public record ProviderRefund(
     @NotNull @Size(min = 1, max = 255) @StoredText String id,
     @NotNull RefundStatus status,
-    String failure) {
+    String failureCode) {
 
   /** Normalizes the id to Unicode NFC, so that equivalent ids are equal. */
   public ProviderRefund {
-    id = Nfc.of(id);
-    failure = PaymentEventReader.code(failure);
+    id = Nfc.normalize(id);
+    failureCode = PaymentEventReader.code(failureCode);
   }
 
   /**

@@ -37,7 +37,7 @@ public record ProviderSettings(
     Optional<URI> url,
     Optional<String> apiKey,
     Duration timeout,
-    ProviderKeys keys,
+    ProviderKeyFormat keys,
     Duration keyLifetime,
     List<String> webhookSecrets,
     boolean hasLookups,
@@ -109,7 +109,7 @@ public record ProviderSettings(
         url.map(text -> url(prefix + ".url", text)),
         Optional.ofNullable(value.apply(Setting.PROVIDER_API_KEY)),
         Duration.parse(value.apply(Setting.PROVIDER_TIMEOUT)),
-        new ProviderKeys(
+        new ProviderKeyFormat(
             Integer.parseInt(value.apply(Setting.PROVIDER_KEY_LENGTH)),
             Boolean.parseBoolean(value.apply(Setting.PROVIDER_KEY_QUOTED))),
         Duration.parse(value.apply(Setting.PROVIDER_KEY_LIFETIME)),

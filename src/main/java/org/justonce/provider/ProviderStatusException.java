@@ -32,7 +32,7 @@ public final class ProviderStatusException extends IOException {
       return ProviderOutcome.Cause.ITEM_FAILURE;
     }
     return isReplayedForSameKey
-        ? ProviderOutcome.Cause.STORED_FAILURE
+        ? ProviderOutcome.Cause.REPLAYED_FAILURE
         : ProviderOutcome.Cause.FAILURE;
   }
 }

@@ -66,7 +66,7 @@ public class Recoveries {
    *
    * @return the epoch if expiry is not suspended
    */
-  public Instant ordersHeldUpTo() {
+  public Instant expirySuspendedUpTo() {
     return new ListQuery("SELECT noticed_at FROM recovery")
         .and("checked_at IS NULL AND hold_until > CURRENT_TIMESTAMP")
         .orderBy("noticed_at DESC")

@@ -11,12 +11,12 @@ import org.eclipse.microprofile.health.Readiness;
 @Readiness
 @ApplicationScoped
 public class RecoveryReadiness implements HealthCheck {
-  @Inject private RecoveryWatch monitor;
+  @Inject private RecoveryMonitor monitor;
 
   @Override
   public HealthCheckResponse call() {
     HealthCheckResponseBuilder response = HealthCheckResponse.named("recovery").up();
     // Never report "degraded":false here: scripts take that to mean that the broker works.
-    return (monitor.openCount() > 0 ? response.withData("degraded", true) : response).build();
+    return (monitor.uncheckedCount() > 0 ? response.withData("degraded", true) : response).build();
   }
 }

@@ -29,11 +29,12 @@ import org.justonce.messaging.MessageOrigin;
  *
  * @param id for {@code JMSCorrelationID}; null for none
  * @param isBytes whether the id is the hexadecimal form of bytes
- * @param secondId the correlation id of a second reply; null for none
- * @param otherId the id under which the single reply is resent if it stays unread; null for none
+ * @param secondReplyId the correlation id of a second reply; null for none
+ * @param fallbackId the id under which the single reply is resent if it stays unread; null for none
  * @param messageId the request's {@code messageId} property; null for none
  */
-record Correlation(String id, boolean isBytes, String secondId, String otherId, String messageId) {
+record Correlation(
+    String id, boolean isBytes, String secondReplyId, String fallbackId, String messageId) {
   /** The property in which a request names the id that its sender waits for. */
   private static final String CORRELATE_BY = "correlateBy";
 
@@ -115,15 +116,15 @@ record Correlation(String id, boolean isBytes, String secondId, String otherId, 
     return JSON.createObjectBuilder()
         .add("id", NullableText.of(id))
         .add("bytes", isBytes)
-        .add("secondId", NullableText.of(secondId))
-        .add("otherId", NullableText.of(otherId))
+        .add("secondId", NullableText.of(secondReplyId))
+        .add("otherId", NullableText.of(fallbackId))
         .add("messageId", NullableText.of(messageId))
         .build()
         .toString();
   }
 
   /** The id for the column {@code correlation_id}, read by release 1.0.0; null if unstorable. */
-  String column() {
+  String legacyColumnValue() {
     return id == null || isBytes || id.length() > Delivery.MAX_ID_LENGTH || id.indexOf(0) >= 0
         ? null
         : id;

@@ -72,7 +72,7 @@ final class DirectReplies {
 
   /** Returns whether the broker has stored all the messages. */
   boolean send(ReplyAddress to, List<OutgoingMessage> messages) {
-    return unreadReplies.watch(List.of(to), () -> send(messages));
+    return unreadReplies.sendAndWatch(List.of(to), () -> send(messages));
   }
 
   private boolean send(List<OutgoingMessage> messages) {

@@ -75,7 +75,7 @@ class Replies {
         CallContext.current().trace().stored(),
         to.map(ReplyAddress::destination).orElse(null),
         to.filter(ReplyAddress::isTopic).isPresent() ? 1 : 0,
-        to.map(ReplyAddress::correlation).map(Correlation::column).orElse(null),
+        to.map(ReplyAddress::correlation).map(Correlation::legacyColumnValue).orElse(null),
         to.map(ReplyAddress::correlation).orElse(Correlation.by(null)).json(),
         1,
         to.isPresent() ? 1 : 0);
@@ -95,7 +95,7 @@ class Replies {
             .formatted(database.now(), database.nowPlus(LOCAL_RESERVATION)),
         to.destination(),
         to.isTopic() ? 1 : 0,
-        to.correlation().column(),
+        to.correlation().legacyColumnValue(),
         to.correlation().json(),
         delivery.consumer(),
         delivery.messageId());

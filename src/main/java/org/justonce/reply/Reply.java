@@ -69,11 +69,11 @@ public class Reply {
   }
 
   /** Describes the request for the log. */
-  String subject() {
+  String requestDescription() {
     return "message " + messageId + " of " + consumer;
   }
 
-  ReplyAddress to() {
+  ReplyAddress address() {
     return new ReplyAddress(
         destination,
         topic == 1,
@@ -102,11 +102,11 @@ public class Reply {
 
   /** Whether the reply is still to be sent to a different requester, and has not failed. */
   boolean isPendingForOtherRequester(ReplyAddress requester) {
-    return dueAt != null && !hasFailed() && !to().equals(requester);
+    return dueAt != null && !hasFailed() && !address().equals(requester);
   }
 
   List<OutgoingMessage> messages() {
-    return to().messages(
-            id + "-" + requestCount, status, body, TraceContext.ofStored(traceContext));
+    return address()
+        .messages(id + "-" + requestCount, status, body, TraceContext.ofStored(traceContext));
   }
 }

@@ -82,9 +82,9 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
     if (correlation.messageId() != null) {
       properties.put(IdempotentReceiver.MESSAGE_ID, correlation.messageId());
     }
-    if (correlation.otherId() != null) {
-      properties.put(ReplyQueue.FIRST_ID, correlation.id());
-      properties.put(ReplyQueue.OTHER_ID, correlation.otherId());
+    if (correlation.fallbackId() != null) {
+      properties.put(ReplyQueue.ORIGINAL_ID_PROPERTY, correlation.id());
+      properties.put(ReplyQueue.FALLBACK_ID_PROPERTY, correlation.fallbackId());
     }
     trace.passTo(properties::put);
     String text = ReplyQueueName.dropsProperties(destination) ? withStatus(body, status) : body;
@@ -100,7 +100,7 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
             text,
             bytes,
             Duration.ZERO);
-    return correlation.secondId() == null
+    return correlation.secondReplyId() == null
         ? List.of(first)
         : List.of(
             first,
@@ -108,7 +108,7 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
                 destination,
                 isTopic,
                 duplicateId + "-second",
-                correlation.secondId(),
+                correlation.secondReplyId(),
                 properties,
                 text,
                 null,

@@ -29,13 +29,13 @@ import org.justonce.messaging.IdempotentReceiver;
  */
 record ReplyQueue(Session session, Queue queue) {
   /** The property with the correlation id that a reply was sent under. */
-  static final String FIRST_ID = "justonceCorrelationId";
+  static final String ORIGINAL_ID_PROPERTY = "justonceCorrelationId";
 
   /** The property with the other id of the reply's request. */
-  static final String OTHER_ID = "justonceOtherCorrelationId";
+  static final String FALLBACK_ID_PROPERTY = "justonceOtherCorrelationId";
 
   /** Older messages are not read, since a queue may have many that nobody will take. */
-  static final Duration RECENT = Duration.ofMinutes(1);
+  static final Duration MAX_REPLY_AGE = Duration.ofMinutes(1);
 
   /** The property with the JMSTimestamp that a reply had before its first offer. */
   private static final String FIRST_TIMESTAMP = "justonceTimestamp";
@@ -44,14 +44,19 @@ record ReplyQueue(Session session, Queue queue) {
   private static final long RECEIVE_TIMEOUT_MS = 200;
   private static final List<String> PROPERTIES =
       List.of(
-          "status", IdempotentReceiver.MESSAGE_ID, "traceparent", "tracestate", FIRST_ID, OTHER_ID);
+          "status",
+          IdempotentReceiver.MESSAGE_ID,
+          "traceparent",
+          "tracestate",
+          ORIGINAL_ID_PROPERTY,
+          FALLBACK_ID_PROPERTY);
 
   /** The recent replies with a fallback id that are at the end of the queue, the oldest first. */
   List<Message> lastUnread() throws JMSException {
-    long since = System.currentTimeMillis() - RECENT.toMillis();
+    long since = System.currentTimeMillis() - MAX_REPLY_AGE.toMillis();
     List<Message> replies = new ArrayList<>();
     for (Message message : browse("JMSTimestamp > " + since)) {
-      if (message.propertyExists(OTHER_ID) && firstTimestamp(message) > since) {
+      if (message.propertyExists(FALLBACK_ID_PROPERTY) && firstTimestamp(message) > since) {
         replies.add(message);
       } else {
         replies.clear();
@@ -98,9 +103,10 @@ record ReplyQueue(Session session, Queue queue) {
    * @return whether a consumer has taken a reply
    */
   boolean offer(List<Message> replies) throws JMSException {
-    List<Message> offered = replace(replies, OTHER_ID);
+    List<Message> offered = replace(replies, FALLBACK_ID_PROPERTY);
     return offered.isEmpty()
-        || replace(List.copyOf(browse(selectorOf(offered))), FIRST_ID).size() < replies.size();
+        || replace(List.copyOf(browse(selectorOf(offered))), ORIGINAL_ID_PROPERTY).size()
+            < replies.size();
   }
 
   /** Resends the still unread replies under the id in this property, and returns the copies. */
@@ -114,7 +120,7 @@ record ReplyQueue(Session session, Queue queue) {
         Message taken = consumer.receive(RECEIVE_TIMEOUT_MS);
         if (taken != null) {
           copies.add(0, copyOf(taken, idProperty));
-        } else if (idProperty.equals(OTHER_ID)) {
+        } else if (idProperty.equals(FALLBACK_ID_PROPERTY)) {
           // Another client is consuming, and each further missing reply would cost a timeout.
           break;
         }

@@ -72,7 +72,10 @@ public class ReplyRelay {
 
   void schedule(@Observes JobSchedule jobs) {
     jobs.every(INTERVAL, "Answers to messages", this::relay, wakeUp);
-    jobs.every(UnreadReplies.FIRST_BACKOFF, "Offers of unread replies", unreadReplies::offer);
+    jobs.every(
+        UnreadReplies.FIRST_BACKOFF,
+        "Offers of unread replies",
+        unreadReplies::resendUnderFallbackId);
     jobs.every(
         COUNT_INTERVAL,
         "Count of undeliverable replies",
@@ -112,7 +115,9 @@ public class ReplyRelay {
             claimed.stream()
                 .collect(
                     Collectors.groupingBy(
-                        reply -> reply.to().destination(), LinkedHashMap::new, Collectors.toList()))
+                        reply -> reply.address().destination(),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
                 .values());
     try {
       while (!unsentGroups.isEmpty()) {
@@ -137,8 +142,8 @@ public class ReplyRelay {
             .flatMap(reply -> reply.messages().stream().map(message -> new Part(reply, message)))
             .toList();
     TransactedSender.Result<Part> result =
-        unreadReplies.watch(
-            group.stream().map(Reply::to).toList(),
+        unreadReplies.sendAndWatch(
+            group.stream().map(Reply::address).toList(),
             () ->
                 TransactedSender.configured()
                     .sendWithin(SEND_TIMEOUT, timer, parts, Part::message));
@@ -174,7 +179,7 @@ public class ReplyRelay {
   }
 
   private void handleFailure(List<Reply> group, String failure, boolean mayGiveUp) {
-    String destination = group.get(0).to().destination();
+    String destination = group.get(0).address().destination();
     List<Reply> newFailures =
         group.stream()
             .filter(reply -> !reply.hasFailed() && reply.age().compareTo(FAILURE_GRACE_PERIOD) >= 0)
@@ -182,7 +187,7 @@ public class ReplyRelay {
     if (!newFailures.isEmpty()) {
       LOG.warn(
           "Cannot send the reply to %s to %s; retrying: %s"
-              .formatted(newFailures.get(0).subject(), destination, failure));
+              .formatted(newFailures.get(0).requestDescription(), destination, failure));
       replies.recordFailure(newFailures, failure);
     }
     List<Reply> expiredReplies =
@@ -195,7 +200,7 @@ public class ReplyRelay {
         reply ->
             LOG.warn(
                 "Gave up the reply to %s: %s takes nothing. Its sender gets it by repeating the request"
-                    .formatted(reply.subject(), destination)));
+                    .formatted(reply.requestDescription(), destination)));
     Duration backoff = backoff(group.get(0));
     skippedDestinations.add(destination, backoff.multipliedBy(2).plus(INTERVAL));
     replies.postpone(group, backoff);

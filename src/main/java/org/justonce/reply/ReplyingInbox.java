@@ -167,7 +167,7 @@ public class ReplyingInbox {
       rejection(e.failure()).ifPresent(problem -> sendRejection(message, problem));
       throw e;
     }
-    owedReply.get().ifPresent(reply -> directReplies.send(reply.to(), reply.messages()));
+    owedReply.get().ifPresent(reply -> directReplies.send(reply.address(), reply.messages()));
   }
 
   private Optional<Reply> resend(Delivery delivery, Optional<Reply> stored, ReplyAddress to) {

@@ -38,7 +38,7 @@ class UnreadReplies {
   private static final int MAX_QUEUES = 1_000;
 
   private final Cache<String, QueueWatch> watches =
-      cache().expireAfterAccess(ReplyQueue.RECENT).build();
+      cache().expireAfterAccess(ReplyQueue.MAX_REPLY_AGE).build();
   private final Cache<String, Boolean> loggedWarnings = cache().build();
 
   /** The broker logs each access that it denies, so denied queues are skipped for a while. */
@@ -56,14 +56,14 @@ class UnreadReplies {
   }
 
   /** Runs a send to one destination, but never during an offer, so that replies stay in order. */
-  <T> T watch(List<ReplyAddress> addresses, Supplier<T> send) {
+  <T> T sendAndWatch(List<ReplyAddress> addresses, Supplier<T> send) {
     for (ReplyAddress to : addresses) {
       Correlation ids = to.correlation();
-      if (ids.secondId() != null) {
+      if (ids.secondReplyId() != null) {
         warn(
             to.destination(),
             "Each gets two replies, so a sender that takes the next message misreads them");
-      } else if (ids.otherId() != null) {
+      } else if (ids.fallbackId() != null) {
         String id = ids.id().equals(ids.messageId()) ? "messageId" : "JMSMessageID";
         warn(
             to.destination(),
@@ -80,7 +80,7 @@ class UnreadReplies {
   }
 
   /** Makes the offers that are due. Transaction: none may be active. */
-  void offer() {
+  void resendUnderFallbackId() {
     watches.asMap().values().forEach(QueueWatch::offerIfDue);
   }
 

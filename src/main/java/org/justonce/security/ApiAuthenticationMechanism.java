@@ -87,7 +87,7 @@ public class ApiAuthenticationMechanism implements HttpAuthenticationMechanism {
         CurrentCaller.attach(request, operator.get());
         return login(operator.get(), context);
       }
-      String login = LoginAddress.from(request, path(request));
+      String login = LoginRedirects.loginUrlFor(request, path(request));
       if ("partial/ajax".equals(request.getHeader("Faces-Request"))) {
         response.setContentType("text/xml;charset=UTF-8");
         response

@@ -82,7 +82,7 @@ class ApiKeys {
     database.connect();
     return new ListQuery("SELECT k FROM ApiKey k")
         .and("k.client = ?", client)
-        .and("k.tenant = ?", tenant.only())
+        .and("k.tenant = ?", tenant.singleTenant())
         .orderBy("k.createdAt DESC", "k.id DESC")
         .after(id, last -> List.of(createdAt, last))
         .entities(entityManager, ApiKey.class, limit);

@@ -85,7 +85,8 @@ public class ApprovalThresholds {
    * @param orderTotalMinor the sum of operators' earlier decisions for the order
    * @param personTotalMinor the sum of the person's decisions in the last 24 hours
    */
-  public long allowance(long orderTotalMinor, long personTotalMinor, String currency) {
+  public long maxMinorWithoutApproval(
+      long orderTotalMinor, long personTotalMinor, String currency) {
     return Math.max(
         0,
         Math.min(

@@ -24,7 +24,7 @@ public interface AuditTrail {
    *
    * @param actor the person who decided; the {@link CurrentCaller} may be the approver instead
    */
-  void recordMoney(
+  void recordMoneyDecision(
       String actor, AuditAction action, String target, String reason, AuditedMoney money);
 
   /** Records a login attempt or logout. An unknown client is null. Transaction: a new one. */

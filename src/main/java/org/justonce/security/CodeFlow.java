@@ -45,7 +45,7 @@ record CodeFlow(OidcProvider provider, String baseUrl, String secret) {
   static final String CALLBACK_PATH = "/sso/callback";
 
   /** A successful login. The URI ends the session at the provider, and is null if unsupported. */
-  record SignedIn(ApiClient client, Instant until, URI logout) implements Serializable {}
+  record Login(ApiClient client, Instant expiresAt, URI logoutUri) implements Serializable {}
 
   URI begin(State state) {
     OidcSettings settings = provider.settings();
@@ -62,7 +62,7 @@ record CodeFlow(OidcProvider provider, String baseUrl, String secret) {
         .toURI();
   }
 
-  SignedIn finish(String code) throws SignOnException, IOException {
+  Login finish(String code) throws SignOnException, IOException {
     OidcSettings settings = provider.settings();
     try {
       OIDCTokens tokens = redeem(code);
@@ -71,7 +71,7 @@ record CodeFlow(OidcProvider provider, String baseUrl, String secret) {
           && provider.metadata().getUserInfoEndpointURI() != null) {
         userInfo(tokens, claims.get("sub")).forEach(claims::putIfAbsent);
       }
-      return new SignedIn(
+      return new Login(
           settings.groups().callerOf(claims),
           Instant.now().plus(settings.sessionLifetime()),
           logoutUri(tokens.getIDToken(), claims));

@@ -72,7 +72,7 @@ public class ConsoleSession {
   }
 
   /** The same for somebody whom the identity provider knows. */
-  void login(HttpServletRequest request, CodeFlow.SignedIn person) throws SignOnException {
+  void login(HttpServletRequest request, CodeFlow.Login person) throws SignOnException {
     if (!person.client().isOperator()) {
       throw new SignOnException(
           person.client(),
@@ -105,8 +105,8 @@ public class ConsoleSession {
     Optional.ofNullable(request.getSession(false)).ifPresent(HttpSession::invalidate);
     CurrentCaller.of(request)
         .ifPresent(client -> note(request, AuditAction.LOGGED_OUT, client, null));
-    return proof instanceof CodeFlow.SignedIn person
-        ? Optional.ofNullable(person.logout())
+    return proof instanceof CodeFlow.Login person
+        ? Optional.ofNullable(person.logoutUri())
         : Optional.empty();
   }
 
@@ -117,8 +117,8 @@ public class ConsoleSession {
    */
   Optional<ApiClient> operator(HttpServletRequest request) {
     Object proof = proof(request);
-    if (proof instanceof CodeFlow.SignedIn person) {
-      return Instant.now().isBefore(person.until())
+    if (proof instanceof CodeFlow.Login person) {
+      return Instant.now().isBefore(person.expiresAt())
           ? Optional.of(person.client())
           : Optional.empty();
     }

@@ -27,7 +27,8 @@ public final class CurrentCaller {
   }
 
   /** Runs the filter chain with the request's caller bound to the current thread. */
-  public static void serve(HttpServletRequest request, ServletResponse response, FilterChain chain)
+  public static void runChainAsCaller(
+      HttpServletRequest request, ServletResponse response, FilterChain chain)
       throws IOException, ServletException {
     CURRENT.set(of(request).orElse(null));
     try {
@@ -61,7 +62,7 @@ public final class CurrentCaller {
     if (requestedTenant != null && !callerScope.includes(requestedTenant)) {
       throw new ProblemException(
           CommonProblem.FORBIDDEN,
-          "You may see only the tenant " + callerScope.only().orElseThrow() + ".");
+          "You may see only the tenant " + callerScope.singleTenant().orElseThrow() + ".");
     }
     return requestedTenant == null ? callerScope : TenantScope.of(requestedTenant);
   }

@@ -87,7 +87,7 @@ public class SignOnServlet extends HttpServlet {
         COOKIE_PREFIX + state,
         secret
             + "."
-            + URLEncoder.encode(LoginAddress.pageOrOverview(request.getParameter("page")), UTF_8),
+            + URLEncoder.encode(LoginRedirects.pageOrOverview(request.getParameter("page")), UTF_8),
         LOGIN_TIMEOUT_SECONDS);
     response.sendRedirect(new CodeFlow(provider, baseUrl, secret).begin(state).toString());
   }
@@ -117,15 +117,15 @@ public class SignOnServlet extends HttpServlet {
           request.getParameter("error"), request.getParameter("error_description"));
     }
     String[] secretAndPage = loginCookie.getValue().split("\\.", 2);
-    CodeFlow.SignedIn login = new CodeFlow(provider, baseUrl, secretAndPage[0]).finish(code);
-    request.setAttribute(LOGOUT_URI_ATTRIBUTE, login.logout());
+    CodeFlow.Login login = new CodeFlow(provider, baseUrl, secretAndPage[0]).finish(code);
+    request.setAttribute(LOGOUT_URI_ATTRIBUTE, login.logoutUri());
     session.login(request, login);
     ConsoleAnswer.leadTo(
         request,
         response,
         "You are logged in",
         request.getContextPath()
-            + LoginAddress.pageOrOverview(URLDecoder.decode(secretAndPage[1], UTF_8)));
+            + LoginRedirects.pageOrOverview(URLDecoder.decode(secretAndPage[1], UTF_8)));
   }
 
   private static void setCookie(

@@ -230,7 +230,7 @@ public enum Setting {
   PROVIDER_URL(ofProvider(".url"), null, URL),
   PROVIDER_API_KEY(ofProvider(".api-key"), null, TOKEN),
   PROVIDER_TIMEOUT(
-      ofProvider(".timeout"), "PT10S", duration("PT0.001S", Setting.LONGEST_PROVIDER_TIMEOUT)),
+      ofProvider(".timeout"), "PT10S", duration("PT0.001S", Setting.MAX_PROVIDER_TIMEOUT)),
   PROVIDER_KEY_LENGTH(ofProvider(".key-length"), "250", number(16, 250)),
   PROVIDER_KEY_QUOTED(ofProvider(".key-quoted"), "false", BOOLEAN),
   PROVIDER_KEY_LIFETIME(ofProvider(".key-lifetime"), "PT24H", duration("PT0.001S", "P365D")),
@@ -244,7 +244,7 @@ public enum Setting {
   WEBHOOK_MAX_CONCURRENT("justonce.payment.webhook-max-concurrent", "8", atLeast(1));
 
   /** Leaves time within the transaction timeout for the lock waits around a provider call. */
-  public static final String LONGEST_PROVIDER_TIMEOUT = "PT20S";
+  public static final String MAX_PROVIDER_TIMEOUT = "PT20S";
 
   /** Stands for the name of a provider or route in a key. */
   private static final String NAME_PLACEHOLDER = "<name>";

@@ -6,14 +6,14 @@ package org.justonce.spreadsheet;
  * @param row the one-based row number
  * @param column the title of the column in the file
  * @param text the content, without surrounding whitespace
- * @param number whether the file stores a number, in which case {@code text} has a decimal point
+ * @param isNumeric whether the file stores a number, in which case {@code text} has a decimal point
  *     and no thousands separators; always false for CSV
  * @param unit the symbol that the number format displays, such as {@code €}; empty if none
  */
-public record Cell(int row, String column, String text, boolean number, String unit) {
+public record Cell(int row, String column, String text, boolean isNumeric, String unit) {
 
-  public Cell(int row, String column, String text, boolean number) {
-    this(row, column, text, number, "");
+  public Cell(int row, String column, String text, boolean isNumeric) {
+    this(row, column, text, isNumeric, "");
   }
 
   public boolean isEmpty() {

@@ -61,7 +61,7 @@ final class CsvRows implements RawTable.Rows {
         throw Limits.cellTooLong(line);
       }
       if (cell.indexOf(REPLACEMENT_CHARACTER) >= 0) {
-        throw TextEncoding.unreadable(line);
+        throw TextEncoding.decodingError(line);
       }
       cells.add(CsvText.parse(cell.replace("\r\n", "\n")));
     }

@@ -33,7 +33,7 @@ final class CsvText {
     return UNSAFE.matcher(text).matches() ? "'" + text : text;
   }
 
-  static boolean isError(String text) {
+  static boolean isFormulaError(String text) {
     return text.charAt(0) == '#' && ERROR.matcher(text).matches();
   }
 
@@ -52,7 +52,7 @@ final class CsvText {
           ? RawCell.text(formula.group(1))
           : new RawCell(text, RawCell.Kind.TEXT);
     }
-    if (isError(text)) {
+    if (isFormulaError(text)) {
       return new RawCell(text, RawCell.Kind.ERROR);
     }
     return new RawCell(

@@ -92,7 +92,7 @@ record Header(RawTable table, RawRow titles, ColumnMapping mapping, String textA
     }
     return IntStream.iterate(
             row.cells().indexOf(nonEmptyCells.get(0)) + 1,
-            index -> row.displayedCell(index).isCovered(),
+            index -> row.displayedCell(index).isMergedFromLeft(),
             index -> index + 1)
         .anyMatch(mapping.indexes()::containsValue);
   }

@@ -51,7 +51,8 @@ final class MergedCells {
       if (!isCovered || area.value().isEmpty()) {
         mergedCells.add(RawCell.EMPTY);
       } else {
-        mergedCells.add(area.range().getFirstColumn() < column ? RawCell.COVERED : area.value());
+        mergedCells.add(
+            area.range().getFirstColumn() < column ? RawCell.MERGED_FROM_LEFT : area.value());
       }
     }
     return new RawRow(row.number(), ownCells, mergedCells, row.isHidden());
@@ -63,7 +64,7 @@ final class MergedCells {
     for (int column = range.getFirstColumn(); column <= last; column++) {
       if (latestAreas[column] != null
           && latestAreas[column].range().containsRow(range.getFirstRow())) {
-        throw XlsxCheck.damaged();
+        throw XlsxCheck.damagedFileError();
       }
       latestAreas[column] = area;
       width = Math.max(width, column + 1);

@@ -65,7 +65,7 @@ final class MergedTitles {
   }
 
   private boolean isMergedFromLeft(int index) {
-    return index < titles.size() && titles.get(index).isCovered();
+    return index < titles.size() && titles.get(index).isMergedFromLeft();
   }
 
   private void append(RawRow row) {
@@ -89,7 +89,7 @@ final class MergedTitles {
     RawCell titleToLeft = RawCell.EMPTY;
     boolean hasUntitledColumn = false;
     for (int index = 0; index < titles.size(); index++) {
-      if (!titles.get(index).isCovered()) {
+      if (!titles.get(index).isMergedFromLeft()) {
         titleToLeft = titles.get(index);
       } else if (row.cell(index).isEmpty()) {
         hasUntitledColumn = true;

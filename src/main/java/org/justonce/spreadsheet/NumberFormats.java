@@ -79,11 +79,11 @@ final class NumberFormats {
     try {
       BigDecimal number = new BigDecimal(value.strip()).round(PRECISION);
       if (Math.abs((long) number.scale()) > 1000) {
-        throw XlsxCheck.damaged();
+        throw XlsxCheck.damagedFileError();
       }
       return number;
     } catch (NumberFormatException e) {
-      throw XlsxCheck.damaged();
+      throw XlsxCheck.damagedFileError();
     }
   }
 

@@ -31,7 +31,7 @@ public final class NumberReader {
 
   /** Records the decimal mark that the cell uses, if the cell holds an unambiguous number. */
   public void learnDecimalMark(Cell cell) {
-    WrittenNumber number = cell.number() ? null : WrittenNumber.of(cell.text());
+    WrittenNumber number = cell.isNumeric() ? null : WrittenNumber.of(cell.text());
     if (number != null) {
       sawDecimalPoint |= number.impliedDecimalMark() == '.';
       sawDecimalComma |= number.impliedDecimalMark() == ',';
@@ -72,7 +72,7 @@ public final class NumberReader {
 
   /** Parses an amount, or a quantity if the currency is null. */
   private BigDecimal value(Cell cell, Currency currency) {
-    if (cell.number()) {
+    if (cell.isNumeric()) {
       String unit = cell.unit().replaceAll("[.,]?\\p{Pd}+", "");
       if (currency == null ? !isQuantityUnit(unit) : !CurrencySigns.matches(unit, currency)) {
         throw cell.problem(

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
  *
  * @param cells the row's own cells, which are empty where a merged area covers them
  * @param mergedCells for each column, the value of a merged area that begins above, or {@link
- *     RawCell#COVERED} if the area begins further left
+ *     RawCell#MERGED_FROM_LEFT} if the area begins further left
  */
 record RawRow(int number, List<RawCell> cells, List<RawCell> mergedCells, boolean isHidden) {
 

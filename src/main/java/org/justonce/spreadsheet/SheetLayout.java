@@ -23,7 +23,7 @@ final class SheetLayout {
   void readMergeCell(XMLStreamReader xml) {
     String area = xml.getAttributeValue(null, "ref");
     if (area == null || !AREA.matcher(area).matches()) {
-      throw XlsxCheck.damaged();
+      throw XlsxCheck.damagedFileError();
     }
     mergedAreas.add(CellRangeAddress.valueOf(area));
   }

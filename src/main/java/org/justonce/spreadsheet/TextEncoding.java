@@ -99,7 +99,7 @@ record TextEncoding(Charset charset, int bomLength) {
     for (Charset charset :
         Stream.concat(WESTERN_CHARSETS.stream(), guess(file).stream()).toList()) {
       try (Reader text = new InputStreamReader(Files.newInputStream(file), charset)) {
-        double score = TextPlausibility.of(text);
+        double score = TextPlausibility.meanScore(text);
         if (score > bestScore) {
           best = charset;
           bestScore = score;
@@ -107,7 +107,7 @@ record TextEncoding(Charset charset, int bomLength) {
       }
     }
     if (best == null || (WESTERN_CHARSETS.contains(best) && isMisdetected(file, best))) {
-      throw unreadable(detector.firstNonAsciiLine());
+      throw decodingError(detector.firstNonAsciiLine());
     }
     return best;
   }
@@ -128,7 +128,7 @@ record TextEncoding(Charset charset, int bomLength) {
         : Optional.empty();
   }
 
-  static TableException unreadable(int line) {
+  static TableException decodingError(int line) {
     return new TableException(
         Code.LETTERS,
         line,

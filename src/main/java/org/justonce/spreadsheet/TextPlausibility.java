@@ -29,7 +29,7 @@ final class TextPlausibility {
   private TextPlausibility() {}
 
   /** Returns the mean score of the non-ASCII characters, or 0 if there are none. */
-  static double of(Reader text) throws IOException {
+  static double meanScore(Reader text) throws IOException {
     BufferedReader reader = new BufferedReader(text);
     long sum = 0;
     int count = 0;

@@ -49,11 +49,11 @@ final class XlsxCheck {
       try (InputStream bytes = check.new SizeLimitedStream(zip.getInputStream(part))) {
         check.read("/" + part.getName(), check.factory.createXMLStreamReader(bytes));
       } catch (XMLStreamException | IllegalArgumentException | IndexOutOfBoundsException e) {
-        throw damaged();
+        throw damagedFileError();
       }
     }
     if (check.maxStringIndex >= check.sharedStrings) {
-      throw damaged();
+      throw damagedFileError();
     }
     return check;
   }
@@ -77,12 +77,12 @@ final class XlsxCheck {
   SheetLayout layoutOf(String sheetId) {
     SheetLayout layout = layoutsByPart.get(partsBySheetId.get(sheetId));
     if (layout == null) {
-      throw damaged();
+      throw damagedFileError();
     }
     return layout;
   }
 
-  static TableException damaged() {
+  static TableException damagedFileError() {
     return new TableException(
         Code.DAMAGED,
         "The file is damaged or not whole. Open it in a spreadsheet, save it, and send it again.");
@@ -172,7 +172,7 @@ final class XlsxCheck {
     try {
       return text.isEmpty() ? -1 : Integer.parseUnsignedInt(text.strip());
     } catch (NumberFormatException e) {
-      throw damaged();
+      throw damagedFileError();
     }
   }
 

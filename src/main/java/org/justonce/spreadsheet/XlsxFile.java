@@ -50,7 +50,7 @@ final class XlsxFile implements RawTable.Source {
       check = XlsxCheck.check(zip);
       repairedCopy = check.needsRepair() ? Optional.of(XlsxRepair.copyOf(zip)) : Optional.empty();
     } catch (ZipException e) {
-      throw XlsxCheck.damaged();
+      throw XlsxCheck.damagedFileError();
     }
     try {
       return new XlsxFile(
@@ -60,7 +60,7 @@ final class XlsxFile implements RawTable.Source {
           repairedCopy);
     } catch (ExcelReaderException | IllegalArgumentException | NullPointerException e) {
       delete(repairedCopy);
-      throw XlsxCheck.damaged();
+      throw XlsxCheck.damagedFileError();
     }
   }
 
@@ -119,7 +119,7 @@ final class XlsxFile implements RawTable.Source {
         try {
           return new XlsxRows(sheet.openStream(), layout);
         } catch (ExcelReaderException e) {
-          throw XlsxCheck.damaged();
+          throw XlsxCheck.damagedFileError();
         }
       }
     };

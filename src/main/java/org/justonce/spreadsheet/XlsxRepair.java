@@ -42,7 +42,7 @@ final class XlsxRepair {
       }
       isComplete = true;
     } catch (XMLStreamException e) {
-      throw XlsxCheck.damaged();
+      throw XlsxCheck.damagedFileError();
     } finally {
       if (!isComplete) {
         Files.delete(copy);

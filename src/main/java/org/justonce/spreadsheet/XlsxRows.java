@@ -38,7 +38,7 @@ final class XlsxRows implements RawTable.Rows {
     } catch (TableException e) {
       throw e;
     } catch (RuntimeException e) {
-      throw XlsxCheck.damaged();
+      throw XlsxCheck.damagedFileError();
     }
   }
 
@@ -66,7 +66,7 @@ final class XlsxRows implements RawTable.Rows {
     String value = cell.getRawValue();
     if (value == null || value.isEmpty()) {
       boolean lacksResult = cell.getType() == CellType.FORMULA && value == null;
-      return lacksResult ? new RawCell("", RawCell.Kind.NO_RESULT) : RawCell.EMPTY;
+      return lacksResult ? new RawCell("", RawCell.Kind.UNCALCULATED_FORMULA) : RawCell.EMPTY;
     }
     if (value.length() > Limits.MAX_CELL_LENGTH) {
       throw Limits.cellTooLong(rowNumber);
@@ -78,7 +78,7 @@ final class XlsxRows implements RawTable.Rows {
       return NumberFormats.cell(value, cell.getDataFormatId(), cell.getDataFormatString());
     }
     if (cell.getType() == CellType.ERROR
-        || (cell.getType() == CellType.FORMULA && CsvText.isError(value))) {
+        || (cell.getType() == CellType.FORMULA && CsvText.isFormulaError(value))) {
       return new RawCell(value, RawCell.Kind.ERROR);
     }
     return RawCell.text(unescaped(value));

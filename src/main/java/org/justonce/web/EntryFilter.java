@@ -77,7 +77,7 @@ public class EntryFilter extends HttpFilter {
                 (isApi ? authenticate(path, request, response) : Optional.of(request))
                     .filter(authenticated -> checkHeaders(authenticated, response, isApi)));
     if (admitted.isPresent() && isApi) {
-      CurrentCaller.serve(admitted.get(), response, chain);
+      CurrentCaller.runChainAsCaller(admitted.get(), response, chain);
     } else if (admitted.isPresent()) {
       chain.doFilter(request, response);
     }

@@ -21,7 +21,7 @@ import jakarta.ws.rs.ext.Provider;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.util.stream.Stream;
-import org.justonce.admin.api.OfOwnTenant;
+import org.justonce.admin.api.TenantChecked;
 import org.justonce.admin.approval.ApprovalProblem;
 import org.justonce.application.TenantScope;
 import org.justonce.application.http.FileBody;
@@ -82,7 +82,7 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
     boolean isOrderRequest = annotation(OfOrder.class) != null;
     if (isOrderRequest) {
       nameOrderInLog(id);
-      LockedRows.announce(request, () -> OrderedSkus.in(context.getEntityStream()));
+      LockedRows.announce(request, () -> OrderedSkus.readFrom(context.getEntityStream()));
     }
     readBody(context);
     // The permit is taken after reading the body, so that a slow client does not hold one.
@@ -121,7 +121,7 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
             .filter(ApiClient::isOperator)
             .map(ApiClient::scope)
             .orElse(TenantScope.ALL);
-    OfOwnTenant target = annotation(OfOwnTenant.class);
+    TenantChecked target = annotation(TenantChecked.class);
     if (!tenant.isAll() && target != null && id != null && !owns(tenant, target, id)) {
       throw new ProblemException(
           switch (target.value()) {
@@ -134,7 +134,7 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
     }
   }
 
-  private boolean owns(TenantScope tenant, OfOwnTenant target, String id) {
+  private boolean owns(TenantScope tenant, TenantChecked target, String id) {
     permits.begin(request);
     try {
       return ownership.owns(tenant, target.value(), id);

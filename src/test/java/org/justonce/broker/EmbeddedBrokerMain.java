@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
-import org.justonce.it.rig.BrokerStall;
+import org.justonce.it.rig.JournalStallPlugin;
 import org.justonce.messaging.Destinations;
 
 /** The embedded broker in a process of its own, for servers that cannot embed it. */
@@ -36,7 +36,7 @@ public final class EmbeddedBrokerMain {
     Field serverField = ArtemisBroker.class.getDeclaredField("server");
     serverField.setAccessible(true);
     ActiveMQServer server = ((EmbeddedActiveMQ) serverField.get(broker)).getActiveMQServer();
-    server.registerBrokerPlugin(new BrokerStall(server, Path.of(arguments[0])));
+    server.registerBrokerPlugin(new JournalStallPlugin(server, Path.of(arguments[0])));
     System.out.println(READY);
     System.in.readAllBytes();
     System.exit(0);

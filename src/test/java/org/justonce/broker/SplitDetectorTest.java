@@ -40,7 +40,7 @@ class SplitDetectorTest {
     database.execute("DELETE FROM outbox");
     transactions = new Transactions(database);
     Consumer<EventsInDoubt> resend = events -> resendStartTimes.add(events.from());
-    terms = transactions.managed(BrokerTerms.class, new BrokerTerms(transactions.database, resend));
+    terms = transactions.proxyOf(BrokerTerms.class, new BrokerTerms(transactions.database, resend));
   }
 
   @Test
@@ -50,7 +50,7 @@ class SplitDetectorTest {
     for (int checks : List.of(3, 1, 1, 2, 20, 20)) {
       runChecks(checks, activeBrokers.contains("mq1") ? "mq2" : "mq1");
       insertSentEvent(now);
-      assertThat(nodes).allMatch(node -> node.split().isEmpty());
+      assertThat(nodes).allMatch(node -> node.splitBrain().isEmpty());
     }
 
     assertThat(resendStartTimes).isEmpty();
@@ -69,13 +69,13 @@ class SplitDetectorTest {
     now = now.plus(HOUR);
 
     runChecks(4, "mq1", "mq2");
-    assertThat(nodes).allMatch(node -> node.split().orElseThrow().newer().equals("mq1"));
+    assertThat(nodes).allMatch(node -> node.splitBrain().orElseThrow().newerBroker().equals("mq1"));
     runChecks(20, "mq1", "mq2");
     assertThat(resendStartTimes).isEmpty();
     runChecks(20, "mq1");
 
     assertThat(resendStartTimes).containsExactly(delayedEventCreatedAt);
-    assertThat(nodes).allMatch(node -> node.split().isEmpty());
+    assertThat(nodes).allMatch(node -> node.splitBrain().isEmpty());
   }
 
   @Test
@@ -89,7 +89,7 @@ class SplitDetectorTest {
     runChecks(4, "mq1", "mq2");
     Instant createdAt = now;
     insertSentEvent(createdAt);
-    assertThat(nodes.get(0).split().orElseThrow().newer()).isEqualTo("mq1");
+    assertThat(nodes.get(0).splitBrain().orElseThrow().newerBroker()).isEqualTo("mq1");
 
     runChecks(20, "mq2");
 
@@ -104,7 +104,7 @@ class SplitDetectorTest {
     runChecks(20, "mq1", "mq2");
     Instant createdAt = now;
     insertSentEvent(createdAt);
-    assertThat(nodes).allMatch(node -> node.split().isPresent());
+    assertThat(nodes).allMatch(node -> node.splitBrain().isPresent());
     assertThat(resendStartTimes).isEmpty();
 
     runChecks(20, "mq1");

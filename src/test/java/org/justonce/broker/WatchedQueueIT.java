@@ -220,11 +220,11 @@ class WatchedQueueIT {
     QueueState open = new QueueState(new ConsumedQueue(QUEUE, QUEUE), SESSIONS, null, null);
     QueueProgress progress = new QueueProgress(open.queue(), activity, now::get);
     progress.check(open, broker);
-    assertThat(progress.addTo(open).fault()).isNull();
+    assertThat(progress.withStall(open).fault()).isNull();
     inBetween.run();
     now.set(Instant.EPOCH.plus(QueueProgress.STALL_THRESHOLD));
     progress.check(open, broker);
-    return progress.addTo(open).fault();
+    return progress.withStall(open).fault();
   }
 
   private void assertConsumedAt(

@@ -3,7 +3,8 @@ package org.justonce.catalogue;
 import org.justonce.platform.Transactions;
 
 /** The catalogue's services for tests without a server. They join the caller's transaction. */
-public record TestedCatalogue(Catalogue catalogue, Inventory inventory, ProductBatchWriter many) {
+public record TestedCatalogue(
+    Catalogue catalogue, Inventory inventory, ProductBatchWriter batchWriter) {
 
   public TestedCatalogue(Transactions transactions, StockLevels levels) {
     this(
@@ -13,7 +14,7 @@ public record TestedCatalogue(Catalogue catalogue, Inventory inventory, ProductB
   }
 
   public static ProductQueries queries(Transactions transactions, StockLevels levels) {
-    return transactions.managed(
+    return transactions.proxyOf(
         ProductQueries.class,
         new ProductQueries(transactions.entityManager, transactions.database, levels));
   }

@@ -19,7 +19,7 @@ final class ClientFixture implements AutoCloseable {
   final ScriptedServer server = new ScriptedServer();
   final List<Duration> backoffs = new CopyOnWriteArrayList<>();
   volatile Instant now = Instant.parse("2030-01-01T00:00:00Z");
-  volatile double random = 1;
+  volatile double jitterFraction = 1;
   volatile RetrySchedule.Sleeper duringBackoff = pause -> {};
 
   private final HttpClient http =
@@ -31,7 +31,7 @@ final class ClientFixture implements AutoCloseable {
         .http(http)
         .deadline(DEADLINE)
         .backoff(Duration.ofSeconds(30), Duration.ofSeconds(30))
-        .time(() -> now, this::sleep, () -> random);
+        .testTiming(() -> now, this::sleep, () -> jitterFraction);
   }
 
   private synchronized void sleep(Duration pause) throws InterruptedException {
@@ -46,11 +46,11 @@ final class ClientFixture implements AutoCloseable {
   }
 
   Outcome send(Step... script) {
-    server.play(script);
+    server.setScript(script);
     return client().build().send(post().build());
   }
 
-  List<String> keys() {
+  List<String> receivedKeys() {
     return server.receivedRequests().stream().map(ScriptedServer.ReceivedRequest::key).toList();
   }
 

@@ -43,7 +43,7 @@ class JustonceClientTest {
   @ValueSource(strings = {"POST", "PUT", "PATCH", "DELETE"})
   void everyAttemptSendsTheSameRequestEvenIfTheBodyCanBeReadOnlyOnce(String method) {
     InputStream singleUseBody = new ByteArrayInputStream(ClientFixture.BODY.getBytes(UTF_8));
-    fixture.server.play(hangUp(), overloaded(), created());
+    fixture.server.setScript(hangUp(), overloaded(), created());
     HttpRequest request =
         fixture
             .post()
@@ -85,28 +85,28 @@ class JustonceClientTest {
 
   @Test
   void theClientAsksForNoCompression() {
-    fixture.server.play(created());
+    fixture.server.setScript(created());
     fixture.client().build().send(fixture.post().header("accept-encoding", "gzip").build());
     assertThat(fixture.server.receivedRequests().get(0).headers().get("Accept-Encoding")).isNull();
   }
 
   @Test
   void theKeyCanHaveAnotherHeader() {
-    fixture.server.play(hangUp(), created());
+    fixture.server.setScript(hangUp(), created());
     JustonceClient client = fixture.client().keyHeader("X-Request-ID").build();
     String generatedKey = client.send(fixture.post().build()).key().orElseThrow();
     client.send(fixture.post().header("X-Request-ID", "mine").build());
     assertThat(fixture.server.receivedRequests())
         .extracting(received -> received.headers().getFirst("X-Request-ID"))
         .containsExactly(generatedKey, generatedKey, "mine");
-    assertThat(fixture.keys()).containsOnlyNulls();
+    assertThat(fixture.receivedKeys()).containsOnlyNulls();
   }
 
   @Test
   void concurrentCallsHaveIndependentKeysAndOutcomes() throws Exception {
     int callers = 8;
     Set<String> receivedKeys = ConcurrentHashMap.newKeySet();
-    fixture.server.play(
+    fixture.server.setScript(
         (request, exchange) -> {
           boolean first = receivedKeys.add(request.key());
           boolean losesResponse = Integer.parseInt(request.body()) % 2 == 0;
@@ -119,7 +119,7 @@ class JustonceClientTest {
     JustonceClient client =
         fixture
             .client()
-            .time(() -> fixture.now, pause -> awaitBarrier(allInBackoff), () -> 1)
+            .testTiming(() -> fixture.now, pause -> awaitBarrier(allInBackoff), () -> 1)
             .build();
     List<Callable<Outcome>> calls = new ArrayList<>();
     for (int i = 0; i < callers; i++) {
@@ -163,7 +163,7 @@ class JustonceClientTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> client.send(requestWithKey.header("Idempotency-Key", "two").build()));
     assertThat(fixture.server.receivedRequests()).isEmpty();
-    fixture.server.play(created());
+    fixture.server.setScript(created());
     assertThat(client.send(request, "k".repeat(255)).kind()).isEqualTo(Outcome.Kind.DONE);
   }
 

@@ -6,9 +6,9 @@ import static org.justonce.client.Outcome.Kind.NOT_DONE;
 import static org.justonce.client.Outcome.Kind.REFUSED;
 import static org.justonce.client.Outcome.Kind.UNKNOWN;
 import static org.justonce.client.ScriptedServer.created;
+import static org.justonce.client.ScriptedServer.errorPage;
 import static org.justonce.client.ScriptedServer.hangUp;
 import static org.justonce.client.ScriptedServer.overloaded;
-import static org.justonce.client.ScriptedServer.page;
 import static org.justonce.client.ScriptedServer.partialResponse;
 import static org.justonce.client.ScriptedServer.problem;
 import static org.justonce.client.ScriptedServer.respond;
@@ -57,19 +57,19 @@ class OutcomeTest {
           Map.entry("unchecked", problem(502, "login-check-failed", true, "reuse")),
           Map.entry("service-422", respond(422, "application/json", "{}")),
           Map.entry("replayed-422", respond(422, "application/json", "{}").replayed()),
-          Map.entry("replayed-303", page(303).replayed()),
-          Map.entry("replayed-404", page(404).replayed()),
+          Map.entry("replayed-303", errorPage(303).replayed()),
+          Map.entry("replayed-404", errorPage(404).replayed()),
           Map.entry("replayed-later", problem(409, "try-later", true, "reuse").replayed()),
-          Map.entry("doubted-504", page(504).with("Justonce-Effect", "unknown")),
-          Map.entry("doubted-409", page(409).with("Justonce-Effect", "unknown")),
-          Map.entry("doubted-422", page(422).with("Justonce-Effect", "unknown")),
-          Map.entry("page-301", page(301)),
-          Map.entry("page-303", page(303)),
-          Map.entry("page-404", page(404)),
-          Map.entry("page-409-later", page(409).with("Retry-After", "0")),
-          Map.entry("page-413", page(413)),
-          Map.entry("page-429", page(429)),
-          Map.entry("page-502", page(502)),
+          Map.entry("doubted-504", errorPage(504).with("Justonce-Effect", "unknown")),
+          Map.entry("doubted-409", errorPage(409).with("Justonce-Effect", "unknown")),
+          Map.entry("doubted-422", errorPage(422).with("Justonce-Effect", "unknown")),
+          Map.entry("page-301", errorPage(301)),
+          Map.entry("page-303", errorPage(303)),
+          Map.entry("page-404", errorPage(404)),
+          Map.entry("page-409-later", errorPage(409).with("Retry-After", "0")),
+          Map.entry("page-413", errorPage(413)),
+          Map.entry("page-429", errorPage(429)),
+          Map.entry("page-502", errorPage(502)),
           Map.entry("cut-problem", respond(503, "application/problem+json", "{\"code\":\"busy\"")));
 
   @AutoClose private final ClientFixture fixture = new ClientFixture();
@@ -82,7 +82,7 @@ class OutcomeTest {
     Outcome outcome = fixture.send(script(responses));
     assertThat(outcome.kind()).isEqualTo(kind);
     assertThat(outcome.tries()).isEqualTo(attempts);
-    assertThat(fixture.keys()).hasSize(attempts).containsOnly(outcome.key().orElseThrow());
+    assertThat(fixture.receivedKeys()).hasSize(attempts).containsOnly(outcome.key().orElseThrow());
   }
 
   @ParameterizedTest
@@ -202,13 +202,13 @@ class OutcomeTest {
     "created, DONE, DONE"
   })
   void aCallersKeyMayHaveBeenSentBefore(String response, Kind ifSentBefore, Kind ifNewKey) {
-    fixture.server.play(script(response));
+    fixture.server.setScript(script(response));
     JustonceClient client = fixture.client().build();
     assertThat(client.send(fixture.post().build(), "mine").kind()).isEqualTo(ifSentBefore);
     assertThat(client.send(fixture.post().header("idempotency-key", "mine").build()).kind())
         .isEqualTo(ifSentBefore);
     assertThat(client.sendFirst(fixture.post().build(), "mine").kind()).isEqualTo(ifNewKey);
-    assertThat(fixture.keys()).containsOnly("mine");
+    assertThat(fixture.receivedKeys()).containsOnly("mine");
   }
 
   @ParameterizedTest
@@ -221,7 +221,7 @@ class OutcomeTest {
   })
   void aSafeMethodHasNoKeyAndIsNeverUnknown(
       String method, String responses, Kind kind, int attempts) {
-    fixture.server.play(script(responses));
+    fixture.server.setScript(script(responses));
     Outcome outcome =
         fixture
             .client()
@@ -229,7 +229,7 @@ class OutcomeTest {
             .send(fixture.post().method(method, HttpRequest.BodyPublishers.noBody()).build());
     assertThat(outcome.kind()).isEqualTo(kind);
     assertThat(outcome.key()).isEmpty();
-    assertThat(fixture.keys()).hasSize(attempts).containsOnlyNulls();
+    assertThat(fixture.receivedKeys()).hasSize(attempts).containsOnlyNulls();
   }
 
   @Test

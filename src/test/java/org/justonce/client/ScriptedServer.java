@@ -66,7 +66,7 @@ public final class ScriptedServer implements AutoCloseable {
   }
 
   /** Forgets the received requests, and starts a new script. */
-  public synchronized void play(Step... script) {
+  public synchronized void setScript(Step... script) {
     steps = List.of(script);
     receivedRequests.clear();
   }
@@ -130,7 +130,7 @@ public final class ScriptedServer implements AutoCloseable {
   }
 
   /** A proxy's error page. */
-  public static Step page(int status) {
+  public static Step errorPage(int status) {
     return respond(status, "text/html", "<html><h1>Sorry</h1></html>");
   }
 
@@ -140,7 +140,7 @@ public final class ScriptedServer implements AutoCloseable {
   }
 
   /** Sends no response until the server is closed. */
-  public static Step silence() {
+  public static Step neverRespond() {
     return (request, exchange) -> new CountDownLatch(1).await();
   }
 

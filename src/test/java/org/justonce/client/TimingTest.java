@@ -8,9 +8,9 @@ import static org.justonce.client.Outcome.Kind.NOT_DONE;
 import static org.justonce.client.Outcome.Kind.UNKNOWN;
 import static org.justonce.client.ScriptedServer.created;
 import static org.justonce.client.ScriptedServer.hangUp;
+import static org.justonce.client.ScriptedServer.neverRespond;
 import static org.justonce.client.ScriptedServer.overloaded;
 import static org.justonce.client.ScriptedServer.partialResponse;
-import static org.justonce.client.ScriptedServer.silence;
 
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -49,8 +49,8 @@ class TimingTest {
   @ParameterizedTest
   @CsvSource({"1, 1000", "0, 500", "0.5, 750"})
   void theBackoffDoublesUpToItsMaximumAndHasJitter(double random, long firstMillis) {
-    fixture.random = random;
-    fixture.server.play(overloaded(), overloaded(), overloaded(), overloaded(), created());
+    fixture.jitterFraction = random;
+    fixture.server.setScript(overloaded(), overloaded(), overloaded(), overloaded(), created());
     fixture.client().backoff(ofSeconds(1), ofSeconds(5)).build().send(fixture.post().build());
     Duration first = ofMillis(firstMillis);
     assertThat(fixture.backoffs)
@@ -74,7 +74,7 @@ class TimingTest {
 
   @Test
   void theLastBackoffIsShortenedSoThatTheLastAttemptHasTime() {
-    fixture.server.play(overloaded());
+    fixture.server.setScript(overloaded());
     fixture.client().backoff(ofSeconds(70), ofSeconds(70)).build().send(fixture.post().build());
     assertThat(fixture.backoffs).containsExactly(ofSeconds(70), ofSeconds(20));
   }
@@ -124,7 +124,7 @@ class TimingTest {
   @ParameterizedTest
   @ValueSource(strings = {"try", "request", "deadline"})
   void eachTimeoutEndsABodyThatStalls(String limit) {
-    fixture.server.play(partialResponse(silence()));
+    fixture.server.setScript(partialResponse(neverRespond()));
     JustonceClient.Builder client =
         fixture.client().deadline(ONE_HOUR).tryTimeout(ONE_HOUR).backoff(ONE_HOUR, ONE_HOUR);
     HttpRequest.Builder request = fixture.post();
@@ -160,7 +160,7 @@ class TimingTest {
 
   @Test
   void anInterruptedThreadSendsNothing() {
-    fixture.server.play(created());
+    fixture.server.setScript(created());
     JustonceClient client = fixture.client().build();
     Thread.currentThread().interrupt();
     Outcome outcome = client.send(fixture.post().build());
@@ -176,12 +176,12 @@ class TimingTest {
         fixture.send(
             (request, exchange) -> {
               caller.interrupt();
-              silence().respond(request, exchange);
+              neverRespond().respond(request, exchange);
             });
     assertThat(Thread.interrupted()).isTrue();
     assertThat(outcome.kind()).isEqualTo(UNKNOWN);
     assertThat(outcome.failure()).containsInstanceOf(InterruptedException.class);
-    assertThat(fixture.keys()).containsExactly(outcome.key().orElseThrow());
+    assertThat(fixture.receivedKeys()).containsExactly(outcome.key().orElseThrow());
     assertThat(fixture.backoffs).isEmpty();
   }
 
@@ -200,7 +200,7 @@ class TimingTest {
   @Test
   void theListenerIsCalledForEachRetryButNotForTheFinalOutcome() {
     List<Outcome.Kind> reportedKinds = new ArrayList<>();
-    fixture.server.play(overloaded(), hangUp());
+    fixture.server.setScript(overloaded(), hangUp());
     fixture
         .client()
         .onRetry(outcome -> reportedKinds.add(outcome.kind()))

@@ -41,7 +41,7 @@ class DemoIT {
 
   @Test
   void theDemosTotalsReconcileAndItsOutputMatchesTheReadme() throws IOException {
-    assertThat(run()).as(output.toString(UTF_8)).isEqualTo(Demo.AGREED);
+    assertThat(run()).as(output.toString(UTF_8)).isEqualTo(Demo.EXIT_OK);
 
     assertThat(output.toString(UTF_8)).contains("The books agree.");
     assertThat(withoutOrderNumbers(Files.readString(Path.of("README.md"))))
@@ -63,7 +63,7 @@ class DemoIT {
 
     assertThat(Demo.run(environment, outputThatPlacesAnOrder))
         .as(output.toString(UTF_8))
-        .isEqualTo(Demo.DISAGREED);
+        .isEqualTo(Demo.EXIT_MISMATCH);
     assertThat(output.toString(UTF_8).lines().filter(line -> line.contains("WRONG")))
         .singleElement()
         .asString()
@@ -73,11 +73,11 @@ class DemoIT {
   @Test
   void theDemoExplainsWhyItCannotConnect() {
     environment.put("JUSTONCE_BROKER_PASSWORD", "another");
-    assertThat(run()).isEqualTo(Demo.ABORTED);
+    assertThat(run()).isEqualTo(Demo.EXIT_ABORTED);
     environment.put("JUSTONCE_HTTP_PORT", environment.get("DEMO_PROVIDER_PORT"));
-    assertThat(run()).isEqualTo(Demo.ABORTED);
+    assertThat(run()).isEqualTo(Demo.EXIT_ABORTED);
     environment.put("JUSTONCE_HTTP_PORT", "http");
-    assertThat(run()).isEqualTo(Demo.ABORTED);
+    assertThat(run()).isEqualTo(Demo.EXIT_ABORTED);
 
     assertThat(output.toString(UTF_8))
         .containsSubsequence(

@@ -27,7 +27,8 @@ class ReportTest {
     report.printStep(
         "W-1", "order, retried", List.of(first, second), Disposition.EFFECT, Disposition.API);
 
-    assertThat(report.printSummary(List.of(Books.Figure.count("orders", 1, 1)))).isEqualTo(passes);
+    assertThat(report.printSummary(List.of(ExpectedTotals.Total.count("orders", 1, 1))))
+        .isEqualTo(passes);
     assertThat(output.toString(UTF_8).contains("WRONG")).isNotEqualTo(passes);
   }
 }

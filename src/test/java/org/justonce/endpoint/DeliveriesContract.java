@@ -25,11 +25,11 @@ abstract class DeliveriesContract extends ResendsContract {
   void anEndpointReceivesOnlyItsTenantsEventsOfSubscribedTypes() {
     webhook.publish("another tenant", "a", 1, "order.placed");
     webhook.publish(webhook.tenant, "b", 1, "order.expired");
-    assertThat(webhook.hasWork()).isFalse();
+    assertThat(webhook.hasDueDeliveries()).isFalse();
     webhook.publish("c", 1);
-    assertThat(webhook.hasWork()).isTrue();
+    assertThat(webhook.hasDueDeliveries()).isTrue();
     assertThat(bodies(webhook.claim())).containsExactly("c1");
-    assertThat(webhook.hasWork()).isFalse();
+    assertThat(webhook.hasDueDeliveries()).isFalse();
 
     webhook.change(new EndpointChange(null, List.of("order.expired"), null));
     webhook.publish("d", 1);
@@ -55,7 +55,7 @@ abstract class DeliveriesContract extends ResendsContract {
     Endpoint endpoint = webhook.endpoint();
     List<Attempt> attempts =
         webhook.commit(db -> new EndpointQueries(db).attempts(endpoint, first, null, 9));
-    assertThat(attempts).extracting(Attempt::answer).containsExactly("said 204", "said 500");
+    assertThat(attempts).extracting(Attempt::response).containsExactly("said 204", "said 500");
   }
 
   @Test
@@ -70,7 +70,7 @@ abstract class DeliveriesContract extends ResendsContract {
 
   private List<String> claimAll() {
     List<String> claimed = new ArrayList<>();
-    while (webhook.hasWork()) {
+    while (webhook.hasDueDeliveries()) {
       claimed.addAll(bodies(webhook.claim()));
     }
     return claimed;
@@ -113,7 +113,7 @@ abstract class DeliveriesContract extends ResendsContract {
   void anEndpointThatIsDownGetsTwoProbesOfWhichOneIsItsNewestEvent() {
     IntStream.range(0, 30).forEach(i -> webhook.publish("old" + i + "-", 1));
     assertThat(webhook.recordAndClaim(withStatus(webhook.claim(), 503))).isEmpty();
-    assertThat(webhook.hasWork()).isFalse();
+    assertThat(webhook.hasDueDeliveries()).isFalse();
     webhook.advanceTime(Duration.ofSeconds(30));
     webhook.publish("new", 1);
     List<ClaimedDelivery> probes = webhook.claim();
@@ -135,7 +135,7 @@ abstract class DeliveriesContract extends ResendsContract {
     }
     webhook.advanceTime(MAX_BACKOFF);
     List<String> arrived = new ArrayList<>();
-    while (webhook.hasWork() || !results.isEmpty()) {
+    while (webhook.hasDueDeliveries() || !results.isEmpty()) {
       List<ClaimedDelivery> claims = webhook.recordAndClaim(results);
       arrived.addAll(bodies(claims));
       results = withStatus(claims, 200);
@@ -154,7 +154,7 @@ abstract class DeliveriesContract extends ResendsContract {
     assertThat(webhook.endpoint().state()).isEqualTo(Endpoint.State.GONE);
     webhook.publish("b", 1);
     assertThat(webhook.claim()).isEmpty();
-    assertThat(webhook.change(EndpointChange.enabledOnly(true)).offSince()).isNull();
+    assertThat(webhook.change(EndpointChange.enabledOnly(true)).disabledSince()).isNull();
     assertThat(bodies(webhook.claim())).containsExactly("a1", "b1");
   }
 
@@ -176,14 +176,14 @@ abstract class DeliveriesContract extends ResendsContract {
     webhook.recordAndClaim(withStatus(claims.subList(0, 1), 422));
     webhook.recordAndClaim(withStatus(claims.subList(1, 2), 200));
     webhook.advanceTime(THREE_DAYS.minusHours(1));
-    webhook.runUpkeep();
+    webhook.runMaintenance();
     assertThat(webhook.delivery(rejectedEvent).state()).isEqualTo(Delivery.State.WAITING);
     webhook.advanceTime(Duration.ofHours(1));
-    webhook.runUpkeep();
-    webhook.runUpkeep();
+    webhook.runMaintenance();
+    webhook.runMaintenance();
     assertThat(webhook.delivery(rejectedEvent).state()).isEqualTo(Delivery.State.FAILED);
     assertThat(bodies(webhook.claim())).containsExactly("a2");
-    webhook.runUpkeep();
+    webhook.runMaintenance();
     assertThat(webhook.endpoint().oldestWaitingSince()).as("its try may end").isNotNull();
   }
 
@@ -192,14 +192,17 @@ abstract class DeliveriesContract extends ResendsContract {
     webhook.publish("a", 1);
     webhook.recordAndClaim(withStatus(webhook.claim(), 500));
     webhook.advanceTime(THREE_DAYS);
-    assertThat(webhook.commit(db -> new Upkeep(db).survey(THREE_DAYS)).oldestWaitingSeconds())
+    assertThat(
+            webhook
+                .commit(db -> new EndpointMaintenance(db).summarize(THREE_DAYS))
+                .oldestWaitingSeconds())
         .isGreaterThanOrEqualTo(THREE_DAYS.toSeconds());
-    webhook.runUpkeep();
+    webhook.runMaintenance();
     assertThat(webhook.endpoint().state()).isEqualTo(Endpoint.State.GIVEN_UP);
     webhook.publish("b", 1);
     assertThat(webhook.endpoint().oldestWaitingSince()).isNotNull();
     webhook.advanceTime(THREE_DAYS);
-    webhook.runUpkeep();
+    webhook.runMaintenance();
     webhook.publish("c", 1);
     assertThat(webhook.endpoint().oldestWaitingSince()).isNull();
     webhook.change(EndpointChange.enabledOnly(true));
@@ -211,12 +214,13 @@ abstract class DeliveriesContract extends ResendsContract {
   void aTestEventIsAttemptedOnceAndItsFailureDoesNotDisableTheEndpoint() {
     String event =
         webhook
-            .commit(db -> new EndpointService(db).queueTestEvent(webhook.tenant, webhook.id))
+            .commit(
+                db -> new EndpointService(db).queueTestEvent(webhook.tenant, webhook.endpointId))
             .eventId();
     webhook.recordAndClaim(withStatus(webhook.claim(), 500));
     assertThat(webhook.delivery(event).state()).isEqualTo(Delivery.State.FAILED);
     webhook.advanceTime(THREE_DAYS);
-    webhook.runUpkeep();
+    webhook.runMaintenance();
     assertThat(webhook.endpoint().isEnabled()).isTrue();
   }
 
@@ -227,24 +231,27 @@ abstract class DeliveriesContract extends ResendsContract {
     webhook.publish("b", 1);
     webhook.commit(
         db -> {
-          new EndpointService(db).delete(webhook.tenant, webhook.id);
+          new EndpointService(db).delete(webhook.tenant, webhook.endpointId);
           return null;
         });
     webhook.publish("c", 1);
     assertThat(webhook.claim()).isEmpty();
     assertThat(purgeAfterAWeekAndCountRows()).containsExactly(1L, 1L);
-    webhook.runUpkeep();
+    webhook.runMaintenance();
     assertThat(purgeAfterAWeekAndCountRows()).containsExactly(0L, 0L);
   }
 
   private List<Long> purgeAfterAWeekAndCountRows() {
     webhook.advanceTime(Duration.ofDays(7));
-    Upkeep.purgeRules(Duration.ofDays(7))
+    EndpointMaintenance.purgeRules(Duration.ofDays(7))
         .forEach(rule -> webhook.commit(db -> db.purge(rule, null, 100)));
     return List.of(
         database.number(
-            "SELECT COUNT(*) FROM webhook_delivery WHERE endpoint_id = '" + webhook.id + "'"),
-        database.number("SELECT COUNT(*) FROM webhook_endpoint WHERE id = '" + webhook.id + "'"));
+            "SELECT COUNT(*) FROM webhook_delivery WHERE endpoint_id = '"
+                + webhook.endpointId
+                + "'"),
+        database.number(
+            "SELECT COUNT(*) FROM webhook_endpoint WHERE id = '" + webhook.endpointId + "'"));
   }
 
   @Test

@@ -14,7 +14,7 @@ class DeliveriesPostgresTest extends DeliveriesContract {
   void anEndpointThatIsLockedKeepsNeitherOrdersNorOtherNodesWaiting() {
     webhook.commit(
         db -> {
-          new EndpointStore(db).lock(webhook.id);
+          new EndpointStore(db).lock(webhook.endpointId);
           webhook.publish("a", 1);
           assertThat(webhook.claim()).isEmpty();
           return null;

@@ -65,7 +65,7 @@ class DispatcherTest {
   private void dispatchTo(String... endpoints) {
     dispatcher.dispatch(
         Stream.of(endpoints)
-            .map(id -> new DeliveryTurns.Backlog(id, 0, false, true, false))
+            .map(id -> new DeliveryTransactions.Backlog(id, 0, false, true, false))
             .toList());
   }
 
@@ -85,7 +85,7 @@ class DispatcherTest {
     runQueued(healthyTurns);
     runQueued(requests);
     runQueued(healthyTurns);
-    assertThat(recordedAttempts).hasSize(4).allMatch(Attempt::isTaken);
+    assertThat(recordedAttempts).hasSize(4).allMatch(Attempt::isSuccessful);
     runQueued(failingTurns);
     assertThat(recordedAttempts).hasSize(8);
   }

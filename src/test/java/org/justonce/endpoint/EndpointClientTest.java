@@ -85,7 +85,7 @@ class EndpointClientTest {
 
   @Test
   void theEventArrivesAsItIsWithItsIdAndSignature() {
-    assertThat(send(LONG_TIMEOUT).isTaken()).isTrue();
+    assertThat(send(LONG_TIMEOUT).isSuccessful()).isTrue();
     Receiver.Request request = receiver.requests().get(0);
     assertThat(request.path()).isEqualTo("/events?a=b%2Fc");
     assertThat(request.body()).isEqualTo(BODY);
@@ -108,8 +108,8 @@ class EndpointClientTest {
         });
     Attempt attempt = send(LONG_TIMEOUT);
     assertThat(attempt.status()).isEqualTo(status);
-    assertThat(attempt.isTaken()).isFalse();
-    assertThat(attempt.answer()).isEqualTo("no t");
+    assertThat(attempt.isSuccessful()).isFalse();
+    assertThat(attempt.response()).isEqualTo("no t");
     assertThat(attempt.retryAfter()).hasSeconds(1);
     assertThat(receiver.requests()).hasSize(1);
   }
@@ -129,19 +129,19 @@ class EndpointClientTest {
           }
         });
     Attempt attempt = send(Duration.ofDays(1));
-    assertThat(attempt.isTaken()).isTrue();
-    assertThat(attempt.answer()).isEqualTo("x".repeat(1024));
+    assertThat(attempt.isSuccessful()).isTrue();
+    assertThat(attempt.response()).isEqualTo("x".repeat(1024));
     await().until(() -> disconnected.getCount() == 0);
   }
 
   @Test
   void aTimeoutAndARefusedConnectionAreDescribed() {
-    receiver.setResponder(Receiver.silent());
+    receiver.setResponder(Receiver.neverResponding());
     Attempt timedOutAttempt = send(Duration.ofMillis(300));
     assertThat(timedOutAttempt.status()).isNull();
-    assertThat(timedOutAttempt.answer()).isEqualTo("No answer within 300 ms.");
-    receiver.die();
-    assertThat(send(LONG_TIMEOUT).answer()).contains("refused").doesNotContain("127.0.0.1");
+    assertThat(timedOutAttempt.response()).isEqualTo("No answer within 300 ms.");
+    receiver.stop();
+    assertThat(send(LONG_TIMEOUT).response()).contains("refused").doesNotContain("127.0.0.1");
   }
 
   @Test
@@ -152,8 +152,8 @@ class EndpointClientTest {
             LockSupport.park();
           }
         });
-    receiver.setResponder(Receiver.silent());
-    assertThat(send(Duration.ofMillis(300)).answer()).isEqualTo("No answer within 300 ms.");
+    receiver.setResponder(Receiver.neverResponding());
+    assertThat(send(Duration.ofMillis(300)).response()).isEqualTo("No answer within 300 ms.");
   }
 
   /** The receiver is at 127.0.0.1, which is forbidden here; nobody listens at 127.0.0.2. */
@@ -164,7 +164,7 @@ class EndpointClientTest {
     ClaimedDelivery delivery = deliveryTo(scheme + "://shop.test:" + receiver.port());
     try (EndpointClient client =
         client(new TargetPolicy(TargetPolicy.networks("127.0.0.2")), Duration.ofSeconds(10))) {
-      assertThat(Stream.generate(() -> client.send(delivery).answer()).limit(5))
+      assertThat(Stream.generate(() -> client.send(delivery).response()).limit(5))
           .satisfiesExactly(
               allowed -> assertThat(allowed).containsAnyOf("refused", "No connection"),
               changed -> assertThat(changed).contains("private address"),
@@ -180,7 +180,7 @@ class EndpointClientTest {
     try (EndpointClient client =
         new EndpointClient(
             new TargetPolicy(List.of()), LONG_TIMEOUT, deadlines, OutboundProxy.none())) {
-      assertThat(client.send(deliveryTo(receiver.url())).answer()).contains("private address");
+      assertThat(client.send(deliveryTo(receiver.url())).response()).contains("private address");
     }
     assertThat(receiver.requests()).isEmpty();
   }
@@ -201,11 +201,12 @@ class EndpointClientTest {
                 this::resolve,
                 trustingTls);
         EndpointClient untrusting = client(LOOPBACK_ONLY, LONG_TIMEOUT)) {
-      assertThat(untrusting.send(deliveryTo("https://localhost:" + secure.port())).answer())
+      assertThat(untrusting.send(deliveryTo("https://localhost:" + secure.port())).response())
           .startsWith("TLS failed");
-      assertThat(client.send(deliveryTo("https://shop.test:" + secure.port())).answer())
+      assertThat(client.send(deliveryTo("https://shop.test:" + secure.port())).response())
           .startsWith("TLS failed");
-      assertThat(client.send(deliveryTo("https://localhost:" + secure.port())).isTaken()).isTrue();
+      assertThat(client.send(deliveryTo("https://localhost:" + secure.port())).isSuccessful())
+          .isTrue();
       assertThat(secure.requests()).hasSize(1);
     }
   }

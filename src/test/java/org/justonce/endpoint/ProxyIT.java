@@ -63,10 +63,10 @@ class ProxyIT {
     TestCertificate certificate = TestCertificate.create("receiver", folder);
     try (Receiver receiver = new Receiver(Optional.of(certificate.serving()));
         ForwardProxy proxy = new ForwardProxy(folder, receiver.port())) {
-      OutboundProxy outboundProxy = proxy.with("secret", "");
+      OutboundProxy outboundProxy = proxy.clientSettings("secret", "");
       String url = "https://localhost:" + receiver.port();
 
-      assertThat(deliver(url, "127.0.0.2", outboundProxy, certificate).answer())
+      assertThat(deliver(url, "127.0.0.2", outboundProxy, certificate).response())
           .contains("private address");
       assertThat(
               deliver(
@@ -74,9 +74,9 @@ class ProxyIT {
                       "127.0.0.1",
                       outboundProxy,
                       certificate)
-                  .answer())
+                  .response())
           .startsWith("TLS failed");
-      assertThat(deliver(url, "127.0.0.1", outboundProxy, certificate).isTaken()).isTrue();
+      assertThat(deliver(url, "127.0.0.1", outboundProxy, certificate).isSuccessful()).isTrue();
 
       assertThat(proxy.log())
           .contains("CONNECT 127.0.0.1:" + receiver.port())
@@ -98,10 +98,15 @@ class ProxyIT {
   void aRejectionByTheProxyIsNotTakenForTheTargetsResponse() throws Exception {
     try (Receiver target = new Receiver();
         ForwardProxy proxy = new ForwardProxy(folder, Ports.free())) {
-      assertThat(post(target.url() + "/direct", proxy.with("wrong", "example.org, 127.0.0.1")))
+      assertThat(
+              post(
+                  target.url() + "/direct",
+                  proxy.clientSettings("wrong", "example.org, 127.0.0.1")))
           .isBetween(200, 204);
-      assertThat(post(target.url() + "/proxied", proxy.with("secre%74", ""))).isBetween(200, 204);
-      assertThatThrownBy(() -> post("https://127.0.0.1:" + target.port(), proxy.with("secret", "")))
+      assertThat(post(target.url() + "/proxied", proxy.clientSettings("secre%74", "")))
+          .isBetween(200, 204);
+      assertThatThrownBy(
+              () -> post("https://127.0.0.1:" + target.port(), proxy.clientSettings("secret", "")))
           .isInstanceOf(ConnectException.class)
           .hasMessageContaining("403");
 

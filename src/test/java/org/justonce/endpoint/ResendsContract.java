@@ -73,7 +73,7 @@ abstract class ResendsContract {
     return webhook.commit(
         db ->
             new Resends(db, RETENTION)
-                .toEndpoint(TenantScope.of(webhook.tenant), webhook.id, choice));
+                .resendToEndpoint(TenantScope.of(webhook.tenant), webhook.endpointId, choice));
   }
 
   /** Processes one page twice, as happens when a node resumes after its claim has expired. */
@@ -125,7 +125,8 @@ abstract class ResendsContract {
         .as("a node of 1.0.0, which goes by ids, would skip none")
         .isOne();
     assertThat(processPage()).isTrue();
-    Resend done = webhook.commit(db -> new EndpointQueries(db).resends(webhook.id, null, 1)).get(0);
+    Resend done =
+        webhook.commit(db -> new EndpointQueries(db).resends(webhook.endpointId, null, 1)).get(0);
     assertThat(done.events()).isEqualTo(PastEvents.PAGE_SIZE + 3);
     assertThat(done.endedAt()).isNotNull();
   }
@@ -185,7 +186,8 @@ abstract class ResendsContract {
             insertEvent(insertOrder("another"), 1, "order.placed", 0, 0, "theirs"), null, null);
     assertThatThrownBy(() -> requestResend(foreignEvent)).hasMessage("event-not-found");
     database.execute("UPDATE outbox SET sent_at = NULL");
-    assertThatThrownBy(() -> webhook.commit(db -> new Resends(db, RETENTION).toTopic(foreignEvent)))
+    assertThatThrownBy(
+            () -> webhook.commit(db -> new Resends(db, RETENTION).resendToTopic(foreignEvent)))
         .hasMessage("event-not-found");
   }
 

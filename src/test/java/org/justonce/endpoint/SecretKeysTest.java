@@ -21,22 +21,22 @@ class SecretKeysTest {
 
   @AfterEach
   void forgetKeys() {
-    SecretKeys.configure(SecretKeys.PLAIN);
+    SecretCipher.configure(SecretCipher.PLAIN);
   }
 
   /** Re-encrypts with the given keys, and returns the stored secrets and headers. */
   private static String reencrypt(WebhookFixture webhook, String keys) {
-    SecretKeys.configure(keys);
+    SecretCipher.configure(keys);
     return webhook.commit(
         database -> {
-          Upkeep upkeep = new Upkeep(database);
+          EndpointMaintenance upkeep = new EndpointMaintenance(database);
           upkeep.findIdsToReencrypt().forEach(upkeep::reencrypt);
           return database
               .read(
                   new SqlQuery<>(
                       "SELECT secrets, headers FROM webhook_endpoint WHERE id = ?",
                       row -> row.getString(1) + row.getString(2)),
-                  webhook.id)
+                  webhook.endpointId)
               .get(0);
         });
   }
@@ -46,7 +46,8 @@ class SecretKeysTest {
     WebhookFixture webhook = new WebhookFixture(testDb, List.of("order.placed"));
     EndpointHeaders maxHeaders = new EndpointHeaders("Authorization:" + "x".repeat(8178));
     testDb.run(
-        entities -> new EndpointStore(new Database(entities)).setHeaders(webhook.id, maxHeaders));
+        entities ->
+            new EndpointStore(new Database(entities)).setHeaders(webhook.endpointId, maxHeaders));
     String plainText = reencrypt(webhook, "plain," + OLD_KEY);
 
     assertThat(reencrypt(webhook, OLD_KEY)).doesNotContain("whsec_", "Authorization");

@@ -1,13 +1,13 @@
 package org.justonce.endpoint;
 
-import org.justonce.order.value.EventAudience;
+import org.justonce.order.value.WebhookEventQueue;
 
 /** Lets tests in other packages queue outbound webhooks without a server. */
 public final class TestedEndpoints {
 
   private TestedEndpoints() {}
 
-  public static EventAudience audience() {
+  public static WebhookEventQueue webhookSubscribers() {
     return new Subscribers();
   }
 }

@@ -20,13 +20,13 @@ final class WebhookFixture {
   static final String URL = "https://shop.example/events";
 
   final String tenant = "t-" + UUID.randomUUID();
-  final String id;
+  final String endpointId;
 
   private final TestDatabase database;
 
   WebhookFixture(TestDatabase database, List<String> eventTypes) {
     this.database = database;
-    this.id =
+    this.endpointId =
         commit(
                 db ->
                     new EndpointService(db)
@@ -47,7 +47,7 @@ final class WebhookFixture {
   String publish(String orderTenant, String order, int sequence, String type) {
     WaitingEvent event =
         new WaitingEvent(Identifiers.next(), order, sequence, type, order + sequence, null);
-    SqlChange insert = new Subscribers().keeping(orderTenant, event);
+    SqlChange insert = new Subscribers().enqueueStatement(orderTenant, event);
     commit(db -> db.execute(insert.sql(), insert.values().toArray()));
     return event.id();
   }
@@ -61,8 +61,8 @@ final class WebhookFixture {
       List<ClaimedDelivery.Result> results, DeliveryWindow window) {
     return commit(
             db ->
-                new DeliveryTurns(db)
-                    .recordAndClaim(id, results, window, DeliveryRulesTest.DEFAULT_RULES))
+                new DeliveryTransactions(db)
+                    .recordAndClaim(endpointId, results, window, DeliveryRulesTest.DEFAULT_RULES))
         .orElse(List.of());
   }
 
@@ -95,20 +95,21 @@ final class WebhookFixture {
   }
 
   Endpoint endpoint() {
-    return commit(db -> new EndpointQueries(db).get(TenantScope.of(tenant), id));
+    return commit(db -> new EndpointQueries(db).get(TenantScope.of(tenant), endpointId));
   }
 
   Endpoint change(EndpointChange change) {
-    return commit(db -> new EndpointService(db).change(TenantScope.of(tenant), id, change));
+    return commit(db -> new EndpointService(db).change(TenantScope.of(tenant), endpointId, change));
   }
 
   Delivery delivery(String eventId) {
-    return commit(db -> new DeliveryQueue(db, id).find(eventId)).orElseThrow();
+    return commit(db -> new DeliveryQueue(db, endpointId).find(eventId)).orElseThrow();
   }
 
-  boolean hasWork() {
-    return commit(db -> new DeliveryTurns(db).findBacklogs()).stream()
-        .anyMatch(work -> work.endpointId().equals(id) && (work.hasNew() || work.hasRetries()));
+  boolean hasDueDeliveries() {
+    return commit(db -> new DeliveryTransactions(db).findBacklogs()).stream()
+        .anyMatch(
+            work -> work.endpointId().equals(endpointId) && (work.hasNew() || work.hasRetries()));
   }
 
   /** Simulates elapsed time by moving this endpoint's stored timestamps back. */
@@ -129,22 +130,27 @@ final class WebhookFixture {
                 .formatted(column, idColumn, table, ownerColumn),
             row ->
                 new Object[] {
-                  Timestamps.of(row.getTimestamp(1).toInstant().minus(time)), row.getString(2), id
+                  Timestamps.of(row.getTimestamp(1).toInstant().minus(time)),
+                  row.getString(2),
+                  endpointId
                 });
     commit(
         db ->
             db.executeBatch(
                 "UPDATE %s SET %s = ? WHERE %s = ? AND %s = ?"
                     .formatted(table, column, idColumn, ownerColumn),
-                db.read(shiftedTimes, id)));
+                db.read(shiftedTimes, endpointId)));
   }
 
   /** Runs the periodic maintenance for this endpoint. */
-  void runUpkeep() {
+  void runMaintenance() {
     Duration giveUpAfter = DeliveryRulesTest.DEFAULT_RULES.giveUpAfter();
-    boolean hasMore = commit(db -> new Upkeep(db).survey(giveUpAfter)).overdueIds().contains(id);
+    boolean hasMore =
+        commit(db -> new EndpointMaintenance(db).summarize(giveUpAfter))
+            .overdueIds()
+            .contains(endpointId);
     while (hasMore) {
-      hasMore = commit(db -> new Upkeep(db).giveUp(id, giveUpAfter));
+      hasMore = commit(db -> new EndpointMaintenance(db).giveUp(endpointId, giveUpAfter));
     }
   }
 }

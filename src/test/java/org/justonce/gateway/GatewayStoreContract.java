@@ -22,9 +22,9 @@ import org.justonce.platform.Rivals;
 /** The tests that every {@link GatewayStore} must pass. A tombstone marks an expired key. */
 abstract class GatewayStoreContract {
 
-  static final Duration LONG = Duration.ofHours(1);
-  static final Fingerprint FIRST = new Fingerprint("v1:first");
-  static final Fingerprint OTHER = new Fingerprint("v1:other");
+  static final Duration ONE_HOUR = Duration.ofHours(1);
+  static final Fingerprint REQUEST = new Fingerprint("v1:first");
+  static final Fingerprint OTHER_REQUEST = new Fingerprint("v1:other");
   static final ClaimResult CLAIMED = new ClaimResult.Claimed();
   static final ClaimResult RUNNING = new ClaimResult.Running(false);
 
@@ -39,7 +39,7 @@ abstract class GatewayStoreContract {
 
   private GatewayStore store() {
     if (store == null) {
-      store = open(LONG);
+      store = open(ONE_HOUR);
     }
     return store;
   }
@@ -53,10 +53,10 @@ abstract class GatewayStoreContract {
   @Test
   void exactlyOneConcurrentRequestClaimsANewKey() {
     GatewayStore shared = store();
-    assertThat(threads.race(THREADS, () -> shared.claim(claim(key, FIRST))))
+    assertThat(threads.race(THREADS, () -> shared.claim(claim(key, REQUEST))))
         .containsOnly(CLAIMED, RUNNING)
         .containsOnlyOnce(CLAIMED);
-    assertThat(store().claim(claim(key, OTHER))).isEqualTo(new ClaimResult.Running(true));
+    assertThat(store().claim(claim(key, OTHER_REQUEST))).isEqualTo(new ClaimResult.Running(true));
   }
 
   @ParameterizedTest
@@ -86,8 +86,8 @@ abstract class GatewayStoreContract {
 
     assertThat(store().complete(owner, new StoredAnswer(201, headers, body))).isTrue();
 
-    ClaimResult.Completed replay = (ClaimResult.Completed) store().claim(claim(key, OTHER));
-    assertThat(replay.fingerprint()).isEqualTo(FIRST);
+    ClaimResult.Completed replay = (ClaimResult.Completed) store().claim(claim(key, OTHER_REQUEST));
+    assertThat(replay.fingerprint()).isEqualTo(REQUEST);
     assertThat(replay.answer().status()).isEqualTo(201);
     assertThat(replay.answer().headers()).isEqualTo(headers);
     assertThat(replay.answer().body()).isEqualTo(body);
@@ -103,13 +103,13 @@ abstract class GatewayStoreContract {
   @Test
   void theSameKeyOfAnotherTenantIsAnotherKey() {
     store().complete(claimKey(), response("of acme"));
-    assertThat(store().claim(claim(new RecordId("globex", key.key()), FIRST))).isEqualTo(CLAIMED);
+    assertThat(store().claim(claim(new RecordId("globex", key.key()), REQUEST))).isEqualTo(CLAIMED);
   }
 
   @Test
   void aReleasedKeyIsFreeForAnyRequest() {
     store().release(claimKey());
-    assertThat(store().claim(claim(key, OTHER))).isEqualTo(CLAIMED);
+    assertThat(store().claim(claim(key, OTHER_REQUEST))).isEqualTo(CLAIMED);
   }
 
   @Test
@@ -123,17 +123,17 @@ abstract class GatewayStoreContract {
 
   @Test
   void aLeaseEndsByItself() {
-    store().claim(claim(key, FIRST, ONE_SECOND, LONG));
+    store().claim(claim(key, REQUEST, ONE_SECOND, ONE_HOUR));
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(() -> store().claim(claim(key, FIRST)).equals(CLAIMED));
+        .until(() -> store().claim(claim(key, REQUEST)).equals(CLAIMED));
   }
 
   @Test
   void anEndedLeaseIsTakenOverByExactlyOneRetryAndByNoOtherRequest() {
     endLease(claimKey());
-    assertThat(store().claim(claim(key, OTHER))).isEqualTo(new ClaimResult.Running(true));
-    assertThat(threads.race(THREADS, () -> store().claim(claim(key, FIRST))))
+    assertThat(store().claim(claim(key, OTHER_REQUEST))).isEqualTo(new ClaimResult.Running(true));
+    assertThat(threads.race(THREADS, () -> store().claim(claim(key, REQUEST))))
         .containsOnly(CLAIMED, RUNNING)
         .containsOnlyOnce(CLAIMED);
   }
@@ -143,7 +143,7 @@ abstract class GatewayStoreContract {
     KeyClaim owner = claimKey();
     endLease(owner);
     assertThat(store().renew(List.of(owner))).isEmpty();
-    assertThat(store().claim(claim(key, FIRST))).isEqualTo(RUNNING);
+    assertThat(store().claim(claim(key, REQUEST))).isEqualTo(RUNNING);
   }
 
   @Test
@@ -155,7 +155,7 @@ abstract class GatewayStoreContract {
     assertThat(store().complete(stale, response("stale"))).isFalse();
     assertThat(store().renew(List.of(stale.ending(), successor))).containsExactly(stale.ending());
     store().release(stale);
-    assertThat(store().claim(claim(key, FIRST))).isEqualTo(RUNNING);
+    assertThat(store().claim(claim(key, REQUEST))).isEqualTo(RUNNING);
 
     assertThat(store().complete(successor, response("the successor's"))).isTrue();
     assertThat(store().complete(stale, response("stale"))).isFalse();
@@ -164,12 +164,12 @@ abstract class GatewayStoreContract {
 
   @Test
   void withoutTakeoverTheOwnerCanCompleteAfterItsLeaseEnded() {
-    KeyClaim owner = claim(key, FIRST).takingNothingOver();
+    KeyClaim owner = claim(key, REQUEST).takingNothingOver();
     assertThat(store().claim(owner)).isEqualTo(CLAIMED);
-    assertThat(store().claim(claim(key, FIRST).takingNothingOver())).isEqualTo(RUNNING);
+    assertThat(store().claim(claim(key, REQUEST).takingNothingOver())).isEqualTo(RUNNING);
     endLease(owner);
 
-    assertThat(store().claim(claim(key, FIRST).takingNothingOver()))
+    assertThat(store().claim(claim(key, REQUEST).takingNothingOver()))
         .isEqualTo(new ClaimResult.Abandoned());
 
     assertThat(store().complete(owner, response("late"))).isTrue();
@@ -179,7 +179,7 @@ abstract class GatewayStoreContract {
   @Test
   void everyLateRetryIsRejectedByTheTombstone() {
     completeAndAwaitExpiry();
-    for (Fingerprint request : List.of(FIRST, FIRST, OTHER)) {
+    for (Fingerprint request : List.of(REQUEST, REQUEST, OTHER_REQUEST)) {
       assertThat(store().claim(claim(key, request))).isEqualTo(new ClaimResult.Expired());
     }
   }
@@ -188,21 +188,21 @@ abstract class GatewayStoreContract {
   void aKeyCanBeUsedAgainAfterItsTombstoneExpires() {
     store = open(ONE_SECOND);
     completeAndAwaitExpiry();
-    KeyClaim newClaim = claim(key, OTHER).takingNothingOver();
+    KeyClaim newClaim = claim(key, OTHER_REQUEST).takingNothingOver();
     await().atMost(Duration.ofMinutes(1)).until(() -> store().claim(newClaim).equals(CLAIMED));
     assertThat(store().complete(newClaim, response("anew"))).isTrue();
     assertThat(replayedBody(store(), key)).isEqualTo("anew");
   }
 
   private void completeAndAwaitExpiry() {
-    KeyClaim owner = claim(key, FIRST, LONG, ONE_SECOND);
+    KeyClaim owner = claim(key, REQUEST, ONE_HOUR, ONE_SECOND);
     store().claim(owner);
     assertThat(store().complete(owner, response("soon gone"))).isTrue();
     await().atMost(Duration.ofMinutes(1)).until(() -> store().find(key).isEmpty());
   }
 
   private KeyClaim claimKey() {
-    KeyClaim owner = claim(key, FIRST);
+    KeyClaim owner = claim(key, REQUEST);
     assertThat(store().claim(owner)).isEqualTo(CLAIMED);
     return owner;
   }
@@ -212,7 +212,7 @@ abstract class GatewayStoreContract {
   }
 
   static KeyClaim claim(RecordId key, Fingerprint request) {
-    return claim(key, request, LONG, LONG);
+    return claim(key, request, ONE_HOUR, ONE_HOUR);
   }
 
   static KeyClaim claim(RecordId key, Fingerprint request, Duration lease, Duration retention) {
@@ -224,7 +224,7 @@ abstract class GatewayStoreContract {
   }
 
   static String replayedBody(GatewayStore store, RecordId key) {
-    ClaimResult result = store.claim(claim(key, FIRST));
+    ClaimResult result = store.claim(claim(key, REQUEST));
     assertThat(result).isInstanceOf(ClaimResult.Completed.class);
     return new String(((ClaimResult.Completed) result).answer().body(), UTF_8);
   }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.justonce.gateway.GatewayStoreContract.CLAIMED;
-import static org.justonce.gateway.GatewayStoreContract.FIRST;
-import static org.justonce.gateway.GatewayStoreContract.LONG;
+import static org.justonce.gateway.GatewayStoreContract.ONE_HOUR;
+import static org.justonce.gateway.GatewayStoreContract.REQUEST;
 import static org.justonce.gateway.GatewayStoreContract.RUNNING;
 import static org.justonce.gateway.GatewayStoreContract.claim;
 import static org.justonce.gateway.GatewayStoreContract.replayedBody;
@@ -40,7 +40,7 @@ class RedisFailuresIT {
   private final RecordId completedKey = new RecordId("acme", "answered");
   private final RecordId runningKey = new RecordId("acme", "running");
   private final RecordId newKey = new RecordId("acme", "fresh");
-  private final KeyClaim runningClaim = claim(runningKey, FIRST, LEASE, LONG);
+  private final KeyClaim runningClaim = claim(runningKey, REQUEST, LEASE, ONE_HOUR);
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private GatewayStore store;
   private HeldKeys heldKeys;
@@ -91,8 +91,8 @@ class RedisFailuresIT {
     open(sentinel.url("redis-sentinel") + "/keys", 1);
     assertNewKeyIsRejected();
     sentinel.restart();
-    awaitClaimed(claim(runningKey, FIRST));
-    assertThat(replica.ask(Jedis::dbSize)).isPositive();
+    awaitClaimed(claim(runningKey, REQUEST));
+    assertThat(replica.execute(Jedis::dbSize)).isPositive();
   }
 
   @Test
@@ -121,9 +121,9 @@ class RedisFailuresIT {
     List<RecordId> ids =
         IntStream.range(0, 30).mapToObj(i -> new RecordId("acme", "k" + i)).toList();
     ids.forEach(key -> completeWith(key, key.key()));
-    long firstNodeSize = nodes.get(0).ask(Jedis::dbSize);
+    long firstNodeSize = nodes.get(0).execute(Jedis::dbSize);
     assertThat(firstNodeSize).isPositive();
-    await().atMost(TIMEOUT).until(() -> nodes.get(3).ask(Jedis::dbSize) == firstNodeSize);
+    await().atMost(TIMEOUT).until(() -> nodes.get(3).execute(Jedis::dbSize) == firstNodeSize);
 
     nodes.get(0).kill();
 
@@ -138,14 +138,14 @@ class RedisFailuresIT {
   void aFullRedisRejectsNewKeysButStillReplaysAndStoresResponses() {
     RedisProcess redis = closeLater(RedisProcess.start());
     openWithKeys(redis.url("redis"), 0);
-    redis.ask(jedis -> jedis.configSet("maxmemory", "1"));
+    redis.execute(jedis -> jedis.configSet("maxmemory", "1"));
 
     assertNewKeyIsRejected();
     assertThat(store.renew(List.of(runningClaim))).isEmpty();
     assertThat(heldKeys.complete(runningClaim, response("second"))).isEmpty();
     assertThat(replayedBody(store, completedKey)).isEqualTo("first");
 
-    redis.ask(jedis -> jedis.configSet("maxmemory", "100mb"));
+    redis.execute(jedis -> jedis.configSet("maxmemory", "100mb"));
     assertRecoveredWithoutLoss();
   }
 
@@ -154,7 +154,7 @@ class RedisFailuresIT {
     RedisProcess redis =
         closeLater(RedisProcess.start("maxmemory 100mb", "maxmemory-policy volatile-lru"));
     open(redis.url("redis"), 0);
-    assertThatThrownBy(() -> store.claim(claim(newKey, FIRST)))
+    assertThatThrownBy(() -> store.claim(claim(newKey, REQUEST)))
         .isInstanceOf(StoreDownException.class)
         .hasMessageContaining("maxmemory-policy to noeviction");
   }
@@ -163,26 +163,26 @@ class RedisFailuresIT {
   void lostRecordsOfRunningRequestsAreWrittenAgain() {
     RedisProcess redis = closeLater(RedisProcess.start());
     openWithKeys(redis.url("redis"), 0);
-    redis.ask(Jedis::flushAll);
+    redis.execute(Jedis::flushAll);
     heldKeys.renewAndRetry();
-    assertThat(store.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
-    redis.ask(Jedis::flushAll);
+    assertThat(store.claim(claim(runningKey, REQUEST))).isEqualTo(RUNNING);
+    redis.execute(Jedis::flushAll);
     assertThat(heldKeys.complete(runningClaim, response("second"))).isEmpty();
     assertThat(replayedBody(store, runningKey)).isEqualTo("second");
   }
 
   @Test
   void aClockThatJumpsBeyondALeaseGivesNoKeyTwoResponses() {
-    RedisProcess redis = closeLater(RedisProcess.startWithOwnClock());
+    RedisProcess redis = closeLater(RedisProcess.startWithSettableClock());
     openWithKeys(redis.url("redis"), 0);
     redis.skew(LEASE.multipliedBy(2));
-    assertThat(store.claim(claim(runningKey, FIRST).takingNothingOver()))
+    assertThat(store.claim(claim(runningKey, REQUEST).takingNothingOver()))
         .isEqualTo(new ClaimResult.Abandoned());
     heldKeys.renewAndRetry();
-    assertThat(store.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
+    assertThat(store.claim(claim(runningKey, REQUEST))).isEqualTo(RUNNING);
 
     redis.skew(LEASE.multipliedBy(4));
-    KeyClaim successor = claim(runningKey, FIRST);
+    KeyClaim successor = claim(runningKey, REQUEST);
     assertThat(store.claim(successor)).isEqualTo(CLAIMED);
     store.complete(successor, response("the successor's"));
 
@@ -194,11 +194,11 @@ class RedisFailuresIT {
 
   @Test
   void aClockThatJumpsBackLosesNothing() {
-    RedisProcess redis = closeLater(RedisProcess.startWithOwnClock());
+    RedisProcess redis = closeLater(RedisProcess.startWithSettableClock());
     openWithKeys(redis.url("redis"), 0);
     redis.skew(Duration.ofDays(-2));
     heldKeys.renewAndRetry();
-    assertThat(store.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
+    assertThat(store.claim(claim(runningKey, REQUEST))).isEqualTo(RUNNING);
     assertThat(heldKeys.complete(runningClaim, response("second"))).isEmpty();
     assertRecoveredWithoutLoss();
   }
@@ -220,7 +220,7 @@ class RedisFailuresIT {
   }
 
   private void completeWith(RecordId key, String body) {
-    KeyClaim claim = claim(key, FIRST);
+    KeyClaim claim = claim(key, REQUEST);
     retryUntil(() -> store.claim(claim).equals(CLAIMED));
     retryUntil(() -> store.complete(claim, response(body)));
   }
@@ -241,13 +241,14 @@ class RedisFailuresIT {
 
   private void assertNewKeyIsRejected() {
     assertRejected(
-        () -> heldKeys.claim(claim(newKey, FIRST).takingNothingOver()), "idempotency-unavailable");
+        () -> heldKeys.claim(claim(newKey, REQUEST).takingNothingOver()),
+        "idempotency-unavailable");
   }
 
   private void assertClaimsFailAndResponseIsPending() {
     assertNewKeyIsRejected();
     assertRejected(() -> heldKeys.complete(runningClaim, response("second")), "answer-not-stored");
-    assertThat(heldKeys.claim(claim(runningKey, FIRST))).isEqualTo(RUNNING);
+    assertThat(heldKeys.claim(claim(runningKey, REQUEST))).isEqualTo(RUNNING);
     assertThat(heldKeys.pendingResponseCount()).isOne();
   }
 
@@ -259,7 +260,7 @@ class RedisFailuresIT {
         });
     assertThat(replayedBody(store, completedKey)).isEqualTo("first");
     assertThat(replayedBody(store, runningKey)).isEqualTo("second");
-    KeyClaim retry = claim(newKey, FIRST).takingNothingOver();
+    KeyClaim retry = claim(newKey, REQUEST).takingNothingOver();
     retryUntil(
         () -> {
           heldKeys.renewAndRetry();

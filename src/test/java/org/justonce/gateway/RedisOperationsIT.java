@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.justonce.gateway.GatewayStoreContract.CLAIMED;
-import static org.justonce.gateway.GatewayStoreContract.FIRST;
+import static org.justonce.gateway.GatewayStoreContract.REQUEST;
 import static org.justonce.gateway.GatewayStoreContract.RUNNING;
 import static org.justonce.gateway.GatewayStoreContract.claim;
 
@@ -40,10 +40,10 @@ class RedisOperationsIT {
   void aRedisWithoutPersistenceWorksAndIsReported(String setting, String safeValue) {
     try (RedisProcess redis = RedisProcess.start(setting + " no");
         RedisStore store = open(redis.url("redis"))) {
-      assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
+      assertThat(store.claim(claim(key, REQUEST))).isEqualTo(CLAIMED);
       assertThat(store.fault().orElseThrow().cause()).contains("can forget keys");
 
-      redis.ask(jedis -> jedis.configSet(setting, safeValue));
+      redis.execute(jedis -> jedis.configSet(setting, safeValue));
       assertThat(store.fault()).isEmpty();
     }
   }
@@ -55,11 +55,11 @@ class RedisOperationsIT {
         "user default on >" + RedisProcess.PASSWORD + " ~* +@all -config"
       })
   void disablingThePersistenceCheckStillReportsFailures(String configCommandBan) {
-    StoreWatch strict = watch(Map.of());
-    StoreWatch lenient = watch(Map.of("justonce.gateway.redis.check-persistence", "false"));
+    StoreHealth strict = watch(Map.of());
+    StoreHealth lenient = watch(Map.of("justonce.gateway.redis.check-persistence", "false"));
     try (RedisProcess redis = RedisProcess.start("appendonly no", configCommandBan);
         RedisStore store = open(redis.url("redis"))) {
-      assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
+      assertThat(store.claim(claim(key, REQUEST))).isEqualTo(CLAIMED);
       assertThat(state(strict, store)).isEqualTo("degraded");
       assertThat(state(lenient, store)).isEmpty();
 
@@ -82,19 +82,19 @@ class RedisOperationsIT {
             new RedisStore(
                 RedisSettings.of(redis.url("redis"), Optional.empty(), replicas),
                 Optional.empty())) {
-      assertThatThrownBy(() -> store.claim(claim(key, FIRST)))
+      assertThatThrownBy(() -> store.claim(claim(key, REQUEST)))
           .isInstanceOf(StoreDownException.class);
-      assertThat(state(new StoreWatch(false), store)).isEqualTo("degraded, failing");
+      assertThat(state(new StoreHealth(false), store)).isEqualTo("degraded, failing");
     }
   }
 
-  private static StoreWatch watch(Map<String, String> settings) {
-    return new StoreWatch(
+  private static StoreHealth watch(Map<String, String> settings) {
+    return new StoreHealth(
         GatewaySettings.read(settings.keySet(), name -> Optional.ofNullable(settings.get(name)))
             .checksPersistence());
   }
 
-  private static String state(StoreWatch watch, RedisStore store) {
+  private static String state(StoreHealth watch, RedisStore store) {
     watch.check(store);
     return (watch.isDegraded() ? "degraded" : "") + (watch.isFailing() ? ", failing" : "");
   }
@@ -103,11 +103,11 @@ class RedisOperationsIT {
   void withFsyncEverySecondTheStoreWaitsForTheFsyncOrReportsAFault() {
     try (RedisProcess redis = RedisProcess.start("appendfsync everysec");
         RedisStore store = open(redis.url("redis"))) {
-      boolean hasWaitAof = redis.ask(Jedis::commandList).contains("waitaof");
+      boolean hasWaitAof = redis.execute(Jedis::commandList).contains("waitaof");
 
-      assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
+      assertThat(store.claim(claim(key, REQUEST))).isEqualTo(CLAIMED);
 
-      assertThat(redis.ask(jedis -> jedis.info("commandstats")).contains("waitaof"))
+      assertThat(redis.execute(jedis -> jedis.info("commandstats")).contains("waitaof"))
           .isEqualTo(hasWaitAof);
       assertThat(store.fault().isEmpty()).isEqualTo(hasWaitAof);
     }
@@ -118,7 +118,7 @@ class RedisOperationsIT {
   void aForbiddenCommandIsNamed(String command) {
     try (RedisProcess redis = RedisProcess.start("user gateway on >secret ~* +@all -" + command);
         RedisStore store = open("redis://gateway:secret@127.0.0.1:" + redis.port())) {
-      assertThatThrownBy(() -> store.claim(claim(key, FIRST)))
+      assertThatThrownBy(() -> store.claim(claim(key, REQUEST)))
           .isInstanceOf(StoreDownException.class)
           .message()
           .containsIgnoringCase(command);
@@ -133,11 +133,11 @@ class RedisOperationsIT {
         RedisStore store =
             open(oldPrimary.url("redis").replace(":" + oldPrimary.port(), ":" + proxy.port()))) {
       assertThat(store.fault()).isEmpty();
-      newPrimary.ask(Jedis::replicaofNoOne);
-      oldPrimary.ask(jedis -> jedis.replicaof("127.0.0.1", newPrimary.port()));
+      newPrimary.execute(Jedis::replicaofNoOne);
+      oldPrimary.execute(jedis -> jedis.replicaof("127.0.0.1", newPrimary.port()));
       proxy.leadTo(newPrimary.port());
 
-      assertThat(store.claim(claim(key, FIRST))).isEqualTo(CLAIMED);
+      assertThat(store.claim(claim(key, REQUEST))).isEqualTo(CLAIMED);
     }
   }
 
@@ -145,16 +145,16 @@ class RedisOperationsIT {
   void aKeyIsFollowedWhileItsSlotMoves() {
     List<RedisProcess> nodes = RedisProcess.startCluster(2);
     try (RedisStore store = open(nodes.get(0).url("redis-cluster"))) {
-      store.claim(claim(key, FIRST));
-      int owner = nodes.get(0).ask(Jedis::dbSize) > 0 ? 0 : 1;
+      store.claim(claim(key, REQUEST));
+      int owner = nodes.get(0).execute(Jedis::dbSize) > 0 ? 0 : 1;
       RedisProcess from = nodes.get(owner);
       RedisProcess to = nodes.get(1 - owner);
-      String[] names = from.ask(redis -> redis.keys("*")).toArray(String[]::new);
-      int slot = from.ask(redis -> redis.clusterKeySlot(names[0])).intValue();
-      String target = to.ask(Jedis::clusterMyId);
-      to.ask(redis -> redis.clusterSetSlotImporting(slot, from.ask(Jedis::clusterMyId)));
-      from.ask(redis -> redis.clusterSetSlotMigrating(slot, target));
-      from.ask(
+      String[] names = from.execute(redis -> redis.keys("*")).toArray(String[]::new);
+      int slot = from.execute(redis -> redis.clusterKeySlot(names[0])).intValue();
+      String target = to.execute(Jedis::clusterMyId);
+      to.execute(redis -> redis.clusterSetSlotImporting(slot, from.execute(Jedis::clusterMyId)));
+      from.execute(redis -> redis.clusterSetSlotMigrating(slot, target));
+      from.execute(
           redis ->
               redis.migrate(
                   "127.0.0.1",
@@ -164,12 +164,13 @@ class RedisOperationsIT {
                   names));
 
       CompletableFuture<ClaimResult> retry =
-          CompletableFuture.supplyAsync(() -> store.claim(claim(key, FIRST)));
+          CompletableFuture.supplyAsync(() -> store.claim(claim(key, REQUEST)));
       await()
           .until(
               () ->
-                  retry.isDone() || to.ask(redis -> redis.info("errorstats")).contains("TRYAGAIN"));
-      to.ask(redis -> redis.clusterSetSlotNode(slot, target));
+                  retry.isDone()
+                      || to.execute(redis -> redis.info("errorstats")).contains("TRYAGAIN"));
+      to.execute(redis -> redis.clusterSetSlotNode(slot, target));
 
       assertThat(retry.join()).isEqualTo(RUNNING);
     } finally {

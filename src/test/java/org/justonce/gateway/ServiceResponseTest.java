@@ -60,7 +60,7 @@ class ServiceResponseTest {
     Future<ServiceResponse> response =
         threads.submit(
             () ->
-                client.send(route.url(), new ServiceRequest("POST", "/", List.of(), Upload.NONE)));
+                client.send(route.url(), new ServiceRequest("POST", "/", List.of(), Upload.EMPTY)));
     if (connection == null) {
       connection = service.accept();
     }

@@ -21,7 +21,8 @@ class TargetTest {
     "/gateway/shop/\u20ac, , '', /%E2%82%AC"
   })
   void pathAndQueryAreForwardedUnchanged(String path, String query, String base, String expected) {
-    assertThat(Target.parse(path, query).orElseThrow().resolveAgainst(base)).isEqualTo(expected);
+    assertThat(RequestTarget.parse(path, query).orElseThrow().resolveAgainst(base))
+        .isEqualTo(expected);
   }
 
   @ParameterizedTest
@@ -37,7 +38,7 @@ class TargetTest {
         "/./a"
       })
   void aPathWithADotSegmentIsRejected(String path) {
-    assertThatThrownBy(() -> Target.parse("/gateway/shop" + path, null))
+    assertThatThrownBy(() -> RequestTarget.parse("/gateway/shop" + path, null))
         .isInstanceOf(ProblemException.class);
   }
 
@@ -51,6 +52,6 @@ class TargetTest {
         "/gateway;a/shop"
       })
   void otherPathsNameNoRoute(String path) {
-    assertThat(Target.parse(path, null)).isEmpty();
+    assertThat(RequestTarget.parse(path, null)).isEmpty();
   }
 }

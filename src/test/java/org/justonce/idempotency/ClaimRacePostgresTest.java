@@ -23,12 +23,12 @@ class ClaimRacePostgresTest extends SharedClaimRaceContract {
         .rollBack(
             em -> {
               em.createNativeQuery("LOCK TABLE idempotency_record IN SHARE MODE").executeUpdate();
-              assertThatThrownBy(() -> claimElsewhere("first"))
+              assertThatThrownBy(() -> claimConcurrently("first"))
                   .satisfies(
                       e -> assertThat(new Database(em).classify(e)).isEqualTo(StoreFailure.BUSY));
               return null;
             });
-    assertThat(claimElsewhere("first")).isInstanceOf(ClaimResult.Claimed.class);
+    assertThat(claimConcurrently("first")).isInstanceOf(ClaimResult.Claimed.class);
   }
 
   /** The short wait is for the claim alone: business work waits longer for its locks. */

@@ -29,13 +29,13 @@ abstract class SharedClaimRaceContract extends ClaimRaceContract {
             em -> {
               KeyClaim claim = inTransaction(key(), fingerprint("first"));
               store(em).claim(claim, CLAIM_WAIT);
-              assertThat(claimElsewhere("first")).isInstanceOf(ClaimResult.Running.class);
-              assertThat(claimElsewhere("other")).isEqualTo(new ClaimResult.Running(false));
+              assertThat(claimConcurrently("first")).isInstanceOf(ClaimResult.Running.class);
+              assertThat(claimConcurrently("other")).isEqualTo(new ClaimResult.Running(false));
               store(em).complete(claim, answer(200, "x"));
-              assertThat(claimElsewhere("first")).isInstanceOf(ClaimResult.Running.class);
+              assertThat(claimConcurrently("first")).isInstanceOf(ClaimResult.Running.class);
               return null;
             });
-    assertThat(claimElsewhere("first")).isInstanceOf(ClaimResult.Completed.class);
+    assertThat(claimConcurrently("first")).isInstanceOf(ClaimResult.Completed.class);
   }
 
   @Test
@@ -49,12 +49,12 @@ abstract class SharedClaimRaceContract extends ClaimRaceContract {
         .rollBack(
             em -> {
               store(em).claim(inTransaction(key(), fingerprint("first")), CLAIM_WAIT);
-              assertThat(claimElsewhere("first")).isInstanceOf(ClaimResult.Running.class);
+              assertThat(claimConcurrently("first")).isInstanceOf(ClaimResult.Running.class);
               return null;
             });
   }
 
-  ClaimResult claimElsewhere(String request) {
+  ClaimResult claimConcurrently(String request) {
     KeyClaim claim = inTransaction(key(), fingerprint(request));
     return Rivals.result(
         rivals().start(() -> database().rollBack(em -> store(em).claim(claim, CLAIM_WAIT))));

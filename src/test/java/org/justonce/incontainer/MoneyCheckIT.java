@@ -20,7 +20,7 @@ import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResolutionService;
 import org.justonce.order.PaymentReversalService;
 import org.justonce.order.PlaceResult;
-import org.justonce.order.report.MoneyByDay;
+import org.justonce.order.report.ReconciliationReport;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
@@ -36,7 +36,7 @@ class MoneyCheckIT {
   private static final String TENANT = "acme";
 
   @Inject private OrderService orders;
-  @Inject private MoneyByDay reconciliation;
+  @Inject private ReconciliationReport reconciliation;
   @Inject private PaymentReversalService reversals;
   @Inject private PaymentResolutionService resolutions;
   @Inject private Inventory inventory;

@@ -19,10 +19,10 @@ import org.justonce.order.OrderService;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.RefundService;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.OrderDetails;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.platform.CommonProblem;
 
 /** Tests that repeating an order's reference cannot deadlock with calls that restock its units. */
@@ -86,7 +86,7 @@ class RepeatedOrderIT {
   @Test
   void doesNotDeadlockWithTwoRefundsOfReturnedUnits() throws Exception {
     PaymentFact payment = new PaymentFact("bank", sku, orderId, 300, "EUR");
-    AskRefund oneUnit = new AskRefund(100, null, null, List.of(new PlaceOrder.Line(sku, 1)));
+    RefundOrder oneUnit = new RefundOrder(100, null, null, List.of(new PlaceOrder.Line(sku, 1)));
 
     PlaceResult repeat =
         repeatDuringTwoCalls(

@@ -59,7 +59,7 @@ public class ServerExtension implements LoadableExtension {
      */
     public void prepare(@Observes(precedence = BEFORE_THE_CONTAINER) SetupContainer event)
         throws IOException {
-      ServerStarts.count();
+      ServerStarts.recordStart();
       ContainerDef container = event.getContainer().getContainerConfiguration();
       String kind = event.getContainer().getName();
       String prefix = "justonce-arquillian-" + kind + "-";

@@ -20,7 +20,7 @@ final class TestedArchive {
   /** The archive; its name is the one that the server's configuration knows. */
   static WebArchive create() {
     return ShrinkWrap.create(ZipImporter.class, "justonce.war")
-        .importFrom(BuildOutput.archive().toFile())
+        .importFrom(BuildOutput.productWar().toFile())
         .as(WebArchive.class)
         .addClasses(Bench.class, Crowd.class, InContainer.class, Outcome.class, RecordedCalls.class)
         .addPackages(false, Filters.include(".*IT(\\$.*)?\\.class"), Bench.class.getPackage())

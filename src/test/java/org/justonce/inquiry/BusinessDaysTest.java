@@ -18,9 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Times;
-import org.justonce.order.report.MoneyByDay;
-import org.justonce.order.report.MoneyDays;
-import org.justonce.order.report.MoneyFigure;
+import org.justonce.order.report.ReconciliationReport;
+import org.justonce.order.report.ReportColumn;
+import org.justonce.order.report.ReportPeriod;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.OnEachDatabase;
@@ -60,11 +60,12 @@ class BusinessDaysTest {
                 Timestamp.from(start.plus(Duration.ofHours(hour))));
           }
           assertThat(
-                  new MoneyDays(day.minusDays(1), day.plusDays(1), TenantScope.ALL)
-                      .list(new MoneyByDay(entityManager)))
-              .extracting(row -> row.sum(MoneyFigure.WAITING).longValue())
+                  new ReportPeriod(day.minusDays(1), day.plusDays(1), TenantScope.ALL)
+                      .dailyTotals(new ReconciliationReport(entityManager)))
+              .extracting(row -> row.sum(ReportColumn.UNAPPLIED).longValue())
               .containsExactly(1L, hours, 1L);
-          List<Long> byHour = new HourlyFigures(sql).ofDay(HourlyFigure.PAYMENTS_RECEIVED, day);
+          List<Long> byHour =
+              new HourlyStatisticsStore(sql).ofDay(HourlyStatistic.PAYMENTS_RECEIVED, day);
           assertThat(byHour).hasSize(24).startsWith(1L, 1L, hours - 23, 1L);
         });
 
@@ -73,6 +74,6 @@ class BusinessDaysTest {
       csv.write(List.of(BusinessTime.toExportValue(start)));
     }
     assertThat(export.toString(UTF_8)).contains(day + "T00:00:00" + offset);
-    assertThat(Times.exactly(start)).startsWith(day + " 00:00:00 ");
+    assertThat(Times.formatExact(start)).startsWith(day + " 00:00:00 ");
   }
 }

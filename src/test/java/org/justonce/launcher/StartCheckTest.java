@@ -104,7 +104,7 @@ class StartCheckTest {
             "http.keystore.password",
             "hush");
 
-    assertThatThrownBy(() -> StartCheck.require(settings))
+    assertThatThrownBy(() -> StartCheck.verify(settings))
         .hasMessageContainingAll(
             "JUSTONCE_HTTP_PORT is '8 0', but must be a whole number from 1 to 65535",
             "JUSTONCE_BROKER_HOST has another form",
@@ -122,7 +122,7 @@ class StartCheckTest {
   void aPortInUseIsATemporaryFailure() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Settings settings = settings("http.port", String.valueOf(socket.getLocalPort()));
-      assertThatThrownBy(() -> StartCheck.require(settings))
+      assertThatThrownBy(() -> StartCheck.verify(settings))
           .hasMessageContaining(socket.getLocalPort() + ", which must be a free port")
           .isInstanceOfSatisfying(
               StartFailure.class, failure -> assertThat(failure.exitStatus()).isOne());
@@ -135,7 +135,7 @@ class StartCheckTest {
         settings(
             Stream.concat(Stream.of("http.port", "x"), Stream.of(namesAndValues))
                 .toArray(String[]::new));
-    return assertThatThrownBy(() -> StartCheck.require(settings))
+    return assertThatThrownBy(() -> StartCheck.verify(settings))
         .hasMessageContaining("JUSTONCE_HTTP_PORT is 'x'");
   }
 

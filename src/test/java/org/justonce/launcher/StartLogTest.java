@@ -17,12 +17,12 @@ class StartLogTest {
       })
   void theReasonIsTheMessageOfTheApplicationsException(String line) {
     StartLog log = new StartLog();
-    log.accept(line);
-    assertThat(log.accept("\tat a.B.c(B.java:1)")).as("shown").isFalse();
-    log.accept("[ERROR   ] CWWKZ0002E: An exception occurred while starting the application");
-    log.accept("[AUDIT   ] CWWKF0011I: The justonce server is ready");
+    log.parseLine(line);
+    assertThat(log.parseLine("\tat a.B.c(B.java:1)")).as("shown").isFalse();
+    log.parseLine("[ERROR   ] CWWKZ0002E: An exception occurred while starting the application");
+    log.parseLine("[AUDIT   ] CWWKF0011I: The justonce server is ready");
 
     assertThat(List.of(log.hasStarted(), log.hasFailed())).containsExactly(false, true);
-    assertThat(log.reason()).isEqualTo("justonce.a: is \"b\"");
+    assertThat(log.failureReason()).isEqualTo("justonce.a: is \"b\"");
   }
 }

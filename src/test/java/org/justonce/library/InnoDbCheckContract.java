@@ -40,7 +40,8 @@ abstract class InnoDbCheckContract extends TableCheckContract {
 
   @Test
   void eachWrongSessionSettingIsReported(DataSource database) throws SQLException {
-    assertThat(InnoDbCheck.checkSession(new JdbcInspector(kind(), database), ZoneId.of("UTC")))
+    assertThat(
+            InnoDbCheck.checkSession(new JdbcInspector(databaseKind(), database), ZoneId.of("UTC")))
         .isEmpty();
     try (Connection connection = database.getConnection();
         BasicDataSource misconfigured = new BasicDataSource()) {
@@ -52,7 +53,7 @@ abstract class InnoDbCheckContract extends TableCheckContract {
 
       assertThat(
               InnoDbCheck.checkSession(
-                  new JdbcInspector(kind(), misconfigured), ZoneId.of("Europe/London")))
+                  new JdbcInspector(databaseKind(), misconfigured), ZoneId.of("Europe/London")))
           .hasSize(4)
           .asString()
           .contains("sql_mode", "time_zone", "read committed", "user.timezone");

@@ -72,31 +72,32 @@ class ListedClassesTest {
 
   @Test
   void anApplicationThatListsOnlySingletonsLacksAllProviders() {
-    assertThat(ListedClasses.missingIn(Set.of(WithSingleton.class))).isEqualTo(PROVIDERS);
+    assertThat(ListedClasses.missingProvidersIn(Set.of(WithSingleton.class))).isEqualTo(PROVIDERS);
   }
 
   @Test
   void anApplicationWithUnlistedProtectedOperationsLacksAllProviders() {
-    assertThat(ListedClasses.missingIn(Set.of(WithScanning.class))).isEqualTo(PROVIDERS);
-    assertThat(ListedClasses.missingIn(Set.of(WithLocator.class))).isEqualTo(PROVIDERS);
+    assertThat(ListedClasses.missingProvidersIn(Set.of(WithScanning.class))).isEqualTo(PROVIDERS);
+    assertThat(ListedClasses.missingProvidersIn(Set.of(WithLocator.class))).isEqualTo(PROVIDERS);
   }
 
   @Test
   void aListWithAProtectedResourceLacksTheProvidersThatItDoesNotName() {
-    assertThat(ListedClasses.missingIn(Set.of(ForgetfulApplication.class)))
+    assertThat(ListedClasses.missingProvidersIn(Set.of(ForgetfulApplication.class)))
         .hasSize(PROVIDERS.size() - 1)
         .doesNotContain(AnswerRecorder.class.getName());
   }
 
   @Test
   void anApplicationWithoutAListOrWithoutProtectedResourcesLacksNone() {
-    assertThat(ListedClasses.missingIn(Set.of(NotesApplication.class))).isEmpty();
-    assertThat(ListedClasses.missingIn(Set.of(Unprotected.class))).isEmpty();
+    assertThat(ListedClasses.missingProvidersIn(Set.of(NotesApplication.class))).isEmpty();
+    assertThat(ListedClasses.missingProvidersIn(Set.of(Unprotected.class))).isEmpty();
   }
 
   @Test
   void anApplicationThatLoadsOrListsTheFeatureLacksNoProvider() {
-    assertThat(ListedClasses.missingIn(Set.of(ListingApplication.class, WithFeature.class)))
+    assertThat(
+            ListedClasses.missingProvidersIn(Set.of(ListingApplication.class, WithFeature.class)))
         .isEmpty();
   }
 

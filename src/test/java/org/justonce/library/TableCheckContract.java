@@ -24,7 +24,7 @@ abstract class TableCheckContract {
       List.of("idempotency_record", "fail_fast_switch");
   private static final List<String> MESSAGE_TABLES = List.of("inbox", "message_failure", "outbox");
 
-  abstract String kind();
+  abstract String databaseKind();
 
   record JdbcInspector(String kind, DataSource database) implements TableCheck.Inspector {
     @Override
@@ -49,7 +49,7 @@ abstract class TableCheckContract {
   }
 
   List<Defect> defects(DataSource database) {
-    TableCheck check = new TableCheck(new JdbcInspector(kind(), database));
+    TableCheck check = new TableCheck(new JdbcInspector(databaseKind(), database));
     return Stream.concat(IDEMPOTENCY_TABLES.stream(), MESSAGE_TABLES.stream())
         .flatMap(table -> check.defects(table).stream())
         .toList();
@@ -80,7 +80,7 @@ abstract class TableCheckContract {
 
   @Test
   void aMissingTombstoneTableIsReportedAndCreated(DataSource database) throws SQLException {
-    TableCheck check = new TableCheck(new JdbcInspector(kind(), database));
+    TableCheck check = new TableCheck(new JdbcInspector(databaseKind(), database));
     List<Defect> defects = check.defects("idempotency_tombstone");
     assertThat(defects).hasSize(1);
     repair(database, defects);
@@ -150,7 +150,7 @@ abstract class TableCheckContract {
             .toList());
 
     assertThat(defects(database)).isEmpty();
-    assertThat(new TableCheck(new JdbcInspector(kind(), database)).missingIndexes("outbox"))
+    assertThat(new TableCheck(new JdbcInspector(databaseKind(), database)).missingIndexes("outbox"))
         .containsExactly("CREATE INDEX outbox_sent ON outbox (sent_at, id)");
   }
 
@@ -164,7 +164,7 @@ abstract class TableCheckContract {
   @Test
   void anOutageIsNotReportedAsAMissingTable() {
     RuntimeException outage = new PersistenceException(new SQLException("refused", "08001"));
-    String kind = kind();
+    String kind = databaseKind();
     TableCheck check =
         new TableCheck(
             new TableCheck.Inspector() {
@@ -193,7 +193,7 @@ abstract class TableCheckContract {
   }
 
   private List<String> statementsIn(String part) throws IOException {
-    String ddl = Files.readString(Path.of("sql/library", kind() + "-" + part + ".sql"));
+    String ddl = Files.readString(Path.of("sql/library", databaseKind() + "-" + part + ".sql"));
     return Stream.of(ddl.replaceAll("(?m)^--.*$", "").strip().split(";"))
         .map(String::strip)
         .toList();
@@ -201,7 +201,7 @@ abstract class TableCheckContract {
 
   private List<String> statementsOf(List<String> tables) {
     return tables.stream()
-        .flatMap(table -> TableDefinition.of(kind(), table).statements().stream())
+        .flatMap(table -> TableDefinition.of(databaseKind(), table).statements().stream())
         .toList();
   }
 }

@@ -7,7 +7,7 @@ import org.justonce.platform.OnDerby;
 class TableCheckDerbyTest extends TableCheckContract {
 
   @Override
-  String kind() {
+  String databaseKind() {
     return "derby";
   }
 }

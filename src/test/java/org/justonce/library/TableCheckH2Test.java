@@ -7,7 +7,7 @@ import org.justonce.platform.OnH2;
 class TableCheckH2Test extends TableCheckContract {
 
   @Override
-  String kind() {
+  String databaseKind() {
     return "h2";
   }
 }

@@ -7,7 +7,7 @@ import org.justonce.platform.OnMariaDb;
 class TableCheckMariaDbIT extends InnoDbCheckContract {
 
   @Override
-  String kind() {
+  String databaseKind() {
     return "mariadb";
   }
 }

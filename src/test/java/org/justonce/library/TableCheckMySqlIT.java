@@ -7,7 +7,7 @@ import org.justonce.platform.OnMySql;
 class TableCheckMySqlIT extends InnoDbCheckContract {
 
   @Override
-  String kind() {
+  String databaseKind() {
     return "mysql";
   }
 }

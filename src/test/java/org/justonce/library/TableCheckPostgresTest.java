@@ -7,7 +7,7 @@ import org.justonce.platform.OnPostgres;
 class TableCheckPostgresTest extends TableCheckContract {
 
   @Override
-  String kind() {
+  String databaseKind() {
     return "postgresql";
   }
 }

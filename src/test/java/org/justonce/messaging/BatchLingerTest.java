@@ -27,7 +27,7 @@ class BatchLingerTest {
   @Test
   void endsAfterALullWithoutEvents() throws InterruptedException {
     withEventsFor(Duration.ofMillis(30)).await(Duration.ofMillis(100));
-    assertThat(totalSleep).isEqualTo(BatchLinger.LULL.plusMillis(30));
+    assertThat(totalSleep).isEqualTo(BatchLinger.IDLE_TIMEOUT.plusMillis(30));
   }
 
   @Test

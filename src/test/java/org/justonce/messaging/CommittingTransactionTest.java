@@ -9,12 +9,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.platform.OneTransaction;
+import org.justonce.platform.FakeTransactionRegistry;
 
 /** Tests that running work in a transaction throws unless the transaction commits. */
 class CommittingTransactionTest {
 
-  private final OneTransaction transaction = new OneTransaction();
+  private final FakeTransactionRegistry transaction = new FakeTransactionRegistry();
 
   @Test
   void workThatCommitsReturns() {

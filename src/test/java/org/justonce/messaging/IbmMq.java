@@ -67,7 +67,7 @@ public final class IbmMq {
   private IbmMq() {}
 
   /** A message in the queue manager's wire format. */
-  public record Wire(MQMD descriptor, ByteBuffer data) {
+  public record WireMessage(MQMD descriptor, ByteBuffer data) {
     /** The data in UTF-8, headers included. */
     public String text() {
       return StandardCharsets.UTF_8.decode(data.duplicate()).toString();
@@ -124,8 +124,8 @@ public final class IbmMq {
   }
 
   /** Sends through {@link TransactedSender}, and returns what a queue manager would receive. */
-  public static List<Wire> send(List<OutgoingMessage> messages) {
-    List<Wire> sent = new ArrayList<>();
+  public static List<WireMessage> send(List<OutgoingMessage> messages) {
+    List<WireMessage> sent = new ArrayList<>();
     MessageProducer producer =
         stub(
             MessageProducer.class,
@@ -166,7 +166,7 @@ public final class IbmMq {
     return message;
   }
 
-  private static Wire toWireFormat(MQQueue queue, Message message)
+  private static WireMessage toWireFormat(MQQueue queue, Message message)
       throws JMSException, ReflectiveOperationException {
     message.setJMSDestination(queue);
     message.setJMSDeliveryMode(DeliveryMode.PERSISTENT);
@@ -180,7 +180,7 @@ public final class IbmMq {
     Stream.of(marshal.exportMessageBuffers())
         .filter(Objects::nonNull)
         .forEach(part -> data.put(part.duplicate().rewind()));
-    return new Wire(descriptor, data.flip());
+    return new WireMessage(descriptor, data.flip());
   }
 
   private static WMQDestination destination(MQQueue queue) throws JMSException {

@@ -94,7 +94,7 @@ class IdempotentReceiverTest {
     deliver();
 
     assertThat(effectCount).isEqualTo(2);
-    assertThat(log.all())
+    assertThat(log.messages())
         .singleElement()
         .asString()
         .contains("permission denied for table inbox", "42501")
@@ -102,7 +102,7 @@ class IdempotentReceiverTest {
 
     queueInboxFailures(inboxPermissionError, inboxPermissionError);
     deliver();
-    assertThat(log.all()).hasSize(2);
+    assertThat(log.messages()).hasSize(2);
   }
 
   @Test
@@ -114,7 +114,7 @@ class IdempotentReceiverTest {
         new IllegalStateException("not set up"));
     deliver();
 
-    assertThat(log.all())
+    assertThat(log.messages())
         .satisfiesExactly(
             line -> assertThat(line).contains("table inbox"),
             line -> assertThat(line).contains("table payment"),
@@ -130,7 +130,7 @@ class IdempotentReceiverTest {
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(() -> deliver(new PersistenceException(batch))).hasCause(batch);
     }
-    assertThat(log.all())
+    assertThat(log.messages())
         .singleElement()
         .asString()
         .contains("No space left")
@@ -152,6 +152,6 @@ class IdempotentReceiverTest {
     RuntimeException fault = new PersistenceException(new SQLException(text, sqlState));
 
     assertThatThrownBy(() -> deliver(fault)).isSameAs(fault);
-    assertThat(log.all()).isEmpty();
+    assertThat(log.messages()).isEmpty();
   }
 }

@@ -3,7 +3,7 @@ package org.justonce.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.justonce.messaging.DiskBroker.TOPIC;
+import static org.justonce.messaging.StallableBroker.TOPIC;
 
 import jakarta.jms.JMSRuntimeException;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import org.justonce.platform.TestDatabase;
 @Timeout(180)
 class RelayOnAStalledDiskTest {
 
-  private DiskBroker broker;
+  private StallableBroker broker;
   private OutboxRows outbox;
   private Relay relay;
 
@@ -31,7 +31,7 @@ class RelayOnAStalledDiskTest {
   void start(TestDatabase database, @TempDir Path folder) throws Exception {
     database.execute("DELETE FROM outbox");
     outbox = new OutboxRows(database);
-    broker = new DiskBroker(folder.resolve("broker"));
+    broker = new StallableBroker(folder.resolve("broker"));
     broker.subscribe(null);
 
     relay =

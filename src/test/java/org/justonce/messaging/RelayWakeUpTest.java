@@ -3,14 +3,14 @@ package org.justonce.messaging;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import org.junit.jupiter.api.Test;
-import org.justonce.platform.OneTransaction;
+import org.justonce.platform.FakeTransactionRegistry;
 
 /** Tests the callback that wakes the outbox relay after a commit. */
 class RelayWakeUpTest {
 
   @Test
   void schedulingAWakeUpInARollbackOnlyTransactionDoesNotThrow() {
-    OneTransaction transaction = new OneTransaction();
+    FakeTransactionRegistry transaction = new FakeTransactionRegistry();
     transaction.setRollbackOnly();
 
     assertThatCode(() -> new RelayWakeUp(transaction).afterCommit("id")).doesNotThrowAnyException();

@@ -3,7 +3,7 @@ package org.justonce.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.justonce.messaging.DiskBroker.TOPIC;
+import static org.justonce.messaging.StallableBroker.TOPIC;
 
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
@@ -30,11 +30,11 @@ import org.justonce.platform.Proxies;
 /** Tests that a message counts as sent only once the broker cannot lose it in a crash. */
 @Timeout(120)
 class StalledDiskTest {
-  private DiskBroker broker;
+  private StallableBroker broker;
 
   @BeforeEach
   void start(@TempDir Path folder) throws Exception {
-    broker = new DiskBroker(folder.resolve("broker"));
+    broker = new StallableBroker(folder.resolve("broker"));
     broker.subscribe(null);
   }
 
@@ -49,7 +49,7 @@ class StalledDiskTest {
     assertNotConfirmed("a", "b");
     assertNotConfirmed("a");
 
-    broker = broker.crash();
+    broker = broker.crashAndRestart();
 
     assertThat(send(broker.longTimeoutFactory(), "a", "b").sent()).containsExactly("a", "b");
     assertThat(broker.receiveAll()).containsExactly("a", "b");
@@ -83,7 +83,7 @@ class StalledDiskTest {
     }
 
     assertThat(send(broker.longTimeoutFactory(), "a", "b").sent()).containsExactly("a", "b");
-    broker = broker.crash();
+    broker = broker.crashAndRestart();
     assertThat(broker.receiveAll()).containsExactly("a", "b");
   }
 
@@ -114,7 +114,7 @@ class StalledDiskTest {
     send(broker.longTimeoutFactory(), "a");
     send(broker.longTimeoutFactory(), "a", "b");
 
-    broker = broker.crash();
+    broker = broker.crashAndRestart();
 
     assertThat(broker.receiveAll()).containsExactly("a", "b");
   }

@@ -22,9 +22,9 @@ import org.justonce.application.json.RequestDocument;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.PutProduct;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.OnEachDatabase.BeforeDatabase;
@@ -72,7 +72,7 @@ class InvoicesTest {
 
   @Test
   void aMixedOrderIsPaidAndRefundedAndOnlyTrackedUnitsReturn() {
-    String tea = shop.product(10);
+    String tea = shop.createProduct(10);
     setStockTracking(id, false);
     String order = placeAndGetId(SERVICE_LINE, line(tea, 2), line(id, 7), SERVICE_LINE);
 
@@ -82,20 +82,21 @@ class InvoicesTest {
         shop.refunds.request(
             TenantScope.of(TENANT),
             order,
-            new AskRefund(
+            new RefundOrder(
                 5200, null, id, List.of(new PlaceOrder.Line(tea, 1), new PlaceOrder.Line(id, 1))),
             Arrival.byApi());
 
     assertThat(refund).isInstanceOf(RefundResult.Accepted.class);
-    assertThat(shop.events(order)).containsExactly("order.placed", "order.paid");
-    assertThat(shop.order(order).getValue("/lines/0")).hasToString(SERVICE_LINE.replace('\'', '"'));
-    assertThat(shop.order(order).getValue("/lines/2/sku")).isEqualTo(Json.createValue(id));
-    assertThat(List.of(shop.available(tea), shop.available(id))).containsExactly(9L, 0L);
+    assertThat(shop.eventTypes(order)).containsExactly("order.placed", "order.paid");
+    assertThat(shop.orderJson(order).getValue("/lines/0"))
+        .hasToString(SERVICE_LINE.replace('\'', '"'));
+    assertThat(shop.orderJson(order).getValue("/lines/2/sku")).isEqualTo(Json.createValue(id));
+    assertThat(List.of(shop.availableUnits(tea), shop.availableUnits(id))).containsExactly(9L, 0L);
   }
 
   @Test
   void aCancellationReleasesItsReservationEvenIfStockTrackingHasChanged() {
-    String sku = shop.product(10);
+    String sku = shop.createProduct(10);
     String reservingOrder = placeAndGetId(line(sku, 2), SERVICE_LINE);
     setStockTracking(sku, false);
     setStockTracking(sku, null);
@@ -105,7 +106,7 @@ class InvoicesTest {
     setStockTracking(sku, true);
     shop.orders.cancel(TenantScope.of(TENANT), untrackedOrder, Arrival.byApi());
 
-    assertThat(shop.available(sku)).isEqualTo(10);
+    assertThat(shop.availableUnits(sku)).isEqualTo(10);
   }
 
   @Test
@@ -143,7 +144,7 @@ class InvoicesTest {
 
   @Test
   void onlyAnOrderThatReservesNoStockMayStayUnpaidForMonths() {
-    JsonObject invoice = shop.order(placeAndGetId(SERVICE_LINE));
+    JsonObject invoice = shop.orderJson(placeAndGetId(SERVICE_LINE));
 
     assertThat(
             Duration.between(
@@ -152,7 +153,7 @@ class InvoicesTest {
         .hasDays(90);
     assertThat(place(expiresIn(89), SERVICE_LINE)).isInstanceOf(PlaceResult.Placed.class);
     assertThat(place(expiresIn(91), SERVICE_LINE)).isInstanceOf(PlaceResult.Invalid.class);
-    assertThat(place(expiresIn(15), SERVICE_LINE, line(shop.product(1), 1)))
+    assertThat(place(expiresIn(15), SERVICE_LINE, line(shop.createProduct(1), 1)))
         .isInstanceOf(PlaceResult.Invalid.class);
   }
 

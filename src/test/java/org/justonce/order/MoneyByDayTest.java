@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.catalogue.Product;
-import org.justonce.order.report.MoneyByDay;
-import org.justonce.order.report.MoneyDays;
-import org.justonce.order.report.MoneyFigure;
+import org.justonce.order.report.DailyTotals;
 import org.justonce.order.report.MoneyMovement;
-import org.justonce.order.report.MoneyOfDay;
+import org.justonce.order.report.ReconciliationReport;
+import org.justonce.order.report.ReportColumn;
+import org.justonce.order.report.ReportPeriod;
 import org.justonce.order.value.OrderDetails;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.OnEachDatabase;
@@ -31,8 +31,9 @@ import org.justonce.platform.TestDatabase;
 @OnEachDatabase
 class MoneyByDayTest {
 
-  private static final MoneyDays MARCH =
-      new MoneyDays(LocalDate.parse("2026-03-01"), LocalDate.parse("2026-03-31"), TenantScope.ALL);
+  private static final ReportPeriod MARCH =
+      new ReportPeriod(
+          LocalDate.parse("2026-03-01"), LocalDate.parse("2026-03-31"), TenantScope.ALL);
 
   private static final String MONDAY = "2026-03-02";
   private static final String TUESDAY = "2026-03-03";
@@ -124,21 +125,21 @@ class MoneyByDayTest {
     database.execute(sql.formatted(literals));
   }
 
-  private <T> T read(Function<MoneyByDay, T> query) {
-    return database.commit((EntityManager em) -> query.apply(new MoneyByDay(em)));
+  private <T> T read(Function<ReconciliationReport, T> query) {
+    return database.commit((EntityManager em) -> query.apply(new ReconciliationReport(em)));
   }
 
   /** The report's rows, such as {@code 2026-03-02 arrived 100 applied 100}, without zero sums. */
   private List<String> reportRows() {
-    return read(MARCH::list).stream()
+    return read(MARCH::dailyTotals).stream()
         .filter(item -> item.provider().equals(provider))
         .map(MoneyByDayTest::text)
         .toList();
   }
 
-  private static String text(MoneyOfDay item) {
+  private static String text(DailyTotals item) {
     return item.day()
-        + Stream.of(MoneyFigure.values())
+        + Stream.of(ReportColumn.values())
             .filter(figure -> item.sum(figure).signum() != 0)
             .map(figure -> " " + figure.name().toLowerCase(Locale.ROOT) + " " + item.sum(figure))
             .collect(Collectors.joining())
@@ -147,7 +148,9 @@ class MoneyByDayTest {
 
   private List<MoneyMovement> movements(String day) {
     return read(
-        report -> report.ofDay(TenantScope.ALL, LocalDate.parse(day), provider, null, null, 100));
+        report ->
+            report.movementsOfDay(
+                TenantScope.ALL, LocalDate.parse(day), provider, null, null, 100));
   }
 
   @Test
@@ -159,7 +162,7 @@ class MoneyByDayTest {
     addPayment("2026-04-01 00:00:00", "APPLIED", "e", 50000L);
     assertThat(reportRows())
         .containsExactly(
-            "2026-03-03 arrived 300 applied 300", "2026-03-02 arrived 21 applied 1 waiting 20");
+            "2026-03-03 received 300 applied 300", "2026-03-02 received 21 applied 1 unapplied 20");
     assertThat(movements(MONDAY)).extracting(MoneyMovement::providerRef).containsExactly("a", "b");
   }
 
@@ -171,14 +174,14 @@ class MoneyByDayTest {
         addPayment(MONDAY, "UNAPPLIED", "theirs", 700L));
     addReversal(MONDAY, "REFUND", "DONE", "theirs", 100);
     addReversal(MONDAY, "DISPUTE", "OPEN", "theirs", 600);
-    assertThat(reportRows()).containsExactly("2026-03-02 arrived 20 waiting 20");
+    assertThat(reportRows()).containsExactly("2026-03-02 received 20 unapplied 20");
   }
 
   @Test
   void aRebookedPaymentCountsOnceOnItsArrivalDay() {
     String first = addPayment(MONDAY, "UNAPPLIED", "tx-1", 70L);
     markRebookedAs(first, addPayment(TUESDAY, "APPLIED", provider + ":tx-1", 70L));
-    assertThat(reportRows()).containsExactly("2026-03-02 arrived 70 applied 70");
+    assertThat(reportRows()).containsExactly("2026-03-02 received 70 applied 70");
     assertThat(movements(MONDAY))
         .singleElement()
         .satisfies(
@@ -199,11 +202,11 @@ class MoneyByDayTest {
     String correctedPayment = addPayment(TUESDAY, "APPLIED", "tx-1", 70L);
     markRebookedAs(event, correctedPayment);
     markRebookedAs(duplicateEvent, correctedPayment);
-    assertThat(reportRows()).containsExactly("2026-03-02 arrived 70 applied 70");
+    assertThat(reportRows()).containsExactly("2026-03-02 received 70 applied 70");
     markRebookedAs(correctedPayment, addPayment(FRIDAY, "UNAPPLIED", provider + ":tx-1", 70L));
     assertThat(reportRows())
         .as("booked once more")
-        .containsExactly("2026-03-02 arrived 70 waiting 70");
+        .containsExactly("2026-03-02 received 70 unapplied 70");
     assertThat(movements(MONDAY)).extracting(MoneyMovement::providerRef).containsExactly("tx-1");
   }
 
@@ -211,7 +214,7 @@ class MoneyByDayTest {
   void aPaymentThatWasReadableBeforeCountsOnItsOwnDay() {
     String readable = addPayment(MONDAY, "APPLIED", "tx-1", 70L);
     markRebookedAs(addPayment(TUESDAY, "UNAPPLIED", null, null), readable);
-    assertThat(reportRows()).containsExactly("2026-03-02 arrived 70 applied 70");
+    assertThat(reportRows()).containsExactly("2026-03-02 received 70 applied 70");
   }
 
   @Test
@@ -225,10 +228,10 @@ class MoneyByDayTest {
     assertThat(reportRows())
         .containsExactly(
             "2026-03-06 disputed 21",
-            "2026-03-03 given_back 30",
-            "2026-03-02 arrived 100 applied 100");
+            "2026-03-03 refunds 30",
+            "2026-03-02 received 100 applied 100");
     assertThat(movements(TUESDAY))
-        .extracting(MoneyMovement::countsAs)
+        .extracting(MoneyMovement::reportColumnName)
         .containsExactlyInAnyOrder("givenBack", null);
   }
 
@@ -236,16 +239,18 @@ class MoneyByDayTest {
   void aManualRefundCountsOnceEvenIfTheProviderAlsoReportsIt() {
     addPayment(MONDAY, "REFUNDED", "tx-1", 100L);
     assertThat(reportRows())
-        .containsExactly("2026-03-06 given_back 100", "2026-03-02 arrived 100 returned 100");
+        .containsExactly(
+            "2026-03-06 refunds 100", "2026-03-02 received 100 unapplied_refunded 100");
     addReversal(TUESDAY, "REFUND", "DONE", "tx-1", 30);
     assertThat(reportRows())
         .containsExactly(
-            "2026-03-06 given_back 70",
-            "2026-03-03 given_back 30",
-            "2026-03-02 arrived 100 returned 100");
+            "2026-03-06 refunds 70",
+            "2026-03-03 refunds 30",
+            "2026-03-02 received 100 unapplied_refunded 100");
     addReversal(TUESDAY, "REFUND", "DONE", "tx-1", 70);
     assertThat(reportRows())
-        .containsExactly("2026-03-03 given_back 100", "2026-03-02 arrived 100 returned 100");
+        .containsExactly(
+            "2026-03-03 refunds 100", "2026-03-02 received 100 unapplied_refunded 100");
   }
 
   @Test
@@ -254,8 +259,9 @@ class MoneyByDayTest {
     addReversal(FRIDAY, "REFUND", "FAILED", "tx-1", 100);
     execute(
         "UPDATE payment SET resolved_by = %s WHERE id = %s",
-        PaymentReversalStore.BY_PROVIDER + provider, payment);
-    assertThat(reportRows()).containsExactly("2026-03-06", "2026-03-02 arrived 100 returned 100");
+        PaymentReversalStore.PROVIDER_ACTOR_PREFIX + provider, payment);
+    assertThat(reportRows())
+        .containsExactly("2026-03-06", "2026-03-02 received 100 unapplied_refunded 100");
   }
 
   @Test
@@ -266,9 +272,9 @@ class MoneyByDayTest {
     addReversal(TUESDAY, "REFUND", "DONE", "tx-1", 60);
     assertThat(reportRows())
         .containsExactly(
-            "2026-03-06 given_back 10",
-            "2026-03-03 given_back 60",
-            "2026-03-02 arrived 70 returned 70");
+            "2026-03-06 refunds 10",
+            "2026-03-03 refunds 60",
+            "2026-03-02 received 70 unapplied_refunded 70");
   }
 
   @Test
@@ -285,7 +291,8 @@ class MoneyByDayTest {
     List<MoneyMovement> dollars =
         read(
             report ->
-                report.ofDay(TenantScope.ALL, LocalDate.parse(MONDAY), provider, "USD", null, 100));
+                report.movementsOfDay(
+                    TenantScope.ALL, LocalDate.parse(MONDAY), provider, "USD", null, 100));
     assertThat(dollars).isEmpty();
   }
 
@@ -297,7 +304,7 @@ class MoneyByDayTest {
       page =
           read(
               report ->
-                  report.ofDay(
+                  report.movementsOfDay(
                       TenantScope.ALL, LocalDate.parse(MONDAY), provider, "EUR", after, size));
       seen.addAll(page);
     } while (page.size() == size);
@@ -309,7 +316,7 @@ class MoneyByDayTest {
     addPayment(MONDAY, "UNAPPLIED", "tx-1", Long.MAX_VALUE);
     addPayment(MONDAY, "UNAPPLIED", "tx-2", Long.MAX_VALUE);
     assertThat(reportRows())
-        .containsExactly("2026-03-02 arrived 18446744073709551614 waiting 18446744073709551614");
+        .containsExactly("2026-03-02 received 18446744073709551614 unapplied 18446744073709551614");
   }
 
   @Test
@@ -331,7 +338,7 @@ class MoneyByDayTest {
             item ->
                 "%d %d %d %d"
                     .formatted(
-                        item.listed(), item.withoutOrder(), item.ofOrders(), item.difference()))
+                        item.reportSum(), item.withoutOrder(), item.ordersSum(), item.difference()))
         .toList();
   }
 }

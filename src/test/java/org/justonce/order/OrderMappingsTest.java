@@ -46,8 +46,8 @@ class OrderMappingsTest {
             true);
     List<OrderLine> lines =
         List.of(
-            new OrderLine(1, shop.product(9), 3, 100),
-            new OrderLine(2, new PlaceOrder.Line(shop.product(0), 4, "wrapping", 5L), null));
+            new OrderLine(1, shop.createProduct(9), 3, 100),
+            new OrderLine(2, new PlaceOrder.Line(shop.createProduct(0), 4, "wrapping", 5L), null));
     order =
         new Order(
             Identifiers.next(),
@@ -84,7 +84,8 @@ class OrderMappingsTest {
     database.run(
         em -> {
           Order jpaOrder = em.find(Order.class, order.id());
-          List<OrderReader.Row> rows = new Database(em).read(OrderReader.WITH_LINES, order.id());
+          List<OrderReader.Row> rows =
+              new Database(em).read(OrderReader.ORDER_WITH_LINES, order.id());
 
           assertThat(jpaOrder)
               .usingRecursiveAssertion()
@@ -107,7 +108,7 @@ class OrderMappingsTest {
 
   @Test
   void theReaderShowsThePaymentsThatJpaShows() {
-    String id = shop.place(shop.product(1), 1, true);
+    String id = shop.placeOrder(shop.createProduct(1), 1, true);
     for (long amountMinor : List.of(40L, 60L)) {
       shop.orders.markPaid(
           TenantScope.ALL,

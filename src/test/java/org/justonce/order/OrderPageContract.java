@@ -62,7 +62,7 @@ abstract class OrderPageContract {
   void ordersOfOneInstantAreOrderedByTheirId() {
     database.run(
         em -> {
-          List<Order> page = OrderList.entities(em, ofTenant(null), null, 100);
+          List<Order> page = OrderList.loadWithLines(em, ofTenant(null), null, 100);
           assertThat(page)
               .isSortedAccordingTo(
                   Comparator.comparing(Order::createdAt).thenComparing(Order::id).reversed());
@@ -98,7 +98,7 @@ abstract class OrderPageContract {
   void everyOrderComesWithAllItsLinesInOrder() {
     database.run(
         em -> {
-          for (Order order : OrderList.entities(em, ofTenant(null), null, 2)) {
+          for (Order order : OrderList.loadWithLines(em, ofTenant(null), null, 2)) {
             assertThat(order.lines()).extracting(OrderLine::lineNumber).containsExactly(1, 2, 3);
             assertThat(order.lines()).extracting(OrderLine::sku).containsExactly(skus);
           }
@@ -110,7 +110,8 @@ abstract class OrderPageContract {
     ListCursor cursor = null;
     while (true) {
       ListCursor after = cursor;
-      List<Order> page = database.commit(em -> OrderList.entities(em, ofTenant(null), after, size));
+      List<Order> page =
+          database.commit(em -> OrderList.loadWithLines(em, ofTenant(null), after, size));
       if (page.isEmpty()) {
         return seen;
       }
@@ -125,7 +126,7 @@ abstract class OrderPageContract {
   private ListCursor cursorAfter(int count) {
     return database.commit(
         em -> {
-          Order last = OrderList.entities(em, ofTenant(null), null, count).get(count - 1);
+          Order last = OrderList.loadWithLines(em, ofTenant(null), null, count).get(count - 1);
           return new ListCursor(last.createdAt(), last.id());
         });
   }
@@ -140,7 +141,7 @@ abstract class OrderPageContract {
 
   private List<String> found(OrderFilter filter, ListCursor after, int limit) {
     return database.commit(
-        em -> OrderList.entities(em, filter, after, limit).stream().map(Order::id).toList());
+        em -> OrderList.loadWithLines(em, filter, after, limit).stream().map(Order::id).toList());
   }
 
   @Test

@@ -79,7 +79,7 @@ class OrderPagePostgresTest extends OrderPageContract {
         .rollBack(
             em -> {
               new Database(em).connect();
-              OrderList.entities(em, search, after, LIMIT);
+              OrderList.loadWithLines(em, search, after, LIMIT);
               return rowsRead(em);
             });
   }

@@ -45,8 +45,8 @@ class OrderServiceTest {
 
   @BeforeEach
   void placeOrder() {
-    sku = shop.product(10);
-    order = shop.place(sku, 2, false);
+    sku = shop.createProduct(10);
+    order = shop.placeOrder(sku, 2, false);
   }
 
   private String pay(Door channel, String orderId, String reference, long amountMinor) {
@@ -61,14 +61,14 @@ class OrderServiceTest {
 
   private String place(int quantity, String reference) {
     PlaceResult result =
-        shop.orders.place(TENANT, TestedOrders.command(sku, quantity, reference, false));
+        shop.orders.place(TENANT, TestedOrders.placeOrderCommand(sku, quantity, reference, false));
     return result instanceof PlaceResult.Refused rejected
         ? rejected.refusal().problem().code()
         : result.getClass().getSimpleName();
   }
 
   private List<String> paymentStatuses() {
-    return shop.strings("SELECT status FROM payment WHERE provider_ref LIKE ?", sku + "%");
+    return shop.queryStrings("SELECT status FROM payment WHERE provider_ref LIKE ?", sku + "%");
   }
 
   private void backdateExpiry() {
@@ -82,7 +82,7 @@ class OrderServiceTest {
         .containsOnly("Placed", "insufficient-inventory")
         .filteredOn("Placed"::equals)
         .hasSize(2);
-    assertThat(shop.available(sku)).isEqualTo(2);
+    assertThat(shop.availableUnits(sku)).isEqualTo(2);
   }
 
   @Test
@@ -91,7 +91,7 @@ class OrderServiceTest {
         .containsOnly("Placed", "PlacedBefore")
         .containsOnlyOnce("Placed");
     assertThat(place(2, sku)).isEqualTo("order-reference-used");
-    assertThat(shop.available(sku)).isEqualTo(7);
+    assertThat(shop.availableUnits(sku)).isEqualTo(7);
   }
 
   @ParameterizedTest
@@ -101,7 +101,7 @@ class OrderServiceTest {
         .containsOnly("applied", "already-paid")
         .containsOnlyOnce("applied");
     assertThat(paymentStatuses()).containsExactly("APPLIED");
-    assertThat(shop.events(order)).containsExactly("order.placed", "order.paid");
+    assertThat(shop.eventTypes(order)).containsExactly("order.placed", "order.paid");
   }
 
   @ParameterizedTest
@@ -118,21 +118,21 @@ class OrderServiceTest {
             });
 
     assertThat(Rivals.result(payment)).isEqualTo("order-state-conflict");
-    assertThat(shop.events(order)).containsExactly("order.placed", "order.cancelled");
+    assertThat(shop.eventTypes(order)).containsExactly("order.placed", "order.cancelled");
   }
 
   @Test
   void onePaymentSettlesOneOrder() {
-    String other = shop.place(sku, 2, false);
+    String other = shop.placeOrder(sku, 2, false);
 
     assertThat(pay(Door.API, order, "a", 200)).isEqualTo("applied");
     assertThat(pay(Door.QUEUE, other, "a", 200)).isEqualTo("payment-reference-used");
-    assertThat(shop.order(other).getInt("dueMinor")).isEqualTo(200);
+    assertThat(shop.orderJson(other).getInt("dueMinor")).isEqualTo(200);
   }
 
   @Test
   void anOrderTakesAReferenceOnceWhicheverProviderReportsIt() {
-    order = shop.place(sku, 2, true);
+    order = shop.placeOrder(sku, 2, true);
     pay(Door.API, order, "a", 50);
 
     assertThat(
@@ -141,7 +141,7 @@ class OrderServiceTest {
                 new PaymentFact("other", sku + "a", order, 50, "EUR"),
                 Arrival.byApi()))
         .isInstanceOf(PaymentResult.Refused.class);
-    assertThat(shop.order(order).getInt("paidMinor")).isEqualTo(50);
+    assertThat(shop.orderJson(order).getInt("paidMinor")).isEqualTo(50);
   }
 
   @ParameterizedTest
@@ -151,33 +151,33 @@ class OrderServiceTest {
     pay(channel, order, "a", 199);
 
     assertThat(paymentStatuses()).isEqualTo(Collections.nCopies(unappliedCount, "UNAPPLIED"));
-    assertThat(shop.events(order)).containsExactly("order.placed");
+    assertThat(shop.eventTypes(order)).containsExactly("order.placed");
   }
 
   @Test
   void partialPaymentsAddUpToTheTotalAndNoFurther() {
-    order = shop.place(sku, 2, true);
+    order = shop.placeOrder(sku, 2, true);
 
     assertThat(pay(Door.API, order, "a", 50)).isEqualTo("applied");
     assertThat(pay(Door.QUEUE, order, "a", 50)).isEqualTo("already-paid");
     assertThat(pay(Door.API, order, "b", 151)).isEqualTo("amount-mismatch");
-    assertThat(shop.events(order)).containsExactly("order.placed");
+    assertThat(shop.eventTypes(order)).containsExactly("order.placed");
     assertThat(pay(Door.CALLBACK, order, "b", 150)).isEqualTo("applied");
-    assertThat(shop.events(order)).containsExactly("order.placed", "order.paid");
+    assertThat(shop.eventTypes(order)).containsExactly("order.placed", "order.paid");
   }
 
   @Test
   void aCancellationRestocksOnceAndMakesAPartialPaymentUnapplied() {
-    order = shop.place(sku, 3, true);
+    order = shop.placeOrder(sku, 3, true);
     pay(Door.API, order, "a", 50);
 
     assertThat(
             threads.race(
                 CALLERS, () -> shop.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi())))
         .hasOnlyElementsOfType(ChangeResult.Changed.class);
-    assertThat(shop.available(sku)).isEqualTo(8);
+    assertThat(shop.availableUnits(sku)).isEqualTo(8);
     assertThat(paymentStatuses()).containsExactly("UNAPPLIED");
-    assertThat(shop.events(order)).containsExactly("order.placed", "order.cancelled");
+    assertThat(shop.eventTypes(order)).containsExactly("order.placed", "order.cancelled");
   }
 
   @Test
@@ -186,7 +186,7 @@ class OrderServiceTest {
     backdateExpiry();
 
     assertThat(threads.race(CALLERS, () -> shop.orders.expire(order))).containsOnlyOnce(true);
-    assertThat(shop.available(sku)).isEqualTo(10);
+    assertThat(shop.availableUnits(sku)).isEqualTo(10);
     assertThat(pay(Door.CALLBACK, order, "a", 200)).isEqualTo("order-state-conflict");
     assertThat(paymentStatuses()).containsExactly("UNAPPLIED");
   }
@@ -199,7 +199,7 @@ class OrderServiceTest {
     assertThat(shop.orders.expire(order)).isFalse();
     assertThat(shop.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi()))
         .isInstanceOf(ChangeResult.Refused.class);
-    assertThat(shop.available(sku)).isEqualTo(8);
+    assertThat(shop.availableUnits(sku)).isEqualTo(8);
   }
 
   @Test
@@ -209,17 +209,17 @@ class OrderServiceTest {
         new PaymentFact("of-globex", sku, order, 200, "EUR"),
         new Arrival(Door.CALLBACK, "delivery", "{}"));
     String unappliedId =
-        shop.strings(
+        shop.queryStrings(
                 "SELECT id FROM payment WHERE provider_ref = ? AND reason = 'provider-not-allowed'",
                 sku)
             .get(0);
 
     assertThat(shop.resolutions.apply(unappliedId, order, null, false, new Decision("ann", "fits")))
         .isInstanceOf(ResolutionResult.Refused.class);
-    assertThat(shop.strings("SELECT status FROM payment WHERE id = ?", unappliedId))
+    assertThat(shop.queryStrings("SELECT status FROM payment WHERE id = ?", unappliedId))
         .containsExactly("UNAPPLIED");
     shop.orders.recordUnreadable("of-globex", order, new Arrival(Door.CALLBACK, "other", "{}"));
-    assertThat(shop.strings("SELECT id FROM payment WHERE claimed_order_id = ?", order))
+    assertThat(shop.queryStrings("SELECT id FROM payment WHERE claimed_order_id = ?", order))
         .as("what the order's tenant can see and refund")
         .isEmpty();
   }

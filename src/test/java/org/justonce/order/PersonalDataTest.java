@@ -72,18 +72,19 @@ class PersonalDataTest {
 
   private List<String> find(String keys, String value) {
     ListQuery query = new ListQuery("SELECT id FROM customer_order");
-    new MetadataIndex(keys).narrow(query, value);
+    new MetadataIndex(keys).addValueFilter(query, value);
     return shop.transactions.commit(() -> query.rows(database, row -> row.getString(1), 1000));
   }
 
   private List<String> indexedKeys(String order) {
-    return shop.strings("SELECT metadata_key FROM order_metadata_index WHERE order_id = ?", order);
+    return shop.queryStrings(
+        "SELECT metadata_key FROM order_metadata_index WHERE order_id = ?", order);
   }
 
   private MetadataIndexing indexing(String keys) {
     return new MetadataIndexing(
         new MetadataIndex(keys),
-        shop.transactions.managed(MetadataBackfill.class, new MetadataBackfill(database)));
+        shop.transactions.proxyOf(MetadataBackfill.class, new MetadataBackfill(database)));
   }
 
   private void execute(String sql, Object... values) {
@@ -139,7 +140,7 @@ class PersonalDataTest {
   @Test
   void erasureRemovesTheIndexEntryEvenWhileTheOrderIsBeingIndexed() {
     MetadataBackfill backfill =
-        shop.transactions.managed(MetadataBackfill.class, new MetadataBackfill(database));
+        shop.transactions.proxyOf(MetadataBackfill.class, new MetadataBackfill(database));
     for (String key : List.of("email", "late", "late", "late", "late", "late", "late")) {
       String order = place(key);
       AtomicBoolean isFirst = new AtomicBoolean(true);
@@ -148,7 +149,7 @@ class PersonalDataTest {
           2,
           () -> {
             if (isFirst.getAndSet(false)) {
-              return shop.erasure.erase(order);
+              return shop.metadataErasure.erase(order);
             }
             backfill.index(order, key);
             return true;
@@ -194,7 +195,7 @@ class PersonalDataTest {
   }
 
   private List<String> rowsWithEmail(String table, String id, String body) {
-    return shop.strings(
+    return shop.queryStrings(
         "SELECT %s FROM %s WHERE %s LIKE ?".formatted(id, table, body), "%" + email + "%");
   }
 
@@ -224,12 +225,12 @@ class PersonalDataTest {
                     "\"amountMinor", "\"orderId\":\"" + other + "\",\"amountMinor")),
             storeEvent("bank", event("\"orderId\":\"" + other + "\"")));
 
-    shop.erasure.erase(order);
+    shop.metadataErasure.erase(order);
 
     assertThat(rowsWithEmail("payment", "claimed_order_id", "raw_event")).containsExactly(other);
     assertThat(rowsWithEmail("provider_event", "id", "body")).hasSameElementsAs(unrelatedEvents);
     assertThat(rowsWithEmail("closed_message", "id", "body")).hasSameElementsAs(unrelatedEvents);
-    assertThat(shop.strings("SELECT raw_event FROM payment WHERE claimed_order_id = ?", order))
+    assertThat(shop.queryStrings("SELECT raw_event FROM payment WHERE claimed_order_id = ?", order))
         .containsExactly(
             """
             {"type":"payment.settled","data":{"orderId":"%s","amountMinor":99},"erased":true}"""
@@ -242,12 +243,12 @@ class PersonalDataTest {
     shop.orders.recordUnreadable(
         "bank", order, new Arrival(Door.CALLBACK, order, event("\"sum\":\"1,00\"")));
 
-    shop.erasure.erase(order);
+    shop.metadataErasure.erase(order);
     List<String> unerasedPayments = rowsWithEmail("payment", "id", "raw_event");
     assertThat(unerasedPayments).hasSize(1);
 
     shop.resolutions.dismiss(unerasedPayments.get(0), new Decision("ann", "no money"));
-    shop.erasure.erase(order);
+    shop.metadataErasure.erase(order);
     assertThat(rowsWithEmail("payment", "id", "raw_event")).isEmpty();
   }
 
@@ -258,7 +259,7 @@ class PersonalDataTest {
     place("globex", reference, "note", "theirs");
     receivePayment("by-" + reference, reference);
 
-    shop.erasure.erase(order);
+    shop.metadataErasure.erase(order);
 
     assertThat(rowsWithEmail("payment", "claimed_order_id", "raw_event"))
         .containsExactly(reference);

@@ -27,7 +27,7 @@ public class RefundKillPoints extends RefundOutcomeService {
       PaymentReversalStore reversalStore,
       PaymentReversalService reversals,
       RefundStore refunds,
-      Refundables refundables,
+      RefundableAmounts refundables,
       OrderHistory history,
       Database database) {
     super(orders, payments, reversalStore, reversals, refunds, refundables, history, database);
@@ -35,9 +35,9 @@ public class RefundKillPoints extends RefundOutcomeService {
 
   @Override
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public boolean beginSending(String id) {
+  public boolean tryBeginAttempt(String id) {
     KillPoint.REFUND_CLAIMED.pass();
-    return super.beginSending(id);
+    return super.tryBeginAttempt(id);
   }
 
   @Override

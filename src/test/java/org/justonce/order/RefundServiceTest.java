@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
 import org.justonce.order.id.EventIds;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.PaymentFact;
@@ -23,6 +22,7 @@ import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PaymentReversalFact.Change;
 import org.justonce.order.value.PaymentReversalResult;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.OnEachDatabase;
@@ -49,8 +49,8 @@ class RefundServiceTest {
 
   @BeforeEach
   void placePaidOrder() {
-    sku = shop.product(10);
-    orderId = shop.place(sku, 2, false);
+    sku = shop.createProduct(10);
+    orderId = shop.placeOrder(sku, 2, false);
     shop.orders.markPaid(SCOPE, payment(200), Arrival.byApi());
   }
 
@@ -63,13 +63,13 @@ class RefundServiceTest {
     return shop.refunds.request(
         SCOPE,
         orderId,
-        new AskRefund(amountMinor, null, reference, List.of(returnedLines)),
+        new RefundOrder(amountMinor, null, reference, List.of(returnedLines)),
         Arrival.byApi());
   }
 
   private RefundRequest pendingRefund(long amountMinor) {
     Refund refund = ((RefundResult.Accepted) requestRefund(amountMinor, null)).parts().get(0);
-    return shop.refundOutcomes.pending(refund.id()).orElseThrow();
+    return shop.refundOutcomes.findPending(refund.id()).orElseThrow();
   }
 
   private static String outcome(RefundResult result) {
@@ -90,7 +90,7 @@ class RefundServiceTest {
   }
 
   private int refundedMinor() {
-    return shop.order(orderId).getInt("refundedMinor");
+    return shop.orderJson(orderId).getInt("refundedMinor");
   }
 
   @Test
@@ -118,18 +118,18 @@ class RefundServiceTest {
 
     assertThat(outcome(requestRefund(30, "R-2", new PlaceOrder.Line(sku, 2))))
         .isEqualTo("return-too-high");
-    assertThat(shop.available(sku)).isEqualTo(9);
+    assertThat(shop.availableUnits(sku)).isEqualTo(9);
   }
 
   @Test
   void onlyAPaidOrderOfTheCallerIsRefunded() {
-    AskRefund command = new AskRefund(1, null, null, List.of());
+    RefundOrder command = new RefundOrder(1, null, null, List.of());
     assertThat(
             outcome(
                 shop.refunds.request(TenantScope.of("globex"), orderId, command, Arrival.byApi())))
         .isEqualTo("order-not-found");
 
-    orderId = shop.place(sku, 1, false);
+    orderId = shop.placeOrder(sku, 1, false);
     assertThat(outcome(requestRefund(1, null))).isEqualTo("order-state-conflict");
   }
 
@@ -145,7 +145,7 @@ class RefundServiceTest {
 
     assertThat(storedRefund(refund).getString("status")).isEqualTo("DONE");
     assertThat(refundedMinor()).isEqualTo(30);
-    assertThat(shop.events(orderId)).containsOnlyOnce("order.refunded");
+    assertThat(shop.eventTypes(orderId)).containsOnlyOnce("order.refunded");
   }
 
   @Test
@@ -155,7 +155,7 @@ class RefundServiceTest {
     reportReversal(Change.DISPUTE_LOST, "dp", 200);
     PaymentReversalFact lostDispute =
         new PaymentReversalFact(Change.DISPUTE_LOST, payment(200), "dp" + orderId, null);
-    assertThat(shop.strings("SELECT id FROM outbox WHERE stream = ?", orderId))
+    assertThat(shop.queryStrings("SELECT id FROM outbox WHERE stream = ?", orderId))
         .contains(EventIds.of(orderId, "order.dispute-lost", lostDispute, 0));
   }
 
@@ -164,22 +164,22 @@ class RefundServiceTest {
     List<Change> verdicts =
         List.of(Change.DISPUTE_LOST, Change.DISPUTE_WON, Change.DISPUTE_LOST, Change.DISPUTE_WON);
     verdicts.forEach(verdict -> reportReversal(verdict, "dp", 200));
-    assertThat(shop.events(orderId).subList(2, 6))
+    assertThat(shop.eventTypes(orderId).subList(2, 6))
         .isEqualTo(verdicts.stream().map(verdict -> "order." + verdict.code()).toList());
   }
 
   @Test
   void aRefundIsNotPublishedAgainWhenItsPaymentIsAppliedLater() {
-    orderId = shop.place(sku, 2, false);
+    orderId = shop.placeOrder(sku, 2, false);
     reportReversal(Change.REFUNDED, "re", 30);
     shop.orders.markPaid(
         TenantScope.ALL, payment(199), new Arrival(Door.CALLBACK, "delivery", null));
     assertThat(refundedMinor()).isZero();
     String payment =
-        shop.strings("SELECT id FROM payment WHERE provider_ref = ?", "pay-" + orderId).get(0);
+        shop.queryStrings("SELECT id FROM payment WHERE provider_ref = ?", "pay-" + orderId).get(0);
     shop.resolutions.apply(payment, orderId, null, true, DECISION);
     assertThat(refundedMinor()).isEqualTo(30);
-    assertThat(shop.events(orderId))
+    assertThat(shop.eventTypes(orderId))
         .containsExactly("order.placed", "order.refunded", "order.paid");
   }
 
@@ -207,7 +207,7 @@ class RefundServiceTest {
     shop.refundOutcomes.recordRejection(refund, "http-422");
 
     assertThat(storedRefund(refund).getString("failure")).isEqualTo("http-422");
-    assertThat(shop.events(orderId)).endsWith("order.refund-failed");
+    assertThat(shop.eventTypes(orderId)).endsWith("order.refund-failed");
     assertThat(outcome(requestRefund(200, null))).isEqualTo("Accepted");
   }
 
@@ -217,7 +217,7 @@ class RefundServiceTest {
     RefundRequest refund = pendingRefund(30);
     shop.refundOutcomes.recordResponse(refund, "re" + orderId, RefundStatus.PENDING, null);
 
-    assertThat(reportReversal(change, "re", 20)).isEqualTo(PaymentReversalResult.OTHER_AMOUNT);
+    assertThat(reportReversal(change, "re", 20)).isEqualTo(PaymentReversalResult.AMOUNT_MISMATCH);
     assertThat(outcome(requestRefund(171, null))).isEqualTo("refund-too-high");
     assertThat(reportReversal(change, "re", 30)).isEqualTo(PaymentReversalResult.RECORDED);
     assertThat(storedRefund(refund).getString("status")).isEqualTo(status);
@@ -237,15 +237,15 @@ class RefundServiceTest {
   @Test
   void anOperatorDecidesOnceAndNotWhileTheRefundIsBeingSent() {
     RefundRequest refund = pendingRefund(30);
-    assertThat(outcome(shop.refundOutcomes.decide(refund.id(), true, null, DECISION)))
+    assertThat(outcome(shop.refundOutcomes.resolveManually(refund.id(), true, null, DECISION)))
         .isEqualTo("refund-state-conflict");
     shop.refundOutcomes.leaveToOperator(refund.id());
 
-    assertThat(outcome(shop.refundOutcomes.decide(refund.id(), true, null, DECISION)))
+    assertThat(outcome(shop.refundOutcomes.resolveManually(refund.id(), true, null, DECISION)))
         .isEqualTo("Accepted");
-    assertThat(outcome(shop.refundOutcomes.decide(refund.id(), true, null, DECISION)))
+    assertThat(outcome(shop.refundOutcomes.resolveManually(refund.id(), true, null, DECISION)))
         .isEqualTo("Repeated");
-    assertThat(outcome(shop.refundOutcomes.decide(refund.id(), false, null, DECISION)))
+    assertThat(outcome(shop.refundOutcomes.resolveManually(refund.id(), false, null, DECISION)))
         .isEqualTo("refund-state-conflict");
     reportReversal(Change.REFUNDED, "re", 30);
     assertThat(refundedMinor()).isEqualTo(30);
@@ -271,7 +271,7 @@ class RefundServiceTest {
   }
 
   private void sellForGiftCardAndCard() {
-    orderId = shop.place(sku, 2, true);
+    orderId = shop.placeOrder(sku, 2, true);
     shop.orders.markPaid(
         SCOPE, new PaymentFact("gift", orderId, orderId, 50, "EUR"), Arrival.byApi());
     shop.orders.markPaid(SCOPE, payment(150), Arrival.byApi());
@@ -284,7 +284,8 @@ class RefundServiceTest {
   }
 
   private String eventPayload(String type) {
-    return shop.strings("SELECT payload FROM outbox WHERE stream = ? AND type = ?", orderId, type)
+    return shop.queryStrings(
+            "SELECT payload FROM outbox WHERE stream = ? AND type = ?", orderId, type)
         .get(0);
   }
 
@@ -298,21 +299,21 @@ class RefundServiceTest {
     assertThat(outcome(requestRefund(180, "R-1", new PlaceOrder.Line(sku, 1))))
         .isEqualTo("Repeated");
     assertThat(refundParts()).containsExactlyInAnyOrder("gift 50", "demo 130");
-    assertThat(shop.available(sku)).isEqualTo(7);
+    assertThat(shop.availableUnits(sku)).isEqualTo(7);
   }
 
   @Test
   void aRefundTakesOnlyFromThePaymentThatItNames() {
     sellForGiftCardAndCard();
     String cardPaymentId =
-        shop.order(orderId).getJsonArray("payments").getJsonObject(1).getString("id");
+        shop.orderJson(orderId).getJsonArray("payments").getJsonObject(1).getString("id");
     BiFunction<Integer, String, String> refund =
         (amount, payment) ->
             outcome(
                 shop.refunds.request(
                     SCOPE,
                     orderId,
-                    new AskRefund(amount, null, null, List.of(), payment, null),
+                    new RefundOrder(amount, null, null, List.of(), payment, null),
                     Arrival.byApi()));
 
     assertThat(refund.apply(151, cardPaymentId)).isEqualTo("refund-too-high");
@@ -329,7 +330,7 @@ class RefundServiceTest {
             .parts()
             .get(0);
 
-    assertThat(shop.available(sku)).isEqualTo(10);
+    assertThat(shop.availableUnits(sku)).isEqualTo(10);
     assertThat(refund.isPending() || refund.isToBeSent()).isFalse();
   }
 
@@ -340,7 +341,7 @@ class RefundServiceTest {
     assertThat(eventPayload("order.refunded"))
         .contains("\"amountMinor\":30", "\"refundId\":\"" + refund.id());
 
-    orderId = shop.place(sku, 2, false);
+    orderId = shop.placeOrder(sku, 2, false);
     reportReversal(Change.REFUNDED, new PaymentFact("demo", "pay-" + orderId, null, 20, "EUR"));
     shop.orders.markPaid(TenantScope.ALL, payment(200), new Arrival(Door.QUEUE, "m", "{}"));
     assertThat(eventPayload("order.paid")).contains("\"paidMinor\":200", "\"refundedMinor\":20");
@@ -367,7 +368,7 @@ class RefundServiceTest {
                 change, new PaymentFact("demo", "pay-" + orderId, null, amountMinor, currency)))
         .isEqualTo(PaymentReversalResult.RECORDED);
 
-    assertThat(shop.strings("SELECT type FROM order_note WHERE order_id = ?", orderId))
+    assertThat(shop.queryStrings("SELECT type FROM order_note WHERE order_id = ?", orderId))
         .containsExactly(change.code());
     assertThat(outcome(requestRefund(1, null))).isEqualTo(outcome);
   }
@@ -378,7 +379,7 @@ class RefundServiceTest {
     try (Rivals webhooks = new Rivals()) {
       webhooks.race(8, () -> reportReversal(Change.DISPUTE_LOST, "dp", 200));
     }
-    assertThat(shop.events(orderId)).containsOnlyOnce("order.dispute-lost");
+    assertThat(shop.eventTypes(orderId)).containsOnlyOnce("order.dispute-lost");
   }
 
   @Test
@@ -386,6 +387,6 @@ class RefundServiceTest {
     reportReversal(Change.DISPUTED, "dp", 200);
     reportReversal(Change.DISPUTE_LOST, "dp", 50);
 
-    assertThat(shop.order(orderId).getInt("disputedMinor")).isEqualTo(50);
+    assertThat(shop.orderJson(orderId).getInt("disputedMinor")).isEqualTo(50);
   }
 }

@@ -72,7 +72,8 @@ class StockLevelQueriesTest {
   }
 
   private void countOpeningStock() {
-    Map<String, Long> uncounted = database.commit(em -> new StockLevelQueries(em).uncounted());
+    Map<String, Long> uncounted =
+        database.commit(em -> new StockLevelQueries(em).computeMissingOpeningStock());
     uncounted.forEach(this::storeOpeningStock);
   }
 
@@ -91,7 +92,8 @@ class StockLevelQueriesTest {
             + sku
             + "')");
     assertThat(stockLevel()).isEqualTo(new StockLevel(10, 0, 3));
-    Map<String, Long> uncounted = database.commit(em -> new StockLevelQueries(em).uncounted());
+    Map<String, Long> uncounted =
+        database.commit(em -> new StockLevelQueries(em).computeMissingOpeningStock());
     assertThat(uncounted).doesNotContainKey(sku);
   }
 
@@ -117,7 +119,10 @@ class StockLevelQueriesTest {
                     "UPDATE customer_order SET version = version + 1 WHERE id = ?", orders.get(1));
                 Future<Map<String, Long>> runningQuery =
                     threads.start(
-                        () -> database.commit(other -> new StockLevelQueries(other).uncounted()));
+                        () ->
+                            database.commit(
+                                other ->
+                                    new StockLevelQueries(other).computeMissingOpeningStock()));
                 await().until(() -> runningQuery.isDone() || database.someoneWaitsForALock());
                 orders.forEach(order -> payments.execute(markPaidSql, order));
                 return runningQuery;
@@ -178,7 +183,8 @@ class StockLevelQueriesTest {
 
   @Test
   void aPaymentThatIsRolledBackDoesNotFalsifyTheCount() {
-    long units = database.commit(em -> new StockLevelQueries(em).uncounted()).get(sku);
+    long units =
+        database.commit(em -> new StockLevelQueries(em).computeMissingOpeningStock()).get(sku);
     try (Rivals threads = new Rivals()) {
       database.rollBack(
           em -> {

@@ -36,15 +36,15 @@ public final class TestedOrders {
 
   public final Transactions transactions;
   public final TestedCatalogue stock;
-  public final StockLevels levels;
+  public final StockLevels stockLevels;
   public final OrderService orders;
   public final OrderQueries queries;
-  public final Stakes stakes;
-  public final MetadataErasure erasure;
+  public final RiskCalculator stakes;
+  public final MetadataErasure metadataErasure;
   public final PaymentQueries paymentQueries;
   public final RefundService refunds;
   public final RefundOutcomeService refundOutcomes;
-  public final UnappliedPayments unapplied;
+  public final UnappliedPayments unappliedPayments;
   public final PaymentResolutionService resolutions;
   public final PaymentReversalService reversals;
 
@@ -59,8 +59,8 @@ public final class TestedOrders {
     transactions = new Transactions(testDatabase);
     EntityManager entities = transactions.entityManager;
     Database database = transactions.database;
-    levels = new StockLevelQueries(entities);
-    stock = new TestedCatalogue(transactions, levels);
+    stockLevels = new StockLevelQueries(entities);
+    stock = new TestedCatalogue(transactions, stockLevels);
     OrderStore store =
         new OrderStore(
             entities,
@@ -68,9 +68,9 @@ public final class TestedOrders {
             stock.inventory(),
             new MetadataIndex("email"),
             TestedMessaging.outbox(transactions),
-            TestedEndpoints.audience(),
+            TestedEndpoints.webhookSubscribers(),
             database,
-            transactions.postponed);
+            transactions.postponedChanges);
     ProviderTenants tenants =
         new ProviderTenants(
             name -> Optional.of("globex").filter(any -> name.endsWith("of-globex.tenants")));
@@ -78,18 +78,18 @@ public final class TestedOrders {
     OrderHistory history = new OrderHistory(entities);
     PaymentReversalStore reversalStore =
         new PaymentReversalStore(
-            entities, payments, store, history, Transactions.unobserved(), database);
+            entities, payments, store, history, Transactions.noOpEvent(), database);
     Reservations reservations = new Reservations(stock.inventory(), store, database);
     RefundStore refundStore =
-        transactions.managed(RefundStore.class, new RefundStore(entities, database));
-    Refundables refundables = new Refundables(payments, reversalStore, refundStore);
+        transactions.proxyOf(RefundStore.class, new RefundStore(entities, database));
+    RefundableAmounts refundables = new RefundableAmounts(payments, reversalStore, refundStore);
     AuthorizationStore holdStore = new AuthorizationStore(entities, database);
     AuthorizationLifecycle holds =
-        new AuthorizationLifecycle(holdStore, store, payments, history, Transactions.unobserved());
+        new AuthorizationLifecycle(holdStore, store, payments, history, Transactions.noOpEvent());
     OrderSettlement settlement =
         new OrderSettlement(store, payments, reversalStore, history, holds, tenants);
     paymentQueries =
-        transactions.managed(
+        transactions.proxyOf(
             PaymentQueries.class, new PaymentQueries(payments, reversalStore, database));
     OrderPlacement placement =
         new OrderPlacement(
@@ -100,7 +100,7 @@ public final class TestedOrders {
             Duration.ofDays(14),
             Duration.ofDays(90));
     orders =
-        transactions.managed(
+        transactions.proxyOf(
             OrderService.class,
             new OrderService(
                 store,
@@ -108,14 +108,14 @@ public final class TestedOrders {
                 settlement,
                 reservations,
                 payments,
-                new OrderEnding(store, reservations, reversalStore, holds, history),
+                new OrderTermination(store, reservations, reversalStore, holds, history),
                 history,
-                Transactions.unobserved()));
+                Transactions.noOpEvent()));
     queries =
-        transactions.managed(
+        transactions.proxyOf(
             OrderQueries.class, new OrderQueries(entities, store, payments, database));
     refunds =
-        transactions.managed(
+        transactions.proxyOf(
             RefundService.class,
             new RefundService(
                 store,
@@ -125,10 +125,10 @@ public final class TestedOrders {
                 stock.catalogue(),
                 reservations,
                 database,
-                Transactions.unobserved(),
-                Transactions.unobserved()));
-    unapplied =
-        transactions.managed(
+                Transactions.noOpEvent(),
+                Transactions.noOpEvent()));
+    unappliedPayments =
+        transactions.proxyOf(
             UnappliedPayments.class,
             new UnappliedPayments(
                 store,
@@ -137,9 +137,9 @@ public final class TestedOrders {
                 refundables,
                 refundStore,
                 database,
-                Transactions.unobserved()));
+                Transactions.noOpEvent()));
     resolutions =
-        transactions.managed(
+        transactions.proxyOf(
             PaymentResolutionService.class,
             new PaymentResolutionService(
                 store,
@@ -153,12 +153,12 @@ public final class TestedOrders {
                 database,
                 tenants));
     reversals =
-        transactions.managed(
+        transactions.proxyOf(
             PaymentReversalService.class,
             new PaymentReversalService(
                 store, payments, reversalStore, refundStore, history, database));
     refundOutcomes =
-        transactions.managed(
+        transactions.proxyOf(
             RefundOutcomeService.class,
             new RefundOutcomeService(
                 store,
@@ -169,44 +169,45 @@ public final class TestedOrders {
                 refundables,
                 history,
                 database));
-    erasure = transactions.managed(MetadataErasure.class, new MetadataErasure(store, database));
+    metadataErasure =
+        transactions.proxyOf(MetadataErasure.class, new MetadataErasure(store, database));
     splits =
-        transactions.managed(
+        transactions.proxyOf(
             PaymentSplitService.class,
             new PaymentSplitService(store, payments, refundables, resolutions, tenants));
     captures =
-        transactions.managed(
+        transactions.proxyOf(
             CaptureService.class,
-            new CaptureService(store, holds, payments, Transactions.unobserved()));
+            new CaptureService(store, holds, payments, Transactions.noOpEvent()));
     authorizations =
-        transactions.managed(
+        transactions.proxyOf(
             AuthorizationService.class,
             new AuthorizationService(store, holdStore, holds, reversalStore, resolutions, tenants));
     deadlines =
-        transactions.managed(
+        transactions.proxyOf(
             DeadlineService.class, new DeadlineService(store, placement, payments, history));
     stakes =
-        new Stakes(
+        new RiskCalculator(
             store, payments, refundables, refunds, refundOutcomes, splits, reservations, database);
   }
 
   /** Creates a product that costs 100 minor units of EUR, and returns its SKU. */
-  public String product(int available) {
+  public String createProduct(int available) {
     String sku = UUID.randomUUID().toString();
     testDatabase.run(entities -> entities.persist(new Product(sku, "EUR", 100, available)));
     return sku;
   }
 
   /** Places an order, and returns its id. */
-  public String place(String sku, int quantity, boolean partialPayments) {
+  public String placeOrder(String sku, int quantity, boolean partialPayments) {
     return ((PlaceResult.Placed)
-            orders.place(TENANT, command(sku, quantity, null, partialPayments)))
+            orders.place(TENANT, placeOrderCommand(sku, quantity, null, partialPayments)))
         .order()
         .id();
   }
 
   /** Places an order from an API request body with single quotes, and returns its id. */
-  public String place(String tenant, String body) {
+  public String placeOrder(String tenant, String body) {
     PlaceResult result = orders.place(tenant, PlaceOrder.read(new RequestDocument(json(body))));
     return ((PlaceResult.Placed) result).order().id();
   }
@@ -216,7 +217,7 @@ public final class TestedOrders {
     return JsonText.object(text.replace('\'', '"'));
   }
 
-  public static PlaceOrder command(
+  public static PlaceOrder placeOrderCommand(
       String sku, int quantity, String reference, boolean partialPayments) {
     return new PlaceOrder(
         "EUR",
@@ -226,21 +227,21 @@ public final class TestedOrders {
   }
 
   /** The order as the API shows it. */
-  public JsonObject order(String id) {
+  public JsonObject orderJson(String id) {
     return queries.find(TenantScope.of(TENANT), id).orElseThrow().json();
   }
 
-  public long available(String sku) {
+  public long availableUnits(String sku) {
     return testDatabase.number("SELECT available FROM product WHERE sku = '" + sku + "'");
   }
 
   /** The types of an order's events, in their sequence. */
-  public List<String> events(String orderId) {
-    return strings("SELECT type FROM outbox WHERE stream = ? ORDER BY sequence", orderId);
+  public List<String> eventTypes(String orderId) {
+    return queryStrings("SELECT type FROM outbox WHERE stream = ? ORDER BY sequence", orderId);
   }
 
   /** The first column of a query. */
-  public List<String> strings(String query, Object... values) {
+  public List<String> queryStrings(String query, Object... values) {
     return transactions.commit(
         () -> transactions.database.read(new SqlQuery<>(query, row -> row.getString(1)), values));
   }

@@ -22,7 +22,7 @@ class CallContextTest {
 
   private String lineIn(CallContext context) {
     context.run(() -> log.warn("said"));
-    String line = logged.all().get(0);
+    String line = logged.messages().get(0);
     logged.clear();
     return line;
   }
@@ -64,17 +64,17 @@ class CallContextTest {
   @Test
   void withoutAnythingKnownALineIsItsText() {
     log.warn("said");
-    assertThat(logged.all()).containsExactly("said");
+    assertThat(logged.messages()).containsExactly("said");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"[request=forged] said", "[] said", "["})
   void noTextLooksLikeFields(String text) {
     log.warn(text);
-    assertThat(logged.all()).containsExactly("[] " + text);
+    assertThat(logged.messages()).containsExactly("[] " + text);
     logged.clear();
     CallContext.ofRequest("r-1", false, PARENT, null).run(() -> log.warn(text));
-    assertThat(logged.all()).containsExactly("[request=r-1 trace=" + TRACE + "] " + text);
+    assertThat(logged.messages()).containsExactly("[request=r-1 trace=" + TRACE + "] " + text);
   }
 
   @ParameterizedTest
@@ -121,13 +121,14 @@ class CallContextTest {
           log.warn("said");
         });
     log.warn("said");
-    assertThat(logged.all()).containsExactly("[request=outer trace=" + TRACE + "] said", "said");
+    assertThat(logged.messages())
+        .containsExactly("[request=outer trace=" + TRACE + "] said", "said");
   }
 
   @Test
   void whatIsNotedWithoutAContextStaysWithNobody() {
     CallContext.current().order("o-1").tenant("acme");
     log.warn("said");
-    assertThat(logged.all()).containsExactly("said");
+    assertThat(logged.messages()).containsExactly("said");
   }
 }

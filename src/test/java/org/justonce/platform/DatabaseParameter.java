@@ -35,12 +35,13 @@ class DatabaseParameter implements ParameterResolver, BeforeEachCallback, AfterE
 
   @Override
   public void beforeEach(ExtensionContext context) {
-    NodeClock.skew(kind(context).equals("postgresql") ? NodeClock.SKEW.negated() : NodeClock.SKEW);
+    NodeClock.setSkew(
+        kind(context).equals("postgresql") ? NodeClock.SKEW.negated() : NodeClock.SKEW);
   }
 
   @Override
   public void afterEach(ExtensionContext context) {
-    NodeClock.skew(Duration.ZERO);
+    NodeClock.setSkew(Duration.ZERO);
   }
 
   @Override
@@ -121,7 +122,7 @@ class DatabaseParameter implements ParameterResolver, BeforeEachCallback, AfterE
 
   private static DataSource emptyDatabase(ExtensionContext context) {
     return switch (kind(context)) {
-      case "postgresql", "derby" -> server(context).empty();
+      case "postgresql", "derby" -> server(context).createEmpty();
       case "h2" -> h2(DatabaseServer.newName());
       default ->
           context
@@ -136,7 +137,7 @@ class DatabaseParameter implements ParameterResolver, BeforeEachCallback, AfterE
   private static DataSource withTables(ExtensionContext context) {
     String kind = kind(context);
     if (kind.equals("postgresql") || kind.equals("derby")) {
-      return server(context).migrated();
+      return server(context).createMigrated();
     }
     DataSource dataSource = emptyDatabase(context);
     TestDatabase.createLibraryTables(dataSource, kind);

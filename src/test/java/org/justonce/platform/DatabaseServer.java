@@ -9,10 +9,10 @@ import javax.sql.DataSource;
 /** Creates databases for tests. */
 interface DatabaseServer {
 
-  DataSource empty();
+  DataSource createEmpty();
 
   /** A new copy of a migrated database, without development data. */
-  DataSource migrated();
+  DataSource createMigrated();
 
   static String newName() {
     return "t" + UUID.randomUUID().toString().replace("-", "");

@@ -24,7 +24,7 @@ final class DerbyServer implements DatabaseServer, AutoCloseable {
   }
 
   @Override
-  public DataSource empty() {
+  public DataSource createEmpty() {
     return create(newName());
   }
 
@@ -37,7 +37,7 @@ final class DerbyServer implements DatabaseServer, AutoCloseable {
   }
 
   @Override
-  public DataSource migrated() {
+  public DataSource createMigrated() {
     String name = newName();
     EmbeddedDataSource templateCopy = inMemory(name);
     templateCopy.setConnectionAttributes("createFrom=" + backups.resolve(templateName));

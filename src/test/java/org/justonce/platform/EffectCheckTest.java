@@ -128,7 +128,7 @@ class EffectCheckTest {
   void theOperationsOwnTransactionIsNoSeparateCommit() {
     CommitWatch.WatchedOperation operation = commits.begin();
     simulateBeanCall(REQUEST_TRANSACTION, Status.STATUS_COMMITTED);
-    assertThat(operation.hasCommitted()).isFalse();
+    assertThat(operation.hasCommittedSeparately()).isFalse();
   }
 
   @Test

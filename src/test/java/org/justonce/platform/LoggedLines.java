@@ -17,7 +17,7 @@ public final class LoggedLines extends Handler implements AutoCloseable {
     logger.setUseParentHandlers(false);
   }
 
-  public List<String> all() {
+  public List<String> messages() {
     return records.stream().map(LogRecord::getMessage).toList();
   }
 

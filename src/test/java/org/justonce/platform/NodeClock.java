@@ -17,13 +17,13 @@ final class NodeClock {
   private NodeClock() {}
 
   /** Sets how far the application's clock is ahead of the database's; negative for behind. */
-  static void skew(Duration ahead) {
+  static void setSkew(Duration ahead) {
     skew = ahead;
-    follow(Duration.ZERO);
+    followDatabaseClock(Duration.ZERO);
   }
 
   /** Keeps the skew when the database's clock has been moved this far ahead of real time. */
-  static void follow(Duration databaseAhead) {
+  static void followDatabaseClock(Duration databaseAhead) {
     Instant now = Instant.now();
     StoredInstant.correct(now, now.plus(databaseAhead).plus(skew), now);
   }

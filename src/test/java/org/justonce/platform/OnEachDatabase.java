@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("database")
 @ClassTemplate
-@ExtendWith({DatabaseRuns.class, DatabaseParameter.class})
+@ExtendWith({EachDatabaseExtension.class, DatabaseParameter.class})
 public @interface OnEachDatabase {
 
   /** Like {@code @BeforeAll} in a {@code PER_CLASS} test, but runs once for each database. */

@@ -26,7 +26,7 @@ class PaceTest {
   void thePauseGrowsWithTheRelaysLag(long lagMillis, long pauseMillis) {
     backpressure.isWorking(Duration.ofMillis(lagMillis));
     assertThat(backpressure.behind()).isEqualTo(Duration.ofMillis(lagMillis));
-    assertThat(backpressure.pause()).isEqualTo(Duration.ofMillis(pauseMillis));
+    assertThat(backpressure.currentDelay()).isEqualTo(Duration.ofMillis(pauseMillis));
   }
 
   @Test
@@ -34,7 +34,7 @@ class PaceTest {
     backpressure.isWorking(Duration.ZERO);
     advanceClock(Duration.ofSeconds(1));
     assertThat(backpressure.behind()).isEqualTo(Duration.ofSeconds(1));
-    assertThat(backpressure.pause()).isEqualTo(Duration.ofMillis(100));
+    assertThat(backpressure.currentDelay()).isEqualTo(Duration.ofMillis(100));
   }
 
   @Test
@@ -43,7 +43,7 @@ class PaceTest {
     backpressure.isLevel();
     advanceClock(Duration.ofSeconds(1));
     assertThat(backpressure.behind()).isZero();
-    assertThat(backpressure.pause()).isZero();
+    assertThat(backpressure.currentDelay()).isZero();
   }
 
   /** The relay stalls, for example, while the broker blocks its senders. */
@@ -51,10 +51,10 @@ class PaceTest {
   void noOperationWaitsForAStalledRelay() {
     backpressure.isWorking(Duration.ZERO);
     advanceClock(Duration.ofSeconds(15));
-    assertThat(backpressure.pause()).isPositive();
+    assertThat(backpressure.currentDelay()).isPositive();
     advanceClock(Duration.ofNanos(1));
-    assertThat(backpressure.pause()).isZero();
+    assertThat(backpressure.currentDelay()).isZero();
     backpressure.isWorking(Duration.ofSeconds(20));
-    assertThat(backpressure.pause()).as("it goes on, and has much to do").isPositive();
+    assertThat(backpressure.currentDelay()).as("it goes on, and has much to do").isPositive();
   }
 }

@@ -29,12 +29,12 @@ final class PostgresServer implements DatabaseServer, AutoCloseable {
   }
 
   @Override
-  public DataSource empty() {
+  public DataSource createEmpty() {
     return create(newName(), EMPTY_TEMPLATE);
   }
 
   @Override
-  public DataSource migrated() {
+  public DataSource createMigrated() {
     return create(newName(), MIGRATED_TEMPLATE);
   }
 

@@ -28,7 +28,7 @@ import net.bytebuddy.implementation.InvocationHandlerAdapter;
  */
 public final class Transactions {
 
-  private record ThreadTransaction(EntityManager entityManager, OneTransaction registry) {}
+  private record ThreadTransaction(EntityManager entityManager, FakeTransactionRegistry registry) {}
 
   private static final ThreadLocal<ThreadTransaction> CURRENT = new ThreadLocal<>();
 
@@ -42,10 +42,10 @@ public final class Transactions {
 
   public final Database database = new Database(entityManager);
 
-  public final PostponedChanges postponed = new PostponedChanges(registry, database);
+  public final PostponedChanges postponedChanges = new PostponedChanges(registry, database);
 
   /** The methods of managed beans that have been called, as {@code Class.method}. */
-  public final Set<String> called = ConcurrentHashMap.newKeySet();
+  public final Set<String> calledMethods = ConcurrentHashMap.newKeySet();
 
   private final TestDatabase testDatabase;
 
@@ -61,7 +61,7 @@ public final class Transactions {
   /** Does the work in a new transaction, which is rolled back if it throws. */
   public <T> T commit(Supplier<T> work) {
     ThreadTransaction suspended = CURRENT.get();
-    OneTransaction transaction = new OneTransaction();
+    FakeTransactionRegistry transaction = new FakeTransactionRegistry();
     int outcome = Status.STATUS_ROLLEDBACK;
     try {
       T result =
@@ -79,10 +79,10 @@ public final class Transactions {
   }
 
   /** Wraps the bean in a proxy that honours {@link Transactional} and {@link Stateless}. */
-  public <T> T managed(Class<T> type, T bean) {
+  public <T> T proxyOf(Class<T> type, T bean) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
-          called.add(type.getSimpleName() + "." + method.getName());
+          calledMethods.add(type.getSimpleName() + "." + method.getName());
           return needsNewTransaction(method)
               ? commit(() -> invoke(bean, method, arguments))
               : invoke(bean, method, arguments);
@@ -107,7 +107,7 @@ public final class Transactions {
 
   /** Returns a CDI event source that discards all events. */
   @SuppressWarnings("unchecked") // The proxy ignores the events, so their type does not matter.
-  public static <T> Event<T> unobserved() {
+  public static <T> Event<T> noOpEvent() {
     return (Event<T>) Proxies.of(Event.class, (proxy, method, arguments) -> null);
   }
 

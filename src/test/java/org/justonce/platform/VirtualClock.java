@@ -24,7 +24,8 @@ public final class VirtualClock implements AutoCloseable {
     SchemaMigration.migrate(emptyDatabase, false);
     database =
         new TestDatabase(
-            rewriting(DataSource.class, emptyDatabase, (connection, sql) -> shiftClockCalls(sql)),
+            rewritingProxy(
+                DataSource.class, emptyDatabase, (connection, sql) -> shiftClockCalls(sql)),
             "VALUES (0)");
   }
 
@@ -39,7 +40,7 @@ public final class VirtualClock implements AutoCloseable {
 
   private void setOffset(long seconds) {
     aheadSeconds.set(seconds);
-    NodeClock.follow(Duration.ofSeconds(seconds));
+    NodeClock.followDatabaseClock(Duration.ofSeconds(seconds));
   }
 
   private String shiftClockCalls(String sql) {
@@ -49,21 +50,21 @@ public final class VirtualClock implements AutoCloseable {
   }
 
   /** Rewrites a statement's SQL before it is prepared. */
-  interface Rewrite {
-    String of(Connection connection, String sql) throws SQLException;
+  interface SqlRewriter {
+    String rewrite(Connection connection, String sql) throws SQLException;
   }
 
-  static <T> T rewriting(Class<T> type, T delegate, Rewrite rewrite) {
+  static <T> T rewritingProxy(Class<T> type, T delegate, SqlRewriter rewrite) {
     return Proxies.of(
         type,
         (proxy, method, arguments) -> {
           if (method.getName().equals("prepareStatement")) {
-            arguments[0] = rewrite.of((Connection) delegate, (String) arguments[0]);
+            arguments[0] = rewrite.rewrite((Connection) delegate, (String) arguments[0]);
           }
           try {
             Object result = method.invoke(delegate, arguments);
             return method.getName().equals("getConnection")
-                ? rewriting(Connection.class, (Connection) result, rewrite)
+                ? rewritingProxy(Connection.class, (Connection) result, rewrite)
                 : result;
           } catch (InvocationTargetException e) {
             throw e.getCause();

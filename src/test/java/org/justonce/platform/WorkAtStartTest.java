@@ -31,7 +31,7 @@ class WorkAtStartTest {
                 }
               });
 
-      assertThat(log.all())
+      assertThat(log.messages())
           .satisfiesExactly(
               line -> assertThat(line).contains("connection lost"),
               line -> assertThat(line).contains("permission denied").doesNotContain("unavailable"));

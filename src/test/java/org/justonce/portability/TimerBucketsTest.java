@@ -19,6 +19,6 @@ class TimerBucketsTest {
         "order=soon,0,-1s,1s | [PT1S]"
       })
   void theLastEntryForATimerGivesItsBuckets(String setting, String buckets) {
-    assertThat(List.of(new TimerBuckets(setting).of("order"))).hasToString(buckets);
+    assertThat(List.of(new TimerBuckets(setting).boundsFor("order"))).hasToString(buckets);
   }
 }

@@ -49,16 +49,16 @@ class ImportTest {
     file = folder.resolve("upload");
     shop = new TestedOrders(database);
     Transactions tx = shop.transactions;
-    products = TestedCatalogue.queries(tx, shop.levels);
+    products = TestedCatalogue.queries(tx, shop.stockLevels);
     StagedRowStore rows =
-        tx.managed(StagedRowStore.class, new StagedRowStore(tx.entityManager, tx.database));
-    store = tx.managed(ImportStore.class, new ImportStore(tx.entityManager, tx.database, rows));
+        tx.proxyOf(StagedRowStore.class, new StagedRowStore(tx.entityManager, tx.database));
+    store = tx.proxyOf(ImportStore.class, new ImportStore(tx.entityManager, tx.database, rows));
     reader = new ProductFileReader(store, rows, products);
   }
 
   @BeforeEach
   void createProduct() {
-    sku = shop.product(50);
+    sku = shop.createProduct(50);
     putProduct(sku);
   }
 
@@ -86,7 +86,7 @@ class ImportTest {
   /** Applies the import, and returns its problem and warning codes, then the price and stock. */
   private String applyImport(ProductImport preview) {
     shop.transactions.commit(() -> store.confirm(store.find(preview.id()).orElseThrow()));
-    new ImportApplier(store, shop.stock.many()).apply(preview);
+    new ImportApplier(store, shop.stock.batchWriter()).apply(preview);
     JsonObject product = products.find(sku).orElseThrow().json();
     return Stream.of("problems", "warnings")
             .flatMap(list -> preview.json().getJsonArray(list).stream())
@@ -289,7 +289,7 @@ class ImportTest {
       })
   void theCurrencyInACellFormatIsChecked(String format, String outcome) throws IOException {
     Xlsx workbook =
-        Xlsx.of("<row>" + Xlsx.text(sku) + "<c s='1'><v>21</v></c></row>").formats(format);
+        Xlsx.of("<row>" + Xlsx.textCell(sku) + "<c s='1'><v>21</v></c></row>").formats(format);
 
     assertThat(applyImport(upload(workbook.bytes(), null))).isEqualTo(outcome);
   }
@@ -297,11 +297,16 @@ class ImportTest {
   @ParameterizedTest
   @CsvSource({",sheet 2000 50", "sheet=New,2200 50", "sheet=Newer,sheet 2000 50"})
   void theUserMustChooseBetweenTwoSheets(String option, String outcome) throws IOException {
-    String rows = "<row>" + Xlsx.text("sku") + Xlsx.text("price") + "</row><row>" + Xlsx.text(sku);
+    String rows =
+        "<row>"
+            + Xlsx.textCell("sku")
+            + Xlsx.textCell("price")
+            + "</row><row>"
+            + Xlsx.textCell(sku);
     byte[] workbook =
         new Xlsx()
-            .sheet("Old", "", rows + Xlsx.text("21") + "</row>")
-            .sheet("New", "", rows + Xlsx.text("22") + "</row>")
+            .sheet("Old", "", rows + Xlsx.textCell("21") + "</row>")
+            .sheet("New", "", rows + Xlsx.textCell("22") + "</row>")
             .bytes();
 
     assertThat(applyImport(upload(workbook, option))).isEqualTo(outcome);
@@ -322,10 +327,10 @@ class ImportTest {
   @Test
   void aStockCountAppliesOnceAndPreservesLaterSalesAndDeliveries() throws IOException {
     ProductImport first = upload("sku,stock / @,80", null);
-    shop.place(sku, 3, false);
+    shop.placeOrder(sku, 3, false);
     ProductImport second = upload("sku,stock / @,80", null);
     shop.transactions.commit(
-        () -> shop.stock.catalogue().move(new MoveStock(sku, 10, "delivery", null), "test"));
+        () -> shop.stock.catalogue().moveStock(new MoveStock(sku, 10, "delivery", null), "test"));
 
     assertThat(List.of(applyImport(first), applyImport(second)))
         .allMatch(outcome -> outcome.endsWith(" 87"));
@@ -338,7 +343,7 @@ class ImportTest {
     ProductImport superseded = upload("sku,stock / @,10", null);
     ProductImport corrected = upload("sku,stock / @,70", null);
     applyImport(first);
-    shop.place(sku, 3, false);
+    shop.placeOrder(sku, 3, false);
 
     assertThat(List.of(applyImport(corrected), applyImport(superseded))).containsOnly("2000 67");
   }
@@ -351,7 +356,7 @@ class ImportTest {
   })
   void reservedUnitsAreSubtractedOrWarnedOf(String title, int count, String outcome)
       throws IOException {
-    String order = shop.place(sku, 4, false);
+    String order = shop.placeOrder(sku, 4, false);
     ProductImport preview = upload("sku," + title + " / @," + count, null);
     shop.orders.cancel(TenantScope.of(TestedOrders.TENANT), order, Arrival.byApi());
 
@@ -361,8 +366,8 @@ class ImportTest {
   @Test
   void aBuiltInFormatOfMoneyIsInDollars() throws IOException {
     Xlsx workbook =
-        Xlsx.of("<row>" + Xlsx.text(sku) + "<c s='0'><v>21</v></c></row>")
-            .with(
+        Xlsx.of("<row>" + Xlsx.textCell(sku) + "<c s='0'><v>21</v></c></row>")
+            .withPart(
                 "xl/styles.xml", "<styleSheet><cellXfs><xf numFmtId='7'/></cellXfs></styleSheet>");
 
     assertThat(applyImport(upload(workbook.bytes(), null))).isEqualTo("other-currency 2000 50");

@@ -29,7 +29,7 @@ import org.justonce.outbound.OutboundResponse;
 /** The tests that every {@link ProviderProtocol} must pass. A subclass supplies a stand-in. */
 public abstract class ProviderProtocolContract {
 
-  protected static final String NAME = "tested";
+  protected static final String PROVIDER_NAME = "tested";
 
   private static final String ORDER = "0190b5a0-0000-7000-8000-000000000001";
   private static final int AMOUNT_MINOR = 1300;
@@ -54,10 +54,10 @@ public abstract class ProviderProtocolContract {
   protected abstract OutboundResponse serve(OutboundRequest request) throws IOException;
 
   /** The JSON with which the provider rejects a request, under status 400. */
-  protected abstract String rejection();
+  protected abstract String rejectionBody();
 
   /** Whether a signature covers the time of its delivery. */
-  protected boolean signsTime() {
+  protected boolean signsTimestamp() {
     return true;
   }
 
@@ -95,7 +95,7 @@ public abstract class ProviderProtocolContract {
     settings.put("type", protocol.type());
     ProviderSettings parsedSettings =
         ProviderSettings.read(
-            NAME,
+            PROVIDER_NAME,
             name -> Optional.ofNullable(settings.get(name.substring(name.lastIndexOf('.') + 1))),
             Set.of(protocol.type()));
     protocol.configure(List.of(parsedSettings), Duration.ofMinutes(5));
@@ -128,7 +128,7 @@ public abstract class ProviderProtocolContract {
   @Test
   void aRejectedRequestHasTheOutcomeNotDone() {
     String paymentRef = pay(openPaymentPage());
-    overrideResponse(400, rejection());
+    overrideResponse(400, rejectionBody());
 
     assertThat(provider.open(checkoutRequest("key-2"))).isInstanceOf(ProviderOutcome.NotDone.class);
     assertThat(provider.refund(refundRequest("r-1", paymentRef)))
@@ -166,14 +166,14 @@ public abstract class ProviderProtocolContract {
     SignedWebhook signed = sign(event, Instant.now());
 
     assertThat(readWebhook(new SignedWebhook(Map.of(), event.toString())))
-        .isEqualTo(new Callback.Rejected(null));
+        .isEqualTo(new WebhookResult.Rejected(null));
     assertThat(
             readWebhook(new SignedWebhook(signed.headers(), signed.body().replace(amount, "9900"))))
-        .isEqualTo(new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
+        .isEqualTo(new WebhookResult.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
     assertThat(readWebhook(sign(event, Instant.now().minusSeconds(600))))
         .isEqualTo(
-            signsTime()
-                ? new Callback.Rejected(ProviderEventStore.Reason.WRONG_TIME)
+            signsTimestamp()
+                ? new WebhookResult.Rejected(ProviderEventStore.Reason.WRONG_TIME)
                 : readWebhook(signed));
   }
 
@@ -184,10 +184,10 @@ public abstract class ProviderProtocolContract {
       assertThat(provider.page(ORDER, page)).isInstanceOf(ProviderOutcome.NotDone.class);
       return;
     }
-    assertThat(resultOf(provider.page(ORDER, page))).isEqualTo(ProviderLookups.Page.OPEN);
+    assertThat(resultOf(provider.page(ORDER, page))).isEqualTo(ProviderLookups.PaymentLookup.OPEN);
     String paymentRef = pay(page);
 
-    ProviderLookups.Page paid = resultOf(provider.page(ORDER, page));
+    ProviderLookups.PaymentLookup paid = resultOf(provider.page(ORDER, page));
     assertThat(paid.state()).isEqualTo(ProviderLookups.PageState.PAID);
     assertThat(paid.event().map(ProviderProtocolContract::event))
         .contains(settledEvent(paymentRef));
@@ -222,7 +222,7 @@ public abstract class ProviderProtocolContract {
         .contains(PaymentReversalFact.Change.REFUNDED)
         .doesNotContain(PaymentReversalFact.Change.REFUND_FAILED);
     if (provider.canBeAsked()) {
-      List<Callback.Verified> listed = resultOf(provider.refunds(paymentRef));
+      List<WebhookResult.Verified> listed = resultOf(provider.refunds(paymentRef));
       assertThat(listed).hasSize(1);
       reported.add(event(listed.get(0)));
     }
@@ -243,7 +243,7 @@ public abstract class ProviderProtocolContract {
         .isNotEqualTo(resultOf(provider.refund(refundRequest("r-2", paymentRef))).id());
     List<String> ids = new ArrayList<>();
     for (JsonObject event : takeEvents()) {
-      if (readWebhook(sign(event, Instant.now())) instanceof Callback.Verified verified) {
+      if (readWebhook(sign(event, Instant.now())) instanceof WebhookResult.Verified verified) {
         ids.add(verified.id());
       }
     }
@@ -270,34 +270,35 @@ public abstract class ProviderProtocolContract {
 
   private static RefundRequest refundRequest(String id, String paymentRef) {
     return new RefundRequest(
-        id, ORDER, NAME, paymentRef, 500, "EUR", null, 0, Instant.now(), null, true, null);
+        id, ORDER, PROVIDER_NAME, paymentRef, 500, "EUR", null, 0, Instant.now(), null, true, null);
   }
 
   private static PaymentEvent settledEvent(String paymentRef) {
-    return new PaymentEvent.Settled(new PaymentFact(NAME, paymentRef, ORDER, AMOUNT_MINOR, "EUR"));
+    return new PaymentEvent.Settled(
+        new PaymentFact(PROVIDER_NAME, paymentRef, ORDER, AMOUNT_MINOR, "EUR"));
   }
 
   private List<PaymentEvent> deliverAll() throws GeneralSecurityException {
     List<PaymentEvent> events = new ArrayList<>();
     for (JsonObject event : takeEvents()) {
-      if (readWebhook(sign(event, Instant.now())) instanceof Callback.Verified verified) {
+      if (readWebhook(sign(event, Instant.now())) instanceof WebhookResult.Verified verified) {
         events.add(event(verified));
       }
     }
     return events;
   }
 
-  private Callback readWebhook(SignedWebhook webhook) {
+  private WebhookResult readWebhook(SignedWebhook webhook) {
     return provider.read(
         name -> Stream.ofNullable(webhook.headers().get(name)).toList(),
         webhook.body().getBytes(StandardCharsets.UTF_8));
   }
 
-  private static PaymentEvent event(Callback.Verified verified) {
-    return PaymentEventReader.ofCallback(NAME, verified.event());
+  private static PaymentEvent event(WebhookResult.Verified verified) {
+    return PaymentEventReader.ofCallback(PROVIDER_NAME, verified.body());
   }
 
   private static <T> T resultOf(ProviderOutcome<T> outcome) {
-    return outcome.done().orElseThrow(() -> new AssertionError(outcome));
+    return outcome.resultIfDone().orElseThrow(() -> new AssertionError(outcome));
   }
 }

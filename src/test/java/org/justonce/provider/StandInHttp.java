@@ -26,11 +26,12 @@ public final class StandInHttp extends ProviderHttp {
       throws IOException {
     assertThat(Transactions.isActive()).as("a transaction during a call to the provider").isFalse();
 
-    return outbound(providers.apply(provider.name(), request));
+    return toOutboundResponse(providers.apply(provider.name(), request));
   }
 
   /** Converts a stand-in's response. Status 0 simulates a broken connection. */
-  public static OutboundResponse outbound(StripeApi.Response response) throws IOException {
+  public static OutboundResponse toOutboundResponse(StripeApi.Response response)
+      throws IOException {
     if (response.status() == 0) {
       throw new IOException("connection reset");
     }

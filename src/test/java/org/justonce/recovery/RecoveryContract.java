@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.order.PlaceResult;
 import org.justonce.order.TestedOrders;
-import org.justonce.order.value.Overdue;
+import org.justonce.order.value.OverdueOrder;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
@@ -31,28 +31,29 @@ abstract class RecoveryContract {
     database.execute("UPDATE heartbeat SET beat = 0, copy_id = NULL");
     shop = new TestedOrders(database);
     recoveries =
-        shop.transactions.managed(Recoveries.class, new Recoveries(shop.transactions.database));
+        shop.transactions.proxyOf(Recoveries.class, new Recoveries(shop.transactions.database));
   }
 
-  RecoveryDetector node() {
+  RecoveryDetector newDetector() {
     return new RecoveryDetector(database.dataSource(), EXPIRY_HOLD);
   }
 
   private Recovery simulateRestore() throws SQLException {
-    node().check(true);
+    newDetector().check(true);
     database.execute("UPDATE heartbeat SET copy_id = 'restored'");
-    assertThat(node().check(false)).isOne();
+    assertThat(newDetector().check(false)).isOne();
     return recoveries.list().get(0);
   }
 
   /** Creates an overdue order whose creation time is this many minutes from now. */
   private String overdueOrder(int minutes) {
-    PlaceResult placed = place(UUID.randomUUID().toString(), shop.product(1));
+    PlaceResult placed = place(UUID.randomUUID().toString(), shop.createProduct(1));
     return makeOverdue(((PlaceResult.Placed) placed).order().id(), minutes);
   }
 
   private PlaceResult place(String reference, String sku) {
-    return shop.orders.place(TestedOrders.TENANT, TestedOrders.command(sku, 1, reference, false));
+    return shop.orders.place(
+        TestedOrders.TENANT, TestedOrders.placeOrderCommand(sku, 1, reference, false));
   }
 
   private String makeOverdue(String id, int minutes) {
@@ -63,13 +64,13 @@ abstract class RecoveryContract {
   }
 
   private List<String> expirableOrderIds() {
-    return shop.queries.pastExpiry(null, 100).stream().map(Overdue::orderId).toList();
+    return shop.queries.findPastExpiry(null, 100).stream().map(OverdueOrder::orderId).toList();
   }
 
   @Test
   void nodesThatRenewTheHeartbeatInTurnDetectNoRecovery() throws Exception {
-    RecoveryDetector first = node();
-    for (RecoveryDetector node : List.of(first, node(), first, node(), first)) {
+    RecoveryDetector first = newDetector();
+    for (RecoveryDetector node : List.of(first, newDetector(), first, newDetector(), first)) {
       assertThat(node.check(true)).isZero();
     }
     assertThat(database.number("SELECT beat FROM heartbeat")).isEqualTo(5);
@@ -77,7 +78,7 @@ abstract class RecoveryContract {
 
   @Test
   void lostHeartbeatsAreRecordedAsOneRecoveryByAllNodes() throws Exception {
-    List<RecoveryDetector> nodes = List.of(node(), node());
+    List<RecoveryDetector> nodes = List.of(newDetector(), newDetector());
     for (int i = 0; i < 6; i++) {
       nodes.get(i % 2).check(true);
     }
@@ -90,10 +91,10 @@ abstract class RecoveryContract {
 
   @Test
   void nodesThatStartTogetherOnARestoredDatabaseRecordOneRecovery() throws Exception {
-    node().check(true);
+    newDetector().check(true);
     database.execute("UPDATE heartbeat SET copy_id = 'restored'");
     try (Rivals nodes = new Rivals()) {
-      assertThat(nodes.race(6, () -> node().check(true))).containsOnly(1);
+      assertThat(nodes.race(6, () -> newDetector().check(true))).containsOnly(1);
     }
   }
 
@@ -107,7 +108,7 @@ abstract class RecoveryContract {
     assertThat(shop.transactions.commit(() -> recoveries.markChecked(id, "ben"))).isFalse();
     assertThat(recoveries.find(id).orElseThrow().checkedBy()).isEqualTo("anna");
     assertThat(expirableOrderIds()).contains(olderOrder);
-    assertThat(node().check(true)).isZero();
+    assertThat(newDetector().check(true)).isZero();
   }
 
   @Test
@@ -117,12 +118,12 @@ abstract class RecoveryContract {
     assertThat(Duration.between(recovery.noticedAt(), recovery.holdUntil())).isEqualTo(EXPIRY_HOLD);
     database.execute("UPDATE recovery SET hold_until = '2020-01-01 00:00:00'");
     assertThat(expirableOrderIds()).contains(olderOrder);
-    assertThat(node().check(true)).isOne();
+    assertThat(newDetector().check(true)).isOne();
   }
 
   @Test
   void anOrderWhoseExpiryIsSuspendedIsStillFoundByItsReference() throws Exception {
-    String sku = shop.product(1);
+    String sku = shop.createProduct(1);
     makeOverdue(((PlaceResult.Placed) place(sku, sku)).order().id(), -1);
     assertThat(place(sku, sku)).isInstanceOf(PlaceResult.Refused.class);
     simulateRestore();

@@ -13,20 +13,20 @@ import org.justonce.platform.OnPostgres;
 class RecoveryPostgresTest extends RecoveryContract {
   @Test
   void tablesThatAreCreatedAnewAsFromADumpAreARestore() throws Exception {
-    node().check(true);
+    newDetector().check(true);
     database.execute(
         """
         CREATE TABLE dumped AS TABLE heartbeat;
         DROP TABLE heartbeat;
         ALTER TABLE dumped RENAME TO heartbeat""");
-    assertThat(node().check(true)).isOne();
+    assertThat(newDetector().check(true)).isOne();
   }
 
   @Test
   void aRestoreIsDetectedWithoutAccessToTheWalPosition() throws Exception {
     database.execute("ALTER FUNCTION pg_current_wal_lsn RENAME TO hidden");
     try {
-      assertThat(node().check(true)).isZero();
+      assertThat(newDetector().check(true)).isZero();
       assertThat(database.number("SELECT timeline FROM heartbeat")).isZero();
       tablesThatAreCreatedAnewAsFromADumpAreARestore();
     } finally {

@@ -42,11 +42,11 @@ class RepliesOnIbmMqTest {
     return ReplyAddress.of(request, OWN_DESTINATIONS, "auto").orElseThrow();
   }
 
-  private IbmMq.Wire sendReply(int status, String body)
+  private IbmMq.WireMessage sendReply(int status, String body)
       throws JMSException, ReflectiveOperationException {
     descriptor.setReplyToQ("PARTNER.REPLIES");
     descriptor.setReplyToQMgr("QM2");
-    List<IbmMq.Wire> replies =
+    List<IbmMq.WireMessage> replies =
         IbmMq.send(replyAddress().messages("1", status, body, CallContext.current().trace()));
     assertThat(replies).hasSize(1);
     return replies.get(0);
@@ -93,7 +93,7 @@ class RepliesOnIbmMqTest {
   @ParameterizedTest
   @ValueSource(ints = {200, 201, 409})
   void aSenderWithoutRfh2ReadsTheStatusInTheBody(int status) throws Exception {
-    IbmMq.Wire reply = sendReply(status, "{\"status\":\"PAID\"}");
+    IbmMq.WireMessage reply = sendReply(status, "{\"status\":\"PAID\"}");
     assertThat(reply.descriptor().getFormat()).isEqualTo(CMQC.MQFMT_STRING);
     assertThat(reply.text()).isEqualTo("{\"httpStatus\":" + status + ",\"status\":\"PAID\"}");
     assertThat(reply.descriptor().getCorrelId()).isEqualTo(descriptor.getMsgId());
@@ -101,7 +101,7 @@ class RepliesOnIbmMqTest {
 
   @Test
   void aSenderWithRfh2ReadsTheStatusInAProperty() throws Exception {
-    IbmMq.Wire wire =
+    IbmMq.WireMessage wire =
         IbmMq.send(
                 addressOfPartner("queue://QM1/answers.acme")
                     .messages("1", 201, "{}", CallContext.current().trace()))

@@ -32,10 +32,10 @@ class RepliesTest {
   void setUp(TestDatabase database) {
     transactions = new Transactions(database);
     replies =
-        transactions.managed(
+        transactions.proxyOf(
             Replies.class,
             new Replies(
-                transactions.entityManager, transactions.database, Transactions.unobserved()));
+                transactions.entityManager, transactions.database, Transactions.noOpEvent()));
   }
 
   private void storeReply(Optional<ReplyAddress> address, String body) {
@@ -87,7 +87,7 @@ class RepliesTest {
     ReplyAppended localReply = new ReplyAppended(delivery.consumer(), delivery.messageId());
     assertThat(claim(List.of(ADDRESS.destination()), List.of(localReply))).isEmpty();
 
-    assertThat(claimOnAnotherNode()).extracting(Reply::to).containsExactly(ADDRESS);
+    assertThat(claimOnAnotherNode()).extracting(Reply::address).containsExactly(ADDRESS);
   }
 
   @Test
@@ -99,7 +99,7 @@ class RepliesTest {
         .singleElement()
         .satisfies(
             reply -> {
-              assertThat(reply.to()).isEqualTo(ADDRESS);
+              assertThat(reply.address()).isEqualTo(ADDRESS);
               assertThat(reply.messages().get(0).body()).isEqualTo(body);
             });
     assertThat(claimOnAnotherNode()).isEmpty();
@@ -111,7 +111,7 @@ class RepliesTest {
     assertThat(claim()).isEmpty();
 
     repeatRequest(ADDRESS);
-    assertThat(claim()).extracting(Reply::to).containsExactly(ADDRESS);
+    assertThat(claim()).extracting(Reply::address).containsExactly(ADDRESS);
   }
 
   static List<Correlation> correlations() {
@@ -128,10 +128,10 @@ class RepliesTest {
   void anyCorrelationIsStoredAsItIs(Correlation correlation) {
     ReplyAddress address = new ReplyAddress("answers.partner", false, correlation);
     storeReply(Optional.of(address), "{}");
-    assertThat(claim()).extracting(Reply::to).containsExactly(address);
+    assertThat(claim()).extracting(Reply::address).containsExactly(address);
     repeatRequest(ADDRESS);
     repeatRequest(address);
-    assertThat(claim()).extracting(Reply::to).containsExactly(address);
+    assertThat(claim()).extracting(Reply::address).containsExactly(address);
   }
 
   @Test
@@ -146,7 +146,7 @@ class RepliesTest {
             transactions.database.execute(
                 "UPDATE reply SET correlation_id = 'P-1', asked = asked + 1 WHERE message_id = ?",
                 delivery.messageId()));
-    assertThat(claim()).extracting(Reply::to).containsExactly(ADDRESS);
+    assertThat(claim()).extracting(Reply::address).containsExactly(ADDRESS);
   }
 
   @Test

@@ -44,8 +44,8 @@ class ReplyQueueTest {
   private Message reply(int number) throws JMSException {
     Message reply = session.createTextMessage("reply " + number);
     reply.setJMSCorrelationID("first-" + number);
-    reply.setStringProperty(ReplyQueue.FIRST_ID, "first-" + number);
-    reply.setStringProperty(ReplyQueue.OTHER_ID, "other-" + number);
+    reply.setStringProperty(ReplyQueue.ORIGINAL_ID_PROPERTY, "first-" + number);
+    reply.setStringProperty(ReplyQueue.FALLBACK_ID_PROPERTY, "other-" + number);
     return reply;
   }
 

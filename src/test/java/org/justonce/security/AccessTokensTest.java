@@ -37,8 +37,8 @@ class AccessTokensTest {
   void startIssuer() throws Exception {
     idp = new StandInIssuer();
     idp.publishDiscovery("", "{}");
-    idp.set("groups-claim", "realm.groups");
-    idp.set("groups", "desk=support@acme, staff=viewer,other=viewer@globex");
+    idp.configure("groups-claim", "realm.groups");
+    idp.configure("groups", "desk=support@acme, staff=viewer,other=viewer@globex");
     publishKey("first");
     provider = idp.discover();
   }
@@ -54,7 +54,7 @@ class AccessTokensTest {
 
   private JWTClaimsSet.Builder claims(String... groups) {
     return new JWTClaimsSet.Builder()
-        .issuer(idp.expand("~"))
+        .issuer(idp.expandJson("~"))
         .audience("justonce-api")
         .subject("17")
         .claim("email", "ann@example.org")
@@ -92,7 +92,7 @@ class AccessTokensTest {
 
     Map.of(
             "issuer",
-            sign(claims().issuer(idp.expand("~/other")), key),
+            sign(claims().issuer(idp.expandJson("~/other")), key),
             "audience of an ID token",
             sign(claims().audience("console"), key),
             "ID token of Keycloak",

@@ -318,7 +318,7 @@ class ApiKeyServiceTest {
     IssuedKey posing = issueBy(issueBy(ann, ApiClient.BOOTSTRAP), "ben");
     KeyChange.Rotated taken =
         (KeyChange.Rotated)
-            TestedCaller.as(clientOf(ann.text()), () -> rotate(ben.key().id(), HOUR));
+            TestedCaller.runAs(clientOf(ann.text()), () -> rotate(ben.key().id(), HOUR));
 
     assertThat(List.of(ann.text(), posing.text(), taken.text(), ben.text()))
         .extracting(text -> clientOf(text).person())

@@ -21,7 +21,8 @@ class CodeFlowTest {
   CodeFlowTest() throws IOException, ParseException {
     idp = new StandInIssuer();
     idp.publishDiscovery("", "{}");
-    idp.set("groups", "desk=support@acme,other=viewer@globex,admins=ops,a b=viewer,money=finance");
+    idp.configure(
+        "groups", "desk=support@acme,other=viewer@globex,admins=ops,a b=viewer,money=finance");
   }
 
   @ParameterizedTest
@@ -37,7 +38,7 @@ class CodeFlowTest {
           scope  | a b            | viewer
           """)
   void onlyScopesAreSplitAndOnlyAtSpaces(String claim, String value, String role) throws Exception {
-    idp.set("groups-claim", claim);
+    idp.configure("groups-claim", claim);
 
     assertThat(idp.logIn(ID_TOKEN, "{'%s':'%s'}".formatted(claim, value)).client().roles())
         .containsExactly(role == null ? new String[0] : new String[] {role});
@@ -51,7 +52,7 @@ class CodeFlowTest {
 
   @Test
   void aGroupThatOnlyUserInfoHasLimitsTheRolesOfAnotherClaim() throws Exception {
-    idp.set("groups-claim", "roles,groups");
+    idp.configure("groups-claim", "roles,groups");
     idp.stub("/userinfo", 200, "{'sub':'1','groups':['desk']}");
 
     assertThat(idp.logIn(ID_TOKEN, "{'roles':['money']}").client().tenant()).isEqualTo("acme");
@@ -67,7 +68,7 @@ class CodeFlowTest {
   @ParameterizedTest
   @ValueSource(ints = {429, 503})
   void nobodyLogsInWithPartOfTheirGroupsWhileUserInfoIsDown(int status) {
-    idp.set("groups-claim", "roles,groups");
+    idp.configure("groups-claim", "roles,groups");
     idp.stub("/userinfo", status, "");
 
     assertThatThrownBy(() -> idp.logIn(ID_TOKEN, "{'roles':['money']}"))
@@ -99,7 +100,7 @@ class CodeFlowTest {
         "{'groups':['desk']}"
       })
   void aRejectedLoginNamesItsAccount(String claims) {
-    idp.set("person-claim", "upn");
+    idp.configure("person-claim", "upn");
 
     assertThatThrownBy(() -> idp.logIn(ID_TOKEN, claims))
         .isInstanceOfSatisfying(
@@ -109,10 +110,11 @@ class CodeFlowTest {
 
   @Test
   void aForgedIssuerCannotHideTheExpectedOneOrAddLines() {
-    assertThatThrownBy(() -> idp.call(ID_TOKEN, "{'iss':'a\\nb%s'}".formatted("x".repeat(5_000))))
+    assertThatThrownBy(
+            () -> idp.authenticate(ID_TOKEN, "{'iss':'a\\nb%s'}".formatted("x".repeat(5_000))))
         .isInstanceOf(SignOnException.class)
         .message()
-        .contains(idp.expand("~"), "a bxxx")
+        .contains(idp.expandJson("~"), "a bxxx")
         .hasLineCount(1)
         .hasSizeLessThanOrEqualTo(500);
   }

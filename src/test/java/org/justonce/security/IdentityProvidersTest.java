@@ -22,8 +22,8 @@ class IdentityProvidersTest {
     idp = new StandInIssuer();
   }
 
-  private static Map<String, List<String>> logoutParameters(CodeFlow.SignedIn person) {
-    return URLUtils.parseParameters(person.logout().getRawQuery());
+  private static Map<String, List<String>> logoutParameters(CodeFlow.Login person) {
+    return URLUtils.parseParameters(person.logoutUri().getRawQuery());
   }
 
   @Nested
@@ -41,18 +41,19 @@ class IdentityProvidersTest {
     void configure() throws ParseException {
       idp.publishDiscovery("/eu-west-1_a", "{'end_session_endpoint':'~/logout'}");
       idp.stub("/userinfo", 200, "{'sub':'u1','email_verified':'true','username':'ann'}");
-      idp.set("api-clients", "cli, shop");
-      idp.set("groups-claim", "cognito:groups,scope");
-      idp.set(
+      idp.configure("api-clients", "cli, shop");
+      idp.configure("groups-claim", "cognito:groups,scope");
+      idp.configure(
           "groups",
           "accounting=finance,justonce/orders=orders@acme,justonce/payments=payments@acme");
     }
 
     @Test
     void aListedClientNeedsNoAudience() throws Exception {
-      assertThat(idp.call(SERVICE_TOKEN).roles()).containsExactlyInAnyOrder("orders", "payments");
+      assertThat(idp.authenticate(SERVICE_TOKEN).roles())
+          .containsExactlyInAnyOrder("orders", "payments");
       assertThat(
-              idp.call(
+              idp.authenticate(
                       SERVICE_TOKEN,
                       "{'client_id':'cli','scope':'openid','cognito:groups':['accounting']}")
                   .roles())
@@ -61,14 +62,17 @@ class IdentityProvidersTest {
 
     @Test
     void otherClientsAudiencesAndIdTokensAreRejected() {
-      assertRejected(() -> idp.call(SERVICE_TOKEN, "{'client_id':'game'}"), "game", "api-clients");
-      assertRejected(() -> idp.call(SERVICE_TOKEN, "{'client_id':null}"), "api-clients");
       assertRejected(
-          () -> idp.call(SERVICE_TOKEN, "{'aud':'other-api'}"), "other-api", "justonce-api");
-      assertRejected(() -> idp.call(ID_TOKEN, "{'aud':'shop'}"), "shop", "justonce-api");
-      idp.set("api-clients", null);
-      idp.set("audience", "shop");
-      assertRejected(() -> idp.call(SERVICE_TOKEN), "api-clients");
+          () -> idp.authenticate(SERVICE_TOKEN, "{'client_id':'game'}"), "game", "api-clients");
+      assertRejected(() -> idp.authenticate(SERVICE_TOKEN, "{'client_id':null}"), "api-clients");
+      assertRejected(
+          () -> idp.authenticate(SERVICE_TOKEN, "{'aud':'other-api'}"),
+          "other-api",
+          "justonce-api");
+      assertRejected(() -> idp.authenticate(ID_TOKEN, "{'aud':'shop'}"), "shop", "justonce-api");
+      idp.configure("api-clients", null);
+      idp.configure("audience", "shop");
+      assertRejected(() -> idp.authenticate(SERVICE_TOKEN), "api-clients");
     }
 
     @Test
@@ -94,19 +98,19 @@ class IdentityProvidersTest {
     void configure() throws ParseException {
       idp.publishDiscovery("/oauth2/default", "{'end_session_endpoint':'~/logout'}");
       idp.stub("/userinfo", 200, "{'sub':'00u1','groups':['Everyone','Accounting']}");
-      idp.set("audience", "api://default");
-      idp.set("groups-claim", "groups,scp");
-      idp.set("groups", "Accounting=finance,orders.place=orders@acme");
+      idp.configure("audience", "api://default");
+      idp.configure("groups-claim", "groups,scp");
+      idp.configure("groups", "Accounting=finance,orders.place=orders@acme");
     }
 
     @Test
     void groupsComeFromUserInfoAndAServiceHasScopes() throws Exception {
-      CodeFlow.SignedIn ann = idp.logIn(ID_TOKEN);
+      CodeFlow.Login ann = idp.logIn(ID_TOKEN);
 
       assertThat(ann.client().roles()).containsExactly("finance");
       assertThat(logoutParameters(ann))
           .containsOnlyKeys("id_token_hint", "post_logout_redirect_uri");
-      assertThat(idp.call(SERVICE_TOKEN).roles()).containsExactly("orders");
+      assertThat(idp.authenticate(SERVICE_TOKEN).roles()).containsExactly("orders");
     }
 
     @Test
@@ -114,12 +118,15 @@ class IdentityProvidersTest {
       String ann = idp.logIn(ID_TOKEN).client().person();
 
       assertThat(
-              idp.call(SERVICE_TOKEN, "{'sub':'ann@example.com','uid':'00u1'}").isSamePersonAs(ann))
+              idp.authenticate(SERVICE_TOKEN, "{'sub':'ann@example.com','uid':'00u1'}")
+                  .isSamePersonAs(ann))
           .isTrue();
       assertThat(
-              idp.call(SERVICE_TOKEN, "{'sub':'ben@example.com','uid':'00u2'}").isSamePersonAs(ann))
+              idp.authenticate(SERVICE_TOKEN, "{'sub':'ben@example.com','uid':'00u2'}")
+                  .isSamePersonAs(ann))
           .isFalse();
-      assertThat(idp.call(SERVICE_TOKEN, "{'sub':'00u1','uid':'00u1'}").person()).isEqualTo(ann);
+      assertThat(idp.authenticate(SERVICE_TOKEN, "{'sub':'00u1','uid':'00u1'}").person())
+          .isEqualTo(ann);
     }
 
     @Test
@@ -127,7 +134,7 @@ class IdentityProvidersTest {
       idp.setJwsHeader("{'alg':'RS256','kid':'not-published'}");
 
       assertRejected(
-          () -> idp.call(SERVICE_TOKEN, "{'iss':'~','aud':'~'}"), "iss", "/oauth2/default");
+          () -> idp.authenticate(SERVICE_TOKEN, "{'iss':'~','aud':'~'}"), "iss", "/oauth2/default");
     }
   }
 
@@ -139,8 +146,8 @@ class IdentityProvidersTest {
     void configure() throws ParseException {
       idp.publishDiscovery("/", "{'end_session_endpoint':'~/oidc/logout'}");
       idp.stub("/userinfo", 200, "{'sub':'auth0|1','updated_at':'2026-01-05T08:27:46.918Z'}");
-      idp.set("groups-claim", "https://example.com/roles,permissions");
-      idp.set("groups", "Accounting=finance,place:orders=orders@acme");
+      idp.configure("groups-claim", "https://example.com/roles,permissions");
+      idp.configure("groups", "Accounting=finance,place:orders=orders@acme");
     }
 
     @Test
@@ -152,32 +159,34 @@ class IdentityProvidersTest {
            'gty':'client-credentials','permissions':['place:orders']}""";
 
       assertThat(idp.logIn(ann, ROLES_CLAIM).client().roles()).containsExactly("finance");
-      assertThat(idp.call(serviceToken).roles()).containsExactly("orders");
+      assertThat(idp.authenticate(serviceToken).roles()).containsExactly("orders");
       idp.setJwsHeader("{'typ':'at+jwt','alg':'RS256','kid':'k1'}");
-      assertThat(idp.call(ann, ROLES_CLAIM, "{'aud':['justonce-api','~/userinfo']}").roles())
+      assertThat(
+              idp.authenticate(ann, ROLES_CLAIM, "{'aud':['justonce-api','~/userinfo']}").roles())
           .containsExactly("finance");
     }
 
     @Test
     void anIssuerWithoutItsTrailingSlashIsExplained() {
-      idp.set("issuer", "~");
+      idp.configure("issuer", "~");
 
       assertThatThrownBy(idp::discover)
-          .hasMessageContainingAll("'" + idp.expand("~/") + "'", "'" + idp.expand("~") + "'");
+          .hasMessageContainingAll(
+              "'" + idp.expandJson("~/") + "'", "'" + idp.expandJson("~") + "'");
     }
   }
 
   @Test
   void googleAccountsAreMappedOneByOne() throws Exception {
     idp.publishDiscovery("", "{}");
-    idp.set("groups-claim", "email");
-    idp.set("groups", "ann@example.com=support@acme");
+    idp.configure("groups-claim", "email");
+    idp.configure("groups", "ann@example.com=support@acme");
 
-    CodeFlow.SignedIn ann =
+    CodeFlow.Login ann =
         idp.logIn(
             "{'iss':'~','aud':'console','azp':'console','sub':'1','email':'ann@example.com'}");
 
     assertThat(ann.client().roles()).containsExactly("support");
-    assertThat(ann.logout()).isNull();
+    assertThat(ann.logoutUri()).isNull();
   }
 }

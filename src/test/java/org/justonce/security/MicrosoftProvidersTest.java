@@ -49,10 +49,10 @@ class MicrosoftProvidersTest {
           {'subject_types_supported':['pairwise'],'end_session_endpoint':'~/logout',
            'tenant_region_scope':null,'request_uri_parameter_supported':false}""");
       idp.setJwsHeader("{'typ':'JWT','alg':'RS256','x5t':'k1','kid':'k1'}");
-      idp.set("access-token-issuer", V1_ISSUER);
-      idp.set("audience", "api://orders");
-      idp.set("groups-claim", "groups, roles");
-      idp.set("groups", "0a1b=support@acme,Orders.Place=orders@acme,Refunds=finance");
+      idp.configure("access-token-issuer", V1_ISSUER);
+      idp.configure("audience", "api://orders");
+      idp.configure("groups-claim", "groups, roles");
+      idp.configure("groups", "0a1b=support@acme,Orders.Place=orders@acme,Refunds=finance");
     }
 
     @Test
@@ -60,26 +60,29 @@ class MicrosoftProvidersTest {
       ApiClient ann = idp.logIn(ID_TOKEN).client();
 
       assertThat(ann.roles()).containsExactly("support");
-      assertThat(idp.call(USER_TOKEN).isSamePersonAs(ann.person())).isTrue();
-      assertThat(idp.call(SERVICE_TOKEN).roles()).containsExactly("orders");
+      assertThat(idp.authenticate(USER_TOKEN).isSamePersonAs(ann.person())).isTrue();
+      assertThat(idp.authenticate(SERVICE_TOKEN).roles()).containsExactly("orders");
     }
 
     @Test
     void v2TokensNeedNoSecondIssuerAndV1TokensDo() throws Exception {
-      idp.set("access-token-issuer", null);
-      idp.set("audience", "9f8e");
+      idp.configure("access-token-issuer", null);
+      idp.configure("audience", "9f8e");
 
-      assertThat(idp.call(USER_TOKEN, "{'ver':'2.0','iss':'~/t1/v2.0','aud':'9f8e'}").roles())
+      assertThat(
+              idp.authenticate(USER_TOKEN, "{'ver':'2.0','iss':'~/t1/v2.0','aud':'9f8e'}").roles())
           .containsExactly("support");
       assertRejected(
-          () -> idp.call(USER_TOKEN, "{'aud':'9f8e'}"), V1_ISSUER, idp.expand("~/t1/v2.0"));
+          () -> idp.authenticate(USER_TOKEN, "{'aud':'9f8e'}"),
+          V1_ISSUER,
+          idp.expandJson("~/t1/v2.0"));
     }
 
     /** All tenants of Entra ID share their signing keys. */
     @Test
     void anotherTenantIsRejected() {
       assertRejected(
-          () -> idp.call(SERVICE_TOKEN, "{'iss':'https://sts.windows.net/t2/'}"),
+          () -> idp.authenticate(SERVICE_TOKEN, "{'iss':'https://sts.windows.net/t2/'}"),
           V1_ISSUER,
           "/t2/");
       assertRejected(() -> idp.logIn(ID_TOKEN, "{'iss':'~/t2/v2.0'}"), "/t1/v2.0", "/t2/v2.0");
@@ -102,11 +105,12 @@ class MicrosoftProvidersTest {
       String role = "{'roles':['Refunds']}";
 
       assertRejected(() -> idp.logIn(ID_TOKEN, GROUP_OVERAGE), "overage", "ann@example.com");
-      assertRejected(() -> idp.call(USER_TOKEN, GROUP_OVERAGE, role), "overage");
+      assertRejected(() -> idp.authenticate(USER_TOKEN, GROUP_OVERAGE, role), "overage");
       assertRejected(
-          () -> idp.call(USER_TOKEN, "{'groups':null,'hasgroups':true}", role), "overage");
-      idp.set("groups-claim", "roles");
-      assertThat(idp.call(USER_TOKEN, GROUP_OVERAGE, role).roles()).containsExactly("finance");
+          () -> idp.authenticate(USER_TOKEN, "{'groups':null,'hasgroups':true}", role), "overage");
+      idp.configure("groups-claim", "roles");
+      assertThat(idp.authenticate(USER_TOKEN, GROUP_OVERAGE, role).roles())
+          .containsExactly("finance");
     }
   }
 
@@ -140,11 +144,12 @@ class MicrosoftProvidersTest {
           Map.of(
               "WWW-Authenticate",
               "Bearer error=\"invalid_token\", error_description=\"MSIS9921: \\u0027urn:justonce\\u0027\""));
-      idp.set("access-token-issuer", TRUST_ISSUER);
-      idp.set("audience", "urn:justonce");
-      idp.set("person-claim", "upn,appid");
-      idp.set("groups-claim", "group,appid");
-      idp.set("groups", "shop=orders@acme, 'CN=Help Desk,OU=finance,DC=example'=support@acme");
+      idp.configure("access-token-issuer", TRUST_ISSUER);
+      idp.configure("audience", "urn:justonce");
+      idp.configure("person-claim", "upn,appid");
+      idp.configure("groups-claim", "group,appid");
+      idp.configure(
+          "groups", "shop=orders@acme, 'CN=Help Desk,OU=finance,DC=example'=support@acme");
     }
 
     @Test
@@ -152,11 +157,11 @@ class MicrosoftProvidersTest {
       ApiClient ann = idp.logIn(ID_TOKEN).client();
 
       assertThat(ann.roles()).containsExactly("support");
-      assertThat(idp.call(SERVICE_TOKEN, USER_TOKEN))
+      assertThat(idp.authenticate(SERVICE_TOKEN, USER_TOKEN))
           .returns(ann.roles(), ApiClient::roles)
           .returns("ann@example.com", ApiClient::name)
           .matches(caller -> caller.isSamePersonAs(ann.person()));
-      assertThat(idp.call(SERVICE_TOKEN))
+      assertThat(idp.authenticate(SERVICE_TOKEN))
           .returns("shop", ApiClient::name)
           .returns("acme", ApiClient::tenant)
           .matches(caller -> !caller.isSamePersonAs(ann.person()));
@@ -164,19 +169,21 @@ class MicrosoftProvidersTest {
 
     @Test
     void aTokenNeedsASubjectUnlessPersonClaimAndAccessTokenIssuerAreSet() {
-      idp.set("person-claim", null);
-      assertRejected(() -> idp.call(SERVICE_TOKEN), "no sub");
-      idp.set("person-claim", "appid");
-      idp.set("access-token-issuer", null);
-      assertRejected(() -> idp.call(SERVICE_TOKEN, "{'iss':'~/adfs'}"), "no sub");
+      idp.configure("person-claim", null);
+      assertRejected(() -> idp.authenticate(SERVICE_TOKEN), "no sub");
+      idp.configure("person-claim", "appid");
+      idp.configure("access-token-issuer", null);
+      assertRejected(() -> idp.authenticate(SERVICE_TOKEN, "{'iss':'~/adfs'}"), "no sub");
     }
 
     @Test
     void eachKindOfTokenHasOneIssuer() {
-      assertRejected(() -> idp.call(ID_TOKEN, "{'aud':'urn:justonce'}"), TRUST_ISSUER);
-      idp.set("access-token-issuer", null);
+      assertRejected(() -> idp.authenticate(ID_TOKEN, "{'aud':'urn:justonce'}"), TRUST_ISSUER);
+      idp.configure("access-token-issuer", null);
       assertRejected(
-          () -> idp.call(SERVICE_TOKEN, "{'sub':'shop'}"), TRUST_ISSUER, idp.expand("~/adfs"));
+          () -> idp.authenticate(SERVICE_TOKEN, "{'sub':'shop'}"),
+          TRUST_ISSUER,
+          idp.expandJson("~/adfs"));
     }
   }
 }

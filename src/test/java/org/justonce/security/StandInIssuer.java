@@ -78,11 +78,11 @@ final class StandInIssuer implements AutoCloseable {
     response.headers().forEach(exchange.getResponseHeaders()::add);
     exchange.sendResponseHeaders(response.status(), 0);
     try (OutputStream out = exchange.getResponseBody()) {
-      out.write(expand(response.json()).getBytes(UTF_8));
+      out.write(expandJson(response.json()).getBytes(UTF_8));
     }
   }
 
-  String expand(String text) {
+  String expandJson(String text) {
     return text.replace('\'', '"')
         .replace("~", "http://127.0.0.1:" + server.getAddress().getPort());
   }
@@ -109,7 +109,7 @@ final class StandInIssuer implements AutoCloseable {
         path.replaceFirst("/$", "") + "/.well-known/openid-configuration",
         200,
         JSONObjectUtils.toJSONString(document));
-    set("issuer", "~" + path);
+    configure("issuer", "~" + path);
   }
 
   void setJwsHeader(String header) {
@@ -117,8 +117,8 @@ final class StandInIssuer implements AutoCloseable {
   }
 
   /** Sets {@code justonce.oidc.<name>}; null removes it. */
-  void set(String name, String value) {
-    settings.put(name, value == null ? null : expand(value));
+  void configure(String name, String value) {
+    settings.put(name, value == null ? null : expandJson(value));
   }
 
   OidcProvider discover() throws IOException {
@@ -130,12 +130,12 @@ final class StandInIssuer implements AutoCloseable {
   }
 
   /** Validates an access token with these claims. Later claims override; null removes a claim. */
-  ApiClient call(String... claims) throws Exception {
+  ApiClient authenticate(String... claims) throws Exception {
     return discover().callerOf(sign(mergeClaims(claims)));
   }
 
   /** Logs in to the console with an ID token of these claims. */
-  CodeFlow.SignedIn logIn(String... claims) throws Exception {
+  CodeFlow.Login logIn(String... claims) throws Exception {
     CodeFlow flow = new CodeFlow(discover(), CONSOLE_URL, "of the browser");
     String nonce =
         URLUtils.parseParameters(flow.begin(new State()).getRawQuery()).get("nonce").get(0);
@@ -166,7 +166,7 @@ final class StandInIssuer implements AutoCloseable {
   }
 
   private Map<String, Object> json(String text) throws ParseException {
-    return JSONObjectUtils.parse(expand(text));
+    return JSONObjectUtils.parse(expandJson(text));
   }
 
   void stopServer() {

@@ -11,12 +11,13 @@ import org.justonce.platform.Proxies;
 public final class TestedCaller {
   private TestedCaller() {}
 
-  public static <T> T as(ApiClient caller, Supplier<T> work) {
+  public static <T> T runAs(ApiClient caller, Supplier<T> work) {
     HttpServletRequest request =
         Proxies.of(HttpServletRequest.class, (proxy, method, arguments) -> caller);
     AtomicReference<T> result = new AtomicReference<>();
     try {
-      CurrentCaller.serve(request, null, (servedRequest, response) -> result.set(work.get()));
+      CurrentCaller.runChainAsCaller(
+          request, null, (servedRequest, response) -> result.set(work.get()));
     } catch (IOException | ServletException e) {
       throw new IllegalStateException(e);
     }

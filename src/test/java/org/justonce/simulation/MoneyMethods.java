@@ -14,18 +14,20 @@ import java.util.stream.Stream;
 final class MoneyMethods {
 
   /** The classes, and the methods as {@code Class.method}, that do not count as moving money. */
-  static final Set<String> HARMLESS =
+  static final Set<String> NOT_MOVING_MONEY =
       Set.of(
           // These only read or lock.
           "ApprovalStore",
-          "MoneyByDay",
+          "ReconciliationReport",
+          "OrderList",
           "OrderQueries",
+          "PaymentList",
           "PaymentQueries",
           "ProviderTenants",
-          "Stakes",
-          "AuthorizationService.isLive",
+          "RiskCalculator",
+          "AuthorizationService.hasActiveHold",
           "AuthorizationService.acceptsHolds",
-          "CaptureService.live",
+          "CaptureService.activeHolds",
           "DualControl.preview",
           "OrderService.lockDue",
           "OrderStore.find",
@@ -38,7 +40,7 @@ final class MoneyMethods {
           "PaymentStore.splitInto",
           "PaymentReversalStore.reversedMinor",
           "RefundOutcomeService.mayDuplicateLostRefund",
-          "RefundOutcomeService.pending",
+          "RefundOutcomeService.findPending",
           "RefundService.find",
           "RefundService.list",
           "RefundService.ofOrder",
@@ -51,7 +53,7 @@ final class MoneyMethods {
           "MetadataIndexing",
           "OrderReferenceStore",
           "StockLevelQueries",
-          "CaptureService.checkAgain",
+          "CaptureService.scheduleLookup",
           "OrderService.awaitProvider",
           "OrderService.addNote",
           "OrderService.recordDuplicate",
@@ -68,14 +70,14 @@ final class MoneyMethods {
   private MoneyMethods() {}
 
   /** Lists the money-moving methods in and below these packages, as {@code Class.method}. */
-  static Set<String> in(JavaClasses classes, String... packages) {
+  static Set<String> findIn(JavaClasses classes, String... packages) {
     return classes.stream()
         .filter(type -> isServicePackage(type.getPackageName(), packages) && isService(type))
         .flatMap(type -> type.getMethods().stream())
         .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
-        .filter(method -> !HARMLESS.contains(method.getOwner().getSimpleName()))
+        .filter(method -> !NOT_MOVING_MONEY.contains(method.getOwner().getSimpleName()))
         .map(MoneyMethods::nameOf)
-        .filter(name -> !HARMLESS.contains(name))
+        .filter(name -> !NOT_MOVING_MONEY.contains(name))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

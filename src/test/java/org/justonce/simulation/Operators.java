@@ -1,7 +1,7 @@
 package org.justonce.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.security.TestedCaller.as;
+import static org.justonce.security.TestedCaller.runAs;
 
 import jakarta.json.JsonObject;
 import java.util.HashMap;
@@ -12,17 +12,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.approval.Approval;
-import org.justonce.admin.approval.Guarded;
-import org.justonce.admin.approval.TestedGate;
+import org.justonce.admin.approval.ResultOrApproval;
+import org.justonce.admin.approval.TestedApprovalServices;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.order.OrderView;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.FoundData;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.ProblemException;
 import org.justonce.provider.reconcile.TestedShop;
@@ -33,22 +33,22 @@ import org.justonce.security.Roles;
 final class Operators {
 
   private static final ApiClient ANN = client("ann", "ann", Roles.FINANCE);
-  static final List<ApiClient> FINANCE =
+  static final List<ApiClient> FINANCE_USERS =
       List.of(ANN, ANN, client("anns-key", "ann", Roles.FINANCE), client("ben", "ben", Roles.OPS));
   private static final List<ApiClient> SUPPORT_USERS =
       List.of(ANN, client("sam", "sam", Roles.SUPPORT));
   private static final List<Integer> AMOUNTS = List.of(300, 400, 500, 500, 500, 700, 1300);
 
-  private final World world;
-  final TestedGate gate;
-  final FourEyes fourEyes;
+  private final SimulationState world;
+  final TestedApprovalServices gate;
+  final FourEyesInvariant fourEyes;
 
   /** By approval request id: the amount that an approval now would move without evidence. */
   private final Map<String, Supplier<Long>> amountsAtRisk = new HashMap<>();
 
   private int nextReference;
 
-  Operators(World world, TestedGate gate, FourEyes fourEyes) {
+  Operators(SimulationState world, TestedApprovalServices gate, FourEyesInvariant fourEyes) {
     this.world = world;
     this.gate = gate;
     this.fourEyes = fourEyes;
@@ -63,14 +63,14 @@ final class Operators {
   }
 
   /** Runs a command as the operator. Empty if it needs approval or a provider does not respond. */
-  <T> Optional<T> decide(
+  <T> Optional<T> runCommand(
       ApiClient operator,
       String description,
       Supplier<Long> amountAtRisk,
-      Supplier<Guarded<T>> command) {
+      Supplier<ResultOrApproval<T>> command) {
     try {
-      Guarded<T> outcome = as(operator, command);
-      outcome.waiting().ifPresent(request -> amountsAtRisk.put(request.id(), amountAtRisk));
+      ResultOrApproval<T> outcome = runAs(operator, command);
+      outcome.approval().ifPresent(request -> amountsAtRisk.put(request.id(), amountAtRisk));
       world.log(
           "%s %s: %s"
               .formatted(
@@ -100,64 +100,66 @@ final class Operators {
   }
 
   void refund() {
-    ApiClient operator = world.oneOf(SUPPORT_USERS);
-    long amount = world.oneOf(AMOUNTS);
-    AskRefund command = new AskRefund(amount, "goodwill", "O-" + nextReference++, List.of());
+    ApiClient operator = world.pick(SUPPORT_USERS);
+    long amount = world.pick(AMOUNTS);
+    RefundOrder command = new RefundOrder(amount, "goodwill", "O-" + nextReference++, List.of());
     world
-        .order("PAID")
+        .pickOrder("PAID")
         .map(
             order ->
-                decide(
+                runCommand(
                     operator,
                     "refunds " + amount + " of " + order,
                     () -> amount,
-                    () -> gate.money().refund(order, command)))
+                    () -> gate.dualControl().refund(order, command)))
         .ifPresent(result -> recordRefunds(operator, refundsOf(result)));
   }
 
-  void endARefund() {
-    ApiClient operator = world.oneOf(FINANCE);
-    boolean isRefunded = world.oneIn(3);
+  void decidePendingRefund() {
+    ApiClient operator = world.pick(FINANCE_USERS);
+    boolean isRefunded = world.chanceOneIn(3);
     world
-        .any(
-            world.rows(
+        .pickIfAny(
+            world.queryStrings(
                 "SELECT id FROM refund WHERE status = 'PENDING' AND due_at IS NULL ORDER BY provider_ref, amount_minor"))
         .ifPresent(
             id -> {
               List<Refund> decidedRefunds =
                   refundsOf(
-                      decide(
+                      runCommand(
                           operator,
                           "ends a refund as " + (isRefunded ? "done" : "failed"),
                           () -> 0L,
                           () ->
-                              gate.money().endRefund(id, isRefunded, null, decisionBy(operator))));
-              decidedRefunds.forEach(refund -> world.memory.endedByOperators.put(id, isRefunded));
+                              gate.dualControl()
+                                  .resolveRefund(id, isRefunded, null, decisionBy(operator))));
+              decidedRefunds.forEach(
+                  refund -> world.knownFacts.manualRefundOutcomes.put(id, isRefunded));
               recordRefunds(operator, decidedRefunds);
             });
   }
 
   void resolveAPayment() {
     world
-        .any(
-            world.rows(
+        .pickIfAny(
+            world.queryStrings(
                 "SELECT id FROM payment WHERE status = 'UNAPPLIED' ORDER BY provider_ref, recorded_at"))
-        .map(id -> world.shop.books.paymentQueries.find(id).orElseThrow().json())
-        .ifPresent(payment -> resolve(world.oneOf(FINANCE), payment));
+        .map(id -> world.shop.services.paymentQueries.find(id).orElseThrow().json())
+        .ifPresent(payment -> resolve(world.pick(FINANCE_USERS), payment));
   }
 
   private void resolve(ApiClient operator, JsonObject payment) {
     String id = payment.getString("id");
     String ref = payment.getString("providerRef", "an unreadable payment");
-    long amount = payment.getInt("amountMinor", TestedShop.TOTAL);
+    long amount = payment.getInt("amountMinor", TestedShop.ORDER_TOTAL);
     switch (world.random.nextInt(8)) {
       case 0, 1 ->
           refundsOf(
-                  decide(
+                  runCommand(
                       operator,
                       "has " + ref + " refunded",
                       () -> 0L,
-                      () -> gate.money().refundUnapplied(id, decisionBy(operator))))
+                      () -> gate.dualControl().refundUnapplied(id, decisionBy(operator))))
               .forEach(
                   refund ->
                       fourEyes.recordSoloDecision(
@@ -167,35 +169,36 @@ final class Operators {
                           refund.view().id()));
       case 2, 3 -> {
         ResolutionAction action =
-            world.oneIn(2) ? ResolutionAction.REFUND : ResolutionAction.DISMISS;
+            world.chanceOneIn(2) ? ResolutionAction.REFUND : ResolutionAction.DISMISS;
         ResolvePayment command =
             new ResolvePayment(action, null, null, false, List.of(), decisionBy(operator));
         if (isResolved(
-            decide(
+            runCommand(
                 operator,
                 "ends " + ref + " by " + action,
                 () -> 0L,
-                () -> gate.money().resolve(id, command)))) {
+                () -> gate.dualControl().resolve(id, command)))) {
           fourEyes.recordSoloDecision(operator, thresholdScopeOf(payment), amount, null);
         }
       }
       default ->
           Optional.ofNullable(payment.getString("claimedOrderId", null))
-              .filter(claimedId -> world.orders.contains(claimedId) && due(claimedId) > 0)
-              .filter(claimedId -> !world.oneIn(4))
-              .or(() -> world.order("INVENTORY_RESERVED"))
+              .filter(claimedId -> world.orders.contains(claimedId) && dueMinor(claimedId) > 0)
+              .filter(claimedId -> !world.chanceOneIn(4))
+              .or(() -> world.pickOrder("INVENTORY_RESERVED"))
               .ifPresent(order -> apply(operator, payment, order));
     }
   }
 
   private String thresholdScopeOf(JsonObject payment) {
     String claimedId = payment.getString("claimedOrderId", "");
-    boolean exists = !world.rows("SELECT id FROM customer_order WHERE id = ?", claimedId).isEmpty();
+    boolean exists =
+        !world.queryStrings("SELECT id FROM customer_order WHERE id = ?", claimedId).isEmpty();
     return "out of " + (exists ? claimedId : payment.getString("id"));
   }
 
-  long due(String order) {
-    Optional<OrderView> found = world.shop.books.queries.find(TenantScope.ALL, order);
+  long dueMinor(String order) {
+    Optional<OrderView> found = world.shop.services.queries.find(TenantScope.ALL, order);
     return found.map(view -> view.json().getInt("dueMinor")).orElse(0);
   }
 
@@ -205,29 +208,31 @@ final class Operators {
   }
 
   private void apply(ApiClient operator, JsonObject payment, String order) {
-    boolean acceptsDifference = world.oneIn(2);
+    boolean acceptsDifference = world.chanceOneIn(2);
     FoundData manualData =
         payment.isNull("amountMinor")
-            ? new FoundData("manual-" + nextReference++, world.oneOf(AMOUNTS), "EUR")
+            ? new FoundData("manual-" + nextReference++, world.pick(AMOUNTS), "EUR")
             : null;
     String ref = manualData == null ? payment.getString("providerRef") : manualData.providerRef();
     long amount = manualData == null ? payment.getInt("amountMinor") : manualData.amountMinor();
     boolean isReported =
-        world.ledgers.payments().contains(new Ledgers.Paid(ref, order, amount))
+        world.ledgers.payments().contains(new ProviderLedgers.ReceivedPayment(ref, order, amount))
             || (order.equals(payment.getString("claimedOrderId", null)) && ref.startsWith("gift-"));
     // The amount that the order is credited with beyond what a provider has reported for it.
     Supplier<Long> unreportedCredit =
         () -> {
           long refundedMinor =
-              world.ledgers.total(ref) == amount
-                  ? world.memory.knownRefundedMinor(world.ledgers, ref, "")
+              world.ledgers.paidMinor(ref) == amount
+                  ? world.knownFacts.knownRefundedMinor(world.ledgers, ref, "")
                   : 0;
           long credit =
-              acceptsDifference && refundedMinor == 0 ? due(order) : Math.min(amount, due(order));
+              acceptsDifference && refundedMinor == 0
+                  ? dueMinor(order)
+                  : Math.min(amount, dueMinor(order));
           if (acceptsDifference
               && refundedMinor > 0
-              && (amount > due(order) || !allowsPartialPayments(order))) {
-            credit = due(order);
+              && (amount > dueMinor(order) || !allowsPartialPayments(order))) {
+            credit = dueMinor(order);
           }
           return Math.max(0, credit - (isReported ? Math.max(0, amount - refundedMinor) : 0));
         };
@@ -241,26 +246,26 @@ final class Operators {
             List.of(),
             decisionBy(operator));
     if (isResolved(
-        decide(
+        runCommand(
             operator,
             "applies %s of %d to %s%s"
                 .formatted(ref, amount, order, acceptsDifference ? " with any difference" : ""),
             unreportedCredit,
-            () -> gate.money().resolve(payment.getString("id"), command)))) {
+            () -> gate.dualControl().resolve(payment.getString("id"), command)))) {
       fourEyes.recordSoloDecision(operator, "into " + order, before, null);
     }
   }
 
   private boolean allowsPartialPayments(String order) {
     return world
-        .rows("SELECT partial_payments FROM customer_order WHERE id = ?", order)
+        .queryStrings("SELECT partial_payments FROM customer_order WHERE id = ?", order)
         .contains("1");
   }
 
-  void decideARequest() {
-    ApiClient operator = world.oneOf(List.of(ANN, FINANCE.get(3), FINANCE.get(3)));
+  void approveOrRejectRequest() {
+    ApiClient operator = world.pick(List.of(ANN, FINANCE_USERS.get(3), FINANCE_USERS.get(3)));
     world
-        .any(
+        .pickIfAny(
             gate.store()
                 .page(TenantScope.ALL, Approval.Status.WAITING, TimeSlice.oldestFirst(null), 100))
         .ifPresent(request -> decideOn(operator, request));
@@ -268,38 +273,39 @@ final class Operators {
 
   private void decideOn(ApiClient operator, Approval request) {
     String description = request.request().kind() + " of " + request.stake().amountMinor();
-    if (world.oneIn(8)) {
+    if (world.chanceOneIn(8)) {
       world.log(operator.name() + " rejects " + description);
-      as(operator, () -> gate.approvals().reject(request.id(), "no"));
+      runAs(operator, () -> gate.approvals().reject(request.id(), "no"));
       return;
     }
     long amountAtRisk = amountsAtRisk.get(request.id()).get();
-    String targetId = request.request().subject();
+    String targetId = request.request().targetId();
     String statusSql =
         "SELECT status FROM refund WHERE id = ? UNION SELECT status FROM payment WHERE id = ?";
-    List<String> before = world.rows(statusSql, targetId, targetId);
+    List<String> before = world.queryStrings(statusSql, targetId, targetId);
     try {
-      Approval.Status status = as(operator, () -> gate.approvals().approve(request.id())).status();
+      Approval.Status status =
+          runAs(operator, () -> gate.approvals().approve(request.id())).status();
       world.log(operator.name() + " approves " + description + ": " + status);
-      List<String> after = world.rows(statusSql, targetId, targetId);
+      List<String> after = world.queryStrings(statusSql, targetId, targetId);
       if (status == Approval.Status.APPROVED && (before.isEmpty() || !after.equals(before))) {
         fourEyes.checkApproval(operator, request, amountAtRisk);
         if (before.contains("PENDING")) {
-          world.memory.endedByOperators.put(targetId, after.contains("DONE"));
+          world.knownFacts.manualRefundOutcomes.put(targetId, after.contains("DONE"));
         }
       }
     } catch (ProblemException e) {
-      assertThat(request.requester()).as(e.problem().detail()).isEqualTo(operator.person());
+      assertThat(request.requesterId()).as(e.problem().detail()).isEqualTo(operator.person());
     }
   }
 
-  void askTheProvider() {
+  void reconcileRandomOrder() {
     world
-        .any(world.orders)
+        .pickIfAny(world.orders)
         .ifPresent(
             order -> {
               world.log("an operator asks the provider about " + order);
-              world.shop.operator.reconcileOrder(order);
+              world.shop.inquiries.reconcileOrder(order);
             });
   }
 }

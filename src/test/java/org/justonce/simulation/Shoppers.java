@@ -15,7 +15,7 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.generic.GenericAccount;
-import org.justonce.simulation.Memory.Link;
+import org.justonce.simulation.KnownFacts.PaymentLink;
 import org.justonce.stripe.StripeApi.Response;
 
 /** The simulated actions of the shop and its customers. */
@@ -27,20 +27,20 @@ final class Shoppers {
           new Response(500, "", false),
           new Response(200, "{\"status\":\"on hold\"}", false));
 
-  private final World world;
-  private final BiConsumer<Link, String> paymentListener;
+  private final SimulationState world;
+  private final BiConsumer<PaymentLink, String> paymentListener;
   private final List<Runnable> refundRequests = new ArrayList<>();
   private int giftCardCount;
 
   /** The listener gets the link and reference of each payment that polling must discover. */
-  Shoppers(World world, BiConsumer<Link, String> paymentListener) {
+  Shoppers(SimulationState world, BiConsumer<PaymentLink, String> paymentListener) {
     this.world = world;
     this.paymentListener = paymentListener;
   }
 
-  void place() {
+  void placeOrder() {
     String kind =
-        world.oneOf(
+        world.pick(
             List.of(
                 "to capture",
                 "to capture",
@@ -53,83 +53,88 @@ final class Shoppers {
                 "whole"));
     String order =
         switch (kind) {
-          case "to capture" -> world.shop.placeManual();
+          case "to capture" -> world.shop.placeManualCaptureOrder();
           case "as an invoice" -> world.shop.placeInvoice(Duration.ofMinutes(10));
-          default -> world.shop.place(kind.equals("in parts"));
+          default -> world.shop.placeOrder(kind.equals("in parts"));
         };
     world.orders.add(order);
     if (kind.equals("to capture")) {
-      world.manualOrders.add(order);
+      world.manualCaptureOrders.add(order);
     }
     world.log("the shop places " + order + ", " + kind);
-    if (!world.oneIn(4) || world.manualOrders.contains(order)) {
+    if (!world.chanceOneIn(4) || world.manualCaptureOrders.contains(order)) {
       checkOut(order);
     }
   }
 
   void checkOut() {
-    world.order("INVENTORY_RESERVED").ifPresent(this::checkOut);
+    world.pickOrder("INVENTORY_RESERVED").ifPresent(this::checkOut);
   }
 
   private void checkOut(String order) {
-    String provider = world.oneOf(world.providers);
+    String provider = world.pick(world.providers);
     try {
       world
           .shop
-          .open(order, provider)
-          .ifPresent(page -> visitPaymentPage(new Link(provider, page, order)));
+          .openPaymentPage(order, provider)
+          .ifPresent(page -> visitPaymentPage(new PaymentLink(provider, page, order)));
     } catch (ProblemException e) {
       assertThat(e.problem().type().retryable()).as(e.problem().detail()).isTrue();
     }
   }
 
-  private void visitPaymentPage(Link link) {
-    if (!world.memory.links.contains(link)) {
-      world.memory.links.add(link);
+  private void visitPaymentPage(PaymentLink link) {
+    if (!world.knownFacts.links.contains(link)) {
+      world.knownFacts.links.add(link);
       world.log("the shop opens " + link);
-      if (link.provider().equals("odd") && world.oneIn(2)) {
+      if (link.provider().equals("odd") && world.chanceOneIn(2)) {
         world.log("  its lookups fail for good");
-        world.shop.generic.get("odd").lookupOverrides.put(link.page(), world.oneOf(BROKEN_LOOKUPS));
+        world
+            .shop
+            .genericAccounts
+            .get("odd")
+            .lookupOverrides
+            .put(link.page(), world.pick(BROKEN_LOOKUPS));
       }
     }
-    if (!world.oneIn(4)) {
+    if (!world.chanceOneIn(4)) {
       pay(link);
     }
   }
 
   void pay() {
-    world.any(world.memory.links).ifPresent(this::pay);
+    world.pickIfAny(world.knownFacts.links).ifPresent(this::pay);
   }
 
-  private void pay(Link link) {
-    GenericAccount account = world.shop.generic.get(link.provider());
+  private void pay(PaymentLink link) {
+    GenericAccount account = world.shop.genericAccounts.get(link.provider());
     if (account == null ? !world.shop.stripe.isOpen(link.page()) : !account.isOpen(link.page())) {
       return;
     }
     world.log("the customer pays " + link.page());
-    if (world.manualOrders.contains(link.order())) {
+    if (world.manualCaptureOrders.contains(link.order())) {
       world.log(
           "  which holds "
               + (account == null ? world.shop.stripe.pay(link.page()) : account.pay(link.page())));
     } else if (account != null) {
-      String ref = account.pay(link.page(), world.oneIn(2));
+      String ref = account.pay(link.page(), world.chanceOneIn(2));
       if (link.provider().equals("odd") && !account.lookupOverrides.containsKey(link.page())) {
         paymentListener.accept(link, ref);
       }
-    } else if (world.oneIn(5)) {
-      world.shop.stripe.debit(link.page());
+    } else if (world.chanceOneIn(5)) {
+      world.shop.stripe.startDebit(link.page());
     } else {
       paymentListener.accept(link, world.shop.stripe.pay(link.page()));
     }
   }
 
-  void payAPart() {
+  void payPartByGiftCard() {
     world
-        .order("INVENTORY_RESERVED")
+        .pickOrder("INVENTORY_RESERVED")
         .ifPresent(
             order -> {
               world.log("the shop reports a gift card of 300 for " + order);
-              world.shop.books.orders.markPaid(
+              world.shop.services.orders.markPaid(
                   TenantScope.of(TestedOrders.TENANT),
                   new PaymentFact("gift", "gift-" + giftCardCount++, order, 300, "EUR"),
                   Arrival.byApi());
@@ -138,7 +143,7 @@ final class Shoppers {
 
   void cancel() {
     world
-        .order("INVENTORY_RESERVED")
+        .pickOrder("INVENTORY_RESERVED")
         .ifPresent(
             order -> {
               world.log("the shop cancels " + order);
@@ -146,28 +151,30 @@ final class Shoppers {
             });
   }
 
-  void extend() {
+  void extendDeadline() {
     world
-        .order("INVENTORY_RESERVED")
+        .pickOrder("INVENTORY_RESERVED")
         .ifPresent(
             order -> {
               world.log("the shop extends " + order);
               Instant later = StoredInstant.now().plus(Duration.ofMinutes(40));
-              world.shop.books.deadlines.extend(
+              world.shop.services.deadlines.extend(
                   TenantScope.ALL,
                   order,
-                  world.oneIn(2) ? new ExtendOrder(later, null) : new ExtendOrder(null, later),
+                  world.chanceOneIn(2)
+                      ? new ExtendOrder(later, null)
+                      : new ExtendOrder(null, later),
                   Arrival.byApi());
             });
   }
 
   void requestRefund() {
     world
-        .order("PAID")
+        .pickOrder("PAID")
         .ifPresent(
             order -> {
               int number = refundRequests.size();
-              int amount = world.oneOf(List.of(201, 201, 601, 1201)) + number;
+              int amount = world.pick(List.of(201, 201, 601, 1201)) + number;
               refundRequests.add(
                   () -> {
                     world.log(
@@ -179,7 +186,7 @@ final class Shoppers {
   }
 
   void repeatARefundRequest() {
-    world.any(refundRequests).ifPresent(Runnable::run);
+    world.pickIfAny(refundRequests).ifPresent(Runnable::run);
   }
 
   void repeatAllRefundRequests() {

@@ -11,17 +11,17 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.justonce.admin.approval.TestedGate;
-import org.justonce.platform.SeededMachine;
+import org.justonce.admin.approval.TestedApprovalServices;
+import org.justonce.platform.SeededEnvironment;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.reconcile.TestedShop;
 
 /** One seeded run of random actions on several orders. Invariants are checked after each step. */
 final class Simulation {
 
-  static final int HISTORIES = 10;
+  static final int ORDERS_PER_RUN = 10;
 
-  private static final int STEPS = 14 * HISTORIES;
+  private static final int STEPS = 14 * ORDERS_PER_RUN;
   private static final long DAILY_LIMIT = 1200;
 
   /** Longer than any backoff that a work item can reach within one simulation. */
@@ -50,79 +50,85 @@ final class Simulation {
       Stream.of(
               new Action(2, run -> run.shoppers.checkOut()),
               new Action(1, run -> run.shoppers.pay()),
-              new Action(1, run -> run.shoppers.payAPart()),
+              new Action(1, run -> run.shoppers.payPartByGiftCard()),
               new Action(1, run -> run.shoppers.cancel()),
-              new Action(1, run -> run.shoppers.extend()),
-              new Action(7, run -> run.holds.theShopCaptures()),
-              new Action(1, run -> run.holds.staffEndAHold()),
+              new Action(1, run -> run.shoppers.extendDeadline()),
+              new Action(7, run -> run.holds.captureAsShop()),
+              new Action(1, run -> run.holds.captureOrCancelAsStaff()),
               new Action(1, run -> run.unpaidOrders.capture()),
               new Action(1, run -> run.unpaidOrders.cancel()),
               new Action(2, run -> run.unpaidOrders.split()),
               new Action(5, run -> run.shoppers.requestRefund()),
               new Action(1, run -> run.shoppers.repeatARefundRequest()),
-              new Action(1, run -> run.thirdParties.anotherApplicationTakesMoney()),
-              new Action(3, run -> run.thirdParties.aTransferArrives()),
-              new Action(3, run -> run.thirdParties.staffRefund()),
-              new Action(2, run -> run.thirdParties.pendingMoneyEnds()),
-              new Action(2, run -> run.thirdParties.aBankActs()),
+              new Action(1, run -> run.thirdParties.payAnotherApplication()),
+              new Action(3, run -> run.thirdParties.sendBankTransfer()),
+              new Action(3, run -> run.thirdParties.refundAsStaff()),
+              new Action(2, run -> run.thirdParties.completeDebitsAndRefunds()),
+              new Action(2, run -> run.thirdParties.changeDisputeOrFailRefund()),
               new Action(5, run -> run.operators.refund()),
-              new Action(4, run -> run.operators.endARefund()),
+              new Action(4, run -> run.operators.decidePendingRefund()),
               new Action(2, run -> run.unpaidOrders.markPaid()),
               new Action(5, run -> run.operators.resolveAPayment()),
-              new Action(3, run -> run.operators.decideARequest()),
-              new Action(1, run -> run.operators.askTheProvider()),
+              new Action(3, run -> run.operators.approveOrRejectRequest()),
+              new Action(1, run -> run.operators.reconcileRandomOrder()),
               new Action(2, Simulation::dumpOrRestore),
               new Action(11, Simulation::waitAWhile))
           .flatMap(action -> Stream.generate(action::work).limit(action.weight()))
           .toList();
 
   /** The approval gates without and with a daily limit. Runs share them, since wiring is slow. */
-  record Gates(TestedGate usual, TestedGate limited) {
+  record Gates(TestedApprovalServices withoutDailyLimit, TestedApprovalServices withDailyLimit) {
 
     Gates(TestedShop shop) {
       this(gate(shop, null), gate(shop, DAILY_LIMIT / 100 + " EUR"));
     }
 
-    private static TestedGate gate(TestedShop shop, String dailyLimit) {
-      return TestedGate.of(
-          shop.books, shop.providers, shop.operator, FourEyes.THRESHOLD / 100 + " EUR", dailyLimit);
+    private static TestedApprovalServices gate(TestedShop shop, String dailyLimit) {
+      return TestedApprovalServices.of(
+          shop.services,
+          shop.providers,
+          shop.inquiries,
+          FourEyesInvariant.THRESHOLD / 100 + " EUR",
+          dailyLimit);
     }
   }
 
-  final World world;
+  final SimulationState world;
   private final long seed;
-  private final Calls providerCalls;
+  private final ProviderCallInterceptor providerCalls;
   private final Webhooks webhooks;
   private final Shoppers shoppers;
-  private final Outsiders thirdParties;
+  private final ThirdPartyActions thirdParties;
   private final Operators operators;
-  private final Billing unpaidOrders;
-  private final Holds holds;
-  private final Books bookkeeping;
+  private final UnpaidOrderActions unpaidOrders;
+  private final HoldActions holds;
+  private final BookkeepingInvariants bookkeeping;
   private final Subscriber subscriber;
 
   /** By payment reference: how many fault-free waits remain until a lookup must have booked it. */
   private final Map<String, Integer> remainingWaits = new HashMap<>();
 
-  private Memory factsAtBackup;
+  private KnownFacts factsAtBackup;
 
   Simulation(TestedShop shop, Gates gates, long seed) {
     this.seed = seed;
     List<String> providers = PROVIDER_SETS.get(Math.floorMod(seed, PROVIDER_SETS.size()));
-    SeededMachine.start(seed);
+    SeededEnvironment.reset(seed);
     shop.reset(providers);
-    world = new World(shop, providers, new SplittableRandom(seed));
-    providerCalls = new Calls(world);
+    world = new SimulationState(shop, providers, new SplittableRandom(seed));
+    providerCalls = new ProviderCallInterceptor(world);
     webhooks = new Webhooks(world);
     shoppers = new Shoppers(world, (link, ref) -> remainingWaits.put(ref, allowedWaits(ref)));
-    thirdParties = new Outsiders(world);
+    thirdParties = new ThirdPartyActions(world);
     operators =
-        world.oneIn(4)
-            ? new Operators(world, gates.limited(), new FourEyes(world, DAILY_LIMIT))
-            : new Operators(world, gates.usual(), new FourEyes(world, Long.MAX_VALUE));
-    unpaidOrders = new Billing(world, operators);
-    holds = new Holds(world);
-    bookkeeping = new Books(world);
+        world.chanceOneIn(4)
+            ? new Operators(
+                world, gates.withDailyLimit(), new FourEyesInvariant(world, DAILY_LIMIT))
+            : new Operators(
+                world, gates.withoutDailyLimit(), new FourEyesInvariant(world, Long.MAX_VALUE));
+    unpaidOrders = new UnpaidOrderActions(world, operators);
+    holds = new HoldActions(world);
+    bookkeeping = new BookkeepingInvariants(world);
     subscriber = new Subscriber(world);
   }
 
@@ -140,12 +146,12 @@ final class Simulation {
     for (int step : steps) {
       world.random = new SplittableRandom(seed * STEPS + step).split();
       try {
-        if (step % 10 == 0 && step / 10 < HISTORIES) {
-          shoppers.place();
+        if (step % 10 == 0 && step / 10 < ORDERS_PER_RUN) {
+          shoppers.placeOrder();
         } else {
-          world.oneOf(ACTIONS).accept(this);
+          world.pick(ACTIONS).accept(this);
         }
-      } catch (Calls.Crash e) {
+      } catch (ProviderCallInterceptor.Crash e) {
         // The crashed node's claims remain until they expire.
       }
       webhooks.deliverSome();
@@ -155,15 +161,15 @@ final class Simulation {
     providerCalls.suspendFaults(true);
     world.log("everything comes to rest");
     for (int i = 0; i < 3; i++) {
-      world.shop.pass(1, Duration.ofMinutes(17));
-      world.shop.generic.values().forEach(GenericAccount::endPendingCaptures);
-      holds.staffCancelStuckHolds();
+      world.shop.advanceTime(1, Duration.ofMinutes(17));
+      world.shop.genericAccounts.values().forEach(GenericAccount::completePendingCaptures);
+      holds.cancelStuckHoldsAsStaff();
       webhooks.resendAll();
     }
-    world.shop.pass(1, Duration.ofMinutes(17));
+    world.shop.advanceTime(1, Duration.ofMinutes(17));
     webhooks.deliverTheRest();
     webhooks.resendAll();
-    world.shop.pass(2, Duration.ofSeconds(5));
+    world.shop.advanceTime(2, Duration.ofSeconds(5));
     webhooks.resendAll();
     bookkeeping.checkAtTheEnd();
     holds.checkAtTheEnd();
@@ -179,17 +185,17 @@ final class Simulation {
   }
 
   private void waitAWhile() {
-    int seconds = world.oneOf(WAITS_SECONDS);
-    boolean isFaultFree = world.oneIn(2);
+    int seconds = world.pick(WAITS_SECONDS);
+    boolean isFaultFree = world.chanceOneIn(2);
     world.log(seconds + (isFaultFree ? " calm" : "") + " seconds pass");
     if (!isFaultFree || seconds < LONG_WAIT_SECONDS) {
       remainingWaits.replaceAll((ref, waits) -> allowedWaits(ref));
-      world.shop.pass(1, Duration.ofSeconds(seconds));
+      world.shop.advanceTime(1, Duration.ofSeconds(seconds));
       return;
     }
     List<String> unsentRefunds = new ArrayList<>(refundsToSend());
     providerCalls.suspendFaults(true);
-    world.shop.pass(1, Duration.ofSeconds(seconds));
+    world.shop.advanceTime(1, Duration.ofSeconds(seconds));
     providerCalls.suspendFaults(false);
     remainingWaits.replaceAll((ref, waits) -> waits - 1);
     unsentRefunds.retainAll(refundsToSend());
@@ -198,7 +204,7 @@ final class Simulation {
 
   /** Excludes Stripe, which replays a failure for as long as it remembers the key. */
   private List<String> refundsToSend() {
-    return world.rows(
+    return world.queryStrings(
         "SELECT id FROM refund WHERE due_at IS NOT NULL AND provider NOT IN ('dead', 'stripe', 'stripe-b')");
   }
 
@@ -206,12 +212,12 @@ final class Simulation {
   private void dumpOrRestore() {
     if (factsAtBackup == null) {
       world.log("the database is dumped");
-      world.shop.dump();
-      factsAtBackup = world.memory.copy();
-    } else if (world.oneIn(3)) {
+      world.shop.backUpDatabase();
+      factsAtBackup = world.knownFacts.copy();
+    } else if (world.chanceOneIn(3)) {
       world.log("the database is restored");
-      world.shop.restore();
-      world.memory = factsAtBackup;
+      world.shop.restoreDatabase();
+      world.knownFacts = factsAtBackup;
       factsAtBackup = null;
       remainingWaits.clear();
       webhooks.resendAll();

@@ -14,13 +14,13 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.justonce.platform.OnPostgres;
-import org.justonce.platform.SeededClasses;
-import org.justonce.platform.SeededMachine;
+import org.justonce.platform.SeededClassLoader;
+import org.justonce.platform.SeededEnvironment;
 import org.justonce.provider.reconcile.TestedShop;
 
 /** Runs many random simulations, and shrinks the history of a run that breaks an invariant. */
 @OnPostgres
-@ExtendWith(SeededClasses.class)
+@ExtendWith(SeededClassLoader.class)
 class SimulationTest {
 
   /** Enough simulated orders to reach every method that moves money. */
@@ -52,10 +52,10 @@ class SimulationTest {
   @Test
   void everyHistoryHoldsTheInvariants(DataSource emptyDatabase) {
     Map<String, Integer> rowCounts = new TreeMap<>();
-    try (TestedShop testedShop = new TestedShop(SeededMachine.running(emptyDatabase))) {
+    try (TestedShop testedShop = new TestedShop(SeededEnvironment.wrap(emptyDatabase))) {
       shop = testedShop;
       gates = new Simulation.Gates(shop);
-      for (int run = 0; run * Simulation.HISTORIES < ORDERS; run++) {
+      for (int run = 0; run * Simulation.ORDERS_PER_RUN < ORDERS; run++) {
         long seed = FIRST_SEED + run;
         Optional<Failure> failure = failureOf(seed, Simulation.allSteps());
         if (failure.isPresent()) {
@@ -66,19 +66,19 @@ class SimulationTest {
         }
         for (String table : TABLES) {
           rowCounts.merge(
-              table, shop.books.strings("SELECT id FROM " + table).size(), Integer::sum);
+              table, shop.services.queryStrings("SELECT id FROM " + table).size(), Integer::sum);
         }
       }
     }
     System.out.println(ORDERS + " histories: " + rowCounts);
     assertThat(ORDERS < DEFAULT_ORDERS ? Set.<String>of() : moneyMethods())
         .as("methods that move money: make each an action, or declare it harmless in MoneyMethods")
-        .isSubsetOf(shop.books.transactions.called);
+        .isSubsetOf(shop.services.transactions.calledMethods);
   }
 
   @Test
   void aSeedGivesTheSameHistoryAndRowsAgain(DataSource emptyDatabase) {
-    try (TestedShop testedShop = new TestedShop(SeededMachine.running(emptyDatabase))) {
+    try (TestedShop testedShop = new TestedShop(SeededEnvironment.wrap(emptyDatabase))) {
       shop = testedShop;
       gates = new Simulation.Gates(shop);
       List<String> first = traceOf(MIXED_PROVIDERS_SEED);
@@ -93,13 +93,13 @@ class SimulationTest {
     simulation.run(Simulation.allSteps());
     List<String> trace = new ArrayList<>(simulation.world.history);
     TABLES.forEach(
-        table -> trace.addAll(shop.books.strings("SELECT t::text FROM " + table + " t")));
+        table -> trace.addAll(shop.services.queryStrings("SELECT t::text FROM " + table + " t")));
     return trace;
   }
 
   private static Set<String> moneyMethods() {
     String[] packages = {"org.justonce.order", "org.justonce.admin.approval"};
-    return MoneyMethods.in(
+    return MoneyMethods.findIn(
         new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages(packages),
@@ -112,9 +112,10 @@ class SimulationTest {
       simulation.run(steps);
       return Optional.empty();
     } catch (AssertionError | RuntimeException e) {
-      World world = simulation.world;
+      SimulationState world = simulation.world;
       return Optional.of(
-          new Failure(e, world.readable(String.join("\n", world.history) + "\n" + e.getMessage())));
+          new Failure(
+              e, world.shortenOrderIds(String.join("\n", world.history) + "\n" + e.getMessage())));
     }
   }
 

@@ -35,16 +35,16 @@ final class Subscriber {
       FROM money_back b WHERE order_id IS NOT NULL
         AND NOT EXISTS (SELECT FROM refund r WHERE r.back_ref = b.back_ref AND r.ended_by IS NOT NULL)""";
 
-  private final World world;
+  private final SimulationState world;
   private final Map<String, String> factsById = new HashMap<>();
   private final Map<String, String> idsByFact = new HashMap<>();
 
-  Subscriber(World world) {
+  Subscriber(SimulationState world) {
     this.world = world;
   }
 
   void consumeEvents() {
-    for (String row : world.rows(EVENTS_SQL)) {
+    for (String row : world.queryStrings(EVENTS_SQL)) {
       String[] cells = row.split(" ", 3);
       String id = cells[0];
       String fact = cells[2];
@@ -60,7 +60,7 @@ final class Subscriber {
 
   void checkAtTheEnd() {
     consumeEvents();
-    assertThat(world.rows(FACTS_SQL).stream().filter(fact -> !idsByFact.containsKey(fact)))
+    assertThat(world.queryStrings(FACTS_SQL).stream().filter(fact -> !idsByFact.containsKey(fact)))
         .as("event id: facts that were never announced")
         .isEmpty();
   }

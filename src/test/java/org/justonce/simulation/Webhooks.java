@@ -8,11 +8,11 @@ import org.justonce.provider.generic.GenericAccount;
 /** A simulated network that drops, delays, repeats and reorders the providers' webhooks. */
 final class Webhooks {
 
-  private final World world;
+  private final SimulationState world;
   private final double lossRate;
   private final List<Runnable> inTransit = new ArrayList<>();
 
-  Webhooks(World world) {
+  Webhooks(SimulationState world) {
     this.world = world;
     this.lossRate = world.random.nextInt(3) / 2.0;
   }
@@ -24,14 +24,14 @@ final class Webhooks {
           .filter(name -> name.startsWith("stripe") && world.random.nextDouble() >= lossRate)
           .forEach(name -> inTransit.add(() -> deliver(name, event)));
     }
-    world.shop.generic.forEach(
+    world.shop.genericAccounts.forEach(
         (name, account) ->
             account.takeWebhooks().stream()
                 .filter(event -> name.equals("plain") || world.random.nextDouble() >= lossRate)
                 .forEach(event -> inTransit.add(() -> deliver(name, event))));
-    while (!inTransit.isEmpty() && !world.oneIn(3)) {
+    while (!inTransit.isEmpty() && !world.chanceOneIn(3)) {
       int index = world.random.nextInt(inTransit.size());
-      (world.oneIn(5) ? inTransit.get(index) : inTransit.remove(index)).run();
+      (world.chanceOneIn(5) ? inTransit.get(index) : inTransit.remove(index)).run();
     }
   }
 
@@ -42,7 +42,7 @@ final class Webhooks {
 
   /** Resends all events of the generic providers, as the manual requires after a restore. */
   void resendAll() {
-    world.shop.generic.forEach(
+    world.shop.genericAccounts.forEach(
         (name, account) -> account.events.forEach(event -> deliver(name, event)));
   }
 
@@ -56,11 +56,11 @@ final class Webhooks {
       String installation =
           stripeObject.getJsonObject("metadata").getString("justonceInstallation", null);
       if (installation == null
-          || installation.equals(world.shop.accounts.of(provider).installation())) {
-        world.memory.acknowledged.add(Ledgers.paid(stripeObject));
+          || installation.equals(world.shop.accounts.findOrCreate(provider).installationId())) {
+        world.knownFacts.acknowledgedPayments.add(ProviderLedgers.toPayment(stripeObject));
       }
     } else if (type.startsWith("refund.")) {
-      world.memory.reportedRefunds.add(stripeObject.getString("id"));
+      world.knownFacts.reportedRefunds.add(stripeObject.getString("id"));
     }
   }
 
@@ -69,11 +69,11 @@ final class Webhooks {
     world.log("  %s tells %s".formatted(provider, event.body()));
     world.shop.deliver(provider, event);
     if (data.containsKey("refundRef")) {
-      world.memory.reportedRefunds.add(data.getString("refundRef"));
+      world.knownFacts.reportedRefunds.add(data.getString("refundRef"));
     } else if (data.containsKey("providerRef")
         && event.body().getString("type").equals("payment.settled")) {
-      world.memory.acknowledged.add(
-          new Ledgers.Paid(
+      world.knownFacts.acknowledgedPayments.add(
+          new ProviderLedgers.ReceivedPayment(
               data.getString("providerRef"),
               data.getString("orderId"),
               data.getInt("amountMinor")));

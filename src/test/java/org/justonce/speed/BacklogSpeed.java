@@ -54,14 +54,14 @@ class BacklogSpeed {
           measurement.throughput(),
           measurement.percentileMs(0.99),
           peak,
-          clients.orders() - subscriber.events());
+          clients.orders() - subscriber.eventCount());
     }
     System.out.printf("in all: %s%n", overallPeak);
     // Checks the numbers of stored orders and idempotency records.
     shop.require(clients.orders(), clients.keys());
     shop.awaitEvents();
     subscriber.verifyEventCount(clients.orders());
-    System.out.printf(Locale.ROOT, "%,d events arrived, each once%n", subscriber.events());
+    System.out.printf(Locale.ROOT, "%,d events arrived, each once%n", subscriber.eventCount());
   }
 
   /**

@@ -27,12 +27,12 @@ class BrokersSpeed {
     try (Laboratory laboratory = new Laboratory()) {
       // each server needs its own database, or the relays would send each other's events
       PostgresDatabase database = laboratory.createDatabase("embedded");
-      Subject embedded = new Subject(laboratory.start(database), settings);
+      BenchmarkTarget embedded = new BenchmarkTarget(laboratory.start(database), settings);
       embedded.warmUp(Kind.FIRST);
-      Subject baseline = new Subject(laboratory.startPlain(database), settings);
+      BenchmarkTarget baseline = new BenchmarkTarget(laboratory.startPlain(database), settings);
       baseline.warmUp(Kind.UNKEYED);
-      Subject standAlone =
-          new Subject(
+      BenchmarkTarget standAlone =
+          new BenchmarkTarget(
               laboratory.startWithStandAloneBroker(
                   laboratory.createDatabase("remote"), TestArchive.product()),
               settings);
@@ -43,7 +43,7 @@ class BrokersSpeed {
       scenarios.put(BASELINE, () -> baseline.measure(Kind.UNKEYED));
       scenarios.put(STAND_ALONE, () -> standAlone.measure(Kind.FIRST));
       Rounds results = Rounds.of(settings.rounds(), scenarios);
-      List.of(embedded, baseline, standAlone).forEach(Subject::verifyStoredOrders);
+      List.of(embedded, baseline, standAlone).forEach(BenchmarkTarget::verifyStoredOrders);
 
       System.out.printf(
           "%n%s%n== With either broker: %d clients ==%n%s%n%s",

@@ -40,11 +40,12 @@ class BuildsSpeed {
         List<Integer> ports = List.of(latencyProxy.port(), database.port());
         List<Site> sites =
             List.of(
-                laboratory.startAsShipped(database.through(ports), TestArchive.product()),
+                laboratory.startAsShipped(database.viaPort(ports), TestArchive.product()),
                 laboratory.startAsShipped(
-                    laboratory.createDatabase("earlier").through(ports),
+                    laboratory.createDatabase("earlier").viaPort(ports),
                     settings.before().orElseThrow()));
-        List<Subject> builds = sites.stream().map(site -> new Subject(site, settings)).toList();
+        List<BenchmarkTarget> builds =
+            sites.stream().map(site -> new BenchmarkTarget(site, settings)).toList();
         builds.forEach(build -> build.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ, Kind.PAID));
 
         latencyProxy.delay(Duration.ofMillis(1).dividedBy(2));
@@ -59,10 +60,10 @@ class BuildsSpeed {
             Kind.REPLAY,
             Kind.READ,
             Kind.PAID);
-        builds.forEach(Subject::verifyStoredOrders);
+        builds.forEach(BenchmarkTarget::verifyStoredOrders);
         builds.forEach(build -> build.measure(Kind.BASKET));
         compare("database on loopback", builds, Kind.BASKET);
-        builds.forEach(Subject::warmUpPayments);
+        builds.forEach(BenchmarkTarget::warmUpPayments);
         measureAndPrint(
             "payment results by JMS",
             settings.rounds(),
@@ -85,7 +86,8 @@ class BuildsSpeed {
                 .run(
                     "SELECT relname || ' ' || pg_total_relation_size(relid) / (SELECT COUNT(*) FROM customer_order) FROM pg_stat_user_tables ORDER BY pg_total_relation_size(relid) DESC LIMIT 5"));
         sites.get(1).server().stop();
-        System.out.printf("%n== floods ==%n%s", new Flood(sites.get(0)).report(settings));
+        System.out.printf(
+            "%n== floods ==%n%s", new NoisyNeighbourBenchmark(sites.get(0)).runAndReport(settings));
         measureProductReads(builds.get(0), database.rows());
         sites.get(0).server().stop();
         measureAndPrint(
@@ -110,7 +112,7 @@ class BuildsSpeed {
                     > 0);
   }
 
-  private void compare(String condition, List<Subject> builds, Kind... kinds) {
+  private void compare(String condition, List<BenchmarkTarget> builds, Kind... kinds) {
     for (Kind kind : kinds) {
       measureAndPrint(
           kind + ", " + condition,
@@ -122,7 +124,7 @@ class BuildsSpeed {
     }
   }
 
-  private void measureProductReads(Subject build, Rows rows) {
+  private void measureProductReads(BenchmarkTarget build, Rows rows) {
     measureAndPrint(
         "reading a product beside unpaid orders",
         settings.rounds(),
@@ -132,7 +134,7 @@ class BuildsSpeed {
         () -> readProductWithUnpaidOrders(20_000, build, rows));
   }
 
-  private static Slice readProductWithUnpaidOrders(int count, Subject build, Rows rows) {
+  private static Slice readProductWithUnpaidOrders(int count, BenchmarkTarget build, Rows rows) {
     String boundaryId = "(SELECT id FROM customer_order ORDER BY id OFFSET " + count + " LIMIT 1)";
     rows.run(
         "UPDATE customer_order SET status = 'EXPIRED' WHERE status <> 'EXPIRED' AND id >= "

@@ -55,14 +55,15 @@ final class Client {
         }
       }
       case REPLAY -> {
-        Answered first = answered.any();
+        Answered first = answered.randomValue();
         connection.send(first.request()).requireReplayOf(first.answer());
       }
       case SALE -> sell(shop.sale("direct", product), connection);
       case LEASED_SALE -> sell(shop.sale("leased", product), connection);
-      case CONFLICT -> connection.send(shop.otherOrder(answered.any().key())).requireReused();
+      case CONFLICT ->
+          connection.send(shop.otherOrder(answered.randomValue().key())).requireReused();
       case READ -> {
-        HttpAnswer order = placed.any();
+        HttpAnswer order = placed.randomValue();
         connection.send(shop.read(order)).requireOrderOf(order);
       }
     }

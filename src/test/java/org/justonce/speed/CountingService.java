@@ -19,7 +19,7 @@ final class CountingService implements AutoCloseable {
   private static final String CONTENT_LENGTH = "content-length:";
 
   private final ServerSocket listener = new ServerSocket(0, 128, InetAddress.getLoopbackAddress());
-  private final AtomicLong requests = new AtomicLong();
+  private final AtomicLong requestCount = new AtomicLong();
 
   CountingService() throws IOException {
     startDaemon(this::accept);
@@ -29,8 +29,8 @@ final class CountingService implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + listener.getLocalPort());
   }
 
-  long requests() {
-    return requests.get();
+  long requestCount() {
+    return requestCount.get();
   }
 
   private interface IoTask {
@@ -69,7 +69,7 @@ final class CountingService implements AutoCloseable {
         if (line.regionMatches(true, 0, CONTENT_LENGTH, 0, CONTENT_LENGTH.length())) {
           length = Long.parseLong(line.substring(CONTENT_LENGTH.length()).strip());
         } else if (line.isEmpty() && in.skip(length) == length) {
-          String body = "{\"number\":" + requests.incrementAndGet() + "}";
+          String body = "{\"number\":" + requestCount.incrementAndGet() + "}";
           String response =
               "HTTP/1.1 201 Created\r\nContent-Type: application/json\r\nLocation: /b\r\nContent-Length: "
                   + body.length()

@@ -39,7 +39,7 @@ class EndpointsSpeed {
         Receiver healthy = new Receiver();
         Receiver unresponsive = new Receiver();
         Receiver broken = new Receiver()) {
-      unresponsive.setResponder(Receiver.silent());
+      unresponsive.setResponder(Receiver.neverResponding());
       broken.setResponder(Receiver.responding(500, "broken"));
       Site site =
           laboratory.start(

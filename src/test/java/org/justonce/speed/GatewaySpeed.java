@@ -80,7 +80,7 @@ class GatewaySpeed {
           .forEach(name -> System.out.print(rounds.throughput(name, DIRECT).line()));
       System.out.print(rounds.throughput("new key, Redis", "new key, PostgreSQL").line());
       System.out.print(rounds.throughput("replay, Redis", "replay, PostgreSQL").line());
-      assertThat(upstream.requests())
+      assertThat(upstream.requestCount())
           .as("only first answers are the service's")
           .isEqualTo(expectedUpstreamRequests.get());
     }

@@ -20,7 +20,7 @@ final class Sample<T> {
   }
 
   /** Returns a random value. The sample must not be empty. */
-  T any() {
+  T randomValue() {
     return values.get(ThreadLocalRandom.current().nextInt(values.size()));
   }
 }

@@ -52,7 +52,7 @@ final class Subscriber implements AutoCloseable {
   }
 
   /** Returns the number of distinct events received. */
-  long events() {
+  long eventCount() {
     return ids.size();
   }
 
@@ -64,10 +64,10 @@ final class Subscriber implements AutoCloseable {
     await("the events at the subscriber")
         .atMost(Duration.ofMinutes(1))
         .until(() -> ids.remove(END_MARKER));
-    if (events() != expected || duplicates.get() != 0) {
+    if (eventCount() != expected || duplicates.get() != 0) {
       throw new WrongAnswerException(
           "%d events of %d orders, and %d repeated"
-              .formatted(events(), expected, duplicates.get()));
+              .formatted(eventCount(), expected, duplicates.get()));
     }
   }
 

@@ -92,21 +92,22 @@ class CsvReadingTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("files")
   void aFileYieldsItsRowsAndProblems(String name, String text, String... expectedLines) {
-    assertThat(read(text).lines).as(name).containsExactly(expectedLines);
+    assertThat(read(text).rowsAndProblems).as(name).containsExactly(expectedLines);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "windows-1252", "ISO-8859-15", "x-MacRoman"})
   void eachEncodingYieldsTheSameText(String encoding) {
-    assertThat(ReadResult.of(GERMAN_CSV.getBytes(Charset.forName(encoding))).lines)
+    assertThat(ReadResult.of(GERMAN_CSV.getBytes(Charset.forName(encoding))).rowsAndProblems)
         .containsExactly("2 A-1|12,90|schöne Hüte für Gäste", "3 A-2|€ 5|Maß");
   }
 
   @Test
   void theByteOrderMarkIsNoPartOfTheFirstTitle() {
     for (Charset charset : new Charset[] {UTF_8, UTF_16LE, UTF_16BE}) {
-      assertThat(ReadResult.of(("\uFEFF" + GERMAN_CSV).getBytes(charset)).lines).hasSize(2);
+      assertThat(ReadResult.of(("\uFEFF" + GERMAN_CSV).getBytes(charset)).rowsAndProblems)
+          .hasSize(2);
     }
   }
 
@@ -132,7 +133,7 @@ class CsvReadingTest {
   })
   void aFewLettersSufficeToDetectTheEncoding(String encoding, String name) {
     String text = "sku,price,name\nA,1," + name + "\n";
-    assertThat(ReadResult.of(text.getBytes(Charset.forName(encoding))).lines)
+    assertThat(ReadResult.of(text.getBytes(Charset.forName(encoding))).rowsAndProblems)
         .containsExactly("2 A|1|" + name);
   }
 
@@ -150,7 +151,7 @@ class CsvReadingTest {
   })
   void anUndetectableEncodingIsReportedWithItsLine(String encoding, String name) {
     String text = "sku,price,name\nA,1,x\nB,1," + name + "\n";
-    assertThat(ReadResult.of(text.getBytes(Charset.forName(encoding))).lines)
+    assertThat(ReadResult.of(text.getBytes(Charset.forName(encoding))).rowsAndProblems)
         .containsExactly("3 LETTERS");
   }
 
@@ -163,19 +164,19 @@ class CsvReadingTest {
         new TableChoices(Charset.forName("windows-1250"), null, Map.of()),
         ReadResult.COLUMNS,
         result);
-    assertThat(result.lines).containsExactly("2 łańcuch|1|");
+    assertThat(result.rowsAndProblems).containsExactly("2 łańcuch|1|");
   }
 
   @Test
   void aCharacterInAnotherEncodingIsReportedWithItsLine() {
     byte[] file = "sku,price,name\nA,1,Größe ä\nB,1,Gr~n\n".getBytes(UTF_8);
     file[file.length - 3] = "ü".getBytes(ISO_8859_1)[0];
-    assertThat(ReadResult.of(file).lines).containsExactly("2 A|1|Größe ä", "3 LETTERS");
+    assertThat(ReadResult.of(file).rowsAndProblems).containsExactly("2 A|1|Größe ä", "3 LETTERS");
   }
 
   @Test
   void theSummaryDescribesFormatHeaderAndColumns() {
-    TableSummary table = read("x\nsku;Preis (EUR);colour\nA;1;red\n\nB;2;blue\n").table;
+    TableSummary table = read("x\nsku;Preis (EUR);colour\nA;1;red\n\nB;2;blue\n").summary;
     assertThat(table.displayName()).isEqualTo("CSV, UTF-8, semicolon");
     assertThat(table.headerRow()).isEqualTo(2);
     assertThat(table.columns()).containsEntry("sku", "sku").containsEntry("price", "Preis (EUR)");
@@ -185,7 +186,7 @@ class CsvReadingTest {
 
   @Test
   void theMessageNamesTheMissingColumnAndThoseThatWereFound() {
-    assertThat(read("Price list\nsku;Prise;name\nA;1;x\n").details)
+    assertThat(read("Price list\nsku;Prise;name\nA;1;x\n").problemMessages)
         .singleElement()
         .asString()
         .contains("Row 2", "\"price\"", "\"sku\", \"Prise\", \"name\"");

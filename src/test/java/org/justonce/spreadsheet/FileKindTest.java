@@ -42,6 +42,9 @@ class FileKindTest {
   @ParameterizedTest
   @MethodSource("unsupportedFiles")
   void anUnsupportedFileTypeIsNamed(byte[] content, String expectedMessage) {
-    assertThat(ReadResult.of(content).details).singleElement().asString().contains(expectedMessage);
+    assertThat(ReadResult.of(content).problemMessages)
+        .singleElement()
+        .asString()
+        .contains(expectedMessage);
   }
 }

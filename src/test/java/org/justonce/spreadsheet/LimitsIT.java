@@ -89,19 +89,20 @@ class LimitsIT {
     try (RandomAccessFile empty = new RandomAccessFile(file.toFile(), "rw")) {
       empty.setLength(Limits.MAX_BYTES + 1);
     }
-    assertThat(ReadResult.of(file).lines).containsExactly("0 TOO_LARGE");
+    assertThat(ReadResult.of(file).rowsAndProblems).containsExactly("0 TOO_LARGE");
   }
 
   @Test
   void aFileThatIsOversizedWhenUnzippedIsRejected() {
     String blanks = " ".repeat((int) Limits.MAX_BYTES);
-    assertThat(ReadResult.of(Xlsx.of(blanks).bytes()).lines).containsExactly("0 TOO_LARGE");
+    assertThat(ReadResult.of(Xlsx.of(blanks).bytes()).rowsAndProblems)
+        .containsExactly("0 TOO_LARGE");
   }
 
   @Test
   void tooManyMergedCellsAreRejected() {
     Xlsx workbook = Xlsx.grid("sku,price", "A2:B2 ".repeat(1_000_001));
-    assertThat(ReadResult.of(workbook.bytes()).lines).containsExactly("0 TOO_LARGE");
+    assertThat(ReadResult.of(workbook.bytes()).rowsAndProblems).containsExactly("0 TOO_LARGE");
   }
 
   @Test
@@ -127,13 +128,15 @@ class LimitsIT {
   @Test
   void tooManyColumnsAndOverlongCellsAreRejected() {
     String header = "sku,price\n";
-    assertThat(ReadResult.of(("sku;price\nA;1" + ";".repeat(198)).getBytes(US_ASCII)).lines)
+    assertThat(
+            ReadResult.of(("sku;price\nA;1" + ";".repeat(198)).getBytes(US_ASCII)).rowsAndProblems)
         .containsExactly("2 A|1|");
-    assertThat(ReadResult.of((header + "A,1" + ",".repeat(199)).getBytes(US_ASCII)).lines)
+    assertThat(ReadResult.of((header + "A,1" + ",".repeat(199)).getBytes(US_ASCII)).rowsAndProblems)
         .containsExactly("2 TOO_LARGE");
     String longest = "x".repeat(Limits.MAX_CELL_LENGTH);
-    assertThat(ReadResult.of((header + longest + ",1").getBytes(US_ASCII)).lines).hasSize(1);
-    assertThat(ReadResult.of((header + longest + "x,1").getBytes(US_ASCII)).lines)
+    assertThat(ReadResult.of((header + longest + ",1").getBytes(US_ASCII)).rowsAndProblems)
+        .hasSize(1);
+    assertThat(ReadResult.of((header + longest + "x,1").getBytes(US_ASCII)).rowsAndProblems)
         .containsExactly("2 TOO_LARGE");
   }
 }

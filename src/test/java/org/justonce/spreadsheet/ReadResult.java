@@ -16,10 +16,10 @@ final class ReadResult implements RowConsumer {
           Column.required("price", "price", "Preis", "prix", "価格").withQualifiers("EUR"::equals),
           Column.optional("name", "name", "Größe", "désignation", "商品名"));
 
-  final List<String> lines = new ArrayList<>();
-  final List<String> details = new ArrayList<>();
+  final List<String> rowsAndProblems = new ArrayList<>();
+  final List<String> problemMessages = new ArrayList<>();
   final List<String> warnings = new ArrayList<>();
-  TableSummary table;
+  TableSummary summary;
 
   static ReadResult of(byte[] content) {
     try {
@@ -38,7 +38,7 @@ final class ReadResult implements RowConsumer {
   static ReadResult of(Path file) throws IOException {
     ReadResult result = new ReadResult();
     try {
-      result.table = TableReader.read(file, TableChoices.NONE, COLUMNS, result);
+      result.summary = TableReader.read(file, TableChoices.NONE, COLUMNS, result);
     } catch (TableException e) {
       result.reject(e.problem());
     }
@@ -47,16 +47,16 @@ final class ReadResult implements RowConsumer {
 
   @Override
   public void accept(Row row) {
-    lines.add(
+    rowsAndProblems.add(
         "%d %s|%s|%s"
             .formatted(row.number(), row.text("sku"), row.text("price"), row.text("name")));
   }
 
   @Override
   public void reject(TableProblem problem) {
-    lines.add(
+    rowsAndProblems.add(
         "%d %s %s".formatted(problem.row(), problem.code(), problem.column()).stripTrailing());
-    details.add(problem.text());
+    problemMessages.add(problem.text());
   }
 
   @Override

@@ -51,7 +51,7 @@ class TableWriterTest {
   @Test
   void aFileIsReadAsItWasWritten() throws IOException {
     for (Locale csvLocale : new Locale[] {null, Locale.US, Locale.GERMANY}) {
-      List<String> lines = ReadResult.of(writeSample(csvLocale)).lines;
+      List<String> lines = ReadResult.of(writeSample(csvLocale)).rowsAndProblems;
       List<String> expected = new ArrayList<>();
       for (String text : CELL_VALUES) {
         String price = csvLocale == null ? "12.9" : csvLocale.equals(Locale.US) ? "12.90" : "12,90";

@@ -22,7 +22,7 @@ public final class Xlsx {
   private int sheetCount;
 
   public Xlsx() {
-    with(
+    withPart(
         "[Content_Types].xml",
         "<Types>"
             + contentTypeOverride("/xl/workbook.xml", "sheet.main")
@@ -30,7 +30,7 @@ public final class Xlsx {
             + contentTypeOverride("/xl/styles.xml", "styles")
             + "</Types>");
     formats();
-    with(
+    withPart(
         "_rels/.rels",
         "<Relationships>"
             + relation("w", "officeDocument", "xl/workbook.xml")
@@ -42,7 +42,8 @@ public final class Xlsx {
   /** A workbook with one sheet: the header "sku, price", followed by the given XML rows. */
   public static Xlsx of(String rows) {
     return new Xlsx()
-        .sheet("Products", "", "<row r='1'>" + text("sku") + text("price") + "</row>" + rows);
+        .sheet(
+            "Products", "", "<row r='1'>" + textCell("sku") + textCell("price") + "</row>" + rows);
   }
 
   /**
@@ -55,16 +56,16 @@ public final class Xlsx {
     for (String row : rows.split(" / ", -1)) {
       xml.append(row.startsWith("~") ? "<row hidden='1'>" : "<row>");
       for (String cell : row.replace("~", "").split(",", -1)) {
-        xml.append(cell.matches("[0-9]+") ? "<c><v>" + cell + "</v></c>" : text(cell));
+        xml.append(cell.matches("[0-9]+") ? "<c><v>" + cell + "</v></c>" : textCell(cell));
       }
       xml.append("</row>");
     }
     xml.append("</sheetData><mergeCells>")
         .append(merged == null ? "" : merged.replaceAll("\\S+", "<mergeCell ref='$0'/>"));
-    return of("").with("xl/worksheets/sheet1.xml", xml + "</mergeCells></worksheet>");
+    return of("").withPart("xl/worksheets/sheet1.xml", xml + "</mergeCells></worksheet>");
   }
 
-  public static String text(String text) {
+  public static String textCell(String text) {
     return "<c t='inlineStr'><is><t>" + text + "</t></is></c>";
   }
 
@@ -79,7 +80,7 @@ public final class Xlsx {
         .formatted(id, RELATION_PREFIX + type, target);
   }
 
-  public final Xlsx with(String part, String content) {
+  public final Xlsx withPart(String part, String content) {
     parts.put(part, content);
     return this;
   }
@@ -90,13 +91,13 @@ public final class Xlsx {
         "<sheet name='%s' sheetId='%d' %s r:id='r%2$d'/>".formatted(name, sheetCount, attributes));
     relations.append(
         relation("r" + sheetCount, "worksheet", "worksheets/sheet" + sheetCount + ".xml"));
-    return with(
+    return withPart(
         "xl/worksheets/sheet" + sheetCount + ".xml",
         "<worksheet><sheetData>" + rows + "</sheetData></worksheet>");
   }
 
   Xlsx sharedStrings(String... items) {
-    return with(
+    return withPart(
         "xl/sharedStrings.xml", "<sst><si>" + String.join("</si><si>", items) + "</si></sst>");
   }
 
@@ -110,18 +111,18 @@ public final class Xlsx {
       formats.append("<numFmt numFmtId='%d' formatCode=\"%s\"/>".formatted(164 + i, code));
       styles.append("<xf numFmtId='%d'/>".formatted(164 + i));
     }
-    return with("xl/styles.xml", formats.append(styles) + "</cellXfs></styleSheet>");
+    return withPart("xl/styles.xml", formats.append(styles) + "</cellXfs></styleSheet>");
   }
 
   public byte[] bytes() {
-    with(
+    withPart(
         "xl/workbook.xml",
         "<workbook xmlns:r='"
             + RELATION_PREFIX.replaceFirst("/$", "")
             + "'><sheets>"
             + sheets
             + "</sheets></workbook>");
-    with("xl/_rels/workbook.xml.rels", "<Relationships>" + relations + "</Relationships>");
+    withPart("xl/_rels/workbook.xml.rels", "<Relationships>" + relations + "</Relationships>");
     return zip(parts);
   }
 

@@ -1,7 +1,7 @@
 package org.justonce.spreadsheet;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.spreadsheet.Xlsx.text;
+import static org.justonce.spreadsheet.Xlsx.textCell;
 
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class XlsxReadingTest {
         Arguments.of("<c r='A2' s=''><v>7</v></c>", "7"),
         Arguments.of("<c r='A2' t='s'><v/></c>", ""),
         Arguments.of("<c r='A2' t='b'><v>1</v></c>", "TRUE"),
-        Arguments.of(text(" \u00A0x "), "x"));
+        Arguments.of(textCell(" \u00A0x "), "x"));
   }
 
   private static ReadResult read(String cells) {
@@ -59,7 +59,8 @@ class XlsxReadingTest {
   @ParameterizedTest
   @MethodSource("cells")
   void aCellIsReadAsDisplayed(String cell, String text) {
-    assertThat(read(cell + "<c r='B2'><v>1</v></c>").lines).containsExactly("2 " + text + "|1|");
+    assertThat(read(cell + "<c r='B2'><v>1</v></c>").rowsAndProblems)
+        .containsExactly("2 " + text + "|1|");
   }
 
   @ParameterizedTest
@@ -72,29 +73,34 @@ class XlsxReadingTest {
     "<c r='A2'><v>1234567890123456</v></c>, LOST_DIGITS",
   })
   void aCellWithoutAReliableValueIsRejected(String cell, String code) {
-    assertThat(read(cell + "<c r='B2'><v>1</v></c>").lines).containsExactly("2 " + code + " sku");
+    assertThat(read(cell + "<c r='B2'><v>1</v></c>").rowsAndProblems)
+        .containsExactly("2 " + code + " sku");
   }
 
   @Test
   void rowsKeepTheirDisplayedNumbers() {
     String rows =
         "<row r='4'>%s</row><row r='5'><c r='A5' s='1'/></row><row>%s</row>"
-            .formatted(text("A") + "<c r='B4'><v>1</v></c>", text("B") + "<c><v>2</v></c>");
-    assertThat(ReadResult.of(Xlsx.of(rows).bytes()).lines).containsExactly("4 A|1|", "6 B|2|");
+            .formatted(textCell("A") + "<c r='B4'><v>1</v></c>", textCell("B") + "<c><v>2</v></c>");
+    assertThat(ReadResult.of(Xlsx.of(rows).bytes()).rowsAndProblems)
+        .containsExactly("4 A|1|", "6 B|2|");
   }
 
   @Test
   void theOnlyVisibleSheetWithAHeaderIsRead() {
-    String header = "<row r='1'>" + text("sku") + text("price") + "</row>";
+    String header = "<row r='1'>" + textCell("sku") + textCell("price") + "</row>";
     byte[] file =
         new Xlsx()
-            .sheet("old", "state='hidden'", header + "<row>" + text("no") + text("1") + "</row>")
-            .sheet("notes", "", "<row>" + text("sku") + "</row>")
-            .sheet("new", "", header + "<row>" + text("yes") + text("1") + "</row>")
+            .sheet(
+                "old",
+                "state='hidden'",
+                header + "<row>" + textCell("no") + textCell("1") + "</row>")
+            .sheet("notes", "", "<row>" + textCell("sku") + "</row>")
+            .sheet("new", "", header + "<row>" + textCell("yes") + textCell("1") + "</row>")
             .bytes();
     ReadResult result = ReadResult.of(file);
-    assertThat(result.lines).containsExactly("2 yes|1|");
-    assertThat(result.table.displayName()).isEqualTo("new");
+    assertThat(result.rowsAndProblems).containsExactly("2 yes|1|");
+    assertThat(result.summary.displayName()).isEqualTo("new");
     assertThat(result.warnings).containsExactly("0 HIDDEN_SHEET");
   }
 
@@ -127,16 +133,23 @@ class XlsxReadingTest {
           sku,price / A,1                   ; B2:B99999999999   ; 0 DAMAGED
           """)
   void aMergedCellIsReadAsDisplayedOrRejected(String rows, String mergedRanges, String lines) {
-    assertThat(String.join(", ", ReadResult.of(Xlsx.grid(rows, mergedRanges).bytes()).lines))
+    assertThat(
+            String.join(", ", ReadResult.of(Xlsx.grid(rows, mergedRanges).bytes()).rowsAndProblems))
         .isEqualTo(lines);
   }
 
   @Test
   void eachSheetHasItsOwnMergedCells() {
     String rows =
-        "<row>" + text("sku") + text("price") + "</row><row>" + text("A") + text("1") + "</row>";
+        "<row>"
+            + textCell("sku")
+            + textCell("price")
+            + "</row><row>"
+            + textCell("A")
+            + textCell("1")
+            + "</row>";
     Xlsx workbook = Xlsx.grid("Notes", "A1:B9").sheet("Prices", "", rows);
-    assertThat(ReadResult.of(workbook.bytes()).lines).containsExactly("2 A|1|");
+    assertThat(ReadResult.of(workbook.bytes()).rowsAndProblems).containsExactly("2 A|1|");
   }
 
   @ParameterizedTest
@@ -148,9 +161,11 @@ class XlsxReadingTest {
   void hiddenRowsAndColumnsAreReadWithAWarning(String columns, String row, String warnings) {
     String sheet =
         "<worksheet><cols>%s</cols><sheetData><row>%s</row><row r='5' hidden='1'/><row r='7' %s>%s</row></sheetData></worksheet>"
-            .formatted(columns, text("sku") + text("price"), row, text("A") + text("1"));
-    ReadResult result = ReadResult.of(Xlsx.of("").with("xl/worksheets/sheet1.xml", sheet).bytes());
-    assertThat(result.lines).containsExactly("7 A|1|");
+            .formatted(
+                columns, textCell("sku") + textCell("price"), row, textCell("A") + textCell("1"));
+    ReadResult result =
+        ReadResult.of(Xlsx.of("").withPart("xl/worksheets/sheet1.xml", sheet).bytes());
+    assertThat(result.rowsAndProblems).containsExactly("7 A|1|");
     assertThat(String.join(";", result.warnings)).isEqualTo(warnings);
   }
 
@@ -158,14 +173,14 @@ class XlsxReadingTest {
   void externalXmlEntitiesAreRejected() {
     String sheet =
         "<!DOCTYPE x [<!ENTITY e SYSTEM 'file:///etc/hostname'>]><worksheet><sheetData><row>"
-            + text("sku")
-            + text("price")
+            + textCell("sku")
+            + textCell("price")
             + "</row><row>"
-            + text("&e;")
-            + text("1")
+            + textCell("&e;")
+            + textCell("1")
             + "</row></sheetData></worksheet>";
-    byte[] file = Xlsx.of("").with("xl/worksheets/sheet1.xml", sheet).bytes();
-    assertThat(ReadResult.of(file).lines).containsExactly("0 DAMAGED");
+    byte[] file = Xlsx.of("").withPart("xl/worksheets/sheet1.xml", sheet).bytes();
+    assertThat(ReadResult.of(file).rowsAndProblems).containsExactly("0 DAMAGED");
   }
 
   @ParameterizedTest
@@ -178,6 +193,6 @@ class XlsxReadingTest {
     "<c r='A2'><v>1, 0 DAMAGED",
   })
   void aMalformedOrUnsupportedCellIsRejected(String cell, String line) {
-    assertThat(read(cell).lines).containsExactly(line);
+    assertThat(read(cell).rowsAndProblems).containsExactly(line);
   }
 }

@@ -1,7 +1,7 @@
 package org.justonce.stripe;
 
-import static org.justonce.stripe.StripeForms.form;
 import static org.justonce.stripe.StripeForms.nestedFields;
+import static org.justonce.stripe.StripeForms.parseForm;
 
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
@@ -40,11 +40,11 @@ public final class StripeApi {
   public enum Fault {
     NONE,
     /** The request takes effect, and the connection breaks before the response. */
-    LOST,
+    RESPONSE_LOST,
     /** The request has no effect and gets 500, which is replayed for its key. */
-    FAILED_BEFORE,
+    ERROR_BEFORE_EFFECT,
     /** The request takes effect but gets 500, which is replayed for its key. */
-    FAILED_AFTER,
+    ERROR_AFTER_EFFECT,
     /** The request gets 500, which is replayed for its key, and takes effect ten minutes later. */
     FINISHED_LATE,
     /** The request gets 429 before its idempotency key is checked. */
@@ -52,7 +52,7 @@ public final class StripeApi {
     /** The request gets 403, as with a restricted API key. */
     FORBIDDEN,
     /** A refund is accepted and stays pending. /refunds */
-    SLOW
+    STAYS_PENDING
   }
 
   /** An HTTP response. Status 0 stands for a broken connection. */
@@ -78,20 +78,20 @@ public final class StripeApi {
   }
 
   /** Chooses the fault of each call, such as {@code GET /v1/events}. */
-  public synchronized void behave(Function<String, Fault> faultSource) {
+  public synchronized void injectFaults(Function<String, Fault> faultSource) {
     faults = faultSource;
   }
 
   /** Requires this account's id in each request's Stripe-Account header. /connect/authentication */
-  public synchronized void belongTo(String connected) {
+  public synchronized void requireAccountHeader(String connected) {
     account = connected;
   }
 
   /** Adds a connected account with its own objects, idempotency keys and faults. */
-  public synchronized StripeApi connect(String id, StripeLedger accountLedger) {
+  public synchronized StripeApi addConnectedAccount(String id, StripeLedger accountLedger) {
     StripeApi api = new StripeApi(accountLedger);
-    api.belongTo(id);
-    accountLedger.objects.belongTo(id);
+    api.requireAccountHeader(id);
+    accountLedger.objects.setConnectedAccount(id);
     connectedAccounts.put(id, api);
     return api;
   }
@@ -117,7 +117,7 @@ public final class StripeApi {
   }
 
   /** Runs delayed work and expiries. Keys are forgotten after 24 hours. /api/idempotent_requests */
-  public synchronized void catchUp() {
+  public synchronized void processDueWork() {
     while (!delayedWork.isEmpty() && delayedWork.element().at() <= ledger.now()) {
       Response unused = delayedWork.remove().work().get();
     }
@@ -132,7 +132,7 @@ public final class StripeApi {
     if (connected != null) {
       return connected.serve(method, uri, header, body);
     }
-    catchUp();
+    processDueWork();
     String path = uri.getPath();
     calls.add(method + " " + path);
     if (!("Bearer " + API_KEY).equals(header.apply("Authorization"))) {
@@ -151,13 +151,13 @@ public final class StripeApi {
           ? error(403, "more_permissions_required")
           : error(429, "rate_limit");
     }
-    Map<String, String> form = form(Objects.requireNonNullElse(uri.getRawQuery(), body));
+    Map<String, String> form = parseForm(Objects.requireNonNullElse(uri.getRawQuery(), body));
     lastForm = isCreation ? form : lastForm;
     Response response =
         method.equals("GET")
             ? runWithFault(fault, () -> read(path, form))
             : executeOnce(header.apply("Idempotency-Key"), path, form, fault);
-    return fault == Fault.LOST ? new Response(0, "", false) : response;
+    return fault == Fault.RESPONSE_LOST ? new Response(0, "", false) : response;
   }
 
   /** Replays a key's first response, even a 500, if the request is the same. /error-low-level */
@@ -174,7 +174,8 @@ public final class StripeApi {
             () ->
                 switch (path) {
                   case SESSIONS_PATH -> createSession(form);
-                  case "/v1/refunds" -> refund(form, fault == Fault.SLOW ? "pending" : "succeeded");
+                  case "/v1/refunds" ->
+                      refund(form, fault == Fault.STAYS_PENDING ? "pending" : "succeeded");
                   default -> changeState(path.split("/", -1), form);
                 });
     if (key != null && response.status() / 100 != 4) {
@@ -186,9 +187,9 @@ public final class StripeApi {
   private Response runWithFault(Fault fault, Supplier<Response> work) {
     if (fault == Fault.FINISHED_LATE) {
       delayedWork.add(new DelayedWork(ledger.now() + DELAY_SECONDS, work));
-    } else if (fault != Fault.FAILED_BEFORE) {
+    } else if (fault != Fault.ERROR_BEFORE_EFFECT) {
       Response response = work.get();
-      if (fault != Fault.FAILED_AFTER) {
+      if (fault != Fault.ERROR_AFTER_EFFECT) {
         return response;
       }
     }
@@ -218,7 +219,7 @@ public final class StripeApi {
       return error(400, "amount_too_small");
     }
     return ok(
-        ledger.open(
+        ledger.createSession(
             Map.of(
                 "client_reference_id",
                 form.get("client_reference_id"),
@@ -269,7 +270,7 @@ public final class StripeApi {
     if (ledger.holds.isHeld(intent)) {
       return ok(ledger.holds.refund(intent, nestedFields(form, "metadata[")));
     }
-    return amount > ledger.refundable(intent)
+    return amount > ledger.refundableAmount(intent)
         ? error(400, "amount_too_large")
         : ok(ledger.get(ledger.refund(intent, amount, status, nestedFields(form, "metadata["))));
   }

@@ -12,7 +12,7 @@ final class StripeForms {
 
   private StripeForms() {}
 
-  static Map<String, String> form(String text) {
+  static Map<String, String> parseForm(String text) {
     Map<String, String> form = new TreeMap<>();
     for (String pair : text.split("&", -1)) {
       String[] nameAndValue = pair.split("=", 2);

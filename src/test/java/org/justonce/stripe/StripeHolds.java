@@ -31,16 +31,16 @@ public final class StripeHolds {
    * expired hold has the {@code cancellation_reason} {@code automatic} instead of {@code expired}.
    * /changelog/basil/2025-03-31/remove-refund-from-partial-capture-and-payment-cancellation-flow
    */
-  public void makeRefundObjects(boolean enabled) {
+  public void reportReleasesAsRefunds(boolean enabled) {
     releasesAreRefunds = enabled;
   }
 
   /** Sets whether a capture marks its session {@code paid}, which Stripe does not document. */
-  public void turnSessionsPaid(boolean enabled) {
+  public void markSessionsPaidOnCapture(boolean enabled) {
     marksSessionsPaid = enabled;
   }
 
-  public boolean isManual(String session) {
+  public boolean isManualCapture(String session) {
     synchronized (ledger) {
       return manualSessions.contains(session);
     }
@@ -48,7 +48,7 @@ public final class StripeHolds {
 
   public boolean isHeld(String intent) {
     synchronized (ledger) {
-      lapseOverdue();
+      expireOverdue();
       return objects.get(intent).getString("status").equals("requires_capture");
     }
   }
@@ -67,16 +67,16 @@ public final class StripeHolds {
       if (amount <= 0 || remainder < 0) {
         throw new IllegalArgumentException(amount + " cannot be captured of " + intent);
       }
-      objects.change(
+      objects.update(
           chargeOf(intent), Map.of("captured", true, "amount_captured", amount), "charge.captured");
       if (remainder > 0 && releasesAreRefunds) {
         // No documented field distinguishes this release from a refund made in the dashboard.
         release(intent, remainder, Map.of("balance_transaction", "txn_" + intent));
       }
       if (marksSessionsPaid) {
-        objects.change(ledger.sessionOf(intent), Map.of("payment_status", "paid"));
+        objects.update(ledger.sessionOf(intent), Map.of("payment_status", "paid"));
       }
-      return objects.change(
+      return objects.update(
           intent,
           Map.of("status", "succeeded", "amount_capturable", 0, "amount_received", amount),
           "payment_intent.succeeded");
@@ -130,8 +130,8 @@ public final class StripeHolds {
                 Map.entry("metadata", intentJson.get("metadata")),
                 Map.entry("payment_intent", intent),
                 Map.entry("payment_method_details", Map.of("type", "card", "card", card))));
-    objects.change(charge, Map.of("status", "succeeded", "paid", true), "charge.succeeded");
-    objects.change(
+    objects.update(charge, Map.of("status", "succeeded", "paid", true), "charge.succeeded");
+    objects.update(
         intent,
         Map.ofEntries(
             Map.entry("status", "requires_capture"),
@@ -142,7 +142,7 @@ public final class StripeHolds {
         "payment_intent.amount_capturable_updated");
   }
 
-  void lapseOverdue() {
+  void expireOverdue() {
     long now = ledger.now();
     objects.all("payment_intent", "status", "requires_capture").stream()
         .filter(intent -> deadline(intent) <= now)
@@ -153,14 +153,14 @@ public final class StripeHolds {
     if (releasesAreRefunds) {
       release(intent, amount, Map.of("reason", "expired_uncaptured_charge"));
     }
-    objects.change(chargeOf(intent), Map.of(), "charge.expired");
+    objects.update(chargeOf(intent), Map.of(), "charge.expired");
     markCanceled(
         intent, Map.of("cancellation_reason", releasesAreRefunds ? "automatic" : "expired"));
   }
 
   private JsonObject markCanceled(String intent, Map<String, Object> reason) {
-    objects.change(intent, reason);
-    return objects.change(
+    objects.update(intent, reason);
+    return objects.update(
         intent,
         Map.of("status", "canceled", "amount_capturable", 0, "canceled_at", ledger.now()),
         "payment_intent.canceled");
@@ -170,9 +170,9 @@ public final class StripeHolds {
   private String release(String intent, int amount, Map<String, Object> fields) {
     String refund = ledger.addRefund(intent, amount, "succeeded", Map.of());
     releaseRefundIds.add(refund);
-    objects.change(refund, fields, "refund.created", "refund.updated", "charge.refund.updated");
+    objects.update(refund, fields, "refund.created", "refund.updated", "charge.refund.updated");
     boolean isFullRelease = amount == objects.get(intent).getInt("amount");
-    objects.change(
+    objects.update(
         chargeOf(intent),
         Map.of("amount_refunded", amount, "refunded", isFullRelease),
         "charge.refunded");

@@ -52,11 +52,11 @@ public final class StripeLedger {
 
   /** Returns the events since the last call, for the caller to deliver or drop. /webhooks */
   public synchronized List<JsonObject> takeWebhooks() {
-    return objects.takeUnsent();
+    return objects.takeUnsentEvents();
   }
 
   /** Creates a checkout session. /api/checkout/sessions/create */
-  synchronized JsonObject open(
+  synchronized JsonObject createSession(
       Map<String, Object> fields, JsonObject metadataOfIntent, boolean isManual) {
     String id = objects.add("cs_test", "checkout.session", fields);
     intentMetadataBySession.put(id, metadataOfIntent);
@@ -64,7 +64,7 @@ public final class StripeLedger {
       holds.markManual(id);
     }
     String url = "https://checkout.stripe.example/" + id;
-    return objects.change(id, Map.of("status", "open", "payment_status", "unpaid", "url", url));
+    return objects.update(id, Map.of("status", "open", "payment_status", "unpaid", "url", url));
   }
 
   /** Only an open session can be paid or expired. /api/checkout/sessions/expire */
@@ -78,17 +78,17 @@ public final class StripeLedger {
     all("checkout.session", "status", "open").stream()
         .filter(object -> object.getJsonNumber("expires_at").longValue() <= now)
         .forEach(object -> expire(object.getString("id")));
-    holds.lapseOverdue();
+    holds.expireOverdue();
   }
 
   synchronized JsonObject expire(String session) {
-    return objects.change(session, Map.of("status", "expired"), "checkout.session.expired");
+    return objects.update(session, Map.of("status", "expired"), "checkout.session.expired");
   }
 
   /** Pays by card, and returns the intent's id. With manual capture, this only places a hold. */
   public synchronized String pay(String session) {
-    String intent = completeSession(session, holds.isManual(session) ? "unpaid" : "paid");
-    if (holds.isManual(session)) {
+    String intent = completeSession(session, holds.isManualCapture(session) ? "unpaid" : "paid");
+    if (holds.isManualCapture(session)) {
       holds.hold(intent);
     } else {
       markSucceeded(intent);
@@ -97,8 +97,8 @@ public final class StripeLedger {
   }
 
   /** Starts a direct debit, which leaves the session complete but unpaid. /api/checkout/sessions */
-  public synchronized String debit(String session) {
-    if (holds.isManual(session)) {
+  public synchronized String startDebit(String session) {
+    if (holds.isManualCapture(session)) {
       throw new IllegalStateException(session + " offers no debit, since a debit cannot be held");
     }
     return completeSession(session, "unpaid");
@@ -113,7 +113,7 @@ public final class StripeLedger {
             get(id).getInt("amount_total"),
             get(id).getString("currency"),
             intentMetadataBySession.get(id));
-    objects.change(
+    objects.update(
         id,
         Map.of("status", "complete", "payment_status", paymentStatus, "payment_intent", intent),
         "checkout.session.completed");
@@ -121,16 +121,16 @@ public final class StripeLedger {
   }
 
   /** A debit that fails leaves its session as it is. /api/checkout/sessions */
-  public synchronized void endDebit(String intent, boolean succeeds) {
+  public synchronized void completeDebit(String intent, boolean succeeds) {
     String session = sessionOf(intent);
     if (succeeds) {
       markSucceeded(intent);
-      objects.change(
+      objects.update(
           session, Map.of("payment_status", "paid"), "checkout.session.async_payment_succeeded");
     } else {
-      objects.change(
+      objects.update(
           intent, Map.of("status", "requires_payment_method"), "payment_intent.payment_failed");
-      objects.change(session, Map.of(), "checkout.session.async_payment_failed");
+      objects.update(session, Map.of(), "checkout.session.async_payment_failed");
     }
   }
 
@@ -139,7 +139,7 @@ public final class StripeLedger {
   }
 
   /** Another application on the account takes money; returns the intent. */
-  public synchronized String payElsewhere(int amount, Map<String, String> metadata) {
+  public synchronized String payAnotherApplication(int amount, Map<String, String> metadata) {
     String intent = createIntent(amount, "eur", Json.createObjectBuilder(metadata).build());
     markSucceeded(intent);
     return intent;
@@ -158,7 +158,7 @@ public final class StripeLedger {
   }
 
   private void markSucceeded(String intent) {
-    objects.change(
+    objects.update(
         intent,
         Map.of("status", "succeeded", "amount_received", get(intent).get("amount")),
         "payment_intent.succeeded");
@@ -168,19 +168,19 @@ public final class StripeLedger {
    * The amount that can still be refunded. Pending refunds reduce it, and an open dispute makes it
    * zero. /refunds, /disputes/how-disputes-work
    */
-  public synchronized int refundable(String intent) {
+  public synchronized int refundableAmount(String intent) {
     boolean hasOpenDispute =
         all("dispute", "payment_intent", intent).stream()
             .anyMatch(object -> object.getString("status").equals("needs_response"));
     return hasOpenDispute
         ? 0
         : get(intent).getInt("amount_received", 0)
-            - refunded(intent, "succeeded")
-            - refunded(intent, "pending")
-            - disputed(intent);
+            - refundedAmount(intent, "succeeded")
+            - refundedAmount(intent, "pending")
+            - disputedAmount(intent);
   }
 
-  public int refunded(String intent, String status) {
+  public int refundedAmount(String intent, String status) {
     return refunds(intent).stream()
         .filter(object -> object.getString("status").equals(status))
         .filter(object -> !holds.isRelease(object.getString("id")))
@@ -192,7 +192,7 @@ public final class StripeLedger {
   public synchronized String refund(
       String intent, int amount, String status, Map<String, String> metadata) {
     String id = addRefund(intent, amount, status, metadata);
-    objects.change(id, Map.of("balance_transaction", "txn_" + id), "refund.created");
+    objects.update(id, Map.of("balance_transaction", "txn_" + id), "refund.created");
     return id;
   }
 
@@ -211,9 +211,9 @@ public final class StripeLedger {
   /** A refund can fail also after it has succeeded. /refunds#failed-refunds */
   public synchronized void endRefund(String id, boolean succeeds) {
     if (succeeds) {
-      objects.change(id, Map.of("status", "succeeded"), "refund.updated", "charge.refund.updated");
+      objects.update(id, Map.of("status", "succeeded"), "refund.updated", "charge.refund.updated");
     } else {
-      objects.change(
+      objects.update(
           id,
           Map.of("status", "failed", "failure_reason", "expired_or_canceled_card"),
           "refund.updated",
@@ -222,7 +222,7 @@ public final class StripeLedger {
   }
 
   /** Opens a dispute over the whole payment, despite any refunds. /disputes/how-disputes-work */
-  public synchronized String dispute(String intent) {
+  public synchronized String openDispute(String intent) {
     String id =
         objects.add(
             "dp",
@@ -238,34 +238,34 @@ public final class StripeLedger {
                 "fraudulent",
                 "evidence_details",
                 Map.of("due_by", now() + Duration.ofDays(7).toSeconds())));
-    objects.change(
+    objects.update(
         id,
         Map.of("status", "needs_response", "balance_transactions", List.of()),
         "charge.dispute.created");
-    objects.change(id, balanceTransactions(id, 0), "charge.dispute.funds_withdrawn");
+    objects.update(id, balanceTransactions(id, 0), "charge.dispute.funds_withdrawn");
     return id;
   }
 
   /** Funds may be reinstated in part, and even after a dispute is lost. /api/disputes/object */
-  public synchronized void decide(String dispute, int reinstated) {
-    objects.change(
+  public synchronized void closeDispute(String dispute, int reinstated) {
+    objects.update(
         dispute,
         Map.of("status", reinstated == get(dispute).getInt("amount") ? "won" : "lost"),
         "charge.dispute.closed");
     if (reinstated > 0) {
-      objects.change(
+      objects.update(
           dispute, balanceTransactions(dispute, reinstated), "charge.dispute.funds_reinstated");
     }
   }
 
   /** Closes a dispute without a chargeback. Funds may still be withdrawn. /api/disputes/object */
-  public synchronized void prevent(String dispute, boolean withdraws) {
-    objects.change(
+  public synchronized void closeDisputeAsPrevented(String dispute, boolean withdraws) {
+    objects.update(
         dispute,
         Map.of("status", "prevented", "balance_transactions", List.of()),
         "charge.dispute.closed");
     if (withdraws) {
-      objects.change(dispute, balanceTransactions(dispute, 0), "charge.dispute.funds_withdrawn");
+      objects.update(dispute, balanceTransactions(dispute, 0), "charge.dispute.funds_withdrawn");
     }
   }
 
@@ -281,7 +281,7 @@ public final class StripeLedger {
   }
 
   /** The amount that disputes have withdrawn from a payment and not reinstated. */
-  public int disputed(String intent) {
+  public int disputedAmount(String intent) {
     return all("dispute", "payment_intent", intent).stream()
         .flatMap(object -> object.getJsonArray("balance_transactions").stream())
         .mapToInt(transaction -> -transaction.asJsonObject().getInt("amount"))

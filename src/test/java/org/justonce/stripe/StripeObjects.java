@@ -32,7 +32,7 @@ final class StripeObjects {
   }
 
   /** Ids are unique across accounts, and events name their connected account. /connect/webhooks */
-  void belongTo(String accountId) {
+  void setConnectedAccount(String accountId) {
     account = accountId;
   }
 
@@ -44,7 +44,7 @@ final class StripeObjects {
     return List.copyOf(index.getOrDefault(new IndexKey(kind, field, value), Map.of()).values());
   }
 
-  List<JsonObject> takeUnsent() {
+  List<JsonObject> takeUnsentEvents() {
     List<JsonObject> taken = List.copyOf(unsentEvents);
     unsentEvents.clear();
     return taken;
@@ -64,13 +64,13 @@ final class StripeObjects {
   }
 
   /** Updates an object, and emits events of these types with a snapshot of it. /webhooks */
-  JsonObject change(String id, Map<String, Object> fields, String... events) {
+  JsonObject update(String id, Map<String, Object> fields, String... events) {
     JsonObject changed =
         JSON.createObjectBuilder(get(id)).addAll(JSON.createObjectBuilder(fields)).build();
     put(id, changed);
     for (String type : events) {
       String event = add("evt", "event", Map.of("type", type, "data", Map.of("object", changed)));
-      unsentEvents.add(account.isEmpty() ? get(event) : change(event, Map.of("account", account)));
+      unsentEvents.add(account.isEmpty() ? get(event) : update(event, Map.of("account", account)));
     }
     return changed;
   }

@@ -31,7 +31,7 @@ class ResourceFilterTest {
               ResourceFilter.nameOrderInLog(id);
               log.warn("said");
             });
-    return logged.all().get(0);
+    return logged.messages().get(0);
   }
 
   @Test

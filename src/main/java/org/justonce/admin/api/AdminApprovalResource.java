@@ -34,14 +34,14 @@ import org.justonce.security.Roles;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 @RolesAllowed(Roles.OPS)
-@OfOwnTenant(TenantTable.APPROVAL)
+@TenantChecked(TenantTable.APPROVAL)
 public class AdminApprovalResource {
   @Inject private ApprovalStore store;
   @Inject private Approvals approvals;
   @Context private UriInfo uri;
 
   /** Builds the 202 response to a command that awaits approval. */
-  static Response accepted(Approval approval) {
+  static Response approvalPending(Approval approval) {
     return Response.accepted(approval.json()).build();
   }
 

@@ -20,7 +20,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
-import org.justonce.admin.MoneyFiles;
+import org.justonce.admin.ReconciliationExport;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
 import org.justonce.application.http.FileResponse;
@@ -28,11 +28,11 @@ import org.justonce.application.http.PreferredLanguage;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
-import org.justonce.order.report.MoneyByDay;
-import org.justonce.order.report.MoneyCheck;
-import org.justonce.order.report.MoneyDays;
+import org.justonce.order.report.DailyTotals;
 import org.justonce.order.report.MoneyMovement;
-import org.justonce.order.report.MoneyOfDay;
+import org.justonce.order.report.ReconciliationCheck;
+import org.justonce.order.report.ReconciliationReport;
+import org.justonce.order.report.ReportPeriod;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.PageLimit;
 import org.justonce.platform.ProblemException;
@@ -50,8 +50,8 @@ public class AdminMoneyResource {
   /** The lower quality factor makes JSON the default for clients that accept any media type. */
   private static final String CSV = "text/csv;qs=0.5";
 
-  @Inject private MoneyByDay report;
-  @Inject private MoneyFiles exporter;
+  @Inject private ReconciliationReport report;
+  @Inject private ReconciliationExport exporter;
 
   @Context private UriInfo uri;
 
@@ -62,11 +62,11 @@ public class AdminMoneyResource {
       @QueryParam("from") String from,
       @QueryParam("to") String to,
       @QueryParam("tenant") String tenant) {
-    MoneyDays days = MoneyDays.read(from, to, scope(tenant));
-    return response(days, days.list(report).stream().map(MoneyOfDay::json).toList());
+    ReportPeriod days = ReportPeriod.read(from, to, scope(tenant));
+    return response(days, days.dailyTotals(report).stream().map(DailyTotals::json).toList());
   }
 
-  private static Response response(MoneyDays days, List<JsonObject> items) {
+  private static Response response(ReportPeriod days, List<JsonObject> items) {
     return Response.ok(
             JSON.createObjectBuilder()
                 .add("from", days.from().toString())
@@ -87,11 +87,11 @@ public class AdminMoneyResource {
       @QueryParam("tenant") String tenant,
       @HeaderParam("Accept-Language") String languages)
       throws IOException {
-    MoneyDays days = MoneyDays.read(from, to, scope(tenant));
+    ReportPeriod days = ReportPeriod.read(from, to, scope(tenant));
     return FileResponse.of(
         exporter.exportDailyTotals(days, TableFormat.CSV, PreferredLanguage.of(languages)),
         TableFormat.CSV.mediaType(),
-        TableFormat.CSV.fileName(MoneyFiles.nameOf(days)));
+        TableFormat.CSV.fileName(ReconciliationExport.fileNameOf(days)));
   }
 
   /**
@@ -113,15 +113,15 @@ public class AdminMoneyResource {
       report.checkAllTime().forEach(check -> items.add(check.json()));
       return Response.ok(JSON.createObjectBuilder().add("items", items).build()).build();
     }
-    MoneyDays days = MoneyDays.read(from, to, TenantScope.ALL);
-    return response(days, days.check(report).stream().map(MoneyCheck::json).toList());
+    ReportPeriod days = ReportPeriod.read(from, to, TenantScope.ALL);
+    return response(days, days.check(report).stream().map(ReconciliationCheck::json).toList());
   }
 
   /** Responds 200 with a page of a day's money movements, oldest first. Errors: 400. */
   @GET
   @Path("{day}")
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
-  public Response ofDay(
+  public Response listMovements(
       @PathParam("day") String day,
       @QueryParam("provider") String provider,
       @QueryParam("currency") String currency,
@@ -132,7 +132,7 @@ public class AdminMoneyResource {
     int size = PageLimit.read(limit);
     return PageResponse.of(
         uri,
-        report.ofDay(
+        report.movementsOfDay(
             scope(tenant),
             date,
             QueryParameter.text("provider", provider),
@@ -149,7 +149,7 @@ public class AdminMoneyResource {
   @Path("{day}")
   @Produces(CSV)
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
-  public Response ofDayAsFile(
+  public Response listMovementsAsFile(
       @PathParam("day") String day,
       @QueryParam("provider") String provider,
       @QueryParam("currency") String currency,
@@ -159,15 +159,15 @@ public class AdminMoneyResource {
     LocalDate date = QueryParameter.day("day", day);
     return FileResponse.of(
         exporter.exportMovements(
-            new MoneyFiles.MovementSelection(
-                new MoneyDays(date, date, scope(tenant)),
+            new ReconciliationExport.MovementSelection(
+                new ReportPeriod(date, date, scope(tenant)),
                 QueryParameter.text("provider", provider),
                 QueryParameter.text("currency", currency),
                 false),
             TableFormat.CSV,
             PreferredLanguage.of(languages)),
         TableFormat.CSV.mediaType(),
-        TableFormat.CSV.fileName(MoneyFiles.nameOf(date)));
+        TableFormat.CSV.fileName(ReconciliationExport.fileNameOf(date)));
   }
 
   private static TenantScope scope(String tenant) {

@@ -21,7 +21,7 @@ import org.justonce.order.RefundService;
 import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.RefundResource;
 import org.justonce.order.ownership.TenantTable;
-import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.RefundView;
 import org.justonce.platform.KeyHeader;
 import org.justonce.security.Roles;
@@ -32,7 +32,7 @@ import org.justonce.security.Roles;
 @RequestScoped
 @OfOrder
 @RolesAllowed(Roles.OPS)
-@OfOwnTenant(TenantTable.CUSTOMER_ORDER)
+@TenantChecked(TenantTable.CUSTOMER_ORDER)
 public class AdminOrderRefundResource {
 
   @Inject private DualControl dualControl;
@@ -46,23 +46,23 @@ public class AdminOrderRefundResource {
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
-  public Response ask(@PathParam("id") String orderId, RequestDocument body) {
+  public Response requestRefund(@PathParam("id") String orderId, RequestDocument body) {
     body.text("reason");
-    AskRefund command = AskRefund.read(body).withKey(keyHeader.fields(request));
+    RefundOrder command = RefundOrder.read(body).withIdempotencyKey(keyHeader.fields(request));
     return dualControl
         .refund(orderId, command)
         .map(
             result ->
                 RefundResource.toResponse(
-                    result, Response.Status.CREATED, RefundView::forOperators),
-            AdminApprovalResource::accepted);
+                    result, Response.Status.CREATED, RefundView::jsonForOperators),
+            AdminApprovalResource::approvalPending);
   }
 
   /** Responds 200 with the refunds requested through Justonce, oldest first. Errors: 404. */
   @GET
   @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response list(@PathParam("id") String orderId) {
-    return RefundResource.listOf(
-        refunds.ofOrder(TenantScope.ALL, orderId), orderId, RefundView::forOperators);
+    return RefundResource.toListResponse(
+        refunds.ofOrder(TenantScope.ALL, orderId), orderId, RefundView::jsonForOperators);
   }
 }

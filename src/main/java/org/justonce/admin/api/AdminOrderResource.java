@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.Reason;
 import org.justonce.admin.approval.DualControl;
-import org.justonce.admin.approval.Guarded;
+import org.justonce.admin.approval.ResultOrApproval;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.PageResponse;
@@ -32,8 +32,8 @@ import org.justonce.idempotency.Idempotent;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.MetadataErasure;
 import org.justonce.order.OrderView;
-import org.justonce.order.api.Changes;
-import org.justonce.order.api.HistoryPage;
+import org.justonce.order.api.ChangeResponses;
+import org.justonce.order.api.HistoryPageRequest;
 import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.PaidAnswer;
 import org.justonce.order.api.PaymentDoor;
@@ -58,7 +58,7 @@ import org.justonce.security.Roles;
 @RequestScoped
 @OfOrder
 @RolesAllowed(Roles.OPS)
-@OfOwnTenant(TenantTable.CUSTOMER_ORDER)
+@TenantChecked(TenantTable.CUSTOMER_ORDER)
 public class AdminOrderResource {
 
   @Inject private MetadataErasure erasure;
@@ -99,7 +99,7 @@ public class AdminOrderResource {
       @PathParam("id") String id,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
-    return HistoryPage.read(limit, after).toResponse(orders, TenantScope.ALL, id, uri);
+    return HistoryPageRequest.read(limit, after).toResponse(orders, TenantScope.ALL, id, uri);
   }
 
   /** Responds 200 with the order's payment attempts at providers, oldest first. Errors: 404. */
@@ -160,7 +160,7 @@ public class AdminOrderResource {
         .markPaid(command)
         .map(
             result -> PaidAnswer.of(result, AdminOrderResource::adminJson),
-            AdminApprovalResource::accepted);
+            AdminApprovalResource::approvalPending);
   }
 
   /** Responds 200, even for a repeat, or 202 if approval is needed. Errors: 404, 409, 422. */
@@ -186,10 +186,11 @@ public class AdminOrderResource {
     return toResponse(dualControl.capture(id, command, decision(reason.reason())));
   }
 
-  private static Response toResponse(Guarded<ChangeResult> outcome) {
+  private static Response toResponse(ResultOrApproval<ChangeResult> outcome) {
     return outcome.map(
-        result -> Changes.toResponse(result, Response.Status.OK, AdminOrderResource::adminJson),
-        AdminApprovalResource::accepted);
+        result ->
+            ChangeResponses.toResponse(result, Response.Status.OK, AdminOrderResource::adminJson),
+        AdminApprovalResource::approvalPending);
   }
 
   /** Erases the order's metadata from all tables and responds 200. Errors: 404, 422. */

@@ -44,7 +44,7 @@ import org.justonce.security.Roles;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 @RolesAllowed(Roles.OPS)
-@OfOwnTenant(TenantTable.PAYMENT)
+@TenantChecked(TenantTable.PAYMENT)
 public class AdminPaymentResource {
 
   @Inject private PaymentQueries payments;
@@ -91,7 +91,7 @@ public class AdminPaymentResource {
     ResolvePayment command = ResolvePayment.read(body, request.getUserPrincipal().getName());
     return money
         .resolve(id, command)
-        .map(AdminPaymentResource::answer, AdminApprovalResource::accepted);
+        .map(AdminPaymentResource::answer, AdminApprovalResource::approvalPending);
   }
 
   private static Response answer(ResolutionResult result) {
@@ -125,7 +125,7 @@ public class AdminPaymentResource {
         .map(
             result ->
                 RefundResource.toResponse(
-                    result, Response.Status.CREATED, RefundView::forOperators),
-            AdminApprovalResource::accepted);
+                    result, Response.Status.CREATED, RefundView::jsonForOperators),
+            AdminApprovalResource::approvalPending);
   }
 }

@@ -36,7 +36,7 @@ import org.justonce.security.Roles;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 @RolesAllowed(Roles.OPS)
-@OfOwnTenant(TenantTable.REFUND)
+@TenantChecked(TenantTable.REFUND)
 public class AdminRefundResource {
 
   @Inject private RefundService refunds;
@@ -61,7 +61,7 @@ public class AdminRefundResource {
             TimeSlice.oldestFirst(page.after()),
             page.limit() + 1);
     return PageResponse.of(
-        uri, found, page.limit(), RefundView::forOperators, last -> last.cursor().encode());
+        uri, found, page.limit(), RefundView::jsonForOperators, last -> last.cursor().encode());
   }
 
   /** Responds 200, even for a repeat, or 202 for approval. Errors: 404, 409, 422, 502, 504. */
@@ -74,10 +74,10 @@ public class AdminRefundResource {
     DecideRefund command = DecideRefund.read(body);
     Decision decision = new Decision(request.getUserPrincipal().getName(), command.note());
     return dualControl
-        .endRefund(id, command.isDone(), command.refundRef(), decision)
+        .resolveRefund(id, command.isDone(), command.refundRef(), decision)
         .map(
             result ->
-                RefundResource.toResponse(result, Response.Status.OK, RefundView::forOperators),
-            AdminApprovalResource::accepted);
+                RefundResource.toResponse(result, Response.Status.OK, RefundView::jsonForOperators),
+            AdminApprovalResource::approvalPending);
   }
 }

@@ -76,7 +76,7 @@ public class OrderSearch {
         new OrderFilter(
             tenants.apply(QueryParameter.text("tenant", tenant)),
             QueryParameter.name("status", status, OrderStatus.class),
-            Nfc.of(QueryParameter.text("reference", reference)),
+            Nfc.normalize(QueryParameter.text("reference", reference)),
             QueryParameter.text("providerRef", providerRef),
             QueryParameter.instant("createdAfter", createdAfter),
             QueryParameter.instant("createdBefore", createdBefore),

@@ -11,7 +11,7 @@ import org.justonce.security.ApiClient;
 /**
  * An operator's request for a second person's approval, and the decision on it.
  *
- * @param requester the person behind the login or API key name {@code requestedBy}; see {@link
+ * @param requesterId the person behind the login or API key name {@code requestedBy}; see {@link
  *     ApiClient#person}
  * @param decidedBy null while the request is waiting, as is {@code decidedAt}
  * @param note why the request was rejected or has failed; otherwise null
@@ -21,7 +21,7 @@ public record Approval(
     MoneyRequest request,
     Stake stake,
     String requestedBy,
-    String requester,
+    String requesterId,
     Instant requestedAt,
     Status status,
     String decidedBy,
@@ -41,7 +41,7 @@ public record Approval(
   /** Whether the caller could be the person who made the request. */
   public boolean mayBeRequestedBy(ApiClient caller) {
     return caller.isBootstrap()
-        || caller.isSamePersonAs(requester)
+        || caller.isSamePersonAs(requesterId)
         || caller.name().equalsIgnoreCase(requestedBy);
   }
 
@@ -50,7 +50,7 @@ public record Approval(
     return request.kind() == other.kind()
         && request.details().toString().equals(other.details().toString())
         && (other.hasIdentifier()
-            || (request.reason().equals(other.reason()) && caller.isSamePersonAs(requester)));
+            || (request.reason().equals(other.reason()) && caller.isSamePersonAs(requesterId)));
   }
 
   public ListCursor cursor() {
@@ -62,7 +62,7 @@ public record Approval(
         .add("id", id)
         .add("status", status.name())
         .add("kind", request.kind().name())
-        .add("subjectId", request.subject())
+        .add("subjectId", request.targetId())
         .add("orderId", NullableText.of(stake.orderId()))
         .add("tenant", NullableText.of(stake.tenant()))
         .add("amountMinor", stake.amountMinor())

@@ -46,7 +46,7 @@ public class ApprovalStore {
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'WAITING')""",
         id,
         request.kind().name(),
-        request.subject(),
+        request.targetId(),
         stake.orderId(),
         stake.tenant(),
         stake.amountMinor(),
@@ -60,12 +60,12 @@ public class ApprovalStore {
   }
 
   /** Returns the waiting requests for the order, payment or refund with this id. */
-  public List<Approval> waitingFor(String targetId) {
+  public List<Approval> findWaiting(String targetId) {
     return read("subject = ? AND status = 'WAITING' ORDER BY id", targetId);
   }
 
   /** Returns all requests that concern an order's money, oldest first. */
-  public List<Approval> ofOrder(String orderId) {
+  public List<Approval> findByOrder(String orderId) {
     return read("order_id = ? ORDER BY id", orderId);
   }
 
@@ -101,7 +101,7 @@ public class ApprovalStore {
       TenantScope tenant, Approval.Status status, TimeSlice slice, int limit) {
     ListQuery query =
         new ListQuery("SELECT * FROM approval")
-            .and("tenant = ?", tenant.only())
+            .and("tenant = ?", tenant.singleTenant())
             .and("status = ?", status);
     return slice
         .applyTo(query, "requested_at", "id")
@@ -118,7 +118,7 @@ public class ApprovalStore {
         new MoneyRequest(
             MoneyRequest.Kind.valueOf(row.getString("kind")),
             row.getString("subject"),
-            StoredJson.object(row.getString("command")),
+            StoredJson.parseObject(row.getString("command")),
             row.getString("reason")),
         new Approval.Stake(
             row.getString("order_id"),

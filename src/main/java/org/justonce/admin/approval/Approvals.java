@@ -19,13 +19,13 @@ import org.justonce.security.Roles;
 public class Approvals {
   private ApprovalStore store;
   private MoneyActions actions;
-  private MoneyGate gate;
+  private ApprovalGate gate;
 
   /** For the container. */
   public Approvals() {}
 
   @Inject
-  Approvals(ApprovalStore store, MoneyActions actions, MoneyGate gate) {
+  Approvals(ApprovalStore store, MoneyActions actions, ApprovalGate gate) {
     this.store = store;
     this.actions = actions;
     this.gate = gate;
@@ -49,7 +49,7 @@ public class Approvals {
     if (approval.status() != Approval.Status.WAITING) {
       return approval;
     }
-    Optional<String> failure = gate.grant(approval, actions.actionOf(approval));
+    Optional<String> failure = gate.executeApproved(approval, actions.actionOf(approval));
     return store.recordDecision(
         id,
         failure.isEmpty() ? Approval.Status.APPROVED : Approval.Status.FAILED,
@@ -72,7 +72,7 @@ public class Approvals {
     if (approval.status() != Approval.Status.WAITING) {
       return approval;
     }
-    gate.reject(approval, reason);
+    gate.auditRejection(approval, reason);
     return store.recordDecision(id, Approval.Status.REJECTED, caller, reason);
   }
 

@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.justonce.order.value.Stake;
+import org.justonce.order.value.MoneyAtRisk;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.security.ApiClient;
@@ -61,7 +61,7 @@ class DailyLimitStore {
   }
 
   /** Adds an amount to the person's total. Call {@link #lockAndSum} first. */
-  void add(ApiClient caller, Stake stake) {
+  void add(ApiClient caller, MoneyAtRisk stake) {
     if (stake.atRiskMinor() == 0) {
       return;
     }

@@ -15,13 +15,13 @@ import org.justonce.order.RefundOutcomeService;
 import org.justonce.order.RefundResult;
 import org.justonce.order.RefundService;
 import org.justonce.order.ResolutionResult;
-import org.justonce.order.Stakes;
+import org.justonce.order.RiskCalculator;
 import org.justonce.order.UnappliedPayments;
 import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.query.PaymentQueries;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Decision;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.Refusal;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.reconcile.OperatorInquiries;
@@ -29,13 +29,13 @@ import org.justonce.security.CurrentCaller;
 
 /**
  * Applies the four-eyes rule to all operator commands that move money. Each is submitted to the
- * {@link MoneyGate}, which executes it or stores it for a second person's approval.
+ * {@link ApprovalGate}, which executes it or stores it for a second person's approval.
  */
 @ApplicationScoped
 public class DualControl {
 
-  private MoneyGate gate;
-  private Stakes stakes;
+  private ApprovalGate gate;
+  private RiskCalculator stakes;
   private MoneyActions actions;
   private PaymentQueries payments;
   private PaymentProviders providers;
@@ -47,8 +47,8 @@ public class DualControl {
 
   @Inject
   DualControl(
-      MoneyGate gate,
-      Stakes stakes,
+      ApprovalGate gate,
+      RiskCalculator stakes,
       MoneyActions actions,
       PaymentQueries payments,
       PaymentProviders providers,
@@ -67,20 +67,20 @@ public class DualControl {
    * The limits that a form shows before it is submitted, in minor units.
    *
    * @param maxMinor the refundable amount of a paid order, or the amount due of an unpaid order
-   * @param allowanceMinor the largest amount that needs no approval
+   * @param approvalFreeMinor the largest amount that needs no approval
    */
-  public record Preview(long maxMinor, long allowanceMinor) {}
+  public record AmountLimits(long maxMinor, long approvalFreeMinor) {}
 
   /** Returns the current operator's limits for an order. Transaction: required; takes no lock. */
   @Transactional
-  public Optional<Preview> preview(String orderId) {
+  public Optional<AmountLimits> limitsFor(String orderId) {
     return stakes
-        .preview(orderId)
-        .map(stake -> new Preview(stake.atRiskMinor(), gate.allowance(stake)));
+        .estimateMaximum(orderId)
+        .map(stake -> new AmountLimits(stake.atRiskMinor(), gate.approvalFreeMinor(stake)));
   }
 
   /** Submits {@link RefundService#request} for an order of any tenant. Transaction: required. */
-  public Guarded<RefundResult> refund(String orderId, AskRefund command) {
+  public ResultOrApproval<RefundResult> refund(String orderId, RefundOrder command) {
     return refund(orderId, command, false);
   }
 
@@ -88,33 +88,34 @@ public class DualControl {
    * Requests a refund. With {@code requestsApproval}, the refund awaits approval even below the
    * limits, because the form told the operator that no money would move yet.
    */
-  public Guarded<RefundResult> refund(String orderId, AskRefund command, boolean requestsApproval) {
+  public ResultOrApproval<RefundResult> refund(
+      String orderId, RefundOrder command, boolean requestsApproval) {
     return gate.submit(
-        actions.refunding(orderId, command, CurrentCaller.get().name()), requestsApproval);
+        actions.forRefund(orderId, command, CurrentCaller.get().name()), requestsApproval);
   }
 
   /** Submits {@link OrderService#markPaid} for an order of any tenant. Transaction: required. */
-  public Guarded<PaymentResult> markPaid(MarkOrderPaid command) {
+  public ResultOrApproval<PaymentResult> markPaid(MarkOrderPaid command) {
     return markPaid(command, false);
   }
 
   /** Records a payment. With {@code requestsApproval}, it awaits approval even below the limits. */
-  public Guarded<PaymentResult> markPaid(MarkOrderPaid command, boolean requestsApproval) {
+  public ResultOrApproval<PaymentResult> markPaid(MarkOrderPaid command, boolean requestsApproval) {
     providers.checkReference(command.fact().provider(), command.fact().providerRef());
-    return gate.submit(actions.paying(command), requestsApproval);
+    return gate.submit(actions.forManualPayment(command), requestsApproval);
   }
 
   /** Submits {@link UnappliedPayments#refund}. Transaction: required. */
-  public Guarded<RefundResult> refundUnapplied(String paymentId, Decision decision) {
-    return gate.submit(actions.refundingUnapplied(paymentId, decision));
+  public ResultOrApproval<RefundResult> refundUnapplied(String paymentId, Decision decision) {
+    return gate.submit(actions.forUnappliedRefund(paymentId, decision));
   }
 
   /** Submits the commands of {@link PaymentResolutionService}. Transaction: required. */
   @Transactional
-  public Guarded<ResolutionResult> resolve(String paymentId, ResolvePayment command) {
+  public ResultOrApproval<ResolutionResult> resolve(String paymentId, ResolvePayment command) {
     for (String order : command.orderIds()) {
       if (!ownership.owns(CurrentCaller.scope(), TenantTable.CUSTOMER_ORDER, order)) {
-        return Guarded.done(new ResolutionResult.Refused(Refusal.orderNotFound(order)));
+        return ResultOrApproval.done(new ResolutionResult.Refused(Refusal.orderNotFound(order)));
       }
     }
     if (command.found() != null) {
@@ -122,35 +123,36 @@ public class DualControl {
           .providerOf(paymentId)
           .ifPresent(provider -> providers.checkReference(provider, command.found().providerRef()));
     }
-    return gate.submit(actions.resolving(paymentId, command));
+    return gate.submit(actions.forResolution(paymentId, command));
   }
 
   /**
-   * Submits {@link RefundOutcomeService#decide}. Before marking a refund as failed, checks with the
-   * provider, where possible, that the refund is no longer pending.
+   * Submits {@link RefundOutcomeService#resolveManually}. Before marking a refund as failed, checks
+   * with the provider, where possible, that the refund is no longer pending.
    *
    * <p>Transaction: the caller holds no lock and no connection.
    *
    * @throws org.justonce.platform.ProblemException 502 or 504 if the provider lookup fails
    */
-  public Guarded<RefundResult> endRefund(
+  public ResultOrApproval<RefundResult> resolveRefund(
       String refundId, boolean succeeded, String refundRef, Decision decision) {
     if (!succeeded && inquiries.isPendingAtProvider(refundId)) {
-      return Guarded.done(
-          MoneyActions.conflict(
+      return ResultOrApproval.done(
+          MoneyActions.refundConflict(
               "The provider is still working on this refund. Cancel it there, or wait."));
     }
     String providerRefundRef = succeeded ? refundRef : actions.providerRefundRef(refundId);
-    return gate.submit(actions.endingRefund(refundId, succeeded, providerRefundRef, decision));
+    return gate.submit(actions.forRefundOutcome(refundId, succeeded, providerRefundRef, decision));
   }
 
   /** Submits {@link OrderService#cancel} for an order of any tenant. Transaction: required. */
-  public Guarded<ChangeResult> cancel(String orderId, Decision decision) {
-    return gate.submit(actions.cancelling(orderId, decision));
+  public ResultOrApproval<ChangeResult> cancel(String orderId, Decision decision) {
+    return gate.submit(actions.forCancellation(orderId, decision));
   }
 
   /** Submits {@link CaptureService#capture} for an order of any tenant. Transaction: required. */
-  public Guarded<ChangeResult> capture(String orderId, CapturePayment command, Decision decision) {
-    return gate.submit(actions.capturing(orderId, command, decision));
+  public ResultOrApproval<ChangeResult> capture(
+      String orderId, CapturePayment command, Decision decision) {
+    return gate.submit(actions.forCapture(orderId, command, decision));
   }
 }

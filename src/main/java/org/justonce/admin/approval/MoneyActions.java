@@ -18,21 +18,21 @@ import org.justonce.order.RefundOutcomeService;
 import org.justonce.order.RefundResult;
 import org.justonce.order.RefundService;
 import org.justonce.order.ResolutionResult;
-import org.justonce.order.Stakes;
+import org.justonce.order.RiskCalculator;
 import org.justonce.order.UnappliedPayments;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ResolutionAction;
 
-/** Builds the {@link MoneyAction} of each operator command, for {@link MoneyGate} to execute. */
+/** Builds the {@link MoneyAction} of each operator command, for {@link ApprovalGate} to execute. */
 @ApplicationScoped
 class MoneyActions {
 
-  private Stakes stakes;
+  private RiskCalculator stakes;
   private OrderService orders;
   private CaptureService captures;
   private RefundService refunds;
@@ -46,7 +46,7 @@ class MoneyActions {
 
   @Inject
   MoneyActions(
-      Stakes stakes,
+      RiskCalculator stakes,
       OrderService orders,
       CaptureService captures,
       RefundService refunds,
@@ -67,32 +67,33 @@ class MoneyActions {
   /** Rebuilds the action of a stored request, attributed to the requester. */
   MoneyAction<?> actionOf(Approval approval) {
     MoneyRequest request = approval.request();
-    String targetId = request.subject();
+    String targetId = request.targetId();
     String operator = approval.requestedBy();
     Decision decision = new Decision(operator, request.reason());
     return switch (request.kind()) {
-      case REFUND -> refunding(targetId, request.refund(approval.id()), operator);
-      case MANUAL_PAYMENT -> paying(request.manualPayment(operator));
-      case REFUND_OF_UNAPPLIED_PAYMENT -> refundingUnapplied(targetId, decision);
+      case REFUND -> forRefund(targetId, request.toRefund(approval.id()), operator);
+      case MANUAL_PAYMENT -> forManualPayment(request.toManualPayment(operator));
+      case REFUND_OF_UNAPPLIED_PAYMENT -> forUnappliedRefund(targetId, decision);
       case APPLY_PAYMENT ->
-          resolving(targetId, request.resolution(ResolutionAction.APPLY, operator));
+          forResolution(targetId, request.toResolution(ResolutionAction.APPLY, operator));
       case MARK_PAYMENT_REFUNDED ->
-          resolving(targetId, request.resolution(ResolutionAction.REFUND, operator));
+          forResolution(targetId, request.toResolution(ResolutionAction.REFUND, operator));
       case DISMISS_PAYMENT ->
-          resolving(targetId, request.resolution(ResolutionAction.DISMISS, operator));
+          forResolution(targetId, request.toResolution(ResolutionAction.DISMISS, operator));
       case SPLIT_PAYMENT ->
-          resolving(targetId, request.resolution(ResolutionAction.SPLIT, operator));
-      case CANCEL_ORDER -> cancelling(targetId, decision);
+          forResolution(targetId, request.toResolution(ResolutionAction.SPLIT, operator));
+      case CANCEL_ORDER -> forCancellation(targetId, decision);
       case CAPTURE ->
-          capturing(
+          forCapture(
               targetId, CapturePayment.read(new RequestDocument(request.details())), decision);
-      case MARK_REFUND_DONE -> endingRefund(targetId, true, request.input().refundRef(), decision);
+      case MARK_REFUND_DONE ->
+          forRefundOutcome(targetId, true, request.input().refundRef(), decision);
       case MARK_REFUND_FAILED ->
-          endingRefund(targetId, false, request.input().refundRef(), decision);
+          forRefundOutcome(targetId, false, request.input().refundRef(), decision);
     };
   }
 
-  MoneyAction<RefundResult> refunding(String orderId, AskRefund command, String operator) {
+  MoneyAction<RefundResult> forRefund(String orderId, RefundOrder command, String operator) {
     Arrival arrival = Arrival.byOperator(new Decision(operator, command.reason()));
     return new MoneyAction<>(
         MoneyRequest.of(orderId, command),
@@ -101,7 +102,7 @@ class MoneyActions {
         () -> refunds.request(TenantScope.ALL, orderId, command, arrival));
   }
 
-  MoneyAction<PaymentResult> paying(MarkOrderPaid command) {
+  MoneyAction<PaymentResult> forManualPayment(MarkOrderPaid command) {
     return new MoneyAction<>(
         MoneyRequest.of(command),
         command.decision().operator(),
@@ -114,7 +115,7 @@ class MoneyActions {
                 command.acceptDifference()));
   }
 
-  MoneyAction<RefundResult> refundingUnapplied(String paymentId, Decision decision) {
+  MoneyAction<RefundResult> forUnappliedRefund(String paymentId, Decision decision) {
     return new MoneyAction<>(
         new MoneyRequest(
             MoneyRequest.Kind.REFUND_OF_UNAPPLIED_PAYMENT,
@@ -126,7 +127,7 @@ class MoneyActions {
         () -> unappliedPayments.refund(paymentId, decision));
   }
 
-  MoneyAction<ResolutionResult> resolving(String paymentId, ResolvePayment command) {
+  MoneyAction<ResolutionResult> forResolution(String paymentId, ResolvePayment command) {
     Decision decision = command.decision();
     return new MoneyAction<>(
         MoneyRequest.of(paymentId, command),
@@ -134,10 +135,10 @@ class MoneyActions {
         () ->
             switch (command.action()) {
               case APPLY ->
-                  stakes.ofApplying(
+                  stakes.ofApplyingPayment(
                       paymentId, command.orderId(), command.found(), command.acceptDifference());
               case SPLIT -> stakes.ofSplit(paymentId, command.shares());
-              case REFUND, DISMISS -> stakes.ofEndingPayment(paymentId, command.action());
+              case REFUND, DISMISS -> stakes.ofResolvingPayment(paymentId, command.action());
             },
         () ->
             switch (command.action()) {
@@ -160,27 +161,27 @@ class MoneyActions {
    *
    * @param refundRef the provider's id of the refund at the time of the request; may be null
    */
-  MoneyAction<RefundResult> endingRefund(
+  MoneyAction<RefundResult> forRefundOutcome(
       String refundId, boolean succeeded, String refundRef, Decision decision) {
     return new MoneyAction<>(
         MoneyRequest.ofRefundOutcome(refundId, succeeded, refundRef, decision),
         decision.operator(),
-        () -> stakes.ofEndingRefund(refundId),
+        () -> stakes.ofResolvingRefund(refundId),
         () ->
             succeeded || Objects.equals(refundRef, providerRefundRef(refundId))
-                ? refundOutcomes.decide(refundId, succeeded, refundRef, decision)
-                : conflict("The provider has reported this refund meanwhile."));
+                ? refundOutcomes.resolveManually(refundId, succeeded, refundRef, decision)
+                : refundConflict("The provider has reported this refund meanwhile."));
   }
 
   String providerRefundRef(String refundId) {
     return refunds.find(refundId).map(refund -> refund.view().refundRef()).orElse(null);
   }
 
-  static RefundResult conflict(String detail) {
+  static RefundResult refundConflict(String detail) {
     return new RefundResult.Refused(new Refusal(OrderProblem.REFUND_STATE_CONFLICT, detail));
   }
 
-  MoneyAction<ChangeResult> cancelling(String orderId, Decision decision) {
+  MoneyAction<ChangeResult> forCancellation(String orderId, Decision decision) {
     return new MoneyAction<>(
         new MoneyRequest(
             MoneyRequest.Kind.CANCEL_ORDER, orderId, JsonValue.EMPTY_JSON_OBJECT, decision.note()),
@@ -189,7 +190,7 @@ class MoneyActions {
         () -> orders.cancel(TenantScope.ALL, orderId, Arrival.byOperator(decision)));
   }
 
-  MoneyAction<ChangeResult> capturing(String orderId, CapturePayment command, Decision decision) {
+  MoneyAction<ChangeResult> forCapture(String orderId, CapturePayment command, Decision decision) {
     return new MoneyAction<>(
         MoneyRequest.of(orderId, command, decision),
         decision.operator(),

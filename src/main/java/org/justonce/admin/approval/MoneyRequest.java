@@ -13,13 +13,13 @@ import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.order.value.ReturnLines;
 import org.justonce.platform.Identifiers;
@@ -29,10 +29,10 @@ import org.justonce.security.AuditedMoney.Outcome;
 /**
  * An operator's command in the form in which it is stored until it is approved.
  *
- * @param subject the id of the order, payment or refund that the command acts on
+ * @param targetId the id of the order, payment or refund that the command acts on
  * @param details the command's other fields, named as in the API
  */
-public record MoneyRequest(Kind kind, String subject, JsonObject details, String reason) {
+public record MoneyRequest(Kind kind, String targetId, JsonObject details, String reason) {
   private static final String KEY_FIELD = "idempotencyKey";
 
   public enum Kind {
@@ -65,10 +65,10 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
   }
 
   public MoneyRequest {
-    subject = Identifiers.inSmallLetters(subject);
+    targetId = Identifiers.inSmallLetters(targetId);
   }
 
-  static MoneyRequest of(String orderId, AskRefund command) {
+  static MoneyRequest of(String orderId, RefundOrder command) {
 
     return new MoneyRequest(
         Kind.REFUND,
@@ -78,7 +78,9 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
             .add("reference", NullableText.of(command.reference()))
             .add("paymentId", NullableText.of(command.paymentId()))
             .add("returnLines", ReturnLines.json(command.returnLines()))
-            .add(KEY_FIELD, NullableText.of(command.reference() == null ? command.key() : null))
+            .add(
+                KEY_FIELD,
+                NullableText.of(command.reference() == null ? command.idempotencyKey() : null))
             .build(),
         command.reason());
   }
@@ -170,7 +172,7 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
   }
 
   /** Returns the outcome to audit when the command is executed. */
-  Outcome outcome() {
+  Outcome auditOutcome() {
     return switch (kind) {
       case REFUND, REFUND_OF_UNAPPLIED_PAYMENT, CAPTURE -> Outcome.REQUESTED;
       case MARK_REFUND_DONE -> Outcome.REFUND_MADE;
@@ -193,21 +195,21 @@ public record MoneyRequest(Kind kind, String subject, JsonObject details, String
   }
 
   /** The approval id is the default idempotency key, so that a restore cannot double the refund. */
-  AskRefund refund(String approvalId) {
-    return AskRefund.read(
+  RefundOrder toRefund(String approvalId) {
+    return RefundOrder.read(
             new RequestDocument(
                 JSON.createObjectBuilder(details).remove(KEY_FIELD).add("reason", reason).build()))
-        .withKey(List.of(details.getString(KEY_FIELD, approvalId)));
+        .withIdempotencyKey(List.of(details.getString(KEY_FIELD, approvalId)));
   }
 
-  MarkOrderPaid manualPayment(String operator) {
+  MarkOrderPaid toManualPayment(String operator) {
     return MarkOrderPaid.read(
         new RequestDocument(JSON.createObjectBuilder(details).add("reason", reason).build()),
-        subject,
+        targetId,
         operator);
   }
 
-  ResolvePayment resolution(ResolutionAction action, String operator) {
+  ResolvePayment toResolution(ResolutionAction action, String operator) {
     return ResolvePayment.read(
         new RequestDocument(
             JSON.createObjectBuilder(details)

@@ -9,7 +9,7 @@ public final class Nfc {
   private Nfc() {}
 
   /** The text as it is stored and compared; null for null. */
-  public static String of(String text) {
+  public static String normalize(String text) {
     return text == null ? null : Normalizer.normalize(text, Normalizer.Form.NFC);
   }
 

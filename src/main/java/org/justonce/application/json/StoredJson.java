@@ -11,7 +11,7 @@ public final class StoredJson {
 
   private StoredJson() {}
 
-  public static JsonObject object(String text) {
+  public static JsonObject parseObject(String text) {
     try (JsonReader reader = JSON.createReader(new StringReader(text))) {
       return reader.readObject();
     }

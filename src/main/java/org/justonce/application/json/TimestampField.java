@@ -11,7 +11,7 @@ public final class TimestampField {
   private TimestampField() {}
 
   /** Reads the time to the microsecond; null if absent, or if invalid, which adds an error. */
-  public static Instant optional(RequestDocument document, String name) {
+  public static Instant readOptional(RequestDocument document, String name) {
     String text = document.optionalText(name);
     if (text == null) {
       return null;

@@ -9,7 +9,7 @@ import java.time.temporal.ChronoUnit;
 /** A time range with exclusive bounds. A null bound leaves that side open. */
 public record TimeRange(Instant after, Instant before) {
 
-  public static final TimeRange ALWAYS = new TimeRange(null, null);
+  public static final TimeRange UNBOUNDED = new TimeRange(null, null);
 
   /** Returns whole days in the business time zone. Both days are included; null is open. */
   public static TimeRange ofDays(LocalDate first, LocalDate last) {

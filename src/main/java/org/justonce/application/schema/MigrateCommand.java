@@ -34,7 +34,7 @@ public final class MigrateCommand {
     System.setProperty("java.util.logging.SimpleFormatter.format", "%5$s%n");
     DataSource dataSource = Flyway.configure().dataSource(url, user, password).getDataSource();
 
-    SessionCheck.require(dataSource);
+    SessionCheck.verify(dataSource);
     Flyway flyway = SchemaMigration.schema(dataSource);
     if (printsSql) {
       return sql(flyway);
@@ -56,7 +56,7 @@ public final class MigrateCommand {
     StringBuilder sql =
         new StringBuilder(
             "-- For psql: no migration may follow one that has failed.\n\\set ON_ERROR_STOP on\nSET timezone = 'UTC';\n"
-                + MigrationScript.LIFT_TIME_LIMITS
+                + MigrationScript.DISABLE_TIMEOUTS
                 + ";\n"
                 + CREATE_HISTORY);
     for (MigrationInfo step : pending) {
@@ -64,7 +64,7 @@ public final class MigrateCommand {
       String historyInsert =
           INSERT_HISTORY_ROW.formatted(
               rank, step.getVersion(), step.getDescription(), step.getScript(), step.getChecksum());
-      sql.append(sql(MigrationScript.read(step, flyway.getConfiguration()), historyInsert));
+      sql.append(sql(MigrationScript.load(step, flyway.getConfiguration()), historyInsert));
     }
     return sql.toString();
   }
@@ -76,7 +76,7 @@ public final class MigrateCommand {
     }
     sql.append("ROLLBACK; -- the row is stored when the indexes are built\n");
     for (MigrationScript.Index index : script.concurrentIndexes()) {
-      sql.append(index.findLeftover() + " \\gexec\n" + index.create() + ";\n");
+      sql.append(index.invalidIndexQuery() + " \\gexec\n" + index.createSql() + ";\n");
     }
     return sql + historyInsert + "\n";
   }

@@ -22,10 +22,11 @@ import org.flywaydb.core.api.configuration.Configuration;
 record MigrationScript(String text) {
 
   /** The timeouts that would abort a long migration. Older PostgreSQL versions lack some. */
-  static final String TIME_LIMITS =
+  static final String TIMEOUT_SETTINGS =
       "pg_settings WHERE name IN ('lock_timeout', 'statement_timeout', 'transaction_timeout')";
 
-  static final String LIFT_TIME_LIMITS = "SELECT set_config(name, '0', false) FROM " + TIME_LIMITS;
+  static final String DISABLE_TIMEOUTS =
+      "SELECT set_config(name, '0', false) FROM " + TIMEOUT_SETTINGS;
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
   private static final Pattern STRING_OR_COMMENT = Pattern.compile("('[^']*')|--.*");
@@ -60,28 +61,28 @@ record MigrationScript(String text) {
   /**
    * An index that is built concurrently, outside any transaction.
    *
-   * @param create the statement, which does nothing if an earlier attempt has built the index
+   * @param createSql the statement, which does nothing if an earlier attempt has built the index
    */
-  record Index(String name, String create) {
+  record Index(String name, String createSql) {
 
     /** A query that returns a DROP statement if an interrupted build has left an invalid index. */
-    String findLeftover() {
+    String invalidIndexQuery() {
       return "SELECT 'DROP INDEX CONCURRENTLY %1$s' FROM pg_index WHERE indexrelid = to_regclass('%1$s') AND NOT indisvalid"
           .formatted(name);
     }
   }
 
-  static MigrationScript read(MigrationInfo migration, Configuration configuration) {
+  static MigrationScript load(MigrationInfo migration, Configuration configuration) {
     String path = configuration.getLocations()[0].getRootPath() + "/" + migration.getScript();
     try (InputStream file = configuration.getClassLoader().getResourceAsStream(path)) {
-      return of(
+      return fromSource(
           new String(file.readAllBytes(), StandardCharsets.UTF_8), configuration.getPlaceholders());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  static MigrationScript of(String source, Map<String, String> placeholders) {
+  static MigrationScript fromSource(String source, Map<String, String> placeholders) {
     return new MigrationScript(
         PLACEHOLDER.matcher(source.strip()).replaceAll(name -> placeholders.get(name.group(1))));
   }
@@ -123,6 +124,6 @@ record MigrationScript(String text) {
             .map(name -> name.group(1))
             .distinct()
             .collect(Collectors.joining(","));
-    return PREAMBLE.formatted(TIME_LIMITS, names, lockWaitMs);
+    return PREAMBLE.formatted(TIMEOUT_SETTINGS, names, lockWaitMs);
   }
 }

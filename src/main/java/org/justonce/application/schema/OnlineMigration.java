@@ -32,7 +32,7 @@ final class OnlineMigration extends BaseCallback {
   /** Queries the SQL that restores the timeouts. RESET would lose the values that the pool sets. */
   private static final String RESTORE_TIME_LIMITS =
       "SELECT string_agg(format('SET %s = %s', name, setting), '; ') FROM "
-          + MigrationScript.TIME_LIMITS;
+          + MigrationScript.TIMEOUT_SETTINGS;
 
   private int originalNetworkTimeoutMs;
   private List<MigrationScript.Index> indexes = List.of();
@@ -51,7 +51,7 @@ final class OnlineMigration extends BaseCallback {
       case BEFORE_EACH_MIGRATE ->
           prepare(
               context.getConnection(),
-              MigrationScript.read(context.getMigrationInfo(), context.getConfiguration()));
+              MigrationScript.load(context.getMigrationInfo(), context.getConfiguration()));
       case BEFORE_EACH_MIGRATE_STATEMENT ->
           throw new FlywayBlockStatementExecutionException(
               new ErrorDetails(CoreErrorCode.ERROR, "The index is already built"), event.getId());
@@ -85,16 +85,16 @@ final class OnlineMigration extends BaseCallback {
     connection.setAutoCommit(true);
     String restoreTimeLimits = queryString(connection, RESTORE_TIME_LIMITS);
     try {
-      execute(connection, MigrationScript.LIFT_TIME_LIMITS);
+      execute(connection, MigrationScript.DISABLE_TIMEOUTS);
       for (MigrationScript.Index index : indexes) {
         LOG.info(
             "Building the index %s. Writers go on; older transactions, such as a backup, delay the build"
                 .formatted(index.name()));
-        String dropLeftover = queryString(connection, index.findLeftover());
+        String dropLeftover = queryString(connection, index.invalidIndexQuery());
         if (dropLeftover != null) {
           execute(connection, dropLeftover);
         }
-        execute(connection, index.create());
+        execute(connection, index.createSql());
       }
     } finally {
       if (!connection.isClosed()) {

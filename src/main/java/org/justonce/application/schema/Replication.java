@@ -13,10 +13,10 @@ import org.justonce.platform.SqlQuery;
  * @param isSynchronous whether a commit is confirmed only once a standby has it
  * @param isStreaming whether any client, even a backup, is receiving the write-ahead log
  * @param hasStandby whether a physical standby is connected now
- * @param commitsWait whether a commit of this role has waited five seconds for a standby
+ * @param hasWaitingCommits whether a commit of this role has waited five seconds for a standby
  */
 public record Replication(
-    boolean isSynchronous, boolean isStreaming, boolean hasStandby, boolean commitsWait) {
+    boolean isSynchronous, boolean isStreaming, boolean hasStandby, boolean hasWaitingCommits) {
 
   /** The test of {@code datid} excludes logical replication, which connects to a database. */
   private static final SqlQuery<Replication> STATE =

@@ -35,7 +35,7 @@ class ReplicationProbe {
       database.execute("DO $$ BEGIN RAISE SQLSTATE '" + NO_STANDBY + "'; END $$");
     }
     if (replication.isSynchronous()) {
-      return replication.commitsWait()
+      return replication.hasWaitingCommits()
           ? ReplicationState.WAITING_FOR_STANDBY
           : ReplicationState.SYNCHRONOUS;
     }

@@ -147,7 +147,7 @@ public class SchemaMigration {
   private void awaitDatabase(long deadline) {
     for (int tries = 1; ; tries++) {
       try {
-        SessionCheck.require(dataSource);
+        SessionCheck.verify(dataSource);
         return;
       } catch (SQLException e) {
         if (System.nanoTime() >= deadline) {

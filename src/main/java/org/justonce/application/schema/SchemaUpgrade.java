@@ -62,7 +62,7 @@ final class SchemaUpgrade {
       Log.leaveOut("org.flywaydb.core.internal.database.base.Database");
     }
     FluentConfiguration configuration =
-        Flyway.configure(new MigrationFiles())
+        Flyway.configure(new MigrationClassLoader())
             .dataSource(dataSource)
             .locations(location)
             .failOnMissingLocations(true)

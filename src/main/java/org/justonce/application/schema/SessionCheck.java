@@ -22,7 +22,7 @@ final class SessionCheck {
    * DatabaseEncoding#check} or {@link MissingPrivilege#requireSchema} fails. Warns of a {@link
    * DistributedEngine}.
    */
-  static void require(DataSource dataSource) throws SQLException {
+  static void verify(DataSource dataSource) throws SQLException {
     try (Connection first = dataSource.getConnection()) {
       DatabaseEncoding.check(first);
       if (SqlDialect.of(first).isRemote()) {

@@ -16,7 +16,7 @@ public class ClosedMessagePage {
 
   @Inject private ClosedMessages closedMessages;
 
-  private List<ClosedMessages.Closed> items = List.of();
+  private List<ClosedMessages.ClosedMessage> items = List.of();
 
   /** Loads the entries for the message in the {@code id} parameter. */
   public void load() {
@@ -26,7 +26,7 @@ public class ClosedMessagePage {
             List.of());
   }
 
-  public List<ClosedMessages.Closed> getItems() {
+  public List<ClosedMessages.ClosedMessage> getItems() {
     return items;
   }
 }

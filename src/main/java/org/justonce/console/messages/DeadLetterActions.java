@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.justonce.admin.AuditedRedrives;
 import org.justonce.admin.ConsumedQueues;
 import org.justonce.admin.DeadLetterFigures;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetterId;
@@ -35,7 +35,10 @@ public class DeadLetterActions extends ReasonForm {
         queue -> {
           Redrive outcome =
               displayedId()
-                  .map(id -> auditedActions.redrive(queue, id, getReason(), ConsolePage.operator()))
+                  .map(
+                      id ->
+                          auditedActions.redrive(
+                              queue, id, getReason(), ConsolePage.operatorName()))
                   .orElse(Redrive.UNKNOWN);
           switch (outcome) {
             case REDRIVEN -> ConsolePage.showSuccess("The message was sent again.");
@@ -57,7 +60,7 @@ public class DeadLetterActions extends ReasonForm {
                         .map(
                             id ->
                                 auditedActions.discard(
-                                    queue, id, getReason(), ConsolePage.operator()))
+                                    queue, id, getReason(), ConsolePage.operatorName()))
                         .orElse(false)
                     ? "The message is discarded. The audit log leads to its text."
                     : "The broker did not deliver this message: it is gone, or in use by somebody else."));
@@ -67,18 +70,18 @@ public class DeadLetterActions extends ReasonForm {
     return Optional.ofNullable(page.getId()).flatMap(DeadLetterId::decode);
   }
 
-  public String redriveChosen() {
+  public String redriveSelected() {
     return applyToSelection(
         "Messages sent again",
         (queue, id) ->
-            auditedActions.redrive(queue, id, getReason(), ConsolePage.operator())
+            auditedActions.redrive(queue, id, getReason(), ConsolePage.operatorName())
                 == Redrive.REDRIVEN);
   }
 
-  public String discardChosen() {
+  public String discardSelected() {
     return applyToSelection(
         "Messages discarded",
-        (queue, id) -> auditedActions.discard(queue, id, getReason(), ConsolePage.operator()));
+        (queue, id) -> auditedActions.discard(queue, id, getReason(), ConsolePage.operatorName()));
   }
 
   private String applyToSelection(
@@ -112,7 +115,7 @@ public class DeadLetterActions extends ReasonForm {
     return runOnQueue(
         queue -> {
           Redrive.OfMany batch =
-              auditedActions.redriveAll(queue, BATCH_SIZE, getReason(), ConsolePage.operator());
+              auditedActions.redriveAll(queue, BATCH_SIZE, getReason(), ConsolePage.operatorName());
           ConsolePage.showSuccess(
               "Messages sent again: %d.%s"
                   .formatted(batch.redriven(), batch.more() ? " More are left." : ""));
@@ -128,7 +131,7 @@ public class DeadLetterActions extends ReasonForm {
       ConsumedQueue queue = ConsumedQueues.named(page.getQueue());
       action.accept(queue);
       deadLetterCounts.count();
-      return ConsolePage.redirectTo(Address.of("dead-letters", "queue", queue.queue()));
+      return ConsolePage.redirectTo(PageUrls.of("dead-letters", "queue", queue.queue()));
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e.problem().detail());
       return null;

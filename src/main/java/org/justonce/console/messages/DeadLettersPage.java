@@ -13,9 +13,9 @@ import org.justonce.admin.ConsumedQueues;
 import org.justonce.admin.EventOrderId;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.QueryParameter;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.OrderNames;
+import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.PagedList;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetter;
@@ -43,7 +43,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
   private String orderFilter;
   private boolean searchedAll = true;
   private DeadLetter letter;
-  private List<Choice> queues;
+  private List<QueueOption> queues;
 
   public void load() {
     String orderId =
@@ -85,7 +85,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
     return Stream.of(messageId, orderFilter).allMatch(filter -> filter == null || filter.isBlank());
   }
 
-  public void loadOne() {
+  public void loadDetailPage() {
     letter =
         ConsolePage.searchOrShowError(
             () ->
@@ -115,7 +115,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
         .or(
             () ->
                 closedMessages.findByMessageId(deadLetter.message().id().name()).stream()
-                    .map(ClosedMessages.Closed::failure)
+                    .map(ClosedMessages.ClosedMessage::failure)
                     .filter(Objects::nonNull)
                     .findFirst())
         .orElse(
@@ -124,14 +124,14 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
                 : "It expired before it was consumed");
   }
 
-  public String address(DeadLetter deadLetter) {
-    return addressOf(deadLetter);
+  public String detailUrl(DeadLetter deadLetter) {
+    return detailUrlOf(deadLetter);
   }
 
-  public static String addressOf(DeadLetter deadLetter) {
-    return Address.of("dead-letter", "id", deadLetter.message().id().encode())
+  public static String detailUrlOf(DeadLetter deadLetter) {
+    return PageUrls.of("dead-letter", "id", deadLetter.message().id().encode())
         + "&"
-        + Address.pair("queue", deadLetter.message().queue());
+        + PageUrls.parameter("queue", deadLetter.message().queue());
   }
 
   public String getId() {
@@ -155,9 +155,9 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
    *
    * @param dead the number of dead letters, such as "3" or "99+"; "?" if the broker is unavailable
    */
-  public record Choice(String name, String dead, boolean chosen) {}
+  public record QueueOption(String name, String dead, boolean chosen) {}
 
-  public List<Choice> getQueues() {
+  public List<QueueOption> getQueues() {
     if (queues == null) {
       ConsumedQueue selectedQueue =
           ConsolePage.searchOrShowError(() -> ConsumedQueues.named(queue), null);
@@ -168,7 +168,8 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
             brokerResponds ? letters.count(candidate, MAX_COUNTED + 1) : OptionalInt.empty();
         brokerResponds = count.isPresent();
         queues.add(
-            new Choice(candidate.queue(), formatCount(count), candidate.equals(selectedQueue)));
+            new QueueOption(
+                candidate.queue(), formatCount(count), candidate.equals(selectedQueue)));
       }
     }
     return queues;

@@ -35,7 +35,7 @@ public class DeliveryPage extends PagedList<Attempt> {
   }
 
   /** Returns the delivery, or null if it does not exist. */
-  public Delivery getFound() {
+  public Delivery getDelivery() {
     return delivery;
   }
 
@@ -43,16 +43,17 @@ public class DeliveryPage extends PagedList<Attempt> {
     return endpoint;
   }
 
-  public String getOutlook() {
+  public String getProgressMessage() {
     if (delivery.state() == Delivery.State.WAITING && !endpoint.isEnabled()) {
       return "It waits until the endpoint is enabled.";
     }
     return switch (delivery.step()) {
       case NEW -> "It waits for its turn.";
-      case TRIED -> "The next attempt is not before " + Times.exactly(delivery.nextTryAt()) + ".";
+      case TRIED ->
+          "The next attempt is not before " + Times.formatExact(delivery.nextTryAt()) + ".";
       case BEHIND -> "It waits for an earlier event of its order.";
-      case TAKEN -> "Delivered at " + Times.exactly(delivery.endedAt()) + ".";
-      case FAILED -> "Retries ended at " + Times.exactly(delivery.endedAt()) + ".";
+      case TAKEN -> "Delivered at " + Times.formatExact(delivery.endedAt()) + ".";
+      case FAILED -> "Retries ended at " + Times.formatExact(delivery.endedAt()) + ".";
     };
   }
 

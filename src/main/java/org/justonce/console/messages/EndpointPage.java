@@ -59,11 +59,11 @@ public class EndpointPage extends PagedList<Delivery> {
   }
 
   /** Returns the endpoint, or null if it does not exist. */
-  public Endpoint getFound() {
+  public Endpoint getEndpoint() {
     return endpoint;
   }
 
-  public String getWaiting() {
+  public String getWaitingCountText() {
     return waitingCount < MAX_COUNTED ? String.valueOf(waitingCount) : MAX_COUNTED + " or more";
   }
 
@@ -75,8 +75,8 @@ public class EndpointPage extends PagedList<Delivery> {
   /** Returns advice for a failing or disabled endpoint, or null for a healthy one. */
   public String getAdvice() {
     String since =
-        Times.exactly(
-            Optional.ofNullable(endpoint.health().failingSince()).orElse(endpoint.offSince()));
+        Times.formatExact(
+            Optional.ofNullable(endpoint.health().failingSince()).orElse(endpoint.disabledSince()));
     return switch (endpoint.state()) {
       case ENABLED ->
           endpoint.health().failures() == 0
@@ -106,7 +106,7 @@ public class EndpointPage extends PagedList<Delivery> {
       return null;
     }
     try {
-      auditedActions.setEnabled(id, enabled, reason, ConsolePage.operator());
+      auditedActions.setEnabled(id, enabled, reason, ConsolePage.operatorName());
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e, Map.of());
       return null;

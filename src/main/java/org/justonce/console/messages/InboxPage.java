@@ -22,14 +22,14 @@ public class InboxPage extends ListPage<TakenMessage> {
   @Inject private MessageQueries messages;
 
   @Override
-  protected List<TakenMessage> read(String after, int limit) {
+  protected List<TakenMessage> readRows(String after, int limit) {
     return messages.taken(
         filter("received"), QueryParameter.cursor(after, MessageCursor::decode), limit);
   }
 
   /** Reads the URL's filter. The prefix "failed" selects "failedAfter" and "failedBefore". */
   static MessageFilter filter(String timePrefix) {
-    TimeRange span = PageParameters.span(timePrefix);
+    TimeRange span = PageParameters.timeRange(timePrefix);
     return new MessageFilter(
         PageParameters.text("consumer"),
         PageParameters.text("messageId"),
@@ -43,7 +43,7 @@ public class InboxPage extends ListPage<TakenMessage> {
   }
 
   @Override
-  protected List<FileColumn<TakenMessage>> columns() {
+  protected List<FileColumn<TakenMessage>> exportColumns() {
     return List.of(
         new FileColumn<>(BusinessTime.withZoneName("Received"), TakenMessage::receivedAt),
         new FileColumn<>("Consumer", TakenMessage::consumer),

@@ -9,9 +9,9 @@ import org.justonce.admin.ClosedMessages;
 import org.justonce.admin.ConsumedQueues;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.paging.QueryParameter;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ListPage;
+import org.justonce.console.page.PageUrls;
 import org.justonce.messaging.FailedMessage;
 import org.justonce.messaging.MessageCursor;
 import org.justonce.messaging.MessageQueries;
@@ -27,7 +27,7 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
   private String reason;
 
   @Override
-  protected List<FailedMessage> read(String after, int limit) {
+  protected List<FailedMessage> readRows(String after, int limit) {
     return messages.failed(
         InboxPage.filter("failed"), QueryParameter.cursor(after, MessageCursor::decode), limit);
   }
@@ -38,7 +38,7 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
   }
 
   @Override
-  protected List<FileColumn<FailedMessage>> columns() {
+  protected List<FileColumn<FailedMessage>> exportColumns() {
     return List.of(
         new FileColumn<>(BusinessTime.withZoneName("Failed"), FailedMessage::failedAt),
         new FileColumn<>("Consumer", FailedMessage::consumer),
@@ -53,9 +53,9 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
         .filter(queue -> queue.consumer().equals(row.consumer()))
         .map(
             queue ->
-                Address.of("dead-letters", "queue", queue.queue())
+                PageUrls.of("dead-letters", "queue", queue.queue())
                     + "&"
-                    + Address.pair("messageId", row.messageId()))
+                    + PageUrls.parameter("messageId", row.messageId()))
         .findFirst()
         .orElse(null);
   }
@@ -73,10 +73,10 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
     int acknowledgedCount = 0;
     for (MessageCursor failure : selection) {
       acknowledgedCount +=
-          closedMessages.acknowledge(failure, reason, ConsolePage.operator()) ? 1 : 0;
+          closedMessages.acknowledge(failure, reason, ConsolePage.operatorName()) ? 1 : 0;
     }
     ConsolePage.showBulkResult("Failures acknowledged", acknowledgedCount, selection.size());
-    return ConsolePage.redirectTo(new Address().afterCursor(null));
+    return ConsolePage.redirectTo(new PageUrls().afterCursor(null));
   }
 
   public String getReason() {

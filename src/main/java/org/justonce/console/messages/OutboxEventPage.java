@@ -68,7 +68,7 @@ public class OutboxEventPage {
     }
     Retry.Outcome outcome =
         name()
-            .map(one -> changes.retry(one, new Reason(reason), ConsolePage.operator()))
+            .map(one -> changes.retry(one, new Reason(reason), ConsolePage.operatorName()))
             .map(Retry::outcome)
             .orElse(Retry.Outcome.UNKNOWN);
     switch (outcome) {
@@ -96,7 +96,7 @@ public class OutboxEventPage {
     }
     Parking outcome =
         name()
-            .map(one -> changes.park(one, new Reason(reason), ConsolePage.operator()))
+            .map(one -> changes.park(one, new Reason(reason), ConsolePage.operatorName()))
             .orElse(Parking.UNKNOWN);
     switch (outcome) {
       case PARKED ->

@@ -26,7 +26,7 @@ public class OutboxPage extends ListPage<StoredEvent> {
   @Inject private OutboxEvents events;
 
   @Override
-  protected List<StoredEvent> read(String after, int limit) {
+  protected List<StoredEvent> readRows(String after, int limit) {
     String sortOrder =
         Objects.requireNonNullElse(PageParameters.text("sort"), OutboxEvents.Order.NEWEST.name());
     OutboxSearch.Page page =
@@ -47,12 +47,12 @@ public class OutboxPage extends ListPage<StoredEvent> {
   }
 
   @Override
-  protected Optional<Function<StoredEvent, String>> orderOfRow() {
+  protected Optional<Function<StoredEvent, String>> orderIdExtractor() {
     return Optional.of(StoredEvent::stream);
   }
 
   @Override
-  protected List<FileColumn<StoredEvent>> columns() {
+  protected List<FileColumn<StoredEvent>> exportColumns() {
     return List.of(
         new FileColumn<>(BusinessTime.withZoneName("Created"), StoredEvent::createdAt),
         new FileColumn<>("Event", StoredEvent::id),

@@ -33,10 +33,10 @@ public class QueuesPage {
   @Inject private UnreadableDeadLetters unreadableLetters;
 
   /** Returns a concern for each queue with dead letters that cannot be read through JMS. */
-  public List<Concern> getUnreadable() {
+  public List<Concern> getUnreadableLetterConcerns() {
     return getItems().stream()
         .map(QueueState::queue)
-        .map(queue -> unreadableLettersConcern(queue, unreadableLetters.of(queue)))
+        .map(queue -> unreadableLettersConcern(queue, unreadableLetters.messageIds(queue)))
         .filter(concern -> concern.count() > 0)
         .toList();
   }
@@ -53,8 +53,8 @@ public class QueuesPage {
   }
 
   /** Returns a concern while both brokers of a failover pair are active (split brain). */
-  public List<Concern> getSplits() {
-    return brokerPair.split().stream()
+  public List<Concern> getSplitBrainConcerns() {
+    return brokerPair.splitBrain().stream()
         .map(
             split ->
                 new Concern(
@@ -88,25 +88,25 @@ public class QueuesPage {
         : String.format(Locale.ENGLISH, depth < MAX_COUNTED ? "%,d" : "%,d+", depth);
   }
 
-  public List<String> getDropping() {
-    return destinations.dropping();
+  public List<String> getQueuesWithDropPolicy() {
+    return destinations.lossyDestinations();
   }
 
-  public List<UndeliverableReplies> getUndeliverable() {
+  public List<UndeliverableReplies> getUndeliverableReplies() {
     return replies.undeliverable().stream().limit(MAX_DESTINATIONS).toList();
   }
 
   /** Returns the queue and broker problems that need an operator. */
   public List<Concern> concerns() {
-    List<Concern> concerns = new ArrayList<>(getUnreadable());
-    concerns.addAll(getSplits());
+    List<Concern> concerns = new ArrayList<>(getUnreadableLetterConcerns());
+    concerns.addAll(getSplitBrainConcerns());
     for (QueueState state : getItems()) {
       if (state.fault() != null) {
         String title = "Queue " + state.queue().queue() + " is not consumed";
         concerns.add(new Concern(title, 1, state.since(), state.fault(), PAGE_URL, true));
       }
     }
-    if (!getDropping().isEmpty()) {
+    if (!getQueuesWithDropPolicy().isEmpty()) {
       String advice = "Replace its policy DROP by PAGE, BLOCK or FAIL.";
       concerns.add(new Concern("The broker may drop messages", 1, null, advice, PAGE_URL, true));
     }

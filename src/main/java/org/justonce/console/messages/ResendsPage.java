@@ -73,7 +73,7 @@ public class ResendsPage extends PagedList<Resend> {
               .with("reason", reason);
       ResendEvents command = fields.read(ResendEvents::read);
       if (formDeduplicator
-          .once(formToken, () -> auditedActions.resend(command, ConsolePage.operator()).id())
+          .once(formToken, () -> auditedActions.resend(command, ConsolePage.operatorName()).id())
           .isEmpty()) {
         ConsolePage.showErrorHere("This page has expired. Nothing was sent. Open the page again.");
         return null;
@@ -99,14 +99,14 @@ public class ResendsPage extends PagedList<Resend> {
   }
 
   /** Returns the token that identifies repeated submissions of this form. */
-  public String getForm() {
+  public String getFormToken() {
     if (formToken == null) {
       formToken = formDeduplicator.open();
     }
     return formToken;
   }
 
-  public void setForm(String formToken) {
+  public void setFormToken(String formToken) {
     this.formToken = formToken;
   }
 

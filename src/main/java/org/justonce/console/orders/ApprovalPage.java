@@ -14,8 +14,8 @@ import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.Approvals;
 import org.justonce.admin.approval.MoneyRequest;
 import org.justonce.application.TenantScope;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.order.OrderView;
 import org.justonce.order.Refund;
@@ -43,7 +43,7 @@ public class ApprovalPage extends ReasonForm {
   static String redirectTo(Approval approval) {
     ConsolePage.warn(
         "Approval requested: this amount needs a second person. No money has moved yet.");
-    return ConsolePage.redirectTo(Address.of("approval", "id", approval.id()));
+    return ConsolePage.redirectTo(PageUrls.of("approval", "id", approval.id()));
   }
 
   @PostConstruct
@@ -63,7 +63,7 @@ public class ApprovalPage extends ReasonForm {
   }
 
   /** Returns the approval request, or null if it does not exist. */
-  public Approval getFound() {
+  public Approval getApproval() {
     return approval;
   }
 
@@ -71,19 +71,19 @@ public class ApprovalPage extends ReasonForm {
     return approval != null && approval.status() == Approval.Status.WAITING;
   }
 
-  public boolean isOwn() {
+  public boolean isRequestedByCaller() {
     return approval != null && approval.mayBeRequestedBy(CurrentCaller.get());
   }
 
   /** Returns other waiting requests for the same order or else the same payment or refund. */
-  public List<Approval> getOthers() {
+  public List<Approval> getRelatedRequests() {
     if (!isWaiting()) {
       return List.of();
     }
     String orderId = approval.stake().orderId();
     return (orderId == null
-            ? store.waitingFor(approval.request().subject())
-            : store.ofOrder(orderId))
+            ? store.findWaiting(approval.request().targetId())
+            : store.findByOrder(orderId))
         .stream()
             .filter(
                 request -> request.status() == Approval.Status.WAITING && !request.id().equals(id))
@@ -97,7 +97,7 @@ public class ApprovalPage extends ReasonForm {
         : refunds.ofOrder(TenantScope.ALL, order.id()).orElse(List.of()).stream()
             .filter(Refund::isPending)
             .map(Refund::view)
-            .filter(refund -> !refund.id().equals(approval.request().subject()))
+            .filter(refund -> !refund.id().equals(approval.request().targetId()))
             .toList();
   }
 
@@ -107,7 +107,7 @@ public class ApprovalPage extends ReasonForm {
   }
 
   /** Describes the units that the refund returns to stock, or returns a dash. */
-  public String getReturned() {
+  public String getReturnedUnits() {
     return getInput().returnLines().stream()
         .map(line -> line.quantity() + " × " + line.sku())
         .reduce((joined, item) -> joined + ", " + item)
@@ -138,7 +138,7 @@ public class ApprovalPage extends ReasonForm {
       } else {
         ConsolePage.showError("That is no longer possible. See how the request has ended.");
       }
-      return ConsolePage.redirectTo(Address.of("approval", "id", id));
+      return ConsolePage.redirectTo(PageUrls.of("approval", "id", id));
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e, Map.of());
       return null;

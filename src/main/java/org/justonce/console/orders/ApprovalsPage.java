@@ -23,7 +23,7 @@ public class ApprovalsPage extends ListPage<Approval> {
   @Inject private ApprovalThresholds thresholds;
 
   @Override
-  protected List<Approval> read(String after, int limit) {
+  protected List<Approval> readRows(String after, int limit) {
     Approval.Status status = PageParameters.status(Approval.Status.WAITING);
     return store.page(
         PageParameters.tenant(),
@@ -38,12 +38,12 @@ public class ApprovalsPage extends ListPage<Approval> {
   }
 
   @Override
-  protected Optional<Function<Approval, String>> orderOfRow() {
+  protected Optional<Function<Approval, String>> orderIdExtractor() {
     return Optional.of(row -> row.stake().orderId());
   }
 
   @Override
-  protected List<FileColumn<Approval>> columns() {
+  protected List<FileColumn<Approval>> exportColumns() {
     return List.of(
         new FileColumn<>(BusinessTime.withZoneName("Requested"), Approval::requestedAt),
         new FileColumn<>("Request", row -> new Labels().of(row.request().kind())),
@@ -58,27 +58,27 @@ public class ApprovalsPage extends ListPage<Approval> {
   }
 
   public List<String> getStatuses() {
-    return PageParameters.statuses(Approval.Status.values());
+    return PageParameters.statusOptions(Approval.Status.values());
   }
 
   /** Returns the warning for a confirmation dialog that cannot tell whether approval is needed. */
-  public String getConsequence() {
+  public String getConfirmationWarning() {
     return thresholds.isEnabled()
         ? "Above the approval limit, this only requests a second person's approval. Otherwise it cannot be undone."
         : "This cannot be undone.";
   }
 
   /** Returns the waiting requests for an order. The order id may be null. */
-  public List<Approval> ofOrder(String orderId) {
+  public List<Approval> waitingForOrder(String orderId) {
     return orderId == null
         ? List.of()
-        : store.ofOrder(orderId).stream()
+        : store.findByOrder(orderId).stream()
             .filter(approval -> approval.status() == Approval.Status.WAITING)
             .toList();
   }
 
   /** Returns the waiting requests about a payment or refund; EL passes null as an empty id. */
-  public List<Approval> of(String subjectId) {
-    return subjectId == null || subjectId.isEmpty() ? List.of() : store.waitingFor(subjectId);
+  public List<Approval> waitingFor(String subjectId) {
+    return subjectId == null || subjectId.isEmpty() ? List.of() : store.findWaiting(subjectId);
   }
 }

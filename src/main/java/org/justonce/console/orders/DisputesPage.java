@@ -23,13 +23,13 @@ public class DisputesPage extends ListPage<DisputeList.Row> {
   @Inject private DisputeList disputes;
 
   @Override
-  protected List<DisputeList.Row> read(String after, int limit) {
+  protected List<DisputeList.Row> readRows(String after, int limit) {
     DisputeList.State state = PageParameters.status(DisputeList.State.OPEN);
     Sort sort = state == DisputeList.State.OPEN ? Sort.OLDEST : Sort.NEWEST;
     return disputes.page(
         PageParameters.tenant(),
         state,
-        PageParameters.span("opened"),
+        PageParameters.timeRange("opened"),
         new Paging(sort, after, limit));
   }
 
@@ -39,12 +39,12 @@ public class DisputesPage extends ListPage<DisputeList.Row> {
   }
 
   @Override
-  protected Optional<Function<DisputeList.Row, String>> orderOfRow() {
+  protected Optional<Function<DisputeList.Row, String>> orderIdExtractor() {
     return Optional.of(DisputeList.Row::order);
   }
 
   @Override
-  protected List<FileColumn<DisputeList.Row>> columns() {
+  protected List<FileColumn<DisputeList.Row>> exportColumns() {
     return List.of(
         new FileColumn<>(BusinessTime.withZoneName("Opened"), DisputeList.Row::at),
         new FileColumn<>("Provider", DisputeList.Row::provider),
@@ -58,6 +58,6 @@ public class DisputesPage extends ListPage<DisputeList.Row> {
   }
 
   public List<String> getStatuses() {
-    return PageParameters.statuses(DisputeList.State.values());
+    return PageParameters.statusOptions(DisputeList.State.values());
   }
 }

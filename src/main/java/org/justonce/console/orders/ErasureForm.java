@@ -3,8 +3,8 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.PageUrls;
 import org.justonce.order.MetadataErasure;
 import org.justonce.order.Payment;
 import org.justonce.security.AuditAction;
@@ -38,6 +38,6 @@ public class ErasureForm {
       ConsolePage.warn(
           "The event of an unreadable payment is kept as evidence. Resolve that payment, then erase again.");
     }
-    return ConsolePage.redirectTo(Address.of("order", "id", id));
+    return ConsolePage.redirectTo(PageUrls.of("order", "id", id));
   }
 }

@@ -7,16 +7,16 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.Objects;
 import java.util.Optional;
-import org.justonce.admin.MoneyFiles;
+import org.justonce.admin.ReconciliationExport;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PagedList;
-import org.justonce.order.report.MoneyByDay;
-import org.justonce.order.report.MoneyDays;
 import org.justonce.order.report.MoneyMovement;
+import org.justonce.order.report.ReconciliationReport;
+import org.justonce.order.report.ReportPeriod;
 import org.justonce.spreadsheet.TableFormat;
 
 /** The console's list of the payments, refunds and disputes of one day. */
@@ -24,14 +24,14 @@ import org.justonce.spreadsheet.TableFormat;
 @RequestScoped
 public class MoneyDayPage extends PagedList<MoneyMovement> {
 
-  @Inject private MoneyByDay dailyReport;
-  @Inject private MoneyFiles exports;
+  @Inject private ReconciliationReport dailyReport;
+  @Inject private ReconciliationExport exports;
 
   /** Loads a page of the list, or sends the whole day as a file if the URL asks for one. */
   public void load() throws IOException {
     loadPage(
         limit ->
-            dailyReport.ofDay(
+            dailyReport.movementsOfDay(
                 PageParameters.tenant(),
                 day(),
                 PageParameters.text("provider"),
@@ -39,21 +39,21 @@ public class MoneyDayPage extends PagedList<MoneyMovement> {
                 QueryParameter.cursor(PageParameters.text("after"), ListCursor::decode),
                 limit),
         last -> last.cursor().encode());
-    Optional<TableFormat> format = PageParameters.format();
+    Optional<TableFormat> format = PageParameters.exportFormat();
     if (format.isPresent() && !ConsolePage.isSearchRejected()) {
       LocalDate day = day();
-      ConsolePage.trySend(
+      ConsolePage.trySendFile(
           () ->
               exports.exportMovements(
-                  new MoneyFiles.MovementSelection(
-                      new MoneyDays(day, day, PageParameters.tenant()),
+                  new ReconciliationExport.MovementSelection(
+                      new ReportPeriod(day, day, PageParameters.tenant()),
                       PageParameters.text("provider"),
                       PageParameters.text("currency"),
                       true),
                   format.get(),
                   ConsolePage.language()),
           format.get(),
-          MoneyFiles.nameOf(day));
+          ReconciliationExport.fileNameOf(day));
     }
   }
 

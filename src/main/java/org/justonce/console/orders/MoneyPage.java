@@ -8,15 +8,15 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.justonce.admin.MoneyFiles;
-import org.justonce.console.page.Address;
+import org.justonce.admin.ReconciliationExport;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageParameters;
-import org.justonce.order.report.MoneyByDay;
-import org.justonce.order.report.MoneyCheck;
-import org.justonce.order.report.MoneyDays;
-import org.justonce.order.report.MoneyFigure;
-import org.justonce.order.report.MoneyOfDay;
+import org.justonce.console.page.PageUrls;
+import org.justonce.order.report.DailyTotals;
+import org.justonce.order.report.ReconciliationCheck;
+import org.justonce.order.report.ReconciliationReport;
+import org.justonce.order.report.ReportColumn;
+import org.justonce.order.report.ReportPeriod;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
@@ -26,19 +26,19 @@ import org.justonce.spreadsheet.TableFormat;
 @RequestScoped
 public class MoneyPage {
 
-  @Inject private MoneyByDay dailyReport;
-  @Inject private MoneyFiles exports;
+  @Inject private ReconciliationReport dailyReport;
+  @Inject private ReconciliationExport exports;
 
-  private MoneyDays days;
-  private List<MoneyOfDay> items = List.of();
-  private List<MoneyCheck> checks;
+  private ReportPeriod days;
+  private List<DailyTotals> items = List.of();
+  private List<ReconciliationCheck> checks;
 
   /** Loads the daily totals, or sends totals or movements as a file if the URL asks for one. */
   public void load() throws IOException {
     days =
         ConsolePage.searchOrShowError(
             () ->
-                MoneyDays.read(
+                ReportPeriod.read(
                     PageParameters.text("from"),
                     PageParameters.text("to"),
                     PageParameters.tenant()),
@@ -46,11 +46,11 @@ public class MoneyPage {
     if (days == null) {
       return;
     }
-    Optional<TableFormat> format = PageParameters.format();
+    Optional<TableFormat> format = PageParameters.exportFormat();
     if (format.isPresent() && sendFile(format.get())) {
       return;
     }
-    items = days.list(dailyReport);
+    items = days.dailyTotals(dailyReport);
     if (isCheckable() && isFlagSet("check")) {
       checks = days.check(dailyReport);
     }
@@ -59,16 +59,18 @@ public class MoneyPage {
   private boolean sendFile(TableFormat format) throws IOException {
     Locale language = ConsolePage.language();
     return isFlagSet("movements")
-        ? ConsolePage.trySend(
+        ? ConsolePage.trySendFile(
             () ->
                 exports.exportMovements(
-                    new MoneyFiles.MovementSelection(days, null, null, true), format, language),
+                    new ReconciliationExport.MovementSelection(days, null, null, true),
+                    format,
+                    language),
             format,
-            MoneyFiles.nameOf(days) + "-movements")
-        : ConsolePage.trySend(
+            ReconciliationExport.fileNameOf(days) + "-movements")
+        : ConsolePage.trySendFile(
             () -> exports.exportDailyTotals(days, format, language),
             format,
-            MoneyFiles.nameOf(days));
+            ReconciliationExport.fileNameOf(days));
   }
 
   private static boolean isFlagSet(String name) {
@@ -76,44 +78,47 @@ public class MoneyPage {
   }
 
   /** Returns the selected date range, or null if the URL parameters are invalid. */
-  public MoneyDays getDays() {
+  public ReportPeriod getDays() {
     return days;
   }
 
   /** Returns this page's URL with only the date range and the tenant as parameters. */
-  public String getAddress() {
-    return Address.of("money", "from", days.from())
+  public String getUrl() {
+    return PageUrls.of("money", "from", days.from())
         + "&"
-        + Address.pair("to", days.to())
-        + days.tenant().only().map(name -> "&" + Address.pair("tenant", name)).orElse("");
+        + PageUrls.parameter("to", days.to())
+        + days.tenant()
+            .singleTenant()
+            .map(name -> "&" + PageUrls.parameter("tenant", name))
+            .orElse("");
   }
 
-  public List<MoneyOfDay> getItems() {
+  public List<DailyTotals> getItems() {
     return items;
   }
 
   /** Returns one total per currency. */
-  public List<MoneyOfDay> getTotals() {
-    return MoneyOfDay.totals(items);
+  public List<DailyTotals> getTotals() {
+    return DailyTotals.totals(items);
   }
 
-  public MoneyFigure[] getFigures() {
-    return MoneyFigure.values();
+  public ReportColumn[] getFigures() {
+    return ReportColumn.values();
   }
 
   /** Returns the comparison of the totals with the orders, or null if it was not requested. */
-  public List<MoneyCheck> getChecks() {
+  public List<ReconciliationCheck> getChecks() {
     return checks;
   }
 
   /** Whether the orders of these days agree with their payments, refunds and disputes. */
   public boolean isBalanced() {
-    return checks.stream().map(MoneyCheck::difference).allMatch(BigInteger.ZERO::equals);
+    return checks.stream().map(ReconciliationCheck::difference).allMatch(BigInteger.ZERO::equals);
   }
 
   /** Returns the selected tenant, or null for all tenants. */
   public String getTenant() {
-    return days.tenant().only().orElse(null);
+    return days.tenant().singleTenant().orElse(null);
   }
 
   /** Whether the comparison is available. It always reads the orders of all tenants. */

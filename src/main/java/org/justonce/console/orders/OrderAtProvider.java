@@ -6,9 +6,9 @@ import jakarta.inject.Named;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
+import org.justonce.console.page.PageUrls;
 import org.justonce.inquiry.DisputeList;
 import org.justonce.order.OrderView;
 import org.justonce.order.PaymentView;
@@ -64,7 +64,7 @@ public class OrderAtProvider {
         .anyMatch(PaymentProvider::canBeAsked);
   }
 
-  public String ask() {
+  public String refreshFromProviders() {
     if (orderPage.getOrder() == null) {
       return null;
     }
@@ -74,7 +74,7 @@ public class OrderAtProvider {
     if (errors.isEmpty()) {
       ConsolePage.showSuccess("The order is up to date with the provider.");
     }
-    return ConsolePage.redirectTo(Address.of("order", "id", orderId()));
+    return ConsolePage.redirectTo(PageUrls.of("order", "id", orderId()));
   }
 
   private String orderId() {

@@ -10,7 +10,7 @@ import org.justonce.admin.KnownProviders;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.DualControl;
-import org.justonce.admin.approval.Guarded;
+import org.justonce.admin.approval.ResultOrApproval;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
@@ -20,7 +20,7 @@ import org.justonce.order.HistoryView;
 import org.justonce.order.OrderView;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.PaymentView;
-import org.justonce.order.api.HistoryPage;
+import org.justonce.order.api.HistoryPageRequest;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.OrderStatus;
@@ -53,7 +53,7 @@ public class OrderPage extends ReasonForm {
   private List<PaymentView> payments = List.of();
   private List<HistoryView> history = List.of();
 
-  private Optional<DualControl.Preview> operatorLimits = Optional.empty();
+  private Optional<DualControl.AmountLimits> operatorLimits = Optional.empty();
   private List<String> providerNames;
 
   private String provider;
@@ -77,7 +77,7 @@ public class OrderPage extends ReasonForm {
                       .history(
                           TenantScope.ALL,
                           id,
-                          HistoryPage.read(null, historyCursor).after(),
+                          HistoryPageRequest.read(null, historyCursor).after(),
                           PAGE_SIZE + 1)
                       .orElse(List.of()),
               List.of());
@@ -94,9 +94,9 @@ public class OrderPage extends ReasonForm {
   }
 
   /** Returns the largest amount that needs no approval, or null if there is no limit. */
-  public String getAllowance() {
-    return preview()
-        .map(DualControl.Preview::allowanceMinor)
+  public String getApprovalLimit() {
+    return operatorLimits()
+        .map(DualControl.AmountLimits::approvalFreeMinor)
         .filter(minor -> minor < Long.MAX_VALUE)
         .map(minor -> Amounts.formatNumber(minor, currencyOfOrder()))
         .orElse(null);
@@ -108,9 +108,9 @@ public class OrderPage extends ReasonForm {
   }
 
   /** Returns the operator's limits for this order; empty until the order is loaded. */
-  Optional<DualControl.Preview> preview() {
+  Optional<DualControl.AmountLimits> operatorLimits() {
     if (operatorLimits.isEmpty()) {
-      operatorLimits = loadedOrder.flatMap(order -> dualControl.preview(order.id()));
+      operatorLimits = loadedOrder.flatMap(order -> dualControl.limitsFor(order.id()));
     }
     return operatorLimits;
   }
@@ -131,18 +131,20 @@ public class OrderPage extends ReasonForm {
 
   /** The cursor of the next page of the history; null on the last. */
   public String getNext() {
-    return history.size() > PAGE_SIZE ? HistoryPage.cursor(history.get(PAGE_SIZE - 1)) : null;
+    return history.size() > PAGE_SIZE
+        ? HistoryPageRequest.cursor(history.get(PAGE_SIZE - 1))
+        : null;
   }
 
   /** Returns the current page of the history, merged with the approvals decided in that period. */
   public List<Timeline.Entry> getHistory() {
-    List<Timeline.Entry> entries = entries().stream().map(Timeline::entry).toList();
+    List<Timeline.Entry> entries = historyPage().stream().map(Timeline::entry).toList();
     return entries.isEmpty()
         ? entries
-        : Timeline.page(entries, PAGE_SIZE, approvals.ofOrder(getOrder().id()));
+        : Timeline.mergeWithApprovals(entries, PAGE_SIZE, approvals.findByOrder(getOrder().id()));
   }
 
-  List<HistoryView> entries() {
+  List<HistoryView> historyPage() {
     return history;
   }
 
@@ -154,7 +156,7 @@ public class OrderPage extends ReasonForm {
     return providerNames;
   }
 
-  public boolean isWaiting() {
+  public boolean isAwaitingPayment() {
     return hasStatus(OrderStatus.INVENTORY_RESERVED);
   }
 
@@ -173,10 +175,12 @@ public class OrderPage extends ReasonForm {
   public String markPaid() {
     try {
       MarkOrderPaid command =
-          formFields().read(document -> MarkOrderPaid.read(document, id, ConsolePage.operator()));
-      Guarded<PaymentResult> resultOrApproval = dualControl.markPaid(command, requestsApproval());
-      if (resultOrApproval.waiting().isPresent()) {
-        return ApprovalPage.redirectTo(resultOrApproval.waiting().get());
+          formFields()
+              .read(document -> MarkOrderPaid.read(document, id, ConsolePage.operatorName()));
+      ResultOrApproval<PaymentResult> resultOrApproval =
+          dualControl.markPaid(command, requestsApproval());
+      if (resultOrApproval.approval().isPresent()) {
+        return ApprovalPage.redirectTo(resultOrApproval.approval().get());
       }
       PaymentResult result = resultOrApproval.result().orElseThrow();
       if (result instanceof PaymentResult.Refused refused) {
@@ -200,10 +204,10 @@ public class OrderPage extends ReasonForm {
   }
 
   static String paymentMessage(OrderView order) {
-    return paid(order.dueMinor(), order.currency());
+    return paymentMessage(order.dueMinor(), order.currency());
   }
 
-  static String paid(long dueMinor, String currency) {
+  static String paymentMessage(long dueMinor, String currency) {
     return dueMinor == 0
         ? "The order is paid."
         : "Partial payment recorded. %s is still due."

@@ -35,7 +35,7 @@ public class OrderSummary {
   /** A row of the totals below the items. A main row is emphasized. */
   public record Sum(String label, String amount, boolean isMain) {}
 
-  public record Field(String key, String value) {}
+  public record MetadataField(String key, String value) {}
 
   /** Returns the current name of the line's product, or else the line's own name or its SKU. */
   public String nameOf(OrderView.Line line) {
@@ -85,22 +85,24 @@ public class OrderSummary {
     return sums;
   }
 
-  public List<Field> getMetadata() {
+  public List<MetadataField> getMetadata() {
     Map<String, String> metadata = metadata();
-    return metadata.keySet().stream().map(key -> new Field(key, metadata.get(key))).toList();
+    return metadata.keySet().stream()
+        .map(key -> new MetadataField(key, metadata.get(key)))
+        .toList();
   }
 
   /** Returns the order's first searchable metadata field, or null. */
-  public Field getSearchable() {
+  public MetadataField getSearchableField() {
     return index
         .firstKeyIn(metadata())
-        .map(key -> new Field(key, metadata().get(key)))
+        .map(key -> new MetadataField(key, metadata().get(key)))
         .orElse(null);
   }
 
-  /** Returns the tenant's newest other orders with the same {@link #getSearchable} field. */
-  public List<OrderList.Row> getRelated() {
-    Field sharedField = getSearchable();
+  /** Returns the tenant's newest other orders with the same {@link #getSearchableField} field. */
+  public List<OrderList.Row> getRelatedOrders() {
+    MetadataField sharedField = getSearchableField();
     if (relatedOrders == null && sharedField != null) {
       String id = page.getOrder().id();
       relatedOrders =

@@ -7,11 +7,11 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.function.BiFunction;
 import org.justonce.admin.approval.DualControl;
-import org.justonce.admin.approval.Guarded;
-import org.justonce.console.page.Address;
+import org.justonce.admin.approval.ResultOrApproval;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
+import org.justonce.console.page.PageUrls;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.authorization.AuthorizationView;
 import org.justonce.order.value.AuthorizationStatus;
@@ -30,7 +30,7 @@ public class OrderTerms {
 
   @Inject private OrderPage orderPage;
   @Inject private DualControl dualControl;
-  @Inject private Address urls;
+  @Inject private PageUrls urls;
 
   private String captureAmount;
 
@@ -43,7 +43,7 @@ public class OrderTerms {
     return getAuthorization() != null && getAuthorization().status() == status;
   }
 
-  public boolean isHeld() {
+  public boolean isAuthorized() {
     return hasAuthorizationStatus(AuthorizationStatus.HELD);
   }
 
@@ -52,8 +52,8 @@ public class OrderTerms {
   }
 
   /** Whether the payment is authorized or processing, which keeps the order from expiring. */
-  public boolean isSecured() {
-    return isHeld()
+  public boolean isPaymentUnderWay() {
+    return isAuthorized()
         || isCapturing()
         || (orderPage.getOrder() != null && orderPage.getOrder().paymentProcessing());
   }
@@ -65,7 +65,7 @@ public class OrderTerms {
   /** Returns when the order expires, or null if it cannot expire in its current state. */
   public Instant getExpiry() {
     Instant expiry =
-        orderPage.isWaiting() && !isHeld() && !isCapturing()
+        orderPage.isAwaitingPayment() && !isAuthorized() && !isCapturing()
             ? orderPage.getOrder().expiresAt()
             : null;
     return Deadlines.NEVER.equals(expiry) ? null : expiry;
@@ -73,7 +73,7 @@ public class OrderTerms {
 
   /** Whether the order is still awaiting payment more than a minute after its expiry time. */
   public boolean isExpiryDelayed() {
-    return !isSecured()
+    return !isPaymentUnderWay()
         && getExpiry() != null
         && getExpiry().plusSeconds(60).isBefore(StoredInstant.now());
   }
@@ -101,7 +101,7 @@ public class OrderTerms {
   }
 
   private String runCommand(
-      BiFunction<String, Decision, Guarded<ChangeResult>> command,
+      BiFunction<String, Decision, ResultOrApproval<ChangeResult>> command,
       String successMessage,
       String repeatMessage) {
     if (orderPage.getOrder() == null || !ConsolePage.validateReason(orderPage.getReason())) {
@@ -111,7 +111,7 @@ public class OrderTerms {
       return command
           .apply(
               orderPage.getOrder().id(),
-              new Decision(ConsolePage.operator(), orderPage.getReason()))
+              new Decision(ConsolePage.operatorName(), orderPage.getReason()))
           .map(
               result -> showResult(result, successMessage, repeatMessage),
               ApprovalPage::redirectTo);
@@ -125,7 +125,7 @@ public class OrderTerms {
     if (result instanceof ChangeResult.Changed changed) {
       ConsolePage.showSuccess(
           changed.isRepeat() ? repeatMessage + " Nothing was changed." : successMessage);
-      return ConsolePage.redirectTo(Address.of("order", "id", changed.order().id()));
+      return ConsolePage.redirectTo(PageUrls.of("order", "id", changed.order().id()));
     }
     ConsolePage.showErrorHere(
         ConsolePage.rejectionMessage(((ChangeResult.Refused) result).refusal()));
@@ -134,7 +134,7 @@ public class OrderTerms {
 
   /** Returns the submitted amount or, by default, the full authorized amount. */
   public String getAmount() {
-    return urls.isSent("capture") || getAuthorization() == null
+    return urls.isFormSubmitted("capture") || getAuthorization() == null
         ? captureAmount
         : Amounts.formatNumber(getAuthorization().amountMinor(), orderPage.currencyOfOrder());
   }

@@ -25,13 +25,13 @@ public class OrdersPage extends ListPage<OrderList.Row> {
   @Inject private MetadataIndex index;
 
   @Override
-  protected List<OrderList.Row> read(String after, int limit) {
+  protected List<OrderList.Row> readRows(String after, int limit) {
     String id = PageParameters.text("id");
     if (id != null) {
       return after == null ? orders.findByIdOrReference(id, PAGE_SIZE) : List.of();
     }
     if (PageParameters.text("overdrawn") != null) {
-      return orders.overdrawn(PageParameters.page(after, limit));
+      return orders.overRefundedOrders(PageParameters.paging(after, limit));
     }
     OrderList.State status = PageParameters.enumValue("status", OrderList.State.class);
     String metadata = PageParameters.text("metadata");
@@ -43,16 +43,16 @@ public class OrdersPage extends ListPage<OrderList.Row> {
             || providerRef != null
             || metadata != null
             || (status != null && status.isUnpaid());
-    boolean filtersByTotalAndRareStatus = total != null && status != null && status.isRare();
+    boolean filtersByTotalAndRareStatus = total != null && status != null && status.isSelective();
     TimeRange span =
-        PageParameters.span(
+        PageParameters.timeRange(
             "created",
             !isSelectiveFilter
                 && (filtersByTotalAndRareStatus || !PageParameters.sort().isByTime()));
     TenantScope tenant = TenantScope.ofFilter(PageParameters.text("tenant"));
     return orders.page(
         new OrderList.Filter(tenant, status, reference, providerRef, total, metadata, span),
-        PageParameters.page(after, limit));
+        PageParameters.paging(after, limit));
   }
 
   @Override
@@ -61,7 +61,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
   }
 
   @Override
-  protected List<FileColumn<OrderList.Row>> columns() {
+  protected List<FileColumn<OrderList.Row>> exportColumns() {
     return List.of(
         new FileColumn<>(BusinessTime.withZoneName("Created"), OrderList.Row::at),
         new FileColumn<>("Order", OrderList.Row::id),
@@ -80,7 +80,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
 
   /** Returns the searchable metadata keys, separated by commas. */
   public String getSearchableKeys() {
-    return String.join(", ", index.keys());
+    return String.join(", ", index.searchableKeys());
   }
 
   public Sort[] getSorts() {

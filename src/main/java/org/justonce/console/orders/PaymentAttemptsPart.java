@@ -65,8 +65,8 @@ public class PaymentAttemptsPart extends ReasonForm {
   }
 
   /** Returns the attempts that can be ended. Only an order that awaits payment has any. */
-  public List<Attempt> getUnderWay() {
-    return orderPage.isWaiting()
+  public List<Attempt> getOpenAttempts() {
+    return orderPage.isAwaitingPayment()
         ? getItems().stream().filter(Attempt::isUnderWay).toList()
         : List.of();
   }
@@ -74,7 +74,7 @@ public class PaymentAttemptsPart extends ReasonForm {
   /** Describes the result of the newest attempt, for an unpaid order. */
   public String getLastResult() {
     Optional<HistoryView> report =
-        orderPage.entries().stream()
+        orderPage.historyPage().stream()
             .filter(entry -> entry.type().matches("payment-(failed|expired|cancelled)"))
             .reduce((earlier, later) -> later);
     Optional<Attempt> last =
@@ -122,13 +122,13 @@ public class PaymentAttemptsPart extends ReasonForm {
   }
 
   /** Returns the name of the selected attempt, or null before the form is submitted. */
-  public String getChosen() {
+  public String getSelectedName() {
     return ConsolePage.request().getParameter("which");
   }
 
   /** Ends the chosen attempt, once, however often the form is sent. */
   public String end() {
-    Matcher nameParts = ATTEMPT_NAME.matcher(String.valueOf(getChosen()));
+    Matcher nameParts = ATTEMPT_NAME.matcher(String.valueOf(getSelectedName()));
     Optional<String> error =
         nameParts.matches()
             ? ConsolePage.reasonError(getReason())
@@ -147,7 +147,7 @@ public class PaymentAttemptsPart extends ReasonForm {
                     orderPage.getId(),
                     nameParts.group(1),
                     Integer.parseInt(nameParts.group(2)),
-                    Arrival.byOperator(new Decision(ConsolePage.operator(), getReason()))),
+                    Arrival.byOperator(new Decision(ConsolePage.operatorName(), getReason()))),
             ended -> ended);
     ConsolePage.showSuccess(
         isEnded

@@ -11,9 +11,9 @@ import java.util.Optional;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.TenantScope;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
 import org.justonce.order.Payment;
@@ -39,7 +39,7 @@ public class PaymentPage extends ReasonForm {
       Map.of("apply", "Applied", "refund", "Refunded", "dismiss", "Dismissed", "split", "Split");
 
   @Inject private PaymentQueries payments;
-  @Inject private Candidates candidateFinder;
+  @Inject private CandidateOrders candidateFinder;
   @Inject private OrderList orderList;
   @Inject private OrderQueries orders;
   @Inject private DualControl dualControl;
@@ -49,23 +49,23 @@ public class PaymentPage extends ReasonForm {
   private boolean acceptDifference;
   private PaymentView payment;
   private long reversedMinor;
-  private List<Candidates.Candidate> candidates = List.of();
+  private List<CandidateOrders.Candidate> candidates = List.of();
 
   public void load() {
     payment = Optional.ofNullable(id).flatMap(payments::find).orElse(null);
     if (isUnapplied() && isReadable() && !isOfOtherApplication()) {
       reversedMinor = payments.reversedMinor(id);
-      candidates = candidateFinder.of(payment, ConsolePage.request().getParameter("for"));
+      candidates = candidateFinder.findFor(payment, ConsolePage.request().getParameter("for"));
     }
   }
 
   /** Returns the payment, or null if it does not exist. */
-  public PaymentView getFound() {
+  public PaymentView getPayment() {
     return payment;
   }
 
   /** Describes the unreadable field of the payment's event, or returns null. */
-  public String getFault() {
+  public String getParseError() {
     return Optional.ofNullable(payment)
         .map(PaymentView::rawEvent)
         .flatMap(body -> ProviderEventStore.parseErrorOf(payment.provider(), body))
@@ -78,7 +78,7 @@ public class PaymentPage extends ReasonForm {
   }
 
   /** Returns the refunded or disputed part of the payment, or null if it is zero. */
-  public String getMissing() {
+  public String getReversedAmount() {
     return reversedMinor == 0 ? null : Amounts.format(reversedMinor, payment.currency());
   }
 
@@ -90,7 +90,7 @@ public class PaymentPage extends ReasonForm {
             .formatted(
                 RESOLUTION_LABELS.get(resolution.action().wireName()),
                 resolution.by(),
-                Times.exactly(resolution.at()),
+                Times.formatExact(resolution.at()),
                 resolution.note())
         : "–";
   }
@@ -124,10 +124,10 @@ public class PaymentPage extends ReasonForm {
         && !isReferenceShared()
         && payment.splitFrom() == null
         && !"order-not-found".equals(payment.reason())
-        && candidates.stream().noneMatch(Candidates.Candidate::isNamed);
+        && candidates.stream().noneMatch(CandidateOrders.Candidate::isNamed);
   }
 
-  public List<Candidates.Candidate> getCandidates() {
+  public List<CandidateOrders.Candidate> getCandidates() {
     return candidates;
   }
 
@@ -140,7 +140,7 @@ public class PaymentPage extends ReasonForm {
   }
 
   /** Describes any discrepancy that the operator accepts by applying the payment to this order. */
-  public String accepted(Candidates.Candidate candidate) {
+  public String describeDiscrepancy(CandidateOrders.Candidate candidate) {
     if (candidate == null) {
       return "";
     }
@@ -152,7 +152,7 @@ public class PaymentPage extends ReasonForm {
                 .formatted(amount, difference > 0 ? "more" : "less"))
         + (reversedMinor == 0
             ? ""
-            : "%s of the payment was refunded or is disputed. ".formatted(getMissing()));
+            : "%s of the payment was refunded or is disputed. ".formatted(getReversedAmount()));
   }
 
   /** Applies the payment to a suggested order, unless the page showed a different discrepancy. */
@@ -162,9 +162,9 @@ public class PaymentPage extends ReasonForm {
     String shownDiscrepancy = Objects.toString(request.getParameter("accepted" + index), "");
     String discrepancy =
         isUnapplied() && isReadable()
-            ? candidateFinder.of(payment, order).stream()
+            ? candidateFinder.findFor(payment, order).stream()
                 .filter(candidate -> candidate.order().id().equals(order))
-                .map(this::accepted)
+                .map(this::describeDiscrepancy)
                 .findFirst()
                 .orElse("")
             : "";
@@ -184,8 +184,8 @@ public class PaymentPage extends ReasonForm {
     if (order == null || !StoredText.FORM.matcher(order).matches()) {
       return showError("Enter the order that this payment should pay. Nothing was changed.");
     }
-    List<OrderList.Row> matches = orderList.findByIdOrReference(order, Candidates.MAX_MATCHES);
-    if (!Candidates.isOfOneTenant(matches)) {
+    List<OrderList.Row> matches = orderList.findByIdOrReference(order, CandidateOrders.MAX_MATCHES);
+    if (!CandidateOrders.isOfOneTenant(matches)) {
       return showError(
           "Orders of several tenants have this reference. Enter the order's id. Nothing was changed.");
     }
@@ -198,7 +198,7 @@ public class PaymentPage extends ReasonForm {
   }
 
   /** Records that the payment was refunded outside Justonce. */
-  public String refund() {
+  public String markRefunded() {
     return resolve(ResolutionAction.REFUND, null, false, List.of());
   }
 
@@ -216,7 +216,7 @@ public class PaymentPage extends ReasonForm {
     if (error.isPresent()) {
       return showError(error.get());
     }
-    Decision decision = new Decision(ConsolePage.operator(), getReason());
+    Decision decision = new Decision(ConsolePage.operatorName(), getReason());
     try {
       return dualControl
           .resolve(
@@ -242,7 +242,7 @@ public class PaymentPage extends ReasonForm {
         resolved.alreadyResolved()
             ? "The payment was already resolved this way. Nothing was changed."
             : "The payment is resolved." + describeEffectOn(targetOrderId));
-    return ConsolePage.redirectTo(Address.of("payment", "id", id));
+    return ConsolePage.redirectTo(PageUrls.of("payment", "id", id));
   }
 
   private String describeEffectOn(String order) {

@@ -5,8 +5,8 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.Map;
 import org.justonce.admin.approval.DualControl;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.PageUrls;
 import org.justonce.order.RefundResult;
 import org.justonce.order.value.Decision;
 import org.justonce.platform.ProblemException;
@@ -25,18 +25,19 @@ public class PaymentRefundForm {
     return paymentPage.isUnapplied()
         && paymentPage.isReadable()
         && !paymentPage.isOfOtherApplication()
-        && providers.find(paymentPage.getFound().provider()).isPresent();
+        && providers.find(paymentPage.getPayment().provider()).isPresent();
   }
 
   /** Requests the refund once, however often the form is submitted. */
-  public String send() {
+  public String requestRefund() {
     if (!ConsolePage.validateReason(paymentPage.getReason())) {
       return null;
     }
     try {
       return dualControl
           .refundUnapplied(
-              paymentPage.getId(), new Decision(ConsolePage.operator(), paymentPage.getReason()))
+              paymentPage.getId(),
+              new Decision(ConsolePage.operatorName(), paymentPage.getReason()))
           .map(this::showResult, ApprovalPage::redirectTo);
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e, Map.of());
@@ -53,6 +54,6 @@ public class PaymentRefundForm {
         result instanceof RefundResult.Accepted
             ? "Refund requested. Follow it under Refunds."
             : "This refund was already requested. Nothing was changed.");
-    return ConsolePage.redirectTo(Address.of("payment", "id", paymentPage.getId()));
+    return ConsolePage.redirectTo(PageUrls.of("payment", "id", paymentPage.getId()));
   }
 }

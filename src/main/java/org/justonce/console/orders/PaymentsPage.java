@@ -31,7 +31,7 @@ public class PaymentsPage extends ListPage<PaymentView> {
   }
 
   @Override
-  protected List<PaymentView> read(String after, int limit) {
+  protected List<PaymentView> readRows(String after, int limit) {
     Payment.Status status = PageParameters.enumValue("status", Payment.Status.class);
     String provider = PageParameters.text("provider");
     String providerRef = PageParameters.text("providerRef");
@@ -51,12 +51,12 @@ public class PaymentsPage extends ListPage<PaymentView> {
             && !isOtherApplication
             && PageParameters.sort().isByTime();
     TimeRange span =
-        PageParameters.span(
+        PageParameters.timeRange(
             "received", !isSelectiveFilter && (!hasIndex || listsResolvedOfOneTenant));
     return payments.page(
         new PaymentList.Filter(
             status, provider, providerRef, order, amount, span, isOtherApplication),
-        PageParameters.page(after, limit));
+        PageParameters.paging(after, limit));
   }
 
   @Override
@@ -65,12 +65,12 @@ public class PaymentsPage extends ListPage<PaymentView> {
   }
 
   @Override
-  protected Optional<Function<PaymentView, String>> orderOfRow() {
+  protected Optional<Function<PaymentView, String>> orderIdExtractor() {
     return Optional.of(PaymentView::order);
   }
 
   @Override
-  protected List<FileColumn<PaymentView>> columns() {
+  protected List<FileColumn<PaymentView>> exportColumns() {
     return List.of(
         new FileColumn<>(BusinessTime.withZoneName("Received"), PaymentView::at),
         new FileColumn<>("Payment", PaymentView::id),

@@ -62,7 +62,7 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
         last -> last.cursor().encode());
   }
 
-  public void loadOne() {
+  public void loadDetailPage() {
     event = Optional.ofNullable(id).flatMap(events::find);
   }
 
@@ -93,7 +93,7 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
   }
 
   /** Describes the unreadable field of the event's body, or returns null. */
-  public String getFault() {
+  public String getParseError() {
     return event
         .map(ProviderEvent::body)
         .flatMap(body -> ProviderEventStore.parseErrorOf(getEvent().provider(), body))

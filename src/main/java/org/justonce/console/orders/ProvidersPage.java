@@ -6,8 +6,8 @@ import jakarta.inject.Named;
 import java.time.Instant;
 import java.util.List;
 import org.justonce.admin.EventOrderId;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.PageUrls;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
@@ -62,7 +62,7 @@ public class ProvidersPage {
       if (account.failure() != null) {
         return "FAILING";
       }
-      return account.denied() == null ? "ENABLED" : "RESTRICTED";
+      return account.missingPermissions() == null ? "ENABLED" : "RESTRICTED";
     }
   }
 
@@ -70,7 +70,7 @@ public class ProvidersPage {
     if (items == null) {
       items =
           providers.all().stream()
-              .map(one -> new Row(one, accounts.of(one.name()), work.backlog(one.name())))
+              .map(one -> new Row(one, accounts.findOrCreate(one.name()), work.backlog(one.name())))
               .toList();
     }
     return items;
@@ -86,7 +86,7 @@ public class ProvidersPage {
   }
 
   /** Returns the newest events that polling found because their webhook never arrived. */
-  public List<ProviderEvent> getMissed() {
+  public List<ProviderEvent> getMissedWebhooks() {
     Row row = getSelected();
     return row == null
         ? List.of()
@@ -98,9 +98,9 @@ public class ProvidersPage {
   }
 
   /** Returns the provider's work items that have been failing the longest. */
-  public List<WorkItem> getStuck() {
+  public List<WorkItem> getStuckWorkItems() {
     Row row = getSelected();
-    return row == null ? List.of() : work.stuck(row.provider().name(), MAX_STUCK_WORK_ITEMS);
+    return row == null ? List.of() : work.stuckItems(row.provider().name(), MAX_STUCK_WORK_ITEMS);
   }
 
   /** Returns the order id in the event's body, or null. */
@@ -108,7 +108,7 @@ public class ProvidersPage {
     return EventOrderId.extract(event.body()).orElse(null);
   }
 
-  public String checkNow() {
+  public String pollNow() {
     if (getSelected() == null) {
       return null;
     }
@@ -117,6 +117,6 @@ public class ProvidersPage {
     providerLookups.checkNow(name);
     ConsolePage.showSuccess(
         "The provider will be asked within seconds. Reload this page for the result.");
-    return ConsolePage.redirectTo(Address.of("provider", "id", name));
+    return ConsolePage.redirectTo(PageUrls.of("provider", "id", name));
   }
 }

@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.DualControl;
-import org.justonce.admin.approval.Guarded;
+import org.justonce.admin.approval.ResultOrApproval;
 import org.justonce.application.TenantScope;
-import org.justonce.console.page.Address;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.PageParameters;
+import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.order.OrderView;
 import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
 import org.justonce.order.RefundService;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.RefundView;
 import org.justonce.platform.ProblemException;
 
@@ -38,7 +38,7 @@ public class RefundForm extends ReasonForm {
   @Inject private RefundService refunds;
   @Inject private OrderPage orderPage;
 
-  @Inject private Address urls;
+  @Inject private PageUrls urls;
 
   private List<RefundView> requestedRefunds;
   private String amount;
@@ -58,38 +58,38 @@ public class RefundForm extends ReasonForm {
   }
 
   /** Returns the refundable amount in minor units, or null until the order is loaded. */
-  public Long getLeftMinor() {
-    return orderPage.preview().map(DualControl.Preview::maxMinor).orElse(null);
+  public Long getRefundableMinor() {
+    return orderPage.operatorLimits().map(DualControl.AmountLimits::maxMinor).orElse(null);
   }
 
   /** Returns the refundable amount, formatted for an input field. */
-  public String getLeft() {
-    return Amounts.formatNumber(getLeftMinor(), orderPage.currencyOfOrder());
+  public String getRefundableAmount() {
+    return Amounts.formatNumber(getRefundableMinor(), orderPage.currencyOfOrder());
   }
 
-  public String ask(String orderId) {
+  public String requestRefund(String orderId) {
     if (orderPage.getOrder() == null) {
       ConsolePage.showErrorHere("This order does not exist. Nothing was changed.");
       return null;
     }
     List<String> returnedSkus = returnedSkus();
     try {
-      AskRefund command =
+      RefundOrder command =
           new FormFields()
               .withAmount("amountMinor", amount, orderPage.currencyOfOrder())
               .with("reason", getReason())
-              .with("paymentId", getPayment())
+              .with("paymentId", getPaymentId())
               .with("reference", reference)
               .withObjects("returnLines", returnedSkus.stream().map(this::returnLine).toList())
-              .read(AskRefund::read);
+              .read(RefundOrder::read);
       if (command.reason() == null) {
         ConsolePage.showErrorHere("Give a reason. Nothing was changed.");
         return null;
       }
-      Guarded<RefundResult> resultOrApproval =
+      ResultOrApproval<RefundResult> resultOrApproval =
           dualControl.refund(orderId, command, OrderPage.requestsApproval());
-      if (resultOrApproval.waiting().isPresent()) {
-        return ApprovalPage.redirectTo(resultOrApproval.waiting().get());
+      if (resultOrApproval.approval().isPresent()) {
+        return ApprovalPage.redirectTo(resultOrApproval.approval().get());
       }
       RefundResult result = resultOrApproval.result().orElseThrow();
       if (result instanceof RefundResult.Refused rejection) {
@@ -124,12 +124,12 @@ public class RefundForm extends ReasonForm {
   }
 
   /** Returns the id of the payment selected for the refund, or null for any payment. */
-  public String getPayment() {
+  public String getPaymentId() {
     return PageParameters.text("ofPayment");
   }
 
   /** Returns the quantity entered as returned for a SKU, or null before the form is submitted. */
-  public String returnedOf(String sku) {
+  public String returnedQuantity(String sku) {
     return ConsolePage.request().getParameter(RETURNED_PREFIX + sku);
   }
 
@@ -138,17 +138,19 @@ public class RefundForm extends ReasonForm {
     return ConsolePage.request().getParameterMap().keySet().stream()
         .filter(name -> name.startsWith(RETURNED_PREFIX))
         .map(name -> name.substring(RETURNED_PREFIX.length()))
-        .filter(sku -> !returnedOf(sku).strip().matches("0?"))
+        .filter(sku -> !returnedQuantity(sku).strip().matches("0?"))
         .toList();
   }
 
   private FormFields returnLine(String sku) {
-    return new FormFields().with("sku", sku).withNumber("quantity", returnedOf(sku).strip());
+    return new FormFields().with("sku", sku).withNumber("quantity", returnedQuantity(sku).strip());
   }
 
   /** Returns the submitted amount or, by default, the full refundable amount. */
   public String getAmount() {
-    return urls.isSent("refund") || orderPage.getOrder() == null ? amount : getLeft();
+    return urls.isFormSubmitted("refund") || orderPage.getOrder() == null
+        ? amount
+        : getRefundableAmount();
   }
 
   public void setAmount(String amount) {
@@ -163,7 +165,7 @@ public class RefundForm extends ReasonForm {
     this.reference = reference;
   }
 
-  public int unitsLeft(OrderView.Line item) {
+  public int unreturnedUnits(OrderView.Line item) {
     return item.quantity()
         - getItems().stream()
             .flatMap(refund -> refund.returnLines().stream())
@@ -172,10 +174,10 @@ public class RefundForm extends ReasonForm {
             .sum();
   }
 
-  public List<OrderView.Line> getReturnable() {
+  public List<OrderView.Line> getReturnableLines() {
     return Stream.ofNullable(orderPage.getOrder())
         .flatMap(view -> view.lines().stream())
-        .filter(item -> item.sku() != null && unitsLeft(item) > 0)
+        .filter(item -> item.sku() != null && unreturnedUnits(item) > 0)
         .toList();
   }
 }

@@ -23,7 +23,7 @@ public class RefundListPage extends ListPage<RefundView> {
   @Inject private RefundService refunds;
 
   @Override
-  protected List<RefundView> read(String after, int limit) {
+  protected List<RefundView> readRows(String after, int limit) {
     RefundStatus status = PageParameters.enumValue("status", RefundStatus.class);
     return refunds.list(
         PageParameters.tenant(),
@@ -38,14 +38,14 @@ public class RefundListPage extends ListPage<RefundView> {
   }
 
   @Override
-  protected Optional<Function<RefundView, String>> orderOfRow() {
+  protected Optional<Function<RefundView, String>> orderIdExtractor() {
     return Optional.of(RefundView::orderId);
   }
 
   @Override
-  protected List<FileColumn<RefundView>> columns() {
+  protected List<FileColumn<RefundView>> exportColumns() {
     return List.of(
-        new FileColumn<>(BusinessTime.withZoneName("Requested"), RefundView::askedAt),
+        new FileColumn<>(BusinessTime.withZoneName("Requested"), RefundView::requestedAt),
         new FileColumn<>("Refund", RefundView::id),
         new FileColumn<>("Order", RefundView::orderId),
         new FileColumn<>("Provider", RefundView::provider),

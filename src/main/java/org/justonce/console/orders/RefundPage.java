@@ -31,7 +31,7 @@ public class RefundPage extends ReasonForm {
 
   private Optional<Refund> refund = Optional.empty();
 
-  public void loadOne() {
+  public void load() {
     refund = Optional.ofNullable(id).flatMap(refunds::find);
   }
 
@@ -45,7 +45,7 @@ public class RefundPage extends ReasonForm {
     return refund.filter(stored -> stored.isPending() && !stored.isToBeSent()).isPresent();
   }
 
-  public String next(RefundView view) {
+  public String describeProgress(RefundView view) {
     if (view.needsOperator()) {
       return "Needs manual action: the provider is not connected, or has not confirmed the refund.";
     }
@@ -85,7 +85,8 @@ public class RefundPage extends ReasonForm {
     }
     try {
       return dualControl
-          .endRefund(id, succeeded, reference, new Decision(ConsolePage.operator(), getReason()))
+          .resolveRefund(
+              id, succeeded, reference, new Decision(ConsolePage.operatorName(), getReason()))
           .map(this::showResult, ApprovalPage::redirectTo);
     } catch (ProblemException e) {
       return showError(
@@ -108,7 +109,7 @@ public class RefundPage extends ReasonForm {
 
   private String showError(String message) {
     ConsolePage.showErrorHere(message);
-    loadOne();
+    load();
     return null;
   }
 

@@ -32,34 +32,34 @@ public class SplitForm {
 
   /** The shares into which the payment was split; none if it was not. */
   public List<PaymentView> getShares() {
-    return paymentPage.getFound() == null ? List.of() : payments.sharesOf(paymentPage.getId());
+    return paymentPage.getPayment() == null ? List.of() : payments.sharesOf(paymentPage.getId());
   }
 
-  public List<Integer> getRows() {
+  public List<Integer> getRowNumbers() {
     return IntStream.rangeClosed(1, ROWS).boxed().toList();
   }
 
   /** Returns the submitted value of a field in a row, or an empty string. */
-  public String typed(String field, int row) {
+  public String inputValue(String field, int row) {
     return Objects.toString(ConsolePage.request().getParameter(field + row), "").strip();
   }
 
   /** Splits the payment into one share for each row that is filled in. */
-  public String send() {
+  public String split() {
     if (!paymentPage.isReadable()) {
       return paymentPage.showError("This payment's data cannot be read. Nothing was changed.");
     }
-    String currency = paymentPage.getFound().currency();
+    String currency = paymentPage.getPayment().currency();
     Map<String, PaymentShare> shares = new LinkedHashMap<>();
-    for (int row : getRows()) {
-      String order = typed("shareOrder", row);
-      String amount = typed("shareAmount", row);
+    for (int row : getRowNumbers()) {
+      String order = inputValue("shareOrder", row);
+      String amount = inputValue("shareAmount", row);
       if (order.isEmpty() && amount.isEmpty()) {
         continue;
       }
       List<OrderList.Row> matches =
           StoredText.FORM.matcher(order).matches()
-              ? orders.findByIdOrReference(order, Candidates.MAX_MATCHES)
+              ? orders.findByIdOrReference(order, CandidateOrders.MAX_MATCHES)
               : List.of();
       Optional<BigInteger> amountMinor =
           Amounts.parseMinor(amount, currency)
@@ -67,7 +67,7 @@ public class SplitForm {
       String error =
           matches.isEmpty()
               ? "No order has this reference or id."
-              : !Candidates.isOfOneTenant(matches)
+              : !CandidateOrders.isOfOneTenant(matches)
                   ? "Orders of several tenants have this reference. Enter the order's id."
                   : shares.containsKey(matches.get(0).id())
                       ? "This order already has a share."
@@ -81,7 +81,7 @@ public class SplitForm {
       shares.put(
           id,
           new PaymentShare(
-              id, amountMinor.get().longValueExact(), !typed("shareAccepted", row).isEmpty()));
+              id, amountMinor.get().longValueExact(), !inputValue("shareAccepted", row).isEmpty()));
     }
     return shares.isEmpty()
         ? paymentPage.showError("Enter at least one order and its amount. Nothing was changed.")

@@ -105,7 +105,7 @@ public final class Timeline {
    *
    * @param entries one more than the limit, except on the last page
    */
-  static List<Entry> page(List<Entry> entries, int limit, List<Approval> approvals) {
+  static List<Entry> mergeWithApprovals(List<Entry> entries, int limit, List<Approval> approvals) {
     List<Entry> page = new ArrayList<>();
     for (int i = 0; i < Math.min(limit, entries.size()); i++) {
       Instant from = entries.get(i).at();
@@ -138,7 +138,7 @@ public final class Timeline {
                 approval.requestedBy(),
                 approval.decidedBy()),
         null,
-        new Amounts().formatted(approval.note()));
+        new Amounts().formatAmountsIn(approval.note()));
   }
 
   private static String paymentTitle(String type, AttemptOutcome outcome, String amountSuffix) {

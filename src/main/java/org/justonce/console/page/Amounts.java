@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.order.value.Stake;
+import org.justonce.order.value.MoneyAtRisk;
 
 /**
  * Converts between minor units and the decimal amounts that operators read and type. Input may use
@@ -44,7 +44,7 @@ public class Amounts {
     if (amount == null) {
       return NONE;
     }
-    if (currency.equals(Stake.UNKNOWN)) {
+    if (currency.equals(MoneyAtRisk.UNKNOWN_CURRENCY)) {
       return "Unknown amount";
     }
     String symbol =
@@ -98,7 +98,7 @@ public class Amounts {
   }
 
   /** Formats the minor-unit amounts within an API message. A null message gives null. */
-  public String formatted(String sentence) {
+  public String formatAmountsIn(String sentence) {
     if (sentence == null || !sentence.contains("in minor units")) {
       return sentence;
     }

@@ -15,7 +15,7 @@ import java.util.Locale;
 public record Concern(
     String title, long count, Instant since, String advice, String address, boolean isUrgent) {
 
-  public boolean isOn(String page) {
+  public boolean linksTo(String page) {
     return address.equals(page) || address.startsWith(page + "?");
   }
 

@@ -37,7 +37,7 @@ public final class ConsolePage {
     return (HttpServletRequest) FacesContext.getCurrentInstance().getExternalContext().getRequest();
   }
 
-  public static String operator() {
+  public static String operatorName() {
     return request().getUserPrincipal().getName();
   }
 
@@ -80,7 +80,7 @@ public final class ConsolePage {
         "%s Nothing was changed."
             .formatted(
                 fieldErrors.isEmpty()
-                    ? new Amounts().formatted(invalid.problem().detail())
+                    ? new Amounts().formatAmountsIn(invalid.problem().detail())
                     : fieldErrors + "."));
   }
 
@@ -94,7 +94,7 @@ public final class ConsolePage {
   public static String rejectionMessage(Refusal rejection) {
     String detail =
         TRAILING_STATUS
-            .matcher(new Amounts().formatted(rejection.detail()))
+            .matcher(new Amounts().formatAmountsIn(rejection.detail()))
             .replaceAll(
                 state ->
                     state.group().equals("PAID")
@@ -131,7 +131,7 @@ public final class ConsolePage {
    *
    * @param name the name of the download, without its extension
    */
-  public static void send(Path file, TableFormat format, String name) throws IOException {
+  public static void sendFile(Path file, TableFormat format, String name) throws IOException {
     FacesContext faces = FacesContext.getCurrentInstance();
     ExternalContext response = faces.getExternalContext();
     response.responseReset();
@@ -151,11 +151,11 @@ public final class ConsolePage {
     Path write() throws IOException;
   }
 
-  /** Sends a file like {@link #send}. With too many rows, shows an error and returns false. */
-  public static boolean trySend(FileSource file, TableFormat format, String name)
+  /** Sends a file like {@link #sendFile}. With too many rows, shows an error and returns false. */
+  public static boolean trySendFile(FileSource file, TableFormat format, String name)
       throws IOException {
     try {
-      send(file.write(), format, name);
+      sendFile(file.write(), format, name);
       return true;
     } catch (TooManyRowsException e) {
       showErrorHere(e.getMessage() + " Choose fewer days, or save it as CSV.");

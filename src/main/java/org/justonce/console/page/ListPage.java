@@ -29,15 +29,15 @@ public abstract class ListPage<T> extends PagedList<T> {
    * @param afterCursor a value of {@link #cursor}; null for the first page
    * @throws ProblemException if a parameter is invalid
    */
-  protected abstract List<T> read(String afterCursor, int limit);
+  protected abstract List<T> readRows(String afterCursor, int limit);
 
   /** Returns the cursor that continues the list after this row. */
   protected abstract String cursor(T row);
 
-  protected abstract List<FileColumn<T>> columns();
+  protected abstract List<FileColumn<T>> exportColumns();
 
   /** Returns a function from row to order id if the export needs an "Order reference" column. */
-  protected Optional<Function<T, String>> orderOfRow() {
+  protected Optional<Function<T, String>> orderIdExtractor() {
     return Optional.empty();
   }
 
@@ -50,11 +50,11 @@ public abstract class ListPage<T> extends PagedList<T> {
 
   /** Loads a page of the list, or sends the whole list as a file if the URL asks for one. */
   public void load() throws IOException {
-    loadPage(limit -> read(PageParameters.text("after"), limit), this::cursor);
-    Optional<TableFormat> format = PageParameters.format();
+    loadPage(limit -> readRows(PageParameters.text("after"), limit), this::cursor);
+    Optional<TableFormat> format = PageParameters.exportFormat();
     if (format.isPresent() && !ConsolePage.isSearchRejected()) {
-      String name = new Address().getPage().replace(".xhtml", "");
-      ConsolePage.trySend(
+      String name = new PageUrls().getPage().replace(".xhtml", "");
+      ConsolePage.trySendFile(
           () -> format.get().write(name, ConsolePage.language(), this::writeTo),
           format.get(),
           name + "-" + BusinessTime.today());
@@ -63,7 +63,7 @@ public abstract class ListPage<T> extends PagedList<T> {
 
   private void writeTo(TableWriter table) throws IOException {
     table.write(columnsFor(List.of()).stream().map(FileColumn::title).toList());
-    List<T> rows = read(null, EXPORT_BATCH_SIZE);
+    List<T> rows = readRows(null, EXPORT_BATCH_SIZE);
     while (!rows.isEmpty()) {
       List<FileColumn<T>> columns = columnsFor(rows);
       for (T row : rows) {
@@ -72,13 +72,13 @@ public abstract class ListPage<T> extends PagedList<T> {
                 .map(column -> BusinessTime.toExportValue(column.cell().apply(row)))
                 .toList());
       }
-      rows = read(cursor(rows.get(rows.size() - 1)), EXPORT_BATCH_SIZE);
+      rows = readRows(cursor(rows.get(rows.size() - 1)), EXPORT_BATCH_SIZE);
     }
   }
 
   private List<FileColumn<T>> columnsFor(List<T> rows) {
-    List<FileColumn<T>> columns = new ArrayList<>(columns());
-    orderOfRow()
+    List<FileColumn<T>> columns = new ArrayList<>(exportColumns());
+    orderIdExtractor()
         .ifPresent(
             order -> {
               Map<String, String> references =

@@ -53,13 +53,15 @@ public final class PageParameters {
   }
 
   /** Returns the options of a status filter, including "ANY". */
-  public static List<String> statuses(Enum<?>[] all) {
+  public static List<String> statusOptions(Enum<?>[] all) {
     return Stream.concat(Stream.of(ANY), Stream.of(all).map(Enum::name)).toList();
   }
 
-  /** Combines the time range of {@link #span(String)} with a cursor, which is null on page one. */
+  /**
+   * Combines the time range of {@link #timeRange(String)} with a cursor, which is null on page one.
+   */
   public static TimeSlice slice(String prefix, boolean isNewestFirst, String cursor) {
-    TimeRange range = span(prefix);
+    TimeRange range = timeRange(prefix);
     return new TimeSlice(
         range.after(),
         range.before(),
@@ -81,7 +83,7 @@ public final class PageParameters {
   }
 
   /** Returns the paging for the requested sort order, by default newest first. */
-  public static Paging page(String after, int limit) {
+  public static Paging paging(String after, int limit) {
     return new Paging(sort(), after, limit);
   }
 
@@ -95,7 +97,7 @@ public final class PageParameters {
    *
    * @param prefix "created" selects the parameters {@code createdAfter} and {@code createdBefore}
    */
-  public static TimeRange span(String prefix) {
+  public static TimeRange timeRange(String prefix) {
     LocalDate from = day("from");
     LocalDate to = day("to");
     if (from != null && to != null && from.isAfter(to)) {
@@ -106,19 +108,19 @@ public final class PageParameters {
   }
 
   /**
-   * Reads the time range like {@link #span(String)}. If the query needs a scan and the range has no
-   * start, limits the range to 31 days and warns the operator.
+   * Reads the time range like {@link #timeRange(String)}. If the query needs a scan and the range
+   * has no start, limits the range to 31 days and warns the operator.
    *
    * @param needsScan whether no index serves the filter
    */
-  public static TimeRange span(String prefix, boolean needsScan) {
-    TimeRange range = span(prefix);
+  public static TimeRange timeRange(String prefix, boolean needsScan) {
+    TimeRange range = timeRange(prefix);
     if (!needsScan || range.after() != null) {
       return range;
     }
     Instant last = range.before() == null ? StoredInstant.now() : range.before().minusNanos(1);
     LocalDate first = LocalDate.ofInstant(last, BusinessTime.zone()).minusDays(DEFAULT_DAYS - 1);
-    if (format().isEmpty()) {
+    if (exportFormat().isEmpty()) {
       ConsolePage.warn(
           "This list goes back to " + first + ". Choose an earlier From day to see more.");
     }
@@ -131,7 +133,7 @@ public final class PageParameters {
       throw invalid("'hours' must be a number such as 24.");
     }
     return hours == null
-        ? TimeRange.ALWAYS
+        ? TimeRange.UNBOUNDED
         : new TimeRange(StoredInstant.now().minus(Duration.ofHours(Long.parseLong(hours))), null);
   }
 
@@ -140,7 +142,7 @@ public final class PageParameters {
   }
 
   /** Returns the requested export format, or empty if the HTML page is requested. */
-  public static Optional<TableFormat> format() {
+  public static Optional<TableFormat> exportFormat() {
     String format = ConsolePage.request().getParameter("format");
     return Stream.of(TableFormat.values())
         .filter(candidate -> candidate.name().equalsIgnoreCase(format))

@@ -31,7 +31,7 @@ public class Times {
 
   /** Formats a time like {@code 2030-12-31 23:59:59 UTC}. */
   public String exact(Object time) {
-    return exactly(instant(time));
+    return formatExact(instant(time));
   }
 
   /** Formats a time like "3 min ago" or "in 2 h", or as a date if it is a day or more away. */
@@ -53,7 +53,7 @@ public class Times {
   }
 
   /** Formats a time like {@link #exact}. Null gives a dash. */
-  public static String exactly(Instant time) {
+  public static String formatExact(Instant time) {
     return time == null ? NONE : EXACT.format(time.atZone(BusinessTime.zone()));
   }
 
@@ -69,7 +69,7 @@ public class Times {
     return YearMonth.from(BusinessTime.today()).minusMonths(monthsAgo);
   }
 
-  public String clock(Instant time) {
+  public String timeOfDay(Instant time) {
     return format("HH:mm:ss").format(time.atZone(BusinessTime.zone()));
   }
 

@@ -33,18 +33,18 @@ public class ImportForm implements Serializable {
   private final Map<String, String> optionValues = new HashMap<>();
 
   /** Stores the upload and redirects to its preview. */
-  synchronized String send(Part file) throws IOException {
+  synchronized String uploadAndPreview(Part file) throws IOException {
     deleteUpload();
     Path upload = Files.createTempFile("justonce-", ".upload");
     uploadPath = upload.toString();
     try (InputStream in = file.getInputStream()) {
       copy(in, upload);
     }
-    return read();
+    return startPreview();
   }
 
   /** Starts a preview of the stored file with the import options of this request. */
-  synchronized String read() throws IOException {
+  synchronized String startPreview() throws IOException {
     optionValues.clear();
     try {
       ImportOptions options =
@@ -54,7 +54,8 @@ public class ImportForm implements Serializable {
       try (InputStream in = Files.newInputStream(Path.of(uploadPath))) {
         copy(in, copy);
       }
-      importId = imports.begin(new ProductFile(copy, options), true, ConsolePage.operator()).id();
+      importId =
+          imports.begin(new ProductFile(copy, options), true, ConsolePage.operatorName()).id();
       return ConsolePage.redirectTo(ProductImportPage.URL_PREFIX + importId);
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e.problem().detail());
@@ -74,7 +75,7 @@ public class ImportForm implements Serializable {
   }
 
   /** Returns an option of the displayed import, or an empty string if it was not set. */
-  public synchronized String choice(String name) {
+  public synchronized String option(String name) {
     return hasFileOf(ConsolePage.request().getParameter("id"))
         ? optionValues.getOrDefault(name, "")
         : "";

@@ -16,17 +16,17 @@ public class ProductExportPage {
 
   @Inject private ProductExport export;
 
-  public void xlsx() throws IOException {
+  public void downloadXlsx() throws IOException {
     send(TableFormat.XLSX);
   }
 
   /** Downloads a CSV file with the number format of the browser's language. */
-  public void csv() throws IOException {
+  public void downloadCsv() throws IOException {
     send(TableFormat.CSV);
   }
 
   private void send(TableFormat format) throws IOException {
     Locale language = ConsolePage.language();
-    ConsolePage.send(export.write(format, language), format, "products");
+    ConsolePage.sendFile(export.write(format, language), format, "products");
   }
 }

@@ -92,17 +92,17 @@ public class ProductImportPage {
   }
 
   /** Returns the import, or null if it does not exist. */
-  public ImportView getFound() {
+  public ImportView getReport() {
     return productImport.map(ProductImport::view).orElse(null);
   }
 
   /** Uploads the file and redirects to the preview of its changes. */
-  public String send() throws IOException {
+  public String upload() throws IOException {
     if (file == null || file.getSize() == 0) {
       ConsolePage.showErrorHere("Choose a file that is not empty.");
       return null;
     }
-    return form.send(file);
+    return form.uploadAndPreview(file);
   }
 
   /** Whether the uploaded file can be previewed again with other options. */
@@ -112,8 +112,8 @@ public class ProductImportPage {
         && form.hasFileOf(id);
   }
 
-  public String readAgain() throws IOException {
-    return form.read();
+  public String previewAgain() throws IOException {
+    return form.startPreview();
   }
 
   /**
@@ -124,7 +124,7 @@ public class ProductImportPage {
   public record Field(String key, String label, String title) {}
 
   public List<Field> getFields() {
-    ImportView report = getFound();
+    ImportView report = getReport();
     return report != null && report.columns() != null
         ? ImportOptions.FIELDS.stream()
             .map(key -> new Field(key, FIELD_LABELS.get(key), report.columns().get(key)))
@@ -136,9 +136,9 @@ public class ProductImportPage {
     return getFields().stream().filter(field -> field.title() != null).toList();
   }
 
-  public List<String> getTitles() {
+  public List<String> getColumnTitles() {
     return Stream.concat(
-            getMappedFields().stream().map(Field::title), getFound().ignoredColumns().stream())
+            getMappedFields().stream().map(Field::title), getReport().ignoredColumns().stream())
         .distinct()
         .toList();
   }
@@ -159,13 +159,14 @@ public class ProductImportPage {
   }
 
   public String getSummary() {
-    ImportView report = getFound();
-    int errorCount = report.wrong();
+    ImportView report = getReport();
+    int errorCount = report.problemCount();
     int hiddenRows = report.hiddenRows();
     String counts =
         "%d new, %d changed, %d unchanged"
-                .formatted(report.made(), report.changed(), report.unchanged())
-            + (report.skipped() == 0 ? "" : ", " + report.skipped() + " skipped")
+                .formatted(
+                    report.createdProducts(), report.changedProducts(), report.unchangedProducts())
+            + (report.skippedRows() == 0 ? "" : ", " + report.skippedRows() + " skipped")
             + (hiddenRows == 0 ? "" : " (hidden rows included: " + hiddenRows + ")");
     return switch (productImport.orElseThrow().state()) {
       case READING -> "The file is being read: %d rows so far.".formatted(report.rowsRead());
@@ -186,9 +187,9 @@ public class ProductImportPage {
   }
 
   /** Lists the columns and sheets that were ignored, or returns null. */
-  public String getIgnored() {
-    List<String> ignored = new ArrayList<>(getFound().ignoredColumns());
-    getFound().ignoredSheets().forEach(name -> ignored.add("sheet " + name));
+  public String getIgnoredNote() {
+    List<String> ignored = new ArrayList<>(getReport().ignoredColumns());
+    getReport().ignoredSheets().forEach(name -> ignored.add("sheet " + name));
     return ignored.isEmpty() ? null : "Ignored: " + String.join(", ", ignored) + ".";
   }
 
@@ -196,7 +197,7 @@ public class ProductImportPage {
   public List<ImportView.Change> getChanges() {
     return productImport.orElseThrow().state() == ImportState.REFUSED
         ? List.of()
-        : getFound().changes();
+        : getReport().changes();
   }
 
   public String describe(ImportView.Change change) {

@@ -60,16 +60,16 @@ public class ProductPage extends ReasonForm {
   }
 
   /** Returns the forms' target URL, which keeps the SKU when a submission is rejected. */
-  public String getAddress() {
+  public String getUrl() {
     return urlOf(sku);
   }
 
   /** Returns the product, or null if it does not exist. */
-  public ProductView getFound() {
+  public ProductView getProduct() {
     return product.orElse(null);
   }
 
-  public boolean isTracked() {
+  public boolean isStockTracked() {
     return product.filter(ProductView::trackStock).isPresent();
   }
 
@@ -85,11 +85,11 @@ public class ProductPage extends ReasonForm {
         : null;
   }
 
-  public List<StockMovement> getMovements() {
+  public List<StockMovement> getLatestStockMovements() {
     return queries.movements(sku, null, MAX_MOVEMENTS_SHOWN).orElse(List.of());
   }
 
-  public String change() {
+  public String save() {
     try {
       return showResult(catalogue.put(form.command(sku)), "The product is saved, and on sale.");
     } catch (ProblemException e) {
@@ -112,7 +112,7 @@ public class ProductPage extends ReasonForm {
   }
 
   /** Records a stock movement, which adds or removes units. */
-  public String move() {
+  public String moveStock() {
     try {
       MoveStock command =
           MoveStock.read(
@@ -122,7 +122,7 @@ public class ProductPage extends ReasonForm {
                   .with("reference", movementReference)
                   .with("reason", getReason())
                   .document());
-      MovementResult result = catalogue.move(command, ConsolePage.operator());
+      MovementResult result = catalogue.moveStock(command, ConsolePage.operatorName());
       if (result instanceof MovementResult.Rejected rejection) {
         fillEditForm();
         return showError(rejection.problem());

@@ -37,7 +37,7 @@ public class HistoryResource {
       @PathParam("id") String orderId,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
-    HistoryPage page = HistoryPage.read(limit, after);
+    HistoryPageRequest page = HistoryPageRequest.read(limit, after);
     return page.toResponse(queries, TenantScope.of(CallerTenant.require(request)), orderId, uri);
   }
 }

@@ -119,7 +119,7 @@ public class OrderResource {
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     ListParameters<OrderStatus> page = ListParameters.read(OrderStatus.class, status, limit, after);
-    String orderNumber = Nfc.of(QueryParameter.text("reference", reference));
+    String orderNumber = Nfc.normalize(QueryParameter.text("reference", reference));
     List<OrderView> found =
         queries.list(
             OrderFilter.ofTenant(
@@ -146,10 +146,10 @@ public class OrderResource {
     RequestDocument emptyBody = RequestDocumentReader.optional(body);
     emptyBody.refuseUnknownMembers();
     emptyBody.throwIfInvalid();
-    if (thresholds.isEnabled() && queries.isBilledLater(id)) {
+    if (thresholds.isEnabled() && queries.isInvoiceOrManualCapture(id)) {
       thresholds.rejectOperatorsIfEnabled();
     }
-    return Changes.toResponse(
+    return ChangeResponses.toResponse(
         orders.cancel(tenant(), id, Arrival.byApi()), Response.Status.OK, OrderView::json);
   }
 
@@ -163,7 +163,7 @@ public class OrderResource {
     ExtendOrder command = ExtendOrder.read(RequestDocumentReader.required(body));
     // An operator could otherwise cancel without a second approval, by setting an early expiry.
     thresholds.rejectOperatorsIfEnabled();
-    return Changes.toResponse(
+    return ChangeResponses.toResponse(
         deadlines.extend(tenant, id, command, Arrival.byApi()),
         Response.Status.OK,
         OrderView::json);
@@ -178,7 +178,7 @@ public class OrderResource {
     TenantScope tenant = tenant();
     CapturePayment command = CapturePayment.read(RequestDocumentReader.optional(body));
     thresholds.rejectOperatorsIfEnabled();
-    return Changes.toResponse(
+    return ChangeResponses.toResponse(
         captures.capture(tenant, id, command, Arrival.byApi()),
         Response.Status.ACCEPTED,
         OrderView::json);

@@ -26,7 +26,7 @@ public final class OrderedSkus {
   private OrderedSkus() {}
 
   /** Reads the SKUs from an in-memory body, and resets the stream so that it can be read again. */
-  public static Set<String> in(InputStream body) {
+  public static Set<String> readFrom(InputStream body) {
     Set<String> skus = new HashSet<>();
     if (body instanceof ByteArrayInputStream bytes && bytes.available() > 0) {
       try (JsonParser parser = JSON.createParser(bytes)) {

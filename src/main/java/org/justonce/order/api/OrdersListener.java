@@ -86,17 +86,18 @@ public class OrdersListener implements MessageListener {
     TenantScope tenant = TenantScope.of(message.tenant());
     Arrival arrival = new Arrival(Door.QUEUE, null, null);
     if (message instanceof OrderMessage.Capture request) {
-      return Changes.toReply(
+      return ChangeResponses.toReply(
           captures.capture(tenant, request.orderId(), request.command(), arrival),
           Response.Status.ACCEPTED);
     }
     if (message instanceof OrderMessage.Extend request) {
-      return Changes.toReply(
+      return ChangeResponses.toReply(
           deadlines.extend(tenant, request.orderId(), request.command(), arrival),
           Response.Status.OK);
     }
     if (message instanceof OrderMessage.Cancel request) {
-      return Changes.toReply(orders.cancel(tenant, request.orderId(), arrival), Response.Status.OK);
+      return ChangeResponses.toReply(
+          orders.cancel(tenant, request.orderId(), arrival), Response.Status.OK);
     }
     return place((OrderMessage.Place) message);
   }

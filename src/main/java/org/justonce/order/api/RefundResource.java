@@ -28,7 +28,7 @@ import org.justonce.order.Refund;
 import org.justonce.order.RefundResult;
 import org.justonce.order.RefundService;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.RefundView;
 import org.justonce.platform.CallerTenant;
@@ -66,13 +66,14 @@ public class RefundResource {
   public Response create(@PathParam("id") String orderId, RequestDocument body) {
     String tenant = CallerTenant.require(request);
     thresholds.rejectOperatorsIfEnabled();
-    AskRefund command = AskRefund.read(body).withKey(idempotencyKeyHeader.fields(request));
+    RefundOrder command =
+        RefundOrder.read(body).withIdempotencyKey(idempotencyKeyHeader.fields(request));
     RefundResult result =
         refunds.request(TenantScope.of(tenant), orderId, command, Arrival.byApi());
     if (result instanceof RefundResult.Accepted accepted) {
       String order = Identifiers.inSmallLetters(orderId);
       String currency = accepted.parts().get(0).view().currency();
-      audit.recordMoney(
+      audit.recordMoneyDecision(
           CurrentCaller.get().name(),
           AuditAction.ORDER_REFUNDED,
           order,
@@ -123,14 +124,14 @@ public class RefundResource {
   @GET
   @RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN})
   public Response list(@PathParam("id") String orderId) {
-    return listOf(
+    return toListResponse(
         refunds.ofOrder(TenantScope.of(CallerTenant.require(request)), orderId),
         orderId,
         RefundView::json);
   }
 
   /** Lists the refunds as {@code toJson} renders them; 404 if {@code found} is empty. */
-  public static Response listOf(
+  public static Response toListResponse(
       Optional<List<Refund>> found, String orderId, Function<RefundView, JsonObject> toJson) {
     if (found.isEmpty()) {
       return Refusals.orderNotFound(orderId);

@@ -44,7 +44,7 @@ public class AuthorizationStore {
 
   /** Stores a new authorization with the status {@code HELD}. */
   public PaymentAuthorization add(AuthorizationFact fact, Instant now) {
-    PaymentAuthorization added = new PaymentAuthorization(idOf(fact.money()), fact, now);
+    PaymentAuthorization added = new PaymentAuthorization(idOf(fact.payment()), fact, now);
     entityManager.persist(added);
     entityManager.flush();
     return added;
@@ -61,7 +61,7 @@ public class AuthorizationStore {
   }
 
   /** The order of the authorization with this provider and reference. It needs no lock. */
-  public Optional<String> orderOf(PaymentFact payment) {
+  public Optional<String> findOrderId(PaymentFact payment) {
     String sql = "SELECT order_id FROM payment_authorization WHERE id = ?";
     return database.readWithoutWaiting(sql, row -> row.getString(1), idOf(payment)).stream()
         .findFirst();
@@ -83,7 +83,7 @@ public class AuthorizationStore {
       PaymentAuthorization hold, String reference, long amountMinor, Instant refundedAt) {
     boolean isUncapturedAmount = hold.releaseRef() == null && amountMinor == hold.releasedMinor();
     if (isUncapturedAmount
-        && (amountMinor > hold.money().amountMinor() - amountMinor
+        && (amountMinor > hold.asPayment().amountMinor() - amountMinor
             || Duration.between(refundedAt, hold.endedAt()).abs().compareTo(RELEASE_WINDOW) <= 0)) {
       hold.setReleaseRef(reference);
     }
@@ -91,7 +91,7 @@ public class AuthorizationStore {
 
   /** Deletes a stored refund that was really the hold's release, reported before the hold ended. */
   public void deleteReleaseRefund(PaymentAuthorization hold) {
-    PaymentFact payment = hold.money();
+    PaymentFact payment = hold.asPayment();
     String earlyRefundsSql =
         """
         SELECT back_ref, amount_minor, provider_time FROM money_back

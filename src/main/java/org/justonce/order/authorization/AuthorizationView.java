@@ -8,7 +8,7 @@ import jakarta.json.JsonValue;
 import java.time.Instant;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.json.StoredJson;
-import org.justonce.order.value.AuthorizationRequest;
+import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.order.value.AuthorizationStatus;
 
 /**
@@ -28,12 +28,12 @@ public record AuthorizationView(
     String reason) {
 
   public static AuthorizationView of(PaymentAuthorization hold) {
-    AuthorizationRequest state = hold.request();
+    AuthorizationSnapshot state = hold.snapshot();
     return new AuthorizationView(
         state.status(),
-        hold.money().amountMinor(),
+        hold.asPayment().amountMinor(),
         state.hold().captureBefore(),
-        hold.money().provider(),
+        hold.asPayment().provider(),
         state.providerRef(),
         state.captureMinor() == 0 ? null : state.captureMinor(),
         hold.reason());
@@ -41,7 +41,7 @@ public record AuthorizationView(
 
   /** Reads the column in which {@link #json} was stored. */
   static AuthorizationView parse(String column) {
-    JsonObject json = StoredJson.object(column);
+    JsonObject json = StoredJson.parseObject(column);
     return new AuthorizationView(
         AuthorizationStatus.valueOf(json.getString("status")),
         json.getJsonNumber("amountMinor").longValueExact(),

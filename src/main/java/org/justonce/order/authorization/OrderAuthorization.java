@@ -42,15 +42,15 @@ public class OrderAuthorization {
     return manualCapture == 1;
   }
 
-  public boolean securesOrder() {
-    return status != null && status.securesOrder();
+  public boolean isHeldOrCapturing() {
+    return status != null && status.isHeldOrCapturing();
   }
 
   public boolean isCapturing() {
     return status == AuthorizationStatus.CAPTURING;
   }
 
-  public void copy(PaymentAuthorization hold) {
+  public void copyFrom(PaymentAuthorization hold) {
     status = hold.status();
     json = AuthorizationView.of(hold).json().toString();
   }
@@ -58,8 +58,8 @@ public class OrderAuthorization {
   public boolean isCopyOf(PaymentAuthorization hold) {
     AuthorizationView copy = view();
     return copy != null
-        && copy.provider().equals(hold.money().provider())
-        && copy.providerRef().equals(hold.request().providerRef());
+        && copy.provider().equals(hold.asPayment().provider())
+        && copy.providerRef().equals(hold.snapshot().providerRef());
   }
 
   /** Returns null if the order has no hold. */

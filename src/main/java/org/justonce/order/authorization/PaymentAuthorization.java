@@ -11,9 +11,9 @@ import java.time.Instant;
 import java.util.Objects;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AuthorizationFact;
-import org.justonce.order.value.AuthorizationRequest;
+import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.order.value.AuthorizationStatus;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.PaymentFact;
 
 /**
@@ -105,12 +105,12 @@ public class PaymentAuthorization {
   /** Creates a hold with the status {@code HELD}, whose first lookup is due immediately. */
   PaymentAuthorization(String id, AuthorizationFact fact, Instant now) {
     this.id = id;
-    orderId = fact.money().orderId();
-    provider = fact.money().provider();
-    providerRef = fact.money().providerRef();
+    orderId = fact.payment().orderId();
+    provider = fact.payment().provider();
+    providerRef = fact.payment().providerRef();
     paymentRef = providerRef;
-    amountMinor = fact.money().amountMinor();
-    currency = fact.money().currency();
+    amountMinor = fact.payment().amountMinor();
+    currency = fact.payment().currency();
     pageId = fact.pageId();
     captureBefore = fact.captureBefore();
     recordedAt = now;
@@ -124,7 +124,7 @@ public class PaymentAuthorization {
     captureBefore = fact.captureBefore() == null ? captureBefore : fact.captureBefore();
   }
 
-  public void markAnnounced() {
+  public void markAttachedToOrder() {
     announced = 1;
     transitionTo(AuthorizationStatus.HELD, null, null);
   }
@@ -145,7 +145,7 @@ public class PaymentAuthorization {
   }
 
   private void transitionTo(AuthorizationStatus next, Long minor, String reasonCode) {
-    if (!status.isLive()) {
+    if (!status.isActive()) {
       throw new IllegalStateException("it is " + status);
     }
     status = next;
@@ -156,7 +156,7 @@ public class PaymentAuthorization {
   }
 
   /** Replaces an idempotency key for which the provider only replays an error. */
-  public void changeKey() {
+  public void rotateIdempotencyKey() {
     keyNumber++;
     sentAt = null;
   }
@@ -167,7 +167,7 @@ public class PaymentAuthorization {
 
   /** Schedules the next lookup for this time, or for the hold's expiry if that is earlier. */
   public void scheduleLookup(Instant time) {
-    dueAt = is(AuthorizationStatus.HELD) && lapsesAt().isBefore(time) ? lapsesAt() : time;
+    dueAt = is(AuthorizationStatus.HELD) && expiresAt().isBefore(time) ? expiresAt() : time;
   }
 
   /** Sets the capture's reference, which may differ from the hold's, and its time or null. */
@@ -216,27 +216,27 @@ public class PaymentAuthorization {
         && (page.equals(pageId) || page.equals(providerRef));
   }
 
-  public boolean covers(long totalMinor, String orderCurrency) {
+  public boolean hasAmount(long totalMinor, String orderCurrency) {
     return amountMinor == totalMinor && currency.equals(orderCurrency);
   }
 
-  public boolean hasCapture(long minor) {
+  public boolean hasCaptureAmount(long minor) {
     return captureMinor != null && captureMinor == minor;
   }
 
   /** Whether the hold waits to be released only because its order had another hold. */
-  public boolean isSpare() {
+  public boolean isUnreleasedDuplicate() {
     return SECOND_AUTHORIZATION.equals(reason)
         && is(AuthorizationStatus.RELEASING)
         && sentAt == null;
   }
 
   /** Whether the status and idempotency key are the same as in this snapshot. */
-  public boolean isUnchangedSince(AuthorizationRequest request) {
+  public boolean isUnchangedSince(AuthorizationSnapshot request) {
     return is(request.status()) && keyNumber == request.keyNumber();
   }
 
-  public boolean isAnnounced() {
+  public boolean wasAttachedToOrder() {
     return announced == 1;
   }
 
@@ -245,13 +245,13 @@ public class PaymentAuthorization {
     return is(AuthorizationStatus.CAPTURING) && sentAt != null;
   }
 
-  public Instant lapsesAt() {
+  public Instant expiresAt() {
     return captureBefore == null ? recordedAt.plus(MAX_HOLD_TIME) : captureBefore;
   }
 
   /** The uncaptured amount that was released when the hold ended; 0 until then. */
   long releasedMinor() {
-    return status.isLive() ? 0 : amountMinor - Objects.requireNonNullElse(captureMinor, 0L);
+    return status.isActive() ? 0 : amountMinor - Objects.requireNonNullElse(captureMinor, 0L);
   }
 
   Instant endedAt() {
@@ -278,13 +278,13 @@ public class PaymentAuthorization {
     return failedCaptures;
   }
 
-  public PaymentFact money() {
+  public PaymentFact asPayment() {
     return new PaymentFact(provider, paymentRef, orderId, amountMinor, currency);
   }
 
-  public AuthorizationRequest request() {
+  public AuthorizationSnapshot snapshot() {
     PaymentFact held = new PaymentFact(provider, providerRef, orderId, amountMinor, currency);
-    return new AuthorizationRequest(
+    return new AuthorizationSnapshot(
         id,
         new AuthorizationFact(held, pageId, captureBefore),
         pageId == null ? providerRef : pageId,
@@ -293,13 +293,13 @@ public class PaymentAuthorization {
         keyNumber,
         recordedAt,
         sentAt,
-        lapsesAt());
+        expiresAt());
   }
 
   /** An entry for the order's history, with the capture's amount or otherwise the hold's. */
-  public MoneyNote note(String type, String reasonCode, Arrival arrival) {
+  public HistoryNote toHistoryNote(String type, String reasonCode, Arrival arrival) {
     long minor = Objects.requireNonNullElse(captureMinor, amountMinor);
-    return new MoneyNote(type, provider, providerRef, minor, currency, reasonCode, arrival);
+    return new HistoryNote(type, provider, providerRef, minor, currency, reasonCode, arrival);
   }
 
   /** Why the hold is released, or why its last capture failed; otherwise null. */

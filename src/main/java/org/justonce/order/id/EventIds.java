@@ -1,8 +1,8 @@
 package org.justonce.order.id;
 
 import java.util.Objects;
-import org.justonce.order.value.EventAudience;
 import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.WebhookEventQueue;
 import org.justonce.platform.Sha256;
 
 /**
@@ -20,7 +20,7 @@ public final class EventIds {
 
   /** The id of an event that occurs once per order: placed, paid, cancelled or expired. */
   public static String of(String orderId, String type) {
-    return derived(orderId, type, "");
+    return derive(orderId, type, "");
   }
 
   /**
@@ -31,7 +31,7 @@ public final class EventIds {
    */
   public static String of(
       String orderId, String type, PaymentReversalFact fact, int earlierOccurrences) {
-    return derived(
+    return derive(
         orderId,
         type,
         String.join(
@@ -43,11 +43,11 @@ public final class EventIds {
   }
 
   /** The id of an event that can recur for an order. The key tells its occurrences apart. */
-  public static String derived(String orderId, String type, String occurrenceKey) {
+  public static String derive(String orderId, String type, String occurrenceKey) {
     String hash = Sha256.hex(String.join("\n", orderId, type, occurrenceKey));
     return orderId.substring(0, TIME_LENGTH)
         + '7'
-        + Character.forDigit(EventAudience.TYPES.indexOf(type), 16)
+        + Character.forDigit(WebhookEventQueue.TYPES.indexOf(type), 16)
         + hash.substring(0, 2)
         + "-8"
         + hash.substring(2, 5)

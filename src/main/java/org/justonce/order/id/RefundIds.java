@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.justonce.order.value.AskRefund;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.Refundable;
 import org.justonce.order.value.ReportedRefund;
@@ -24,14 +24,15 @@ public final class RefundIds {
    *
    * @param usedIds the ids of the order's refunds, to skip when an expired key is used again
    */
-  public static String of(String orderId, AskRefund command, List<String> usedIds) {
+  public static String of(String orderId, RefundOrder command, List<String> usedIds) {
     if (command.reference() != null) {
       return hashToUuid(orderId, "reference", command.reference());
     }
-    return command.key() == null
+    return command.idempotencyKey() == null
         ? Identifiers.next()
         : firstUnused(
-            hashToUuid(orderId, "key", command.key(), String.valueOf(command.amountMinor())),
+            hashToUuid(
+                orderId, "key", command.idempotencyKey(), String.valueOf(command.amountMinor())),
             usedIds);
   }
 

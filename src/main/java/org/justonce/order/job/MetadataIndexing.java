@@ -36,7 +36,7 @@ public class MetadataIndexing {
   }
 
   void schedule(@Observes JobSchedule jobs) {
-    if (!index.keys().isEmpty()) {
+    if (!index.searchableKeys().isEmpty()) {
       jobs.every(INTERVAL, "Indexing of metadata", () -> catchUp(StoredInstant.now()));
     }
   }
@@ -44,13 +44,13 @@ public class MetadataIndexing {
   /** Indexes the orders older than the commit margin, and in a node's first run all orders. */
   public synchronized void catchUp(Instant now) {
     Instant cutoff = now.minus(COMMIT_MARGIN);
-    for (String metadataKey : index.keys()) {
+    for (String metadataKey : index.searchableKeys()) {
       Instant from = backfill.completeUntil(metadataKey);
       ListCursor last = null;
       do {
         MetadataBackfill.Batch batch =
             backfill.read(metadataKey, from, hasRun ? cutoff : now, last, BATCH_SIZE);
-        for (String orderId : batch.missing()) {
+        for (String orderId : batch.unindexedOrderIds()) {
           backfill.index(orderId, metadataKey);
         }
         if (Thread.currentThread().isInterrupted()) {

@@ -15,12 +15,12 @@ import org.justonce.application.job.JobSchedule;
 import org.justonce.order.DeadlineService;
 import org.justonce.order.OrderService;
 import org.justonce.order.query.OrderQueries;
-import org.justonce.order.value.Overdue;
+import org.justonce.order.value.OverdueOrder;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
 import org.justonce.platform.Log;
 import org.justonce.platform.SparingLook;
-import org.justonce.recovery.RecoveryWatch;
+import org.justonce.recovery.RecoveryMonitor;
 import org.justonce.setting.Setting;
 
 /**
@@ -35,7 +35,7 @@ public class OrderExpiry {
 
   @EJB private OrderService orders;
   @Inject private DeadlineService deadlines;
-  @Inject private RecoveryWatch recoveries;
+  @Inject private RecoveryMonitor recoveries;
 
   @Inject private OrderQueries queries;
   @Inject private Database database;
@@ -45,14 +45,15 @@ public class OrderExpiry {
   private Duration interval;
 
   void schedule(@Observes JobSchedule jobs) {
-    scheduleJob(jobs, "Expiry of unpaid orders", queries::pastExpiry, orders::expire);
-    scheduleJob(jobs, "Notices of overdue invoices", queries::pastDue, deadlines::announceOverdue);
+    scheduleJob(jobs, "Expiry of unpaid orders", queries::findPastExpiry, orders::expire);
+    scheduleJob(
+        jobs, "Notices of overdue invoices", queries::findPastDue, deadlines::announceOverdue);
   }
 
   private void scheduleJob(
       JobSchedule jobs,
       String name,
-      BiFunction<Overdue, Integer, List<Overdue>> findBatch,
+      BiFunction<OverdueOrder, Integer, List<OverdueOrder>> findBatch,
       Consumer<String> action) {
     SparingLook throttle = new SparingLook();
     jobs.every(interval, name, () -> processAll(throttle, findBatch, action));
@@ -64,19 +65,20 @@ public class OrderExpiry {
    */
   private void processAll(
       SparingLook throttle,
-      BiFunction<Overdue, Integer, List<Overdue>> findBatch,
+      BiFunction<OverdueOrder, Integer, List<OverdueOrder>> findBatch,
       Consumer<String> action) {
     List<RuntimeException> failures = new ArrayList<>();
-    List<Overdue> batch = throttle.look(() -> findBatch.apply(null, BATCH_SIZE)).orElse(List.of());
+    List<OverdueOrder> batch =
+        throttle.look(() -> findBatch.apply(null, BATCH_SIZE)).orElse(List.of());
     if (!batch.isEmpty()) {
       // Check for a database restore first, which may have lost the payments of these orders.
       recoveries.checkNow();
       batch = findBatch.apply(null, BATCH_SIZE);
     }
     while (!batch.isEmpty()) {
-      List<Overdue> shuffled = new ArrayList<>(batch);
+      List<OverdueOrder> shuffled = new ArrayList<>(batch);
       Collections.shuffle(shuffled);
-      for (Overdue order : shuffled) {
+      for (OverdueOrder order : shuffled) {
         if (Thread.currentThread().isInterrupted()) {
           return;
         }

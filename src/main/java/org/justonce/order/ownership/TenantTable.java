@@ -41,7 +41,7 @@ public enum TenantTable {
    * Returns SQL conditions whose one parameter is the tenant. The tenant owns a row that meets any
    * of them. Run one query per condition, because an OR keeps PostgreSQL from using its indexes.
    */
-  public List<String> conditions() {
+  public List<String> ownershipConditions() {
     return Stream.concat(conditionsViaOrder(), conditionsViaProvider()).toList();
   }
 
@@ -59,11 +59,11 @@ public enum TenantTable {
       Comparator<? super T> order,
       int limit) {
     if (tenant.isAll()) {
-      return query.apply(conditions().get(0));
+      return query.apply(ownershipConditions().get(0));
     }
     Set<T> rows = new TreeSet<>(order);
     conditionsViaOrder().map(query).forEach(rows::addAll);
-    if (hasPaymentsWithoutOrder(database, tenant.only().orElseThrow())) {
+    if (hasPaymentsWithoutOrder(database, tenant.singleTenant().orElseThrow())) {
       conditionsViaProvider().map(query).forEach(rows::addAll);
     }
     return rows.stream().limit(limit).toList();

@@ -74,7 +74,7 @@ public class OrderList {
     LAPSING;
 
     /** Whether so few orders match that the state is more selective than the total. */
-    public boolean isRare() {
+    public boolean isSelective() {
       return this != PAID;
     }
 
@@ -90,7 +90,7 @@ public class OrderList {
         case DISPUTED -> "disputed_minor > 0";
         case OVERDUE -> "status = 'INVENTORY_RESERVED' AND due_at <= CURRENT_TIMESTAMP";
         case HELD -> "authorization_status IN ('HELD', 'CAPTURING')";
-        case LAPSING -> "id IN (SELECT h.order_id FROM " + lapsingHolds(database) + ")";
+        case LAPSING -> "id IN (SELECT h.order_id FROM " + expiringHoldsSql(database) + ")";
         default -> "status = '" + name() + "'";
       };
     }
@@ -101,7 +101,7 @@ public class OrderList {
    *
    * @param reference the shop's order number; null for none
    * @param amountMinor the order's total
-   * @param marks the badges of an unpaid order: the status of its hold, and OVERDUE
+   * @param badges the badges of an unpaid order: the status of its hold, and OVERDUE
    */
   public record Row(
       String id,
@@ -115,7 +115,7 @@ public class OrderList {
       long refundedMinor,
       long disputedMinor,
       boolean partialPayments,
-      List<String> marks)
+      List<String> badges)
       implements Sort.Row {}
 
   /**
@@ -132,7 +132,7 @@ public class OrderList {
       String providerRef,
       BigDecimal total,
       String metadata,
-      TimeRange span) {}
+      TimeRange period) {}
 
   /**
    * Returns a page of the matching orders. Transaction: required.
@@ -140,12 +140,12 @@ public class OrderList {
    * @throws ProblemException 400 {@code invalid-parameter} for an invalid cursor
    */
   public List<Row> page(Filter filter, Paging page) {
-    if (filter.total() == null || (filter.state() != null && filter.state().isRare())) {
+    if (filter.total() == null || (filter.state() != null && filter.state().isSelective())) {
       return queryFor(filter).andAmount(filter.total()).read(database, page, OrderList::row);
     }
     database.limitStatements();
     TenantScope callerScope = CurrentCaller.scope();
-    return new OrderTotals(database)
+    return new OrderTotalIndex(database)
         .ranges(filter.total(), callerScope.isAll() ? filter.tenant() : callerScope).stream()
             .map(
                 range ->
@@ -162,7 +162,7 @@ public class OrderList {
   /** A tenant's newest orders with this value under one searchable key. Transaction: required. */
   public List<Row> withMetadata(String tenant, String key, String value, int limit) {
     SortedQuery orders = callersOrders().and("tenant = ?", tenant);
-    new MetadataIndex(key).narrow(orders.query(), value);
+    new MetadataIndex(key).addValueFilter(orders.query(), value);
     return orders.read(database, new Paging(Sort.NEWEST, null, limit), OrderList::row);
   }
 
@@ -196,7 +196,7 @@ public class OrderList {
    *
    * @param after the last order of the previous page; null for the first page
    */
-  public static List<Order> entities(
+  public static List<Order> loadWithLines(
       EntityManager entityManager, OrderFilter parameters, ListCursor after, int limit) {
     Database database = new Database(entityManager);
     Filter filter =
@@ -235,14 +235,14 @@ public class OrderList {
   private SortedQuery queryFor(Filter filter) {
     SortedQuery orders = applyFilter(callersOrders(), filter, database);
     if (filter.metadata() != null) {
-      index.narrow(orders.query(), filter.metadata());
+      index.addValueFilter(orders.query(), filter.metadata());
     }
     return orders;
   }
 
   private static SortedQuery applyFilter(SortedQuery orders, Filter filter, Database database) {
     return orders
-        .and("tenant = ?", filter.tenant().only())
+        .and("tenant = ?", filter.tenant().singleTenant())
         .and(filter.state() == null ? null : filter.state().condition(database))
         .andText(
             "id IN (SELECT r.order_id FROM order_reference r WHERE r.reference IN (?))",
@@ -250,7 +250,7 @@ public class OrderList {
         .andText(
             "id IN (SELECT COALESCE(p.order_id, p.claimed_order_id) FROM payment p WHERE p.provider_ref IN (?))",
             filter.providerRef())
-        .within(filter.span());
+        .within(filter.period());
   }
 
   /** Returns the newest unpaid orders with exactly this amount due. Transaction: required. */
@@ -266,7 +266,7 @@ public class OrderList {
    * Returns the orders whose refunds and disputes exceed their payments, if a refund or dispute was
    * reported in the last 30 days. Transaction: required.
    */
-  public List<Row> overdrawn(Paging page) {
+  public List<Row> overRefundedOrders(Paging page) {
     return callersOrders()
         .and(
             """
@@ -284,7 +284,7 @@ public class OrderList {
             .and("id = ?", Identifiers.inSmallLetters(text))
             .read(database, page, OrderList::row);
     return byId.isEmpty()
-        ? page(new Filter(TenantScope.ALL, null, text, null, null, null, TimeRange.ALWAYS), page)
+        ? page(new Filter(TenantScope.ALL, null, text, null, null, null, TimeRange.UNBOUNDED), page)
         : byId;
   }
 
@@ -292,7 +292,7 @@ public class OrderList {
    * Returns the SQL after FROM for the holds {@code h} that expire within a day. A hold without a
    * deadline is assumed to last a week, as it does for most cards.
    */
-  public static String lapsingHolds(Database database) {
+  public static String expiringHoldsSql(Database database) {
     return """
         payment_authorization h WHERE h.due_at IS NOT NULL AND h.status IN ('HELD', 'CAPTURING')
         AND (h.capture_before <= %s OR h.capture_before IS NULL AND h.recorded_at <= %s)"""
@@ -300,7 +300,7 @@ public class OrderList {
   }
 
   private static SortedQuery callersOrders() {
-    return select(SELECT).and("tenant = ?", CurrentCaller.scope().only());
+    return select(SELECT).and("tenant = ?", CurrentCaller.scope().singleTenant());
   }
 
   /** The "+ 0" keeps a sort by amount off the index of totals, which spans all time. */

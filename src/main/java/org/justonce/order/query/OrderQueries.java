@@ -22,7 +22,7 @@ import org.justonce.order.Payment;
 import org.justonce.order.PaymentStore;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.Overdue;
+import org.justonce.order.value.OverdueOrder;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
@@ -70,7 +70,7 @@ public class OrderQueries {
   /** Returns a page of orders, newest first. */
   public List<OrderView> list(OrderFilter filter, ListCursor after, int limit) {
     database.connect();
-    List<Order> page = OrderList.entities(entityManager, filter, after, limit);
+    List<Order> page = OrderList.loadWithLines(entityManager, filter, after, limit);
     Map<String, List<Payment>> paymentsByOrder =
         payments.applied(page.stream().map(Order::id).toList());
     return page.stream()
@@ -114,31 +114,33 @@ public class OrderQueries {
    * Returns unpaid orders that are past their expiry by the database's clock, earliest expiry
    * first. Omits orders whose payment may have been lost in a database restore.
    */
-  public List<Overdue> pastExpiry(Overdue after, int limit) {
+  public List<OverdueOrder> findPastExpiry(OverdueOrder after, int limit) {
     ListQuery expiring =
         pastDeadline("o.deadlines.expiresAt", after)
             .and("o.status = ?", OrderStatus.INVENTORY_RESERVED)
             .and("(o.deadlines.heldUntil IS NULL OR o.deadlines.heldUntil <= CURRENT_TIMESTAMP)");
-    return expiring.entities(entityManager, Overdue.class, limit);
+    return expiring.entities(entityManager, OverdueOrder.class, limit);
   }
 
   /** Returns the invoices past their due date that have no {@code order.overdue} event yet. */
-  public List<Overdue> pastDue(Overdue after, int limit) {
+  public List<OverdueOrder> findPastDue(OverdueOrder after, int limit) {
     return pastDeadline("o.deadlines.overdueAt", after)
-        .entities(entityManager, Overdue.class, limit);
+        .entities(entityManager, OverdueOrder.class, limit);
   }
 
-  private ListQuery pastDeadline(String deadlineField, Overdue after) {
+  private ListQuery pastDeadline(String deadlineField, OverdueOrder after) {
     database.connect();
     return new ListQuery(
-            "SELECT NEW org.justonce.order.value.Overdue(o.id, " + deadlineField + ") FROM Order o")
+            "SELECT NEW org.justonce.order.value.OverdueOrder(o.id, "
+                + deadlineField
+                + ") FROM Order o")
         .and(deadlineField + " <= CURRENT_TIMESTAMP")
-        .and("o.createdAt > ?", new Recoveries(database).ordersHeldUpTo())
+        .and("o.createdAt > ?", new Recoveries(database).expirySuspendedUpTo())
         .orderBy(deadlineField, "o.id")
-        .after(after, last -> List.of(last.since(), last.orderId()));
+        .after(after, last -> List.of(last.deadline(), last.orderId()));
   }
 
-  public boolean isBilledLater(String orderId) {
+  public boolean isInvoiceOrManualCapture(String orderId) {
     String sql =
         "SELECT 1 FROM customer_order WHERE id = ? AND (due_at IS NOT NULL OR manual_capture = 1)";
     String id = Identifiers.inSmallLetters(orderId);

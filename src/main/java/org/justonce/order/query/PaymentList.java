@@ -28,7 +28,7 @@ import org.justonce.security.CurrentCaller;
 public class PaymentList {
 
   /** SQL for payments that need an operator. It has no parameters, to match a partial index. */
-  public static final String WAITING =
+  public static final String NEEDS_OPERATOR =
       "status = 'UNAPPLIED' AND reason <> '" + Payment.OTHER_APPLICATION + "'";
 
   private Database database;
@@ -55,7 +55,7 @@ public class PaymentList {
       String providerRef,
       String order,
       BigDecimal amount,
-      TimeRange span,
+      TimeRange period,
       boolean otherApplications) {}
 
   /**
@@ -72,7 +72,7 @@ public class PaymentList {
                 .and("reason = ?", filter.otherApplications() ? Payment.OTHER_APPLICATION : null)
                 .and(
                     filter.status() == Payment.Status.UNAPPLIED && !filter.otherApplications()
-                        ? WAITING
+                        ? NEEDS_OPERATOR
                         : null)
                 .and("provider = ?", filter.provider())
                 .andText("provider_ref IN (?)", filter.providerRef())
@@ -84,18 +84,19 @@ public class PaymentList {
                 WHERE r.reference = ? AND p.order_id = r.order_id
               UNION SELECT p.id FROM order_reference r, payment p
                 WHERE r.reference = ? AND p.claimed_order_id = r.order_id)""",
-                    Identifiers.inSmallLetters(Nfc.of(filter.order())))
+                    Identifiers.inSmallLetters(Nfc.normalize(filter.order())))
                 .andAmount(filter.amount())
-                .within(filter.span()));
+                .within(filter.period()));
   }
 
   /** Returns the newest payments of this amount for an unknown order. Transaction: required. */
-  public List<PaymentView> unapplied(long amountMinor, String currency, TimeRange span, int limit) {
+  public List<PaymentView> findWithUnknownOrder(
+      long amountMinor, String currency, TimeRange span, int limit) {
     return readVisible(
         new Paging(Sort.NEWEST, null, limit),
         () ->
             selectAll()
-                .and(WAITING)
+                .and(NEEDS_OPERATOR)
                 .and("reason = ?", "order-not-found")
                 .and("currency = ?", currency)
                 .and("amount_minor = ?", amountMinor)
@@ -119,7 +120,7 @@ public class PaymentList {
         ownership ->
             TimeSlice.oldestFirst(after)
                 .applyTo(selectAll().query(), "recorded_at", "id")
-                .and(ownership, tenant.only())
+                .and(ownership, tenant.singleTenant())
                 .and("status = ?", status)
                 .committedRows(database, PaymentView::read, limit),
         Sort.OLDEST.comparator(),
@@ -136,7 +137,10 @@ public class PaymentList {
         database,
         tenant,
         ownership ->
-            query.get().and(ownership, tenant.only()).read(database, page, PaymentView::read),
+            query
+                .get()
+                .and(ownership, tenant.singleTenant())
+                .read(database, page, PaymentView::read),
         page.sort().comparator(),
         page.limit());
   }

@@ -14,16 +14,16 @@ import org.justonce.application.paging.ListCursor;
  *
  * @param at when the movement was first reported
  * @param providerRef the provider's id of the payment
- * @param backRef the provider's id of the refund or dispute; null for none
+ * @param reversalRef the provider's id of the refund or dispute; null for none
  * @param orderId null if the money belongs to no order
  */
 public record MoneyMovement(
     String id,
     Instant at,
-    MoneyState state,
+    MovementState state,
     String provider,
     String providerRef,
-    String backRef,
+    String reversalRef,
     String orderId,
     Long amountMinor,
     String currency) {
@@ -33,8 +33,10 @@ public record MoneyMovement(
   }
 
   /** Returns the JSON name of the report column that includes this movement; null for none. */
-  public String countsAs() {
-    return amountMinor == null ? null : state.figure().map(MoneyFigure::wireName).orElse(null);
+  public String reportColumnName() {
+    return amountMinor == null
+        ? null
+        : state.reportColumn().map(ReportColumn::jsonName).orElse(null);
   }
 
   public JsonObject json() {
@@ -43,10 +45,10 @@ public record MoneyMovement(
         .add("at", at.toString())
         .add("type", state.type())
         .add("state", state.name())
-        .add("countsAs", NullableText.of(countsAs()))
+        .add("countsAs", NullableText.of(reportColumnName()))
         .add("provider", provider)
         .add("providerRef", NullableText.of(providerRef))
-        .add("refundOrDisputeRef", NullableText.of(backRef))
+        .add("refundOrDisputeRef", NullableText.of(reversalRef))
         .add("orderId", NullableText.of(orderId))
         .add("amountMinor", amountMinor == null ? JsonValue.NULL : JSON.createValue(amountMinor))
         .add("currency", NullableText.of(currency))

@@ -37,10 +37,10 @@ public class MetadataBackfill {
   /**
    * The result of scanning one batch of orders.
    *
-   * @param missing the ids of the orders that have the key, but are not in the index
+   * @param unindexedOrderIds the ids of the orders that have the key, but are not in the index
    * @param last the position of the batch's last order; null when there are no more orders
    */
-  public record Batch(List<String> missing, ListCursor last) {}
+  public record Batch(List<String> unindexedOrderIds, ListCursor last) {}
 
   private record Row(ListCursor cursor, String metadata) {}
 
@@ -121,6 +121,6 @@ public class MetadataBackfill {
   private static Optional<String> value(String metadata, String key) {
     return metadata == null
         ? Optional.empty()
-        : MetadataIndex.value(StoredJson.object(metadata), key);
+        : MetadataIndex.value(StoredJson.parseObject(metadata), key);
   }
 }

@@ -37,29 +37,31 @@ public class MetadataIndex {
 
   private static final int HASH_DIGITS = 32;
 
-  private final List<String> keys;
+  private final List<String> searchableKeys;
 
   /** The setting is a comma-separated list of the searchable keys, or {@code none}. */
   @Inject
   public MetadataIndex(@Configured(Setting.ORDER_SEARCHABLE_METADATA) String setting) {
-    keys =
+    searchableKeys =
         setting.equals("none")
             ? List.of()
             : Stream.of(setting.split(",")).map(String::strip).distinct().toList();
   }
 
-  public List<String> keys() {
-    return keys;
+  public List<String> searchableKeys() {
+    return searchableKeys;
   }
 
   /** The first searchable key under which an order's metadata has a value. */
   public Optional<String> firstKeyIn(Map<String, String> metadata) {
-    return keys.stream().filter(key -> !metadata.getOrDefault(key, "").isBlank()).findFirst();
+    return searchableKeys.stream()
+        .filter(key -> !metadata.getOrDefault(key, "").isBlank())
+        .findFirst();
   }
 
   /** The statements that index a new order; none if it has no searchable key. */
   public List<SqlChange> inserts(String orderId, JsonObject metadata) {
-    return keys.stream()
+    return searchableKeys.stream()
         .flatMap(
             key ->
                 value(metadata, key)
@@ -69,18 +71,18 @@ public class MetadataIndex {
   }
 
   /** The statement that removes an order, also under keys that are no longer searchable. */
-  public static SqlChange removal(String orderId) {
+  public static SqlChange deleteStatement(String orderId) {
     return SqlChange.of("DELETE FROM order_metadata_index WHERE order_id = ?", orderId);
   }
 
   /** Narrows a query of {@code customer_order} to the orders with this value. */
-  public void narrow(ListQuery orders, String value) {
-    if (keys.isEmpty()) {
+  public void addValueFilter(ListQuery orders, String value) {
+    if (searchableKeys.isEmpty()) {
       orders.and("1 = 0");
     } else {
       orders.andAll(
-          HAS_VALUE.formatted(String.join(", ", Collections.nCopies(keys.size(), "?"))),
-          Stream.concat(Stream.of(hash(value)), keys.stream()).toList());
+          HAS_VALUE.formatted(String.join(", ", Collections.nCopies(searchableKeys.size(), "?"))),
+          Stream.concat(Stream.of(hash(value)), searchableKeys.stream()).toList());
     }
   }
 

@@ -149,7 +149,7 @@ public class StockLevelQueries implements StockLevels {
     jobs.every(
         Duration.ofSeconds(10),
         "Counting of products",
-        () -> levels.uncounted().forEach(levels::storeOpeningStock));
+        () -> levels.computeMissingOpeningStock().forEach(levels::storeOpeningStock));
   }
 
   /**
@@ -157,7 +157,7 @@ public class StockLevelQueries implements StockLevels {
    * stock movements. Units that were sold earlier are unknown. Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public Map<String, Long> uncounted() {
+  public Map<String, Long> computeMissingOpeningStock() {
     if (database.read(ANY_WITHOUT_OPENING_STOCK).isEmpty()) {
       return Map.of();
     }
@@ -174,7 +174,7 @@ public class StockLevelQueries implements StockLevels {
    *
    * <p>Transaction: a new one, for this product alone, so that no order waits for others.
    *
-   * @param units the result of {@link #uncounted}
+   * @param units the result of {@link #computeMissingOpeningStock}
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void storeOpeningStock(String sku, long units) {

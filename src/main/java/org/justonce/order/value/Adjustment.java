@@ -42,11 +42,11 @@ public record Adjustment(
     return array.build();
   }
 
-  public static List<Adjustment> of(JsonArray stored) {
-    return stored.stream().map(JsonValue::asJsonObject).map(Adjustment::of).toList();
+  public static List<Adjustment> fromJson(JsonArray stored) {
+    return stored.stream().map(JsonValue::asJsonObject).map(Adjustment::fromJson).toList();
   }
 
-  private static Adjustment of(JsonObject stored) {
+  private static Adjustment fromJson(JsonObject stored) {
     return new Adjustment(
         stored.getString("label"), stored.getJsonNumber("amountMinor").longValueExact());
   }

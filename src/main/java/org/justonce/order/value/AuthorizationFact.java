@@ -8,9 +8,9 @@ import java.time.Instant;
  * @param pageId the provider's id of the hosted checkout page; null when it is not known
  * @param captureBefore when the hold expires; null when it is not known
  */
-public record AuthorizationFact(PaymentFact money, String pageId, Instant captureBefore) {
+public record AuthorizationFact(PaymentFact payment, String pageId, Instant captureBefore) {
 
   public AuthorizationFact withPageId(String page) {
-    return new AuthorizationFact(money, page, captureBefore);
+    return new AuthorizationFact(payment, page, captureBefore);
   }
 }

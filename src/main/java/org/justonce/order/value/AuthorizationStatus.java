@@ -9,12 +9,12 @@ public enum AuthorizationStatus {
   RELEASED,
   LAPSED;
 
-  public boolean securesOrder() {
+  public boolean isHeldOrCapturing() {
     return this == HELD || this == CAPTURING;
   }
 
   /** Whether the money may still be on hold. */
-  public boolean isLive() {
-    return securesOrder() || this == RELEASING;
+  public boolean isActive() {
+    return isHeldOrCapturing() || this == RELEASING;
   }
 }

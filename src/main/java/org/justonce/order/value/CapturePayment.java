@@ -22,7 +22,7 @@ public record CapturePayment(@Min(1) Long amountMinor) {
   }
 
   /** The amount to capture from a hold of the given size, in minor units. */
-  public long amountOf(long heldMinor) {
+  public long amountToCapture(long heldMinor) {
     return amountMinor == null ? heldMinor : amountMinor;
   }
 }

@@ -58,7 +58,7 @@ public class Deadlines {
   }
 
   /** Validates an order's dates against each other and the latest allowed expiry. */
-  public static List<FieldError> errors(Instant dueAt, Instant expiresAt, Instant latestExpiry) {
+  public static List<FieldError> validate(Instant dueAt, Instant expiresAt, Instant latestExpiry) {
     if (expiresAt != null
         && (!expiresAt.isAfter(StoredInstant.now()) || expiresAt.isAfter(latestExpiry))) {
       return List.of(
@@ -86,7 +86,7 @@ public class Deadlines {
     return movesDue || movesExpiry;
   }
 
-  public void awaitProvider(ProviderWait wait) {
+  public void setProviderWait(ProviderWait wait) {
     if (wait != providerWait) {
       providerWait = wait;
       resetPostponement();
@@ -102,7 +102,7 @@ public class Deadlines {
     if (providerWait == null || heldUntil != null) {
       return false;
     }
-    heldUntil = providerWait.end(now, latestExpiry);
+    heldUntil = providerWait.postponedExpiry(now, latestExpiry);
     return true;
   }
 
@@ -121,7 +121,7 @@ public class Deadlines {
     overdueAt = null;
   }
 
-  public boolean awaitsProcessing() {
+  public boolean isPaymentProcessing() {
     return providerWait == ProviderWait.PROCESSING;
   }
 

@@ -11,8 +11,8 @@ public record ExtendOrder(Instant dueAt, Instant expiresAt) {
   public static ExtendOrder read(RequestDocument document) {
     ExtendOrder command =
         new ExtendOrder(
-            TimestampField.optional(document, "dueAt"),
-            TimestampField.optional(document, "expiresAt"));
+            TimestampField.readOptional(document, "dueAt"),
+            TimestampField.readOptional(document, "expiresAt"));
     if (document.isAbsent("dueAt") && document.isAbsent("expiresAt")) {
       document.note("expiresAt", "required", "is required, unless dueAt is given");
     }

@@ -27,7 +27,7 @@ public record FoundData(
 
   /** Composes the reference: it is the same in every form of Unicode. */
   public FoundData {
-    providerRef = Nfc.of(providerRef);
+    providerRef = Nfc.normalize(providerRef);
   }
 
   /** Reads all three; wrong members are noted in the document. */

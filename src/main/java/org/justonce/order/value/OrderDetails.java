@@ -43,14 +43,14 @@ public record OrderDetails(
   static OrderDetails read(RequestDocument document) {
     OrderDetails details =
         new OrderDetails(
-            Nfc.of(document.optionalText("reference")),
+            Nfc.normalize(document.optionalText("reference")),
             Metadata.read(document),
             document.optionalObjects("adjustments", MAX_ADJUSTMENTS).stream()
                 .map(Adjustment::read)
                 .toList(),
-            TimestampField.optional(document, "expiresAt"),
+            TimestampField.readOptional(document, "expiresAt"),
             document.optionalTruth("partialPayments"),
-            TimestampField.optional(document, "dueAt"),
+            TimestampField.readOptional(document, "dueAt"),
             readManualCapture(document));
     if (details.manualCapture() && details.partialPayments()) {
       document.note("capture", "form", "must not be manual with partialPayments");

@@ -37,7 +37,7 @@ public record PaymentFact(
 
   /** Composes the reference: it is the same in every form of Unicode. */
   public PaymentFact {
-    providerRef = Nfc.of(providerRef);
+    providerRef = Nfc.normalize(providerRef);
   }
 
   /**

@@ -85,7 +85,7 @@ public record PaymentReversalFact(
       return Arrays.stream(values()).filter(change -> change.type.equals(type)).findFirst();
     }
 
-    public static Change to(RefundStatus status) {
+    public static Change ofRefundStatus(RefundStatus status) {
       return switch (status) {
         case PENDING -> REFUND_PENDING;
         case DONE -> REFUNDED;
@@ -133,7 +133,7 @@ public record PaymentReversalFact(
 
   /** Normalizes the reference to Unicode NFC, so that equivalent references are equal. */
   public PaymentReversalFact {
-    reference = Nfc.of(reference);
+    reference = Nfc.normalize(reference);
   }
 
   /** Reads the data of a provider's event, and adds any errors to the document. */
@@ -182,8 +182,8 @@ public record PaymentReversalFact(
             .add("refundId", NullableText.of(refundId));
   }
 
-  public MoneyNote note(Arrival arrival) {
-    return new MoneyNote(
+  public HistoryNote toHistoryNote(Arrival arrival) {
+    return new HistoryNote(
         change.code(),
         payment.provider(),
         reference,

@@ -8,13 +8,13 @@ public enum PaymentReversalResult {
    * The order or payment is unknown, or the currency differs. If the payment arrives later, the
    * reversal counts from then on.
    */
-  UNKNOWN_SUBJECT,
+  UNMATCHED,
   /**
    * Either the amount differs from that of the known refund, and the report was not booked; or it
    * was booked, and more has now been reversed than was paid.
    */
-  OTHER_AMOUNT,
+  AMOUNT_MISMATCH,
 
   /** The report was recorded, but is the provider's second refund for one refund request. */
-  DOUBLED
+  DUPLICATE_REFUND
 }

@@ -19,7 +19,7 @@ public enum ProviderWait {
    *
    * @param latestExpiry the latest time until which the order may reserve stock
    */
-  public Instant end(Instant now, Instant latestExpiry) {
+  public Instant postponedExpiry(Instant now, Instant latestExpiry) {
     Instant graceEnd = now.plus(GRACE_PERIOD);
     return this == PROCESSING && latestExpiry.isAfter(graceEnd) ? latestExpiry : graceEnd;
   }

@@ -17,7 +17,7 @@ import org.justonce.application.paging.ListCursor;
  * @param providerRef the provider's id of the refunded payment
  * @param refundRef the provider's id of the refund
  * @param partOf the id of the first refund of a request that spans several payments
- * @param askedBy the operator who requested the refund; null if the tenant did
+ * @param requestedBy the operator who requested the refund; null if the tenant did
  */
 public record RefundView(
     String id,
@@ -34,20 +34,20 @@ public record RefundView(
     String failure,
     String partOf,
     boolean needsOperator,
-    Instant askedAt,
+    Instant requestedAt,
     Instant endedAt,
-    String askedBy,
+    String requestedBy,
     String endedBy,
     String note) {
 
   public ListCursor cursor() {
-    return new ListCursor(askedAt, id);
+    return new ListCursor(requestedAt, id);
   }
 
   /** Returns the JSON with the operators' names and note, which tenants must not see. */
-  public JsonObject forOperators() {
+  public JsonObject jsonForOperators() {
     return JSON.createObjectBuilder(json())
-        .add("askedBy", NullableText.of(askedBy))
+        .add("askedBy", NullableText.of(requestedBy))
         .add("endedBy", NullableText.of(endedBy))
         .add("note", NullableText.of(note))
         .build();
@@ -70,7 +70,7 @@ public record RefundView(
         .add("failure", NullableText.of(failure))
         .add("partOf", NullableText.of(partOf))
         .add("needsOperator", needsOperator)
-        .add("askedAt", askedAt.toString())
+        .add("askedAt", requestedAt.toString())
         .add("endedAt", NullableText.of(endedAt))
         .build();
   }

@@ -11,7 +11,7 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.OrderService;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.ProviderWait;
 import org.justonce.platform.Database;
@@ -28,10 +28,10 @@ import org.justonce.provider.ProviderPayment;
 @ApplicationScoped
 public class CheckoutSessionStore {
 
-  public static final Duration MAX_WATCH_TIME = Duration.ofDays(90);
+  public static final Duration MAX_POLLING_TIME = Duration.ofDays(90);
 
   /** An SQL condition: order {@code o} would no longer accept the payment of attempt {@code a}. */
-  public static final String UNWANTED =
+  public static final String PAGE_NOT_NEEDED_SQL =
       """
       (a.ended_at IS NOT NULL OR o.status <> 'INVENTORY_RESERVED' OR o.expires_at <= CURRENT_TIMESTAMP
         OR a.amount_minor <> o.total_minor - COALESCE(o.paid_minor, 0) OR o.authorization_status IN ('HELD', 'CAPTURING'))""";
@@ -43,7 +43,7 @@ public class CheckoutSessionStore {
       FROM payment_attempt a JOIN customer_order o ON o.id = a.order_id
       LEFT JOIN payment_request r ON r.order_id = a.order_id AND r.provider = a.provider AND a.ended_at IS NULL
       WHERE\s"""
-          .formatted(UNWANTED);
+          .formatted(PAGE_NOT_NEEDED_SQL);
 
   private PaymentRequestStore store;
   private OrderService orders;
@@ -60,30 +60,30 @@ public class CheckoutSessionStore {
   }
 
   /** A provider's payment page. It is needed while its order would accept the payment. */
-  public record Page(String orderId, String provider, String paymentId, boolean isWanted) {}
+  public record PaymentPage(String orderId, String provider, String paymentId, boolean isNeeded) {}
 
   /** The pages of an order at a provider that may still be paid. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public List<Page> watched(String orderId, String provider) {
+  public List<PaymentPage> polledPages(String orderId, String provider) {
     return read(
         "a.order_id = ? AND a.provider = ? AND a.checked_at IS NOT NULL", orderId, provider);
   }
 
   /** All pages of an order, polled or not. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public List<Page> ofOrder(String orderId) {
+  public List<PaymentPage> ofOrder(String orderId) {
     return read("a.order_id = ?", orderId);
   }
 
-  private List<Page> read(String condition, Object... values) {
+  private List<PaymentPage> read(String condition, Object... values) {
     return database
         .readWithoutWaiting(
             PAGES + condition,
             row ->
-                new Page(
+                new PaymentPage(
                     row.getString(1),
                     row.getString(2),
-                    Nfc.of(row.getString(3)),
+                    Nfc.normalize(row.getString(3)),
                     row.getInt(4) == 1),
             values)
         .stream()
@@ -94,7 +94,7 @@ public class CheckoutSessionStore {
 
   /** Records a page's state, after its event was processed. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void recordState(Page page, PageState state) {
+  public void recordState(PaymentPage page, PageState state) {
     lock(page.orderId(), page.provider(), page.paymentId())
         .ifPresent(
             attempt -> {
@@ -107,7 +107,7 @@ public class CheckoutSessionStore {
 
   /** Stops polling a page, unless its payment is processing. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void stopPolling(Page page) {
+  public void stopPolling(PaymentPage page) {
     lock(page.orderId(), page.provider(), page.paymentId())
         .ifPresent(attempt -> updatePolling(attempt, attempt.isProcessing()));
   }
@@ -129,19 +129,19 @@ public class CheckoutSessionStore {
                 attempt ->
                     pageId.isPresent()
                         ? !attempt.isEnded()
-                        : attempt.asksFor(payment.amountMinor()))
+                        : attempt.isForAmount(payment.amountMinor()))
             .toList();
     if (matches.size() == 1
-        && matches.get(0).isWatched()
+        && matches.get(0).isPolled()
         && !matches.get(0).isEnded()
-        && matches.get(0).asksFor(payment.amountMinor())) {
+        && matches.get(0).isForAmount(payment.amountMinor())) {
       store
           .findOpen(orderId, payment.provider())
           .map(ProviderPayment::id)
           .filter(page -> pageId.orElse(page).equals(page))
           .ifPresent(
               page -> {
-                matches.get(0).stopWatching();
+                matches.get(0).stopPolling();
                 store.end(matches.get(0), page, "paid");
               });
     }
@@ -149,9 +149,9 @@ public class CheckoutSessionStore {
 
   /** The ids of all pages of an order at a provider. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
-  public List<String> idsOf(String orderId, String provider) {
+  public List<String> pageIdsOf(String orderId, String provider) {
     return read("a.order_id = ? AND a.provider = ?", orderId, provider).stream()
-        .map(Page::paymentId)
+        .map(PaymentPage::paymentId)
         .distinct()
         .toList();
   }
@@ -173,11 +173,11 @@ public class CheckoutSessionStore {
   private void updatePolling(PaymentAttempt attempt, boolean isStillPayable) {
     Instant now = StoredInstant.now();
     if (isStillPayable
-        && attempt.isWatched()
-        && attempt.begunAt().plus(MAX_WATCH_TIME).isAfter(now)) {
-      attempt.watch(now);
+        && attempt.isPolled()
+        && attempt.begunAt().plus(MAX_POLLING_TIME).isAfter(now)) {
+      attempt.keepPolling(now);
     } else {
-      attempt.stopWatching();
+      attempt.stopPolling();
     }
     orders.awaitProvider(attempt.orderId(), store.providerWait(attempt.orderId()));
   }
@@ -194,14 +194,14 @@ public class CheckoutSessionStore {
     Optional<PaymentAttempt> pageAttempt =
         lock(payment.orderId(), payment.provider(), payment.providerRef());
     pageAttempt
-        .filter(attempt -> !attempt.isProcessing() && (attempt.isWatched() || !attempt.isEnded()))
+        .filter(attempt -> !attempt.isProcessing() && (attempt.isPolled() || !attempt.isEnded()))
         .ifPresent(
             attempt -> {
-              attempt.watch(StoredInstant.now());
+              attempt.keepPolling(StoredInstant.now());
               attempt.beginProcessing();
               orders.addNote(
                   payment.orderId(),
-                  new MoneyNote(
+                  new HistoryNote(
                       "payment-processing",
                       payment.provider(),
                       payment.providerRef(),

@@ -77,7 +77,7 @@ public class PaymentAttempt {
   }
 
   /** An active attempt for a payment that an older release opened without recording one. */
-  static PaymentAttempt ofOldRelease(String orderId, String provider, int attempt) {
+  static PaymentAttempt forLegacyPayment(String orderId, String provider, int attempt) {
     return new PaymentAttempt(orderId, provider, attempt, "", "", null, StoredInstant.now());
   }
 
@@ -89,7 +89,7 @@ public class PaymentAttempt {
     return attempt;
   }
 
-  String key() {
+  String idempotencyKey() {
     return providerKey;
   }
 
@@ -102,7 +102,7 @@ public class PaymentAttempt {
     return body;
   }
 
-  boolean asksFor(long dueMinor) {
+  boolean isForAmount(long dueMinor) {
     return amountMinor == null || amountMinor == dueMinor;
   }
 
@@ -112,11 +112,11 @@ public class PaymentAttempt {
 
   /** Whether this is the provider's id of the attempt's payment. */
   boolean hasPaymentId(String paymentId) {
-    return paymentId.equals(Nfc.of(providerPaymentId));
+    return paymentId.equals(Nfc.normalize(providerPaymentId));
   }
 
   /** Whether the attempt ended while it was unknown if the provider had opened a payment. */
-  boolean isUncertain() {
+  boolean endedWithUnknownOutcome() {
     return isEnded() && providerPaymentId == null && !REJECTED.equals(endReason);
   }
 
@@ -131,11 +131,11 @@ public class PaymentAttempt {
   }
 
   /** Keeps polling the payment page; the next poll is timed from {@code now}. */
-  void watch(Instant now) {
+  void keepPolling(Instant now) {
     checkedAt = now;
   }
 
-  void stopWatching() {
+  void stopPolling() {
     checkedAt = null;
     processing = 0;
   }
@@ -144,7 +144,7 @@ public class PaymentAttempt {
     processing = 1;
   }
 
-  boolean isWatched() {
+  boolean isPolled() {
     return checkedAt != null;
   }
 

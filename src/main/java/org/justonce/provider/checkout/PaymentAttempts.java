@@ -27,7 +27,8 @@ public class PaymentAttempts {
           attempts.stream().filter(each -> each.provider().equals(request.provider())).toList();
       if (providerAttempts.stream().allMatch(PaymentAttempt::isEnded)) {
         attempts.add(
-            PaymentAttempt.ofOldRelease(orderId, request.provider(), providerAttempts.size() + 1));
+            PaymentAttempt.forLegacyPayment(
+                orderId, request.provider(), providerAttempts.size() + 1));
       }
     }
     return attempts.stream().map(each -> each.view(openPaymentId(each, openRequests))).toList();

@@ -49,7 +49,7 @@ public class PaymentRequestService {
   public PaymentRequestState open(
       String tenant, String orderId, PaymentProvider provider, RequestPayment command) {
     PaymentRequestState state = requests.findOrBeginAttempt(tenant, orderId, provider, command);
-    if (!(state instanceof PaymentRequestState.ToOpen toOpen)) {
+    if (!(state instanceof PaymentRequestState.NotYetOpened toOpen)) {
       return state;
     }
     PaymentAttempt attempt = toOpen.attempt();
@@ -57,12 +57,12 @@ public class PaymentRequestService {
     ProviderOutcome<ProviderPayment> outcome =
         provider.open(
             new CheckoutRequest(
-                attempt.key(),
+                attempt.idempotencyKey(),
                 attempt.body(),
                 attempt.begunAt(),
                 toOpen.due().reference(),
                 toOpen.due().expiresAt(),
-                accounts.of(provider.name()).installation()));
+                accounts.findOrCreate(provider.name()).installationId()));
     if (outcome instanceof ProviderOutcome.NotDone<ProviderPayment> rejected) {
       requests.endRejected(attempt, rejected.reason());
       if (isStale) {
@@ -71,14 +71,14 @@ public class PaymentRequestService {
       throw new RejectedByProviderException(rejected.reason(), rejected.detail());
     }
     if (outcome instanceof ProviderOutcome.Unknown<ProviderPayment> unknown) {
-      if (unknown.cause() == ProviderOutcome.Cause.STORED_FAILURE) {
+      if (unknown.cause() == ProviderOutcome.Cause.REPLAYED_FAILURE) {
         // This key will never yield a link, and nobody can pay without the page's link.
-        requests.endAfterStoredFailure(attempt);
+        requests.endAfterReplayedFailure(attempt);
       }
       throw unknown.toProblem();
     }
     boolean supportsLookups = provider.canBeAsked();
     return requests.recordOpened(
-        tenant, orderId, attempt, outcome.done().orElseThrow(), supportsLookups);
+        tenant, orderId, attempt, outcome.resultIfDone().orElseThrow(), supportsLookups);
   }
 }

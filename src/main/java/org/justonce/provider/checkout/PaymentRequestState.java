@@ -11,7 +11,7 @@ public sealed interface PaymentRequestState {
   record Opened(ProviderPayment payment) implements PaymentRequestState {}
 
   /** The attempt must still be sent to the provider, to open a payment for the amount due. */
-  record ToOpen(PaymentAttempt attempt, DueResult.Due due) implements PaymentRequestState {}
+  record NotYetOpened(PaymentAttempt attempt, DueResult.Due due) implements PaymentRequestState {}
 
   /** The request is rejected, for example because the order is unknown or no longer payable. */
   record Refused(Refusal refusal) implements PaymentRequestState {}

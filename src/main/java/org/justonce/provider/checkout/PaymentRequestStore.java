@@ -61,7 +61,7 @@ public class PaymentRequestStore {
   void end(PaymentAttempt attempt, String paymentId, String reason) {
     attempt.end(paymentId, reason, StoredInstant.now());
     entityManager.flush();
-    close(attempt.orderId(), attempt.provider());
+    deleteOpenPayment(attempt.orderId(), attempt.provider());
   }
 
   /** The payments of an order that are open, at most one at each provider. */
@@ -96,7 +96,7 @@ public class PaymentRequestStore {
         Timestamp.from(StoredInstant.now()));
   }
 
-  void close(String orderId, String provider) {
+  void deleteOpenPayment(String orderId, String provider) {
     database.execute(
         "DELETE FROM payment_request WHERE order_id = ? AND provider = ?", orderId, provider);
   }
@@ -113,7 +113,7 @@ public class PaymentRequestStore {
   /** Why the order's expiry must wait for a provider; null if no attempt is being polled. */
   ProviderWait providerWait(String orderId) {
     return attempts(orderId).stream()
-        .filter(PaymentAttempt::isWatched)
+        .filter(PaymentAttempt::isPolled)
         .map(row -> row.isProcessing() ? ProviderWait.PROCESSING : ProviderWait.PAGE)
         .max(Comparator.naturalOrder())
         .orElse(null);

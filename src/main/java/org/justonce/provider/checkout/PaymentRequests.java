@@ -9,7 +9,7 @@ import org.justonce.application.TenantScope;
 import org.justonce.order.OrderService;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.DueResult;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.ProblemException;
@@ -63,12 +63,13 @@ public class PaymentRequests {
     }
     if (store.attempts(orderId).stream()
         .anyMatch(
-            each -> each.isProcessing() && !each.isEnded() && each.asksFor(due.amountMinor()))) {
+            each ->
+                each.isProcessing() && !each.isEnded() && each.isForAmount(due.amountMinor()))) {
       return new PaymentRequestState.Refused(
           new Refusal(OrderProblem.ORDER_STATE_CONFLICT, "A payment of the order is processing."));
     }
     Attempts current = loadAttempts(orderId, provider.name());
-    if (current.hasActive() && !current.attempt().asksFor(due.amountMinor())) {
+    if (current.hasActive() && !current.attempt().isForAmount(due.amountMinor())) {
       String reason = "amount-changed";
       orders.addNote(orderId, current.note(provider.name(), reason));
       store.end(current.attempt(), current.openPaymentId(), reason);
@@ -78,7 +79,7 @@ public class PaymentRequests {
       return new PaymentRequestState.Opened(current.open());
     }
     if (current.hasActive()) {
-      return new PaymentRequestState.ToOpen(current.attempt(), due);
+      return new PaymentRequestState.NotYetOpened(current.attempt(), due);
     }
     int number = current.all().size() + 1;
     PaymentAttempt next =
@@ -91,7 +92,7 @@ public class PaymentRequests {
             due.amountMinor(),
             StoredInstant.now());
     store.add(next);
-    return new PaymentRequestState.ToOpen(next, due);
+    return new PaymentRequestState.NotYetOpened(next, due);
   }
 
   /**
@@ -116,7 +117,7 @@ public class PaymentRequests {
       return new PaymentRequestState.Refused(((DueResult.Refused) found).refusal());
     }
     Attempts current = loadAttempts(orderId, attempt.provider());
-    if (!current.hasActive() || !current.attempt().asksFor(due.amountMinor())) {
+    if (!current.hasActive() || !current.attempt().isForAmount(due.amountMinor())) {
       throw concurrentChange();
     }
     if (current.open() != null) {
@@ -135,7 +136,7 @@ public class PaymentRequests {
           ProviderProblem.FAILED, "The provider returned a payment that belongs to another order.");
     }
     if (supportsLookups) {
-      current.attempt().watch(StoredInstant.now());
+      current.attempt().keepPolling(StoredInstant.now());
       orders.awaitProvider(orderId, store.providerWait(orderId));
     }
     return new PaymentRequestState.Opened(payment);
@@ -160,11 +161,11 @@ public class PaymentRequests {
    * @return false when no attempt can have opened the payment
    */
   @Transactional
-  public boolean endPayment(String orderId, String provider, String paymentId, MoneyNote note) {
+  public boolean endPayment(String orderId, String provider, String paymentId, HistoryNote note) {
     orders.lockDue(TenantScope.ALL, orderId);
     Optional<PaymentAttempt> pageAttempt = store.attemptOf(orderId, provider, paymentId);
-    if (pageAttempt.filter(PaymentAttempt::isWatched).isPresent()) {
-      pageAttempt.get().stopWatching();
+    if (pageAttempt.filter(PaymentAttempt::isPolled).isPresent()) {
+      pageAttempt.get().stopPolling();
       orders.awaitProvider(orderId, store.providerWait(orderId));
     }
     if (pageAttempt.filter(each -> each.hasEndReason(note.type())).isEmpty()
@@ -180,7 +181,7 @@ public class PaymentRequests {
       return true;
     }
     Optional<PaymentAttempt> unansweredAttempt =
-        current.all().stream().filter(PaymentAttempt::isUncertain).findFirst();
+        current.all().stream().filter(PaymentAttempt::endedWithUnknownOutcome).findFirst();
     unansweredAttempt.ifPresent(attempt -> attempt.setProviderPaymentId(paymentId));
     boolean isResponseLost = current.hasActive() && current.open() == null;
     if (isResponseLost) {
@@ -206,7 +207,7 @@ public class PaymentRequests {
    * <p>Transaction: a new one, since the caller's is rolled back.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  void endAfterStoredFailure(PaymentAttempt attempt) {
+  void endAfterReplayedFailure(PaymentAttempt attempt) {
     endUnopened(attempt, ATTEMPT_ENDED, "provider-failed");
   }
 
@@ -216,7 +217,7 @@ public class PaymentRequests {
     if (current.isActive(attempt.number()) && current.open() == null) {
       orders.addNote(
           attempt.orderId(),
-          new MoneyNote(type, attempt.provider(), null, reason, Arrival.byApi()));
+          new HistoryNote(type, attempt.provider(), null, reason, Arrival.byApi()));
       store.end(current.attempt(), null, type);
     }
   }
@@ -236,7 +237,7 @@ public class PaymentRequests {
       return false;
     }
     orders.addNote(
-        orderId, new MoneyNote(ATTEMPT_ENDED, provider, current.openPaymentId(), null, arrival));
+        orderId, new HistoryNote(ATTEMPT_ENDED, provider, current.openPaymentId(), null, arrival));
     store.end(current.attempt(), current.openPaymentId(), ATTEMPT_ENDED);
     return true;
   }
@@ -266,8 +267,8 @@ public class PaymentRequests {
       return all.stream().anyMatch(each -> each.hasPaymentId(paymentId));
     }
 
-    MoneyNote note(String provider, String reason) {
-      return new MoneyNote(ATTEMPT_ENDED, provider, openPaymentId(), reason, Arrival.byApi());
+    HistoryNote note(String provider, String reason) {
+      return new HistoryNote(ATTEMPT_ENDED, provider, openPaymentId(), reason, Arrival.byApi());
     }
   }
 
@@ -281,11 +282,11 @@ public class PaymentRequests {
     PaymentAttempt activeAttempt = last == null || last.isEnded() ? null : last;
     ProviderPayment open = store.findOpen(orderId, provider).orElse(null);
     if (open != null && all.stream().anyMatch(each -> each.hasPaymentId(open.id()))) {
-      store.close(orderId, provider);
+      store.deleteOpenPayment(orderId, provider);
       return new Attempts(all, activeAttempt, null);
     }
     if (open != null && activeAttempt == null) {
-      activeAttempt = PaymentAttempt.ofOldRelease(orderId, provider, all.size() + 1);
+      activeAttempt = PaymentAttempt.forLegacyPayment(orderId, provider, all.size() + 1);
       store.add(activeAttempt);
     }
     return new Attempts(all, activeAttempt, open);

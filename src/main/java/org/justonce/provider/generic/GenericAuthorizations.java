@@ -8,28 +8,28 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.order.value.AuthorizationRequest;
-import org.justonce.provider.Callback;
+import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.RejectedByProviderException;
+import org.justonce.provider.WebhookResult;
 
 /** Captures and releases authorization holds through Justonce's provider-neutral HTTP protocol. */
 record GenericAuthorizations(ProviderSettings provider, ProviderHttp http)
     implements ProviderAuthorizations {
 
   @Override
-  public Optional<Callback.Verified> capture(AuthorizationRequest hold)
+  public Optional<WebhookResult.Verified> capture(AuthorizationSnapshot hold)
       throws IOException, TimeoutException, InterruptedException {
     JsonObject body =
         JSON.createObjectBuilder()
             .add("amountMinor", hold.captureMinor())
             .add("currency", hold.currency())
             .build();
-    String path = "/payments/" + ProviderHttp.encoded(hold.paymentId()) + "/capture";
+    String path = "/payments/" + ProviderHttp.urlEncode(hold.paymentId()) + "/capture";
     RequestDocument response =
         ProviderPayment.document(
             GenericProtocol.post(
@@ -48,7 +48,7 @@ record GenericAuthorizations(ProviderSettings provider, ProviderHttp http)
   }
 
   @Override
-  public void release(AuthorizationRequest hold)
+  public void release(AuthorizationSnapshot hold)
       throws IOException, TimeoutException, InterruptedException {
     if (!new GenericLookups(provider, http).cancel(hold.paymentId())) {
       throw new RejectedByProviderException(

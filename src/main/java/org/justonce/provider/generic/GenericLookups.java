@@ -13,11 +13,10 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.json.RequestDocument;
-import org.justonce.order.value.AuthorizationRequest;
+import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
-import org.justonce.provider.Callback;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderLookups;
@@ -26,6 +25,7 @@ import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.ProviderRefund;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderStatusException;
+import org.justonce.provider.WebhookResult;
 
 /** Looks up and cancels payments, and lists refunds: the generic protocol's optional calls. */
 final class GenericLookups implements ProviderLookups {
@@ -43,30 +43,31 @@ final class GenericLookups implements ProviderLookups {
   }
 
   @Override
-  public Page page(String orderId, String paymentId)
+  public PaymentLookup lookUpPage(String orderId, String paymentId)
       throws IOException, TimeoutException, InterruptedException {
     return page(orderId, paymentId, ProviderPayment.document(send("GET", paymentId, "")));
   }
 
-  private static Page page(String orderId, String paymentId, RequestDocument page)
+  private static PaymentLookup page(String orderId, String paymentId, RequestDocument page)
       throws IOException {
     String status = status(page);
     JsonObjectBuilder data =
         JSON.createObjectBuilder().add("orderId", orderId).add("providerRef", paymentId);
     return switch (status) {
-      case "open" -> Page.OPEN;
-      case "processing" -> new Page(PageState.PROCESSING, event("payment.processing", data, page));
+      case "open" -> PaymentLookup.OPEN;
+      case "processing" ->
+          new PaymentLookup(PageState.PROCESSING, event("payment.processing", data, page));
       case "failed", "expired", "cancelled" ->
-          new Page(PageState.ENDED, event("payment." + status, data, page));
+          new PaymentLookup(PageState.ENDED, event("payment." + status, data, page));
       case "authorized" ->
-          new Page(
+          new PaymentLookup(
               PageState.AUTHORIZED,
               event(
                   PaymentEventReader.AUTHORIZED,
                   paymentFields(orderId, paymentId, page)
                       .add("captureBefore", NullableText.of(page.optionalText("captureBefore"))),
                   page));
-      case "paid" -> new Page(PageState.PAID, settledEvent(orderId, paymentId, page));
+      case "paid" -> new PaymentLookup(PageState.PAID, settledEvent(orderId, paymentId, page));
       default ->
           throw new IOException(
               "status must be open, processing, authorized, paid, failed, expired or cancelled.");
@@ -78,8 +79,8 @@ final class GenericLookups implements ProviderLookups {
   }
 
   /** Builds the {@code payment.settled} event for the payment that a response reports. */
-  static Callback.Verified settledEvent(String orderId, String paymentId, RequestDocument response)
-      throws IOException {
+  static WebhookResult.Verified settledEvent(
+      String orderId, String paymentId, RequestDocument response) throws IOException {
     return event("payment.settled", paymentFields(orderId, paymentId, response), response);
   }
 
@@ -92,17 +93,17 @@ final class GenericLookups implements ProviderLookups {
   }
 
   @Override
-  public Page authorization(AuthorizationRequest hold)
+  public PaymentLookup lookUpHold(AuthorizationSnapshot hold)
       throws IOException, TimeoutException, InterruptedException {
     RequestDocument response = ProviderPayment.document(send("GET", hold.paymentId(), ""));
-    Page page = page(hold.orderId(), hold.paymentId(), response);
+    PaymentLookup page = page(hold.orderId(), hold.paymentId(), response);
     return switch (page.state()) {
       case AUTHORIZED, PAID -> page;
       case ENDED ->
-          new Page(
+          new PaymentLookup(
               PageState.ENDED,
-              Callback.Verified.ofEndedHold(hold, status(response).equals("cancelled")));
-      case OPEN, PROCESSING -> Page.PENDING;
+              WebhookResult.Verified.ofEndedHold(hold, status(response).equals("cancelled")));
+      case OPEN, PROCESSING -> PaymentLookup.PROCESSING;
     };
   }
 
@@ -123,10 +124,10 @@ final class GenericLookups implements ProviderLookups {
   }
 
   @Override
-  public List<Callback.Verified> refunds(String providerRef)
+  public List<WebhookResult.Verified> refunds(String providerRef)
       throws IOException, TimeoutException, InterruptedException {
     RequestDocument list = ProviderPayment.document(send("GET", providerRef, "/refunds"));
-    List<Callback.Verified> events = new ArrayList<>();
+    List<WebhookResult.Verified> events = new ArrayList<>();
     for (RequestDocument item : list.objects("items", MAX_REFUNDS)) {
       ProviderRefund refund =
           new ProviderRefund(
@@ -134,12 +135,12 @@ final class GenericLookups implements ProviderLookups {
       ProviderPayment.check(item, refund);
       events.add(
           event(
-              PaymentReversalFact.Change.to(refund.status()).type(),
+              PaymentReversalFact.Change.ofRefundStatus(refund.status()).type(),
               amountFields(item)
                   .add("providerRef", providerRef)
                   .add("refundRef", refund.id())
                   .add("refundId", NullableText.of(item.optionalText("refundId")))
-                  .add("reason", NullableText.of(refund.failure())),
+                  .add("reason", NullableText.of(refund.failureCode())),
               item));
     }
     ProviderPayment.requireValid(list);
@@ -162,10 +163,10 @@ final class GenericLookups implements ProviderLookups {
         .add("currency", NullableText.of(source.text("currency")));
   }
 
-  private static Callback.Verified event(
+  private static WebhookResult.Verified event(
       String type, JsonObjectBuilder data, RequestDocument source) throws IOException {
     ProviderPayment.requireValid(source);
-    return Callback.Verified.ofLookup(
+    return WebhookResult.Verified.ofLookup(
         JSON.createObjectBuilder().add("type", type).add("data", data).build().toString());
   }
 
@@ -175,7 +176,7 @@ final class GenericLookups implements ProviderLookups {
         GenericProtocol.request(
             provider,
             method,
-            "/payments/" + ProviderHttp.encoded(paymentId) + subpath,
+            "/payments/" + ProviderHttp.urlEncode(paymentId) + subpath,
             Map.of(),
             "");
     OutboundResponse response = http.send(provider, request, MAX_BODY_BYTES);

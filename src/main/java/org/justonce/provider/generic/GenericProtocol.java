@@ -23,7 +23,6 @@ import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.StoredInstant;
-import org.justonce.provider.Callback;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderEventStore.Reason;
@@ -35,6 +34,7 @@ import org.justonce.provider.ProviderRefund;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.RejectedByProviderException;
+import org.justonce.provider.WebhookResult;
 
 /**
  * The adapter for the generic protocol, which providers implement directly or through a bridge:
@@ -161,19 +161,19 @@ public class GenericProtocol implements ProviderProtocol {
   }
 
   @Override
-  public Callback readWebhook(
+  public WebhookResult readWebhook(
       String provider, Function<String, List<String>> headers, byte[] body) {
     Optional<WebhookHeaders> signature = WebhookHeaders.read(headers);
     if (signature.isEmpty()) {
-      return new Callback.Rejected(null);
+      return new WebhookResult.Rejected(null);
     }
     if (verifier.isGenuine(provider, signature.get(), body)) {
-      return Callback.Verified.of(signature.get().id(), body);
+      return WebhookResult.Verified.of(signature.get().id(), body);
     }
     if (!verifier.knows(provider)) {
-      return new Callback.Rejected(null);
+      return new WebhookResult.Rejected(null);
     }
-    return new Callback.Rejected(
+    return new WebhookResult.Rejected(
         verifier.isSigned(provider, signature.get(), body)
             ? Reason.WRONG_TIME
             : Reason.WRONG_SIGNATURE);

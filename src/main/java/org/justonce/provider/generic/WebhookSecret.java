@@ -84,6 +84,6 @@ public final class WebhookSecret {
 
   /** The signature of a delivery, with its version. */
   public String sign(String id, String timestamp, byte[] body) {
-    return WebhookSignature.of(key.getEncoded(), id, timestamp, body);
+    return WebhookSignature.compute(key.getEncoded(), id, timestamp, body);
   }
 }

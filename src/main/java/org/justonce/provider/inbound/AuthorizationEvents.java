@@ -45,7 +45,7 @@ public class AuthorizationEvents {
 
   /** Applies the event. Returns false, and changes nothing, if the hold is not managed here. */
   boolean tryApply(PaymentEvent.OfHold event, Arrival arrival) {
-    if (!isManagedHere(event.fact().money())) {
+    if (!isManagedHere(event.fact().payment())) {
       return false;
     }
     if (event instanceof PaymentEvent.AuthorizationEnded ended) {
@@ -57,8 +57,8 @@ public class AuthorizationEvents {
   }
 
   private void recordHold(AuthorizationFact fact, Arrival arrival) {
-    PaymentFact payment = fact.money();
-    List<String> pageIds = checkouts.idsOf(payment.orderId(), payment.provider());
+    PaymentFact payment = fact.payment();
+    List<String> pageIds = checkouts.pageIdsOf(payment.orderId(), payment.provider());
     String likelyPageId =
         pageIds.contains(payment.providerRef())
             ? payment.providerRef()
@@ -82,7 +82,7 @@ public class AuthorizationEvents {
       boolean isOwnPage =
           pageId == null
               ? hasOurInstallationId.getAsBoolean()
-              : checkouts.idsOf(payment.orderId(), payment.provider()).contains(pageId);
+              : checkouts.pageIdsOf(payment.orderId(), payment.provider()).contains(pageId);
       authorizations.linkCapture(
           payment, pageId, PaymentEventReader.madeAt(body).orElse(null), isOwnPage);
     }
@@ -94,7 +94,7 @@ public class AuthorizationEvents {
   }
 
   /** Whether the payment's reference belongs to a hold that is not known to have ended. */
-  boolean isLive(PaymentFact payment) {
-    return authorizations.isLive(payment);
+  boolean hasActiveHold(PaymentFact payment) {
+    return authorizations.hasActiveHold(payment);
   }
 }

@@ -45,9 +45,9 @@ record DeliveryOutcome(Kind kind, Optional<String> reason, String detail) {
       new DeliveryOutcome(Kind.DUPLICATE_DELIVERY, Optional.empty());
   static final DeliveryOutcome NOTED = new DeliveryOutcome(Kind.NOTED, Optional.empty());
   static final DeliveryOutcome IGNORED = new DeliveryOutcome(Kind.IGNORED, Optional.empty());
-  static final DeliveryOutcome NOTHING_NEW =
+  static final DeliveryOutcome REDUNDANT =
       new DeliveryOutcome(Kind.IGNORED, Optional.of("nothing-new"));
-  static final DeliveryOutcome OTHER_APPLICATION =
+  static final DeliveryOutcome PAYMENT_OF_OTHER_APPLICATION =
       new DeliveryOutcome(Kind.UNAPPLIED, Optional.of(Payment.OTHER_APPLICATION));
   static final DeliveryOutcome UNREADABLE_DATA =
       new DeliveryOutcome(Kind.UNAPPLIED, Optional.of("unreadable-data"));

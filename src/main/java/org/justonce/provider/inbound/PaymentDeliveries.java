@@ -14,16 +14,16 @@ import org.justonce.order.PaymentReversalService;
 import org.justonce.order.UnappliedPayments;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
-import org.justonce.order.value.MoneyNote;
+import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.provider.Callback;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderEventStore;
 import org.justonce.provider.ProviderEventStore.Reason;
+import org.justonce.provider.WebhookResult;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 import org.justonce.provider.checkout.PaymentRequests;
 
@@ -87,7 +87,7 @@ public class PaymentDeliveries {
 
   /** Records that a queue message was delivered again. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
-  DeliveryOutcome noteDuplicateMessage(Delivery delivery) {
+  DeliveryOutcome recordDuplicateMessage(Delivery delivery) {
     return recordDuplicate(
         PaymentEventReader.ofMessage(delivery.body()), arrival(delivery, Door.QUEUE));
   }
@@ -108,9 +108,9 @@ public class PaymentDeliveries {
             delivery,
             () ->
                 accounts
-                    .assign(provider, event.get(), delivery.body())
+                    .assignToOwner(provider, event.get(), delivery.body())
                     .map(ownedEvent -> apply(provider, ownedEvent, delivery, Door.CALLBACK))
-                    .orElse(DeliveryOutcome.NOTHING_NEW))
+                    .orElse(DeliveryOutcome.REDUNDANT))
         .orElseGet(() -> recordDuplicate(event.get(), arrival(delivery, Door.CALLBACK)));
   }
 
@@ -121,18 +121,20 @@ public class PaymentDeliveries {
    * <p>Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void receiveLookup(
-      String provider, Callback.Verified polledEvent, boolean isWebhookOverdue) {
+  public void receivePolledEvent(
+      String provider, WebhookResult.Verified polledEvent, boolean isWebhookOverdue) {
     Delivery delivery = polledEvent.toDelivery(provider);
-    PaymentEvent event = PaymentEventReader.ofCallback(provider, polledEvent.event());
+    PaymentEvent event = PaymentEventReader.ofCallback(provider, polledEvent.body());
     holds.linkCapture(
-        event, polledEvent.event(), () -> accounts.hasOurMark(provider, polledEvent.event()));
+        event,
+        polledEvent.body(),
+        () -> accounts.hasOurInstallationId(provider, polledEvent.body()));
     if (!events.isInInbox(delivery) && !isRecorded(event)) {
       inbox.once(
           delivery,
           () ->
               accounts
-                  .assign(provider, event, polledEvent.event())
+                  .assignToOwner(provider, event, polledEvent.body())
                   .filter(ownedEvent -> ownedEvent.equals(event) || !isRecorded(ownedEvent))
                   .map(
                       ownedEvent ->
@@ -141,7 +143,7 @@ public class PaymentDeliveries {
                               ownedEvent,
                               delivery,
                               isWebhookOverdue && ownedEvent.equals(event)))
-                  .orElse(DeliveryOutcome.NOTHING_NEW));
+                  .orElse(DeliveryOutcome.REDUNDANT));
     }
   }
 
@@ -161,7 +163,7 @@ public class PaymentDeliveries {
   }
 
   private boolean isOfOtherApplication(String provider, Delivery delivery, Door channel) {
-    return channel == Door.CALLBACK && accounts.lacksOurMark(provider, delivery.body());
+    return channel == Door.CALLBACK && accounts.lacksOurInstallationId(provider, delivery.body());
   }
 
   private static Arrival arrival(Delivery delivery, Door channel) {
@@ -173,7 +175,7 @@ public class PaymentDeliveries {
     Arrival arrival = arrival(delivery, channel);
     if (event instanceof PaymentEvent.Settled settled) {
       holds.linkCapture(
-          event, delivery.body(), () -> accounts.hasOurMark(provider, delivery.body()));
+          event, delivery.body(), () -> accounts.hasOurInstallationId(provider, delivery.body()));
       return settle(settled.fact(), isOfOtherApplication(provider, delivery, channel), arrival);
     }
     if (event instanceof PaymentEvent.OfHold hold) {
@@ -207,7 +209,7 @@ public class PaymentDeliveries {
 
   private DeliveryOutcome settle(PaymentFact fact, boolean isOfOtherApplication, Arrival arrival) {
     if (isOfOtherApplication && unappliedPayments.recordForOtherApplication(fact, arrival)) {
-      return DeliveryOutcome.OTHER_APPLICATION;
+      return DeliveryOutcome.PAYMENT_OF_OTHER_APPLICATION;
     }
     PaymentResult result = orders.markPaid(TenantScope.ALL, fact, arrival);
     if (result instanceof PaymentResult.Applied
@@ -230,18 +232,18 @@ public class PaymentDeliveries {
 
   /** A new hold without this installation's id is ignored, even if it names an order here. */
   private DeliveryOutcome applyHold(PaymentEvent.OfHold event, Delivery delivery, Arrival arrival) {
-    PaymentFact payment = event.fact().money();
+    PaymentFact payment = event.fact().payment();
     boolean isOurs =
         !isOfOtherApplication(payment.provider(), delivery, arrival.door())
-            || holds.isLive(payment);
+            || holds.hasActiveHold(payment);
     return isOurs && holds.tryApply(event, arrival)
         ? DeliveryOutcome.NOTED
         : recordUnknownPage(payment.provider(), event.type(), delivery, arrival.door());
   }
 
   private DeliveryOutcome endAttempt(PaymentEvent.Ended ended, Delivery delivery, Arrival arrival) {
-    MoneyNote note =
-        new MoneyNote(
+    HistoryNote note =
+        new HistoryNote(
             ended.type().replace('.', '-'),
             ended.provider(),
             ended.providerRef(),
@@ -256,7 +258,7 @@ public class PaymentDeliveries {
   private DeliveryOutcome recordUnknownPage(
       String provider, String type, Delivery delivery, Door channel) {
     if (isOfOtherApplication(provider, delivery, channel)) {
-      return DeliveryOutcome.NOTHING_NEW;
+      return DeliveryOutcome.REDUNDANT;
     }
     events.record(provider, delivery, Reason.UNKNOWN_SUBJECT, type);
     return DeliveryOutcome.IGNORED;
@@ -265,15 +267,15 @@ public class PaymentDeliveries {
   private DeliveryOutcome applyReversal(
       PaymentReversalFact fact, Delivery delivery, Arrival arrival) {
     if (holds.tryMatchRelease(fact)) {
-      return DeliveryOutcome.NOTHING_NEW;
+      return DeliveryOutcome.REDUNDANT;
     }
     Reason anomaly =
         switch (reversals.record(fact, arrival)) {
           case RECORDED -> null;
-          case DOUBLED -> Reason.REFUND_DOUBLED;
+          case DUPLICATE_REFUND -> Reason.REFUND_DOUBLED;
           // The release of a hold may be reported as a refund before the hold's end is reported.
-          case UNKNOWN_SUBJECT -> holds.isLive(fact.payment()) ? null : Reason.UNKNOWN_SUBJECT;
-          case OTHER_AMOUNT -> Reason.OTHER_AMOUNT;
+          case UNMATCHED -> holds.hasActiveHold(fact.payment()) ? null : Reason.UNKNOWN_SUBJECT;
+          case AMOUNT_MISMATCH -> Reason.OTHER_AMOUNT;
         };
     if (anomaly == null) {
       return DeliveryOutcome.NOTED;

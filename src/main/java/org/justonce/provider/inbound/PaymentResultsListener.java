@@ -42,7 +42,7 @@ public class PaymentResultsListener implements MessageListener {
         CONSUMER,
         message,
         first -> deliveries.applyMessage(first).json(),
-        duplicate -> deliveries.noteDuplicateMessage(duplicate).json());
+        duplicate -> deliveries.recordDuplicateMessage(duplicate).json());
   }
 
   /** The same listener as a CDI bean, through which the queue is monitored, or polled. */

@@ -45,14 +45,14 @@ public class SharedAccounts {
   }
 
   /** Whether the provider tags payments with this deployment's id, and this event lacks it. */
-  boolean lacksOurMark(String provider, String body) {
+  boolean lacksOurInstallationId(String provider, String body) {
     return taggingProviders().contains(provider)
         && !PaymentEventReader.installation(body)
-            .equals(Optional.of(accounts.installation(provider)));
+            .equals(Optional.of(accounts.installationId(provider)));
   }
 
-  boolean hasOurMark(String provider, String body) {
-    return taggingProviders().contains(provider) && !lacksOurMark(provider, body);
+  boolean hasOurInstallationId(String provider, String body) {
+    return taggingProviders().contains(provider) && !lacksOurInstallationId(provider, body);
   }
 
   /**
@@ -60,27 +60,27 @@ public class SharedAccounts {
    *
    * @return empty if another provider opened the payment; that provider gets its own webhook
    */
-  Optional<PaymentEvent> assign(String provider, PaymentEvent event, String body) {
+  Optional<PaymentEvent> assignToOwner(String provider, PaymentEvent event, String body) {
     List<String> candidates = taggingProviders();
     if (candidates.size() < 2 || !candidates.contains(provider)) {
       return Optional.of(event);
     }
     if (event instanceof PaymentEvent.GivenBack reversal) {
-      return Optional.of(new PaymentEvent.GivenBack(assign(reversal.fact(), candidates)));
+      return Optional.of(new PaymentEvent.GivenBack(assignToOwner(reversal.fact(), candidates)));
     }
     Optional<String> openingProvider =
         PaymentEventReader.installation(body)
             .flatMap(
                 installationId ->
                     candidates.stream()
-                        .filter(name -> accounts.installation(name).equals(installationId))
+                        .filter(name -> accounts.installationId(name).equals(installationId))
                         .findFirst());
     if (!openingProvider.orElse(provider).equals(provider)) {
       return Optional.empty();
     }
     if (event instanceof PaymentEvent.OfHold hold && openingProvider.isPresent()) {
       lockOwnership(candidates);
-      moveReversals(hold.fact().money().providerRef(), provider, candidates);
+      moveReversals(hold.fact().payment().providerRef(), provider, candidates);
     }
     if (event instanceof PaymentEvent.Settled settled) {
       String paymentRef = settled.fact().providerRef();
@@ -97,7 +97,7 @@ public class SharedAccounts {
     return Optional.of(event);
   }
 
-  private PaymentReversalFact assign(PaymentReversalFact fact, List<String> candidates) {
+  private PaymentReversalFact assignToOwner(PaymentReversalFact fact, List<String> candidates) {
     String paymentRef = fact.payment().providerRef();
     if (bookedProvider(paymentRef, candidates).isEmpty()) {
       lockOwnership(candidates);
@@ -107,7 +107,7 @@ public class SharedAccounts {
             .or(
                 () ->
                     candidates.stream()
-                        .filter(name -> holds.orderOf(fact.payment().at(name)).isPresent())
+                        .filter(name -> holds.findOrderId(fact.payment().at(name)).isPresent())
                         .findFirst())
             .or(() -> candidates.stream().filter(name -> hasRefunds(name, paymentRef)).findFirst())
             .orElse(fact.payment().provider());
@@ -152,7 +152,7 @@ public class SharedAccounts {
             AND NOT EXISTS (SELECT 1 FROM payment own WHERE own.provider = ? AND own.provider_ref = ?)
             AND NOT EXISTS (SELECT 1 FROM refund r WHERE r.provider = ? AND r.provider_ref = ?)"""
                 .formatted(database.now()),
-            PaymentReversalStore.BY_PROVIDER + currentOwner,
+            PaymentReversalStore.PROVIDER_ACTOR_PREFIX + currentOwner,
             "It is booked at " + provider + ", which shares the account.",
             currentOwner,
             paymentRef,

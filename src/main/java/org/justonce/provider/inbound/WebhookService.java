@@ -16,11 +16,11 @@ import org.justonce.platform.AnswerException;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
-import org.justonce.provider.Callback;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderEventStore;
+import org.justonce.provider.WebhookResult;
 import org.justonce.setting.Setting;
 
 /**
@@ -63,12 +63,12 @@ class WebhookService {
    *     message-id-reused}; 503 {@code busy} when too many are under way. Nothing has taken effect.
    */
   DeliveryOutcome receive(String provider, Function<String, List<String>> headers, byte[] body) {
-    Callback read = providers.callback(provider, headers, body);
-    if (read instanceof Callback.Ignored) {
-      return DeliveryOutcome.NOTHING_NEW;
+    WebhookResult read = providers.callback(provider, headers, body);
+    if (read instanceof WebhookResult.Ignored) {
+      return DeliveryOutcome.REDUNDANT;
     }
-    if (!(read instanceof Callback.Verified callback)) {
-      ProviderEventStore.Reason reason = ((Callback.Rejected) read).reason();
+    if (!(read instanceof WebhookResult.Verified callback)) {
+      ProviderEventStore.Reason reason = ((WebhookResult.Rejected) read).reason();
       if (reason != null) {
         refused.add(provider, reason);
       }
@@ -76,7 +76,7 @@ class WebhookService {
     }
     Delivery delivery = callback.toDelivery(provider);
     CallContext.current().message(delivery.messageId());
-    if (!callback.isText()) {
+    if (!callback.isValidUtf8()) {
       events.recordInNewTransaction(provider, delivery, ProviderEventStore.Reason.UNREADABLE);
       throw new ProblemException(CommonProblem.MALFORMED_REQUEST, "The body is not UTF-8.");
     }

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.justonce.order.CaptureService;
-import org.justonce.order.value.AuthorizationRequest;
+import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.platform.StoredInstant;
-import org.justonce.provider.Callback;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderLookups.PageState;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderOutcome.Cause;
+import org.justonce.provider.WebhookResult;
 import org.justonce.provider.inbound.PaymentDeliveries;
 
 /**
@@ -56,43 +56,43 @@ class AuthorizationSender {
    * @return done, unless the attempt must be retried
    */
   ProviderOutcome<?> attempt(PaymentProvider provider, String orderId) {
-    Map<String, ProviderOutcome<ProviderLookups.Page>> lookup = new HashMap<>();
+    Map<String, ProviderOutcome<ProviderLookups.PaymentLookup>> lookup = new HashMap<>();
     captures
-        .live(orderId, provider.name())
+        .activeHolds(orderId, provider.name())
         .forEach(hold -> lookup.put(hold.id(), lookUp(provider, hold)));
-    ProviderOutcome<?> result = ProviderOutcome.finished();
-    for (AuthorizationRequest hold : captures.live(orderId, provider.name())) {
+    ProviderOutcome<?> result = ProviderOutcome.success();
+    for (AuthorizationSnapshot hold : captures.activeHolds(orderId, provider.name())) {
       ProviderOutcome<?> outcome =
           lookup.containsKey(hold.id())
               ? captureOrRelease(provider, hold, lookup.get(hold.id()))
               : result;
-      result = outcome.done().isPresent() ? result : outcome;
+      result = outcome.resultIfDone().isPresent() ? result : outcome;
     }
     return result;
   }
 
   /** Looks up an order's holds without capturing or releasing; returns the first failure. */
   ProviderOutcome<?> lookUp(PaymentProvider provider, String orderId) {
-    List<ProviderOutcome<ProviderLookups.Page>> lookups =
-        captures.live(orderId, provider.name()).stream()
+    List<ProviderOutcome<ProviderLookups.PaymentLookup>> lookups =
+        captures.activeHolds(orderId, provider.name()).stream()
             .map(hold -> lookUp(provider, hold))
             .toList();
     return lookups.stream()
-        .filter(lookup -> lookup.done().isEmpty())
+        .filter(lookup -> lookup.resultIfDone().isEmpty())
         .<ProviderOutcome<?>>map(lookup -> lookup)
         .findFirst()
-        .orElse(ProviderOutcome.finished());
+        .orElse(ProviderOutcome.success());
   }
 
-  private ProviderOutcome<ProviderLookups.Page> lookUp(
-      PaymentProvider provider, AuthorizationRequest hold) {
-    ProviderOutcome<ProviderLookups.Page> lookup = provider.authorization(hold);
+  private ProviderOutcome<ProviderLookups.PaymentLookup> lookUp(
+      PaymentProvider provider, AuthorizationSnapshot hold) {
+    ProviderOutcome<ProviderLookups.PaymentLookup> lookup = provider.authorization(hold);
     lookup
-        .done()
-        .flatMap(ProviderLookups.Page::event)
+        .resultIfDone()
+        .flatMap(ProviderLookups.PaymentLookup::event)
         .ifPresent(
             event ->
-                deliveries.receiveLookup(
+                deliveries.receivePolledEvent(
                     provider.name(), event, hold.status() == AuthorizationStatus.HELD));
     return lookup;
   }
@@ -101,15 +101,16 @@ class AuthorizationSender {
     return outcome instanceof ProviderOutcome.Unknown<?> unknown && unknown.cause() == cause;
   }
 
-  private static boolean hasState(PageState state, ProviderOutcome<ProviderLookups.Page> lookup) {
-    return lookup.done().filter(page -> page.state() == state).isPresent();
+  private static boolean hasState(
+      PageState state, ProviderOutcome<ProviderLookups.PaymentLookup> lookup) {
+    return lookup.resultIfDone().filter(page -> page.state() == state).isPresent();
   }
 
   /** A failed lookup does not prevent a capture, which its idempotency key makes safe. */
   private ProviderOutcome<?> captureOrRelease(
       PaymentProvider provider,
-      AuthorizationRequest snapshot,
-      ProviderOutcome<ProviderLookups.Page> lookup) {
+      AuthorizationSnapshot snapshot,
+      ProviderOutcome<ProviderLookups.PaymentLookup> lookup) {
     if (hasState(PageState.PAID, lookup) || hasState(PageState.ENDED, lookup)) {
       return unknown("reports an end of the hold that cannot be booked");
     }
@@ -120,7 +121,7 @@ class AuthorizationSender {
       return lookup;
     }
     boolean isHeld = hasState(PageState.AUTHORIZED, lookup);
-    AuthorizationRequest hold = captures.beginSending(snapshot, isHeld);
+    AuthorizationSnapshot hold = captures.prepareProviderCall(snapshot, isHeld);
     return switch (hold.status()) {
       case CAPTURING -> capture(provider, hold, isHeld);
       case RELEASING -> release(provider, hold);
@@ -128,11 +129,11 @@ class AuthorizationSender {
           lookup instanceof ProviderOutcome.Unknown
               ? lookup
               : checkAgain(hold, interval(provider, hold));
-      default -> ProviderOutcome.finished();
+      default -> ProviderOutcome.success();
     };
   }
 
-  private static Duration interval(PaymentProvider provider, AuthorizationRequest hold) {
+  private static Duration interval(PaymentProvider provider, AuthorizationSnapshot hold) {
     Duration byAge =
         Duration.between(hold.recordedAt(), StoredInstant.now()).dividedBy(AGE_DIVISOR);
     boolean pollsEventsOrLacksLookups = provider.showsEvents() || !provider.canBeAsked();
@@ -142,25 +143,26 @@ class AuthorizationSender {
             List.of(provider.pollInterval(), Collections.min(List.of(byAge, MAX_CHECK_INTERVAL))));
   }
 
-  private ProviderOutcome<?> checkAgain(AuthorizationRequest hold, Duration delay) {
-    captures.checkAgain(hold, delay);
-    return ProviderOutcome.finished();
+  private ProviderOutcome<?> checkAgain(AuthorizationSnapshot hold, Duration delay) {
+    captures.scheduleLookup(hold, delay);
+    return ProviderOutcome.success();
   }
 
   private ProviderOutcome<?> capture(
-      PaymentProvider provider, AuthorizationRequest hold, boolean isHeld) {
+      PaymentProvider provider, AuthorizationSnapshot hold, boolean isHeld) {
     if (!isHeld && provider.mayHaveForgotten(hold.sentAt())) {
       return unknown("has not said whether it has captured, and may have forgotten the key");
     }
-    ProviderOutcome<Optional<Callback.Verified>> response = provider.capture(hold);
-    if (response instanceof ProviderOutcome.Done<Optional<Callback.Verified>> done) {
-      done.result().ifPresent(event -> deliveries.receiveLookup(provider.name(), event, false));
+    ProviderOutcome<Optional<WebhookResult.Verified>> response = provider.capture(hold);
+    if (response instanceof ProviderOutcome.Done<Optional<WebhookResult.Verified>> done) {
+      done.result()
+          .ifPresent(event -> deliveries.receivePolledEvent(provider.name(), event, false));
       return checkAgain(hold, provider.pollInterval());
     }
     if (hasCause(Cause.RATE_LIMITED, response)) {
       return response;
     }
-    ProviderOutcome<ProviderLookups.Page> recheck = lookUp(provider, hold);
+    ProviderOutcome<ProviderLookups.PaymentLookup> recheck = lookUp(provider, hold);
     if (hasState(PageState.PAID, recheck)
         || hasState(PageState.ENDED, recheck)
         || hasState(PageState.PROCESSING, recheck)) {
@@ -170,28 +172,30 @@ class AuthorizationSender {
       if (recheck instanceof ProviderOutcome.Unknown) {
         return recheck;
       }
-      captures.fail(hold, rejected.reason());
-      return ProviderOutcome.finished();
+      captures.failCapture(hold, rejected.reason());
+      return ProviderOutcome.success();
     }
-    if (hasCause(Cause.STORED_FAILURE, response) && hasState(PageState.AUTHORIZED, recheck)) {
-      captures.changeKey(hold);
+    if (hasCause(Cause.REPLAYED_FAILURE, response) && hasState(PageState.AUTHORIZED, recheck)) {
+      captures.rotateIdempotencyKey(hold);
     }
     return response;
   }
 
   /** Releases a hold, then looks it up if possible, since it may have been captured just before. */
-  private ProviderOutcome<?> release(PaymentProvider provider, AuthorizationRequest hold) {
+  private ProviderOutcome<?> release(PaymentProvider provider, AuthorizationSnapshot hold) {
     ProviderOutcome<Boolean> response = provider.release(hold);
-    ProviderOutcome<ProviderLookups.Page> recheck = lookUp(provider, hold);
-    boolean isReleased = recheck instanceof ProviderOutcome.NotDone && response.done().isPresent();
+    ProviderOutcome<ProviderLookups.PaymentLookup> recheck = lookUp(provider, hold);
+    boolean isReleased =
+        recheck instanceof ProviderOutcome.NotDone && response.resultIfDone().isPresent();
     if (isReleased
-        || (recheck.done().isEmpty()
-            && hold.lapsesAt().plus(RELEASE_TIMEOUT).isBefore(StoredInstant.now()))) {
-      deliveries.receiveLookup(provider.name(), Callback.Verified.ofEndedHold(hold, true), false);
+        || (recheck.resultIfDone().isEmpty()
+            && hold.expiresAt().plus(RELEASE_TIMEOUT).isBefore(StoredInstant.now()))) {
+      deliveries.receivePolledEvent(
+          provider.name(), WebhookResult.Verified.ofEndedHold(hold, true), false);
     } else if (!hasState(PageState.PAID, recheck) && !hasState(PageState.ENDED, recheck)) {
-      return response.done().isEmpty()
+      return response.resultIfDone().isEmpty()
           ? response
-          : recheck.done().isEmpty() ? recheck : unknown("has not released the hold");
+          : recheck.resultIfDone().isEmpty() ? recheck : unknown("has not released the hold");
     }
     return checkAgain(hold, provider.pollInterval());
   }

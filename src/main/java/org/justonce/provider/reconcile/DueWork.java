@@ -24,7 +24,7 @@ import org.justonce.provider.checkout.CheckoutSessionStore;
 class DueWork {
 
   /** The work queue for refunds that operators must make by hand. No provider has this name. */
-  static final String MANUAL = "(manual)";
+  static final String MANUAL_LANE = "(manual)";
 
   /** When events are polled, looking up single pages and refunds is only a safety net. */
   private static final Duration SAFETY_NET_INTERVAL = Duration.ofHours(1);
@@ -81,7 +81,8 @@ class DueWork {
       return;
     }
     Duration interval = provider.pollInterval();
-    boolean pollsEvents = accounts.read(name).failure() == null && provider.showsEvents();
+    boolean pollsEvents =
+        accounts.findOrCreateInCallerTransaction(name).failure() == null && provider.showsEvents();
     Duration lookupInterval =
         pollsEvents ? SAFETY_NET_INTERVAL : lookUpAllNow ? Duration.ZERO : interval;
     Duration idleDelay =
@@ -90,7 +91,7 @@ class DueWork {
         TO_LOOK_UP.formatted(
             database.nowPlus(lookupInterval.negated()),
             database.nowPlus(provider.listsEvents() ? idleDelay.negated() : Duration.ZERO),
-            CheckoutSessionStore.UNWANTED);
+            CheckoutSessionStore.PAGE_NOT_NEEDED_SQL);
     String holds = HOLDS.formatted(lookUpAllNow && !pollsEvents ? "IS NOT NULL" : due);
     String dueQuery = REFUNDS_TO_SEND + "= ? UNION " + holds + " UNION " + toLookUp;
     items.add(name, dueQuery, name, name, name, name, name);
@@ -99,6 +100,7 @@ class DueWork {
   /** Stores the due refunds of all providers except the given ones in the manual lane. */
   void enqueueManual(List<String> providers) {
     String placeholders = providers.stream().map(name -> ", ?").collect(Collectors.joining());
-    items.add(MANUAL, REFUNDS_TO_SEND + "NOT IN (''" + placeholders + ")", providers.toArray());
+    items.add(
+        MANUAL_LANE, REFUNDS_TO_SEND + "NOT IN (''" + placeholders + ")", providers.toArray());
   }
 }

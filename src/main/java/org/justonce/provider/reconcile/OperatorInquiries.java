@@ -64,7 +64,7 @@ public class OperatorInquiries {
    */
   public Set<String> reconcileOrder(String orderId) {
     Set<String> errors = new TreeSet<>();
-    for (CheckoutSessionStore.Page page : pages.ofOrder(orderId)) {
+    for (CheckoutSessionStore.PaymentPage page : pages.ofOrder(orderId)) {
       lookUp(page.provider(), provider -> checks.reconcilePage(provider, page))
           .ifPresent(errors::add);
     }
@@ -88,7 +88,7 @@ public class OperatorInquiries {
     return providers
         .find(name)
         .filter(PaymentProvider::canBeAsked)
-        .flatMap(provider -> lookup.apply(provider).failure(name));
+        .flatMap(provider -> lookup.apply(provider).failureMessage(name));
   }
 
   /** Schedules an immediate poll of a provider, and a retry of its failed work items. */
@@ -103,7 +103,7 @@ public class OperatorInquiries {
    * @throws ProblemException 502 or 504 when the provider supports the lookup, but the lookup fails
    */
   public boolean isPendingAtProvider(String refundId) {
-    return refundOutcomes.pending(refundId).filter(this::isPendingAtProvider).isPresent();
+    return refundOutcomes.findPending(refundId).filter(this::isPendingAtProvider).isPresent();
   }
 
   private boolean isPendingAtProvider(RefundRequest refund) {
@@ -114,7 +114,7 @@ public class OperatorInquiries {
     if (refundListing.orElse(null) instanceof ProviderOutcome.Unknown<?> unknown) {
       throw unknown.toProblem();
     }
-    return refundListing.flatMap(ProviderOutcome::done).orElse(List.of()).stream()
+    return refundListing.flatMap(ProviderOutcome::resultIfDone).orElse(List.of()).stream()
         .anyMatch(
             fact ->
                 refund.isReportedBy(fact) && fact.change().refundStatus() == RefundStatus.PENDING);

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Log;
-import org.justonce.provider.Callback;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.ProviderLookups;
 import org.justonce.provider.ProviderLookups.PageState;
 import org.justonce.provider.ProviderOutcome;
+import org.justonce.provider.WebhookResult;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 import org.justonce.provider.inbound.PaymentDeliveries;
 
@@ -49,10 +49,10 @@ class ProviderChecks {
    */
   ProviderOutcome<?> reconcilePages(
       PaymentProvider provider, String orderId, Duration failingFor, boolean isIsolatedFailure) {
-    ProviderOutcome<?> result = ProviderOutcome.finished();
-    for (CheckoutSessionStore.Page page : pages.watched(orderId, provider.name())) {
+    ProviderOutcome<?> result = ProviderOutcome.success();
+    for (CheckoutSessionStore.PaymentPage page : pages.polledPages(orderId, provider.name())) {
       ProviderOutcome<?> outcome = reconcilePage(provider, page);
-      if (outcome.done().isPresent()) {
+      if (outcome.resultIfDone().isPresent()) {
         continue;
       }
       boolean lacksPermission =
@@ -61,8 +61,8 @@ class ProviderChecks {
       Duration limit =
           isIsolatedFailure && !lacksPermission
               ? MAX_FAILURE_TIME
-              : CheckoutSessionStore.MAX_WATCH_TIME;
-      if (page.isWanted() || failingFor.compareTo(limit) < 0) {
+              : CheckoutSessionStore.MAX_POLLING_TIME;
+      if (page.isNeeded() || failingFor.compareTo(limit) < 0) {
         result = outcome;
       } else {
         LOG.warn(
@@ -74,12 +74,14 @@ class ProviderChecks {
   }
 
   /** Looks up a page, and cancels it if it is open but its order no longer needs the payment. */
-  ProviderOutcome<?> reconcilePage(PaymentProvider provider, CheckoutSessionStore.Page page) {
-    ProviderOutcome<ProviderLookups.Page> lookup = provider.page(page.orderId(), page.paymentId());
-    if (!page.isWanted() && isOpen(lookup)) {
+  ProviderOutcome<?> reconcilePage(
+      PaymentProvider provider, CheckoutSessionStore.PaymentPage page) {
+    ProviderOutcome<ProviderLookups.PaymentLookup> lookup =
+        provider.page(page.orderId(), page.paymentId());
+    if (!page.isNeeded() && isOpen(lookup)) {
       ProviderOutcome<Boolean> cancelled = provider.cancel(page.paymentId());
-      if (!cancelled.done().orElse(false)) {
-        cancelled.done().ifPresent(unsupported -> pages.stopPolling(page));
+      if (!cancelled.resultIfDone().orElse(false)) {
+        cancelled.resultIfDone().ifPresent(unsupported -> pages.stopPolling(page));
         return cancelled;
       }
       lookup = provider.page(page.orderId(), page.paymentId());
@@ -88,12 +90,12 @@ class ProviderChecks {
             ProviderOutcome.Cause.ITEM_FAILURE, "has not ended a page that was cancelled");
       }
     }
-    if (lookup instanceof ProviderOutcome.Done<ProviderLookups.Page> done) {
+    if (lookup instanceof ProviderOutcome.Done<ProviderLookups.PaymentLookup> done) {
       done.result()
           .event()
-          .ifPresent(event -> deliveries.receiveLookup(provider.name(), event, true));
+          .ifPresent(event -> deliveries.receivePolledEvent(provider.name(), event, true));
       if (done.result().state() == PageState.AUTHORIZED
-          && pages.watched(page.orderId(), page.provider()).stream()
+          && pages.polledPages(page.orderId(), page.provider()).stream()
               .anyMatch(polledPage -> polledPage.paymentId().equals(page.paymentId()))) {
         return new ProviderOutcome.Unknown<>(
             ProviderOutcome.Cause.ITEM_FAILURE, "holds money that is not to be captured from here");
@@ -103,25 +105,25 @@ class ProviderChecks {
     return lookup;
   }
 
-  private static boolean isOpen(ProviderOutcome<ProviderLookups.Page> lookup) {
-    return lookup.done().filter(page -> page.state() == PageState.OPEN).isPresent();
+  private static boolean isOpen(ProviderOutcome<ProviderLookups.PaymentLookup> lookup) {
+    return lookup.resultIfDone().filter(page -> page.state() == PageState.OPEN).isPresent();
   }
 
   /** Books all refunds that a payment has at its provider, and returns them. */
   ProviderOutcome<List<PaymentReversalFact>> reconcileRefunds(
       PaymentProvider provider, String providerRef) {
-    ProviderOutcome<List<Callback.Verified>> listing = provider.refunds(providerRef);
+    ProviderOutcome<List<WebhookResult.Verified>> listing = provider.refunds(providerRef);
     if (listing instanceof ProviderOutcome.NotDone<?> rejected) {
       return new ProviderOutcome.NotDone<>(rejected.reason(), rejected.detail());
     }
     if (listing instanceof ProviderOutcome.Unknown<?> unknown) {
       return new ProviderOutcome.Unknown<>(unknown.cause(), unknown.detail());
     }
-    List<Callback.Verified> events = listing.done().orElseThrow();
+    List<WebhookResult.Verified> events = listing.resultIfDone().orElseThrow();
     List<PaymentReversalFact> refunds = new ArrayList<>();
-    for (Callback.Verified event : events) {
-      deliveries.receiveLookup(provider.name(), event, false);
-      if (PaymentEventReader.ofCallback(provider.name(), event.event())
+    for (WebhookResult.Verified event : events) {
+      deliveries.receivePolledEvent(provider.name(), event, false);
+      if (PaymentEventReader.ofCallback(provider.name(), event.body())
           instanceof PaymentEvent.GivenBack refund) {
         refunds.add(refund.fact());
       }

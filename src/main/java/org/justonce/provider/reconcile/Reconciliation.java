@@ -78,7 +78,7 @@ class Reconciliation implements Lane.Work {
 
   /** Makes the provider's poll, lookups and retries due immediately. */
   void scheduleNow(PaymentProvider provider) {
-    accounts.pollNow(provider.name());
+    accounts.schedulePollNow(provider.name());
     items.retryNow(provider.name());
     dueWork.enqueue(provider, true);
   }
@@ -92,13 +92,13 @@ class Reconciliation implements Lane.Work {
   public void attempt(WorkItem item) {
     Optional<PaymentProvider> provider = providers.find(item.lane());
     if (item.kind() == WorkItem.Kind.PAGE || item.kind() == WorkItem.Kind.AUTHORIZATION) {
-      CallContext.current().order(item.subject());
+      CallContext.current().order(item.targetId());
     }
     ProviderOutcome<?> outcome;
     try {
       outcome =
           provider.isEmpty()
-              ? refunds.leaveToOperator(item.subject())
+              ? refunds.leaveToOperator(item.targetId())
               : process(provider.get(), item);
     } catch (RuntimeException e) {
       LOG.trace("An attempt has failed", e);
@@ -110,9 +110,10 @@ class Reconciliation implements Lane.Work {
       // The application is stopping. The item's claim will expire.
       return;
     }
-    Optional<String> failure = outcome.failure(item.lane());
+    Optional<String> failure = outcome.failureMessage(item.lane());
     if (failure.isPresent() && item.failure() == null) {
-      LOG.warn("%s %s will be retried. %s".formatted(labelOf(item), item.subject(), failure.get()));
+      LOG.warn(
+          "%s %s will be retried. %s".formatted(labelOf(item), item.targetId(), failure.get()));
     }
     failure.ifPresentOrElse(reason -> items.fail(item, reason), () -> items.complete(item));
     if (provider.isPresent()) {
@@ -135,11 +136,11 @@ class Reconciliation implements Lane.Work {
       case PAGE ->
           checks.reconcilePages(
               provider,
-              item.subject(),
+              item.targetId(),
               item.failingFor(),
-              item.failure() != null && accounts.of(provider.name()).failure() == null);
-      case AUTHORIZATION -> holds.attempt(provider, item.subject());
-      case REFUND -> refunds.attempt(provider, item.subject());
+              item.failure() != null && accounts.findOrCreate(provider.name()).failure() == null);
+      case AUTHORIZATION -> holds.attempt(provider, item.targetId());
+      case REFUND -> refunds.attempt(provider, item.targetId());
     };
   }
 
@@ -152,7 +153,7 @@ class Reconciliation implements Lane.Work {
       if (isRateLimited || isPoll || (indicatesHealth && unknown.cause() != Cause.ITEM_FAILURE)) {
         accounts.recordFailure(provider.name(), unknown.detail(), isRateLimited);
       }
-    } else if (outcome.done().isPresent()
+    } else if (outcome.resultIfDone().isPresent()
         && (indicatesHealth
             || ((isPoll || !provider.canBeAsked()) && !items.hasFailures(item.lane())))) {
       accounts.clearFailure(provider.name());
@@ -162,14 +163,14 @@ class Reconciliation implements Lane.Work {
   /** The cursor moves after a batch is applied, so a crash repeats events and loses none. */
   private ProviderOutcome<?> poll(PaymentProvider provider) {
     Instant until = StoredInstant.now().minus(provider.pollInterval().dividedBy(2));
-    String cursor = accounts.of(provider.name()).eventCursor();
+    String cursor = accounts.findOrCreate(provider.name()).eventCursor();
     boolean hasMore = provider.listsEvents();
     for (int i = 0; i < MAX_EVENT_BATCHES && hasMore; i++) {
       ProviderOutcome<ProviderLookups.Events> batch = provider.events(cursor, until);
       if (batch instanceof ProviderOutcome.Done<ProviderLookups.Events> done) {
         done.result()
             .events()
-            .forEach(event -> deliveries.receiveLookup(provider.name(), event, true));
+            .forEach(event -> deliveries.receivePolledEvent(provider.name(), event, true));
         cursor = done.result().cursor();
         accounts.advanceCursor(provider.name(), cursor);
         hasMore = done.result().hasMore();
@@ -187,6 +188,6 @@ class Reconciliation implements Lane.Work {
     if (!hasMore) {
       accounts.recordPoll(provider.name(), provider.pollInterval(), provider.denied());
     }
-    return ProviderOutcome.finished();
+    return ProviderOutcome.success();
   }
 }

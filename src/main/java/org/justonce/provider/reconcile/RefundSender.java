@@ -43,9 +43,9 @@ class RefundSender {
    * @return done, unless the attempt must be retried
    */
   ProviderOutcome<?> attempt(PaymentProvider provider, String refundId) {
-    RefundRequest refund = refundOutcomes.pending(refundId).orElse(null);
+    RefundRequest refund = refundOutcomes.findPending(refundId).orElse(null);
     if (refund == null) {
-      return ProviderOutcome.finished();
+      return ProviderOutcome.success();
     }
     if (refund.orderId() != null) {
       CallContext.current().order(refund.orderId());
@@ -60,13 +60,13 @@ class RefundSender {
     if (refund.isToBeSent()) {
       return recordIfListed(refund, listing) ? listing : send(provider, refund, listing);
     }
-    listing.done().ifPresent(all -> refundOutcomes.markChecked(refundId));
-    return provider.canBeAsked() ? listing : ProviderOutcome.finished();
+    listing.resultIfDone().ifPresent(all -> refundOutcomes.markChecked(refundId));
+    return provider.canBeAsked() ? listing : ProviderOutcome.success();
   }
 
   private ProviderOutcome<?> send(
       PaymentProvider provider, RefundRequest refund, ProviderOutcome<?> listing) {
-    if (provider.mayHaveForgotten(refund.keyUsedSince(listing.done().isPresent()))
+    if (provider.mayHaveForgotten(refund.keyUsedSince(listing.resultIfDone().isPresent()))
         || refundOutcomes.mayDuplicateLostRefund(refund)) {
       return leaveToOperator(refund.id());
     }
@@ -78,16 +78,16 @@ class RefundSender {
       return new ProviderOutcome.Unknown<>(
           ProviderOutcome.Cause.ITEM_FAILURE, "may still make it under an earlier key");
     }
-    if (!refundOutcomes.beginSending(refund.id())) {
-      return ProviderOutcome.finished();
+    if (!refundOutcomes.tryBeginAttempt(refund.id())) {
+      return ProviderOutcome.success();
     }
     ProviderOutcome<ProviderRefund> outcome = provider.refund(refund);
     outcome
-        .done()
+        .resultIfDone()
         .ifPresent(
             result ->
                 refundOutcomes.recordResponse(
-                    refund, result.id(), result.status(), result.failure()));
+                    refund, result.id(), result.status(), result.failureCode()));
     return outcome instanceof ProviderOutcome.NotDone<?> rejected
         ? failUnlessRefunded(provider, refund, rejected.reason())
         : outcome;
@@ -104,13 +104,13 @@ class RefundSender {
     if (!recordIfListed(refund, listing)) {
       refundOutcomes.recordRejection(refund, reason);
     }
-    return ProviderOutcome.finished();
+    return ProviderOutcome.success();
   }
 
   private boolean recordIfListed(
       RefundRequest refund, ProviderOutcome<List<PaymentReversalFact>> listing) {
     Optional<PaymentReversalFact> match =
-        listing.done().orElse(List.of()).stream().filter(refund::isReportedBy).findFirst();
+        listing.resultIfDone().orElse(List.of()).stream().filter(refund::isReportedBy).findFirst();
     match.ifPresent(
         result -> {
           if (result.payment().amountMinor() == refund.amountMinor()) {
@@ -130,6 +130,6 @@ class RefundSender {
   ProviderOutcome<?> leaveToOperator(String refundId) {
     LOG.warn("Refund " + refundId + " needs an operator");
     refundOutcomes.leaveToOperator(refundId);
-    return ProviderOutcome.finished();
+    return ProviderOutcome.success();
   }
 }

@@ -8,7 +8,7 @@ import org.justonce.platform.StoredInstant;
  * A unit of background work at a provider.
  *
  * @param lane the name of the item's queue, which is the provider's name
- * @param owner null while the item is unclaimed
+ * @param claimToken null while the item is unclaimed
  * @param attempts the number of attempts begun, including the current one
  * @param failingSince null until an attempt fails, as is {@code failure}
  * @param dueAt when the next attempt is due; during an attempt, when its claim expires
@@ -16,8 +16,8 @@ import org.justonce.platform.StoredInstant;
 public record WorkItem(
     String lane,
     Kind kind,
-    String subject,
-    String owner,
+    String targetId,
+    String claimToken,
     int attempts,
     Instant failingSince,
     String failure,

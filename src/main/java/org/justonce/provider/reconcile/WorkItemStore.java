@@ -36,7 +36,7 @@ public class WorkItemStore {
 
   /** A claim lasts as long as the three provider calls of an attempt may take. */
   private static final Duration CLAIM_TIME =
-      Duration.parse(Setting.LONGEST_PROVIDER_TIMEOUT).multipliedBy(3);
+      Duration.parse(Setting.MAX_PROVIDER_TIMEOUT).multipliedBy(3);
 
   private static final int MAX_INSERTS = 2000;
 
@@ -121,13 +121,13 @@ public class WorkItemStore {
                     KEY + " AND attempts = ? AND due_at <= " + now));
     for (WorkItem item : due) {
       if (database.execute(
-              update, claimToken, lane, item.kind().name(), item.subject(), item.attempts())
+              update, claimToken, lane, item.kind().name(), item.targetId(), item.attempts())
           == 1) {
         return Optional.of(
             new WorkItem(
                 lane,
                 item.kind(),
-                item.subject(),
+                item.targetId(),
                 claimToken,
                 item.attempts() + 1,
                 item.failingSince(),
@@ -144,8 +144,8 @@ public class WorkItemStore {
         "DELETE FROM work_item WHERE " + KEY + " AND owner = ?",
         item.lane(),
         item.kind().name(),
-        item.subject(),
-        item.owner());
+        item.targetId(),
+        item.claimToken());
   }
 
   /** Schedules a retry after the backoff, unless another thread has taken over the claim. */
@@ -158,8 +158,8 @@ public class WorkItemStore {
         Log.line(failure),
         item.lane(),
         item.kind().name(),
-        item.subject(),
-        item.owner());
+        item.targetId(),
+        item.claimToken());
   }
 
   /** Ends the backoffs of a lane. */
@@ -204,7 +204,7 @@ public class WorkItemStore {
 
   /** The stuck items, longest failing first. Transaction: required. */
   @Transactional
-  public List<WorkItem> stuck(String lane, int limit) {
+  public List<WorkItem> stuckItems(String lane, int limit) {
     return read(
         "failing_since <= " + database.nowPlus(STUCK_AFTER.negated()) + " ORDER BY failing_since",
         lane,

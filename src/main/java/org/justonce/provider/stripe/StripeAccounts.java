@@ -76,7 +76,7 @@ final class StripeAccounts {
   }
 
   /** The client for an existing session, payment intent or charge. It tries both accounts. */
-  StripeClient ofExistingPayments() {
+  StripeClient clientForExistingPayments() {
     return existingPaymentsClient;
   }
 
@@ -85,10 +85,10 @@ final class StripeAccounts {
    *
    * @throws IOException when the lookup of the last payment fails; the next call retries it
    */
-  StripeClient ofNewPayments() throws IOException, TimeoutException, InterruptedException {
+  StripeClient clientForNewPayments() throws IOException, TimeoutException, InterruptedException {
     Optional<String> last = openOn.isEmpty() ? lastSession.get() : Optional.empty();
     if (last.isPresent()) {
-      OpenOn found = accountOf(StripeLookups.SESSIONS + ProviderHttp.encoded(last.get()));
+      OpenOn found = accountOf(StripeLookups.SESSIONS + ProviderHttp.urlEncode(last.get()));
       openOn = Optional.of(found);
       LOG.info(
           "After a lookup of its last payment, the payment provider %s works as with %s=%s"
@@ -101,7 +101,8 @@ final class StripeAccounts {
   }
 
   /** The client for the account that owns the object at this path, and that object's events. */
-  StripeClient of(String path) throws IOException, TimeoutException, InterruptedException {
+  StripeClient clientOwning(String path)
+      throws IOException, TimeoutException, InterruptedException {
     return clients.get(provider.account().isEmpty() ? OpenOn.PLATFORM : accountOf(path));
   }
 

@@ -28,7 +28,7 @@ final class StripeAmount {
    * @throws RejectedByProviderException when Stripe cannot represent the amount: a third decimal
    *     place must be 0, and MGA has no decimal places
    */
-  static long of(long amountMinor, String currency) {
+  static long fromMinor(long amountMinor, String currency) {
     BigDecimal amount = BigDecimal.valueOf(amountMinor, isoDigits(currency));
     int digits = IN_THOUSANDTHS.contains(currency) ? 2 : stripeDigits(currency);
     if (amount.stripTrailingZeros().scale() > digits) {

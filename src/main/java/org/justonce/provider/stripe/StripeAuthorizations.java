@@ -9,12 +9,12 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import org.justonce.order.value.AuthorizationRequest;
+import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.platform.StrictJson;
-import org.justonce.provider.Callback;
 import org.justonce.provider.ProviderAuthorizations;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.RejectedByProviderException;
+import org.justonce.provider.WebhookResult;
 
 /** Captures and cancels payment intents. Source: Stripe, "Place a hold on a payment method". */
 record StripeAuthorizations(StripeClient client, ProviderSettings provider)
@@ -24,11 +24,11 @@ record StripeAuthorizations(StripeClient client, ProviderSettings provider)
   private static final String UNEXPECTED_STATE = "payment_intent_unexpected_state";
 
   @Override
-  public Optional<Callback.Verified> capture(AuthorizationRequest hold)
+  public Optional<WebhookResult.Verified> capture(AuthorizationSnapshot hold)
       throws IOException, TimeoutException, InterruptedException {
     PaymentIntentCaptureParams params =
         PaymentIntentCaptureParams.builder()
-            .setAmountToCapture(StripeAmount.of(hold.captureMinor(), hold.currency()))
+            .setAmountToCapture(StripeAmount.fromMinor(hold.captureMinor(), hold.currency()))
             .build();
     RequestOptions options =
         RequestOptions.builder().setIdempotencyKey(provider.keys().ofCapture(hold)).build();
@@ -54,7 +54,7 @@ record StripeAuthorizations(StripeClient client, ProviderSettings provider)
   }
 
   @Override
-  public void release(AuthorizationRequest hold)
+  public void release(AuthorizationSnapshot hold)
       throws IOException, TimeoutException, InterruptedException {
     try {
       StripeHttp.execute(() -> client.v1().paymentIntents().cancel(hold.providerRef()));

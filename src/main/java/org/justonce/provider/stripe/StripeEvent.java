@@ -1,8 +1,8 @@
 package org.justonce.provider.stripe;
 
 import static org.justonce.platform.SharedJson.JSON;
-import static org.justonce.provider.stripe.StripeFields.hasLapsed;
-import static org.justonce.provider.stripe.StripeFields.isLapsedHold;
+import static org.justonce.provider.stripe.StripeFields.hasExpired;
+import static org.justonce.provider.stripe.StripeFields.isExpiredHoldRelease;
 import static org.justonce.provider.stripe.StripeFields.object;
 import static org.justonce.provider.stripe.StripeFields.text;
 import static org.justonce.provider.stripe.StripeFields.time;
@@ -22,9 +22,9 @@ import org.justonce.messaging.Delivery;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Sha256;
 import org.justonce.platform.StrictJson;
-import org.justonce.provider.Callback;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderSettings;
+import org.justonce.provider.WebhookResult;
 
 /**
  * Translates Stripe's events into provider-neutral events. Deliveries of one event differ in their
@@ -89,19 +89,19 @@ final class StripeEvent {
   }
 
   /** Reads an event that Stripe has signed. */
-  static Callback read(String text, ProviderSettings provider) {
+  static WebhookResult read(String text, ProviderSettings provider) {
     try {
       return read(StrictJson.object(text), provider);
     } catch (StrictJson.Malformed e) {
-      return new Callback.Verified(Sha256.hex(text), text, true);
+      return new WebhookResult.Verified(Sha256.hex(text), text, true);
     }
   }
 
   /** An event from another account or mode (test or live) is passed on untranslated. */
-  static Callback read(JsonObject event, ProviderSettings provider) {
+  static WebhookResult read(JsonObject event, ProviderSettings provider) {
     StripeEvent translator = new StripeEvent(event, Map.of());
-    Callback translated = translator.translate();
-    return translated instanceof Callback.Verified && !translator.belongsTo(provider)
+    WebhookResult translated = translator.translate();
+    return translated instanceof WebhookResult.Verified && !translator.belongsTo(provider)
         ? translator.verified(
             JSON.createObjectBuilder()
                 .add("type", PaymentEventReader.OF_OTHER_ACCOUNT)
@@ -111,20 +111,21 @@ final class StripeEvent {
   }
 
   /** Translates an object from a lookup as if it had arrived in an event of this type. */
-  static Callback.Verified ofLookup(String type, JsonObject dataObject) {
+  static WebhookResult.Verified ofLookup(String type, JsonObject dataObject) {
     return ofLookup(type, dataObject, Map.of());
   }
 
   /** Translates an object from a lookup, and adds fields to the event's data. */
-  static Callback.Verified ofLookup(
+  static WebhookResult.Verified ofLookup(
       String type, JsonObject dataObject, Map<String, String> extraFields) {
     JsonObject event =
         JSON.createObjectBuilder()
             .add("type", type)
             .add("data", JSON.createObjectBuilder().add("object", dataObject))
             .build();
-    if (new StripeEvent(event, extraFields).translate() instanceof Callback.Verified translated) {
-      return Callback.Verified.ofLookup(translated.event());
+    if (new StripeEvent(event, extraFields).translate()
+        instanceof WebhookResult.Verified translated) {
+      return WebhookResult.Verified.ofLookup(translated.body());
     }
     throw new IllegalArgumentException("It names no order.");
   }
@@ -139,13 +140,13 @@ final class StripeEvent {
     return isSameMode && (account == null || provider.account().equals(Optional.of(account)));
   }
 
-  private Callback translate() {
+  private WebhookResult translate() {
     String type = Objects.requireNonNullElse(text(event, "type"), "");
     return switch (type) {
       case CAPTURABLE ->
           "requires_capture".equals(text(dataObject, "status"))
               ? holdEvent(PaymentEventReader.AUTHORIZED, "amount_capturable")
-              : new Callback.Ignored();
+              : new WebhookResult.Ignored();
       case CANCELED -> holdEvent(PaymentEventReader.AUTHORIZATION_ENDED, "amount");
       case SUCCEEDED -> settledEvent(text(dataObject, "id"), "amount_received");
       case COMPLETED, "checkout.session.async_payment_succeeded" -> completedSessionEvent();
@@ -153,28 +154,28 @@ final class StripeEvent {
       case EXPIRED -> sessionEvent("payment.expired");
       case FAILED -> sessionEvent("payment.failed");
       case "refund.created", "refund.updated", "refund.failed", "charge.refund.updated" ->
-          isLapsedHold(dataObject) ? new Callback.Ignored() : refund();
+          isExpiredHoldRelease(dataObject) ? new WebhookResult.Ignored() : refund();
       case "charge.dispute.created",
           "charge.dispute.updated",
           "charge.dispute.funds_withdrawn",
           "charge.dispute.funds_reinstated",
           "charge.dispute.closed" ->
           dispute();
-      default -> REDUNDANT_TYPES.contains(type) ? new Callback.Ignored() : untranslatedEvent();
+      default -> REDUNDANT_TYPES.contains(type) ? new WebhookResult.Ignored() : untranslatedEvent();
     };
   }
 
   /** Ignores manual-capture sessions, which look unpaid; payment intent events report them. */
-  private Callback completedSessionEvent() {
-    if (orderId() == null || metadata(StripeSession.MANUAL) != null) {
-      return new Callback.Ignored();
+  private WebhookResult completedSessionEvent() {
+    if (orderId() == null || metadata(StripeSession.MANUAL_CAPTURE_KEY) != null) {
+      return new WebhookResult.Ignored();
     }
     return "paid".equals(text(dataObject, "payment_status"))
         ? settledEvent(paymentRef(), "amount_total")
         : sessionEvent("payment.processing");
   }
 
-  private Callback settledEvent(String intent, String amountField) {
+  private WebhookResult settledEvent(String intent, String amountField) {
     JsonObjectBuilder data = paymentData(intent, dataObject.get(amountField));
     add(data, PaymentEventReader.MADE_AT, isManualCapture() ? time(event, "created", 0) : null);
     return genericEvent("payment.settled", data);
@@ -184,26 +185,26 @@ final class StripeEvent {
     return "manual".equals(text(dataObject, "capture_method"));
   }
 
-  private Callback holdEvent(String type, String amountField) {
+  private WebhookResult holdEvent(String type, String amountField) {
     if (orderId() == null || !isManualCapture()) {
-      return new Callback.Ignored();
+      return new WebhookResult.Ignored();
     }
     JsonObjectBuilder data = paymentData(text(dataObject, "id"), dataObject.get(amountField));
     return genericEvent(
         type,
         type.equals(PaymentEventReader.AUTHORIZED)
             ? data
-            : data.add("reason", hasLapsed(dataObject) ? "expired" : "cancelled"));
+            : data.add("reason", hasExpired(dataObject) ? "expired" : "cancelled"));
   }
 
   /** Ignores a session without an order id, which belongs to another application. */
-  private Callback sessionEvent(String type) {
+  private WebhookResult sessionEvent(String type) {
     JsonObjectBuilder data = JSON.createObjectBuilder();
     add(data, "providerRef", text(dataObject, "id"));
-    return orderId() == null ? new Callback.Ignored() : genericEvent(type, data);
+    return orderId() == null ? new WebhookResult.Ignored() : genericEvent(type, data);
   }
 
-  private Callback refund() {
+  private WebhookResult refund() {
     JsonObjectBuilder data = paymentData(paymentRef(), dataObject.get("amount"));
     add(data, "refundRef", text(dataObject, "id"));
     add(data, StripeProtocol.REFUND_ID, metadata(StripeProtocol.REFUND_ID));
@@ -212,16 +213,17 @@ final class StripeEvent {
       add(data, PaymentEventReader.MADE_AT, time(dataObject, "created", 0));
     }
     return genericEvent(
-        PaymentReversalFact.Change.to(StripeProtocol.refundStatus(text(dataObject, "status")))
+        PaymentReversalFact.Change.ofRefundStatus(
+                StripeProtocol.refundStatus(text(dataObject, "status")))
             .type(),
         data);
   }
 
-  private Callback dispute() {
+  private WebhookResult dispute() {
     return StripeDispute.read(dataObject).map(this::dispute).orElseGet(this::untranslatedEvent);
   }
 
-  private Callback dispute(StripeDispute dispute) {
+  private WebhookResult dispute(StripeDispute dispute) {
     JsonObjectBuilder data = paymentData(paymentRef(), JSON.createValue(dispute.amount()));
     add(data, "disputeRef", text(dataObject, "id"));
     add(data, "reason", text(dataObject, "reason"));
@@ -252,14 +254,14 @@ final class StripeEvent {
     return data;
   }
 
-  private Callback genericEvent(String type, JsonObjectBuilder data) {
+  private WebhookResult genericEvent(String type, JsonObjectBuilder data) {
     add(data, StripeProtocol.ORDER_ID, orderId());
     add(data, StripeProtocol.INSTALLATION, metadata(StripeProtocol.INSTALLATION));
     new TreeMap<>(extraFields).forEach(data::add);
     return verified(JSON.createObjectBuilder().add("type", type).add("data", data).build());
   }
 
-  private Callback untranslatedEvent() {
+  private WebhookResult untranslatedEvent() {
     return verified(stableFields());
   }
 
@@ -267,11 +269,11 @@ final class StripeEvent {
     return JSON.createObjectBuilder(event).remove("pending_webhooks").build();
   }
 
-  private Callback verified(JsonObject translation) {
+  private WebhookResult verified(JsonObject translation) {
     String body = translation.toString();
     String id = text(event, "id");
     boolean hasId = id != null && !id.isEmpty() && id.length() <= Delivery.MAX_ID_LENGTH;
-    return new Callback.Verified(hasId ? id : Sha256.hex(body), body, true);
+    return new WebhookResult.Verified(hasId ? id : Sha256.hex(body), body, true);
   }
 
   private String orderId() {

@@ -32,12 +32,12 @@ final class StripeFields {
   }
 
   /** Whether a cancelled intent expired by itself. API versions name this reason differently. */
-  static boolean hasLapsed(JsonObject intent) {
+  static boolean hasExpired(JsonObject intent) {
     return Set.of("automatic", "expired").contains(intent.getString("cancellation_reason", ""));
   }
 
   /** Whether a refund object only represents the release of an expired hold. */
-  static boolean isLapsedHold(JsonObject refund) {
+  static boolean isExpiredHoldRelease(JsonObject refund) {
     return "expired_uncaptured_charge".equals(text(refund, "reason"));
   }
 }

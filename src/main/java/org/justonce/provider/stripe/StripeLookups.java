@@ -16,8 +16,7 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.justonce.order.authorization.AuthorizationStore;
-import org.justonce.order.value.AuthorizationRequest;
-import org.justonce.provider.Callback;
+import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderLookups;
@@ -25,6 +24,7 @@ import org.justonce.provider.ProviderLookups.PageState;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.RejectedByProviderException;
+import org.justonce.provider.WebhookResult;
 
 /**
  * Looks up payment pages, holds, refunds and events at Stripe.
@@ -46,79 +46,80 @@ final class StripeLookups implements ProviderLookups {
 
   StripeLookups(StripeAccounts accounts, ProviderSettings provider) {
     this.accounts = accounts;
-    this.stripe = new StripeReader(accounts.ofExistingPayments());
+    this.stripe = new StripeReader(accounts.clientForExistingPayments());
     this.provider = provider;
   }
 
   @Override
-  public Page page(String orderId, String paymentId)
+  public PaymentLookup lookUpPage(String orderId, String paymentId)
       throws IOException, TimeoutException, InterruptedException {
-    JsonObject session = stripe.get(SESSIONS + ProviderHttp.encoded(paymentId));
+    JsonObject session = stripe.get(SESSIONS + ProviderHttp.urlEncode(paymentId));
     return switch (session.getString("status")) {
-      case "open" -> Page.OPEN;
+      case "open" -> PaymentLookup.OPEN;
       case "expired" ->
-          new Page(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
+          new PaymentLookup(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
       case "complete" ->
-          object(session, "metadata").containsKey(StripeSession.MANUAL)
+          object(session, "metadata").containsKey(StripeSession.MANUAL_CAPTURE_KEY)
               ? manualCapturePage(paymentId, session)
               : completedPage(session);
       default -> throw new IOException("The session has an unknown status.");
     };
   }
 
-  private Page completedPage(JsonObject session)
+  private PaymentLookup completedPage(JsonObject session)
       throws IOException, TimeoutException, InterruptedException {
     boolean isPaid = session.getString("payment_status").equals("paid");
     return !isPaid && hasFailed(session.getString("payment_intent"))
-        ? new Page(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.FAILED, session))
-        : new Page(
+        ? new PaymentLookup(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.FAILED, session))
+        : new PaymentLookup(
             isPaid ? PageState.PAID : PageState.PROCESSING,
             StripeEvent.ofLookup(StripeEvent.COMPLETED, session));
   }
 
   /** Uses the payment intent, because the session does not show what was captured. */
-  private Page manualCapturePage(String page, JsonObject session)
+  private PaymentLookup manualCapturePage(String page, JsonObject session)
       throws IOException, TimeoutException, InterruptedException {
     JsonObject intent = fetchIntent(session.getString("payment_intent"));
     return switch (intent.getString("status")) {
       case "requires_capture", "succeeded" -> heldOrPaidPage(intent, page, false);
       case "canceled" ->
-          new Page(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
+          new PaymentLookup(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
       case "requires_payment_method" ->
-          new Page(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.FAILED, session));
+          new PaymentLookup(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.FAILED, session));
       default ->
-          new Page(PageState.PROCESSING, StripeEvent.ofLookup(StripeEvent.PROCESSING, session));
+          new PaymentLookup(
+              PageState.PROCESSING, StripeEvent.ofLookup(StripeEvent.PROCESSING, session));
     };
   }
 
   @Override
-  public Page authorization(AuthorizationRequest hold)
+  public PaymentLookup lookUpHold(AuthorizationSnapshot hold)
       throws IOException, TimeoutException, InterruptedException {
     JsonObject intent = fetchIntent(hold.providerRef());
     return switch (intent.getString("status")) {
       case "requires_capture", "succeeded" ->
           heldOrPaidPage(intent, hold.paymentId(), hold.hold().captureBefore() == null);
       case "canceled" ->
-          new Page(
+          new PaymentLookup(
               PageState.ENDED,
-              Callback.Verified.ofEndedHold(hold, !StripeFields.hasLapsed(intent)));
-      default -> Page.PENDING;
+              WebhookResult.Verified.ofEndedHold(hold, !StripeFields.hasExpired(intent)));
+      default -> PaymentLookup.PROCESSING;
     };
   }
 
-  private Page heldOrPaidPage(JsonObject intent, String paymentId, boolean needsDeadline)
+  private PaymentLookup heldOrPaidPage(JsonObject intent, String paymentId, boolean needsDeadline)
       throws IOException, TimeoutException, InterruptedException {
     Map<String, String> extraFields = new HashMap<>(Map.of("paymentId", paymentId));
     if (intent.getString("status").equals("succeeded")) {
       timeOfCapture(intent).ifPresent(time -> extraFields.put(PaymentEventReader.MADE_AT, time));
-      return new Page(
+      return new PaymentLookup(
           PageState.PAID, StripeEvent.ofLookup(StripeEvent.SUCCEEDED, intent, extraFields));
     }
     if (needsDeadline) {
       ifPermitted(() -> captureDeadline(intent))
           .ifPresent(time -> extraFields.put("captureBefore", time));
     }
-    return new Page(
+    return new PaymentLookup(
         PageState.AUTHORIZED, StripeEvent.ofLookup(StripeEvent.CAPTURABLE, intent, extraFields));
   }
 
@@ -130,7 +131,7 @@ final class StripeLookups implements ProviderLookups {
     }
     JsonObject details =
         object(
-            stripe.get("/v1/charges/" + ProviderHttp.encoded(charge.getString())),
+            stripe.get("/v1/charges/" + ProviderHttp.urlEncode(charge.getString())),
             "payment_method_details");
     return Optional.ofNullable(StripeFields.time(object(details, "card"), "capture_before", 0));
   }
@@ -157,9 +158,10 @@ final class StripeLookups implements ProviderLookups {
                 refundedAt - AuthorizationStore.RELEASE_WINDOW.toSeconds(),
                 refundedAt + AuthorizationStore.RELEASE_WINDOW.toSeconds());
     StripeReader accountReader =
-        new StripeReader(accounts.of(INTENTS + ProviderHttp.encoded(intent.getString("id"))));
+        new StripeReader(
+            accounts.clientOwning(INTENTS + ProviderHttp.urlEncode(intent.getString("id"))));
     JsonObject timeSource =
-        accountReader.all(nearbyEvents).stream()
+        accountReader.listAll(nearbyEvents).stream()
             .filter(
                 event -> intent.get("id").equals(object(object(event, "data"), "object").get("id")))
             .findFirst()
@@ -169,7 +171,7 @@ final class StripeLookups implements ProviderLookups {
 
   private JsonObject fetchIntent(String id)
       throws IOException, TimeoutException, InterruptedException {
-    return stripe.get(INTENTS + ProviderHttp.encoded(id));
+    return stripe.get(INTENTS + ProviderHttp.urlEncode(id));
   }
 
   private interface FieldLookup {
@@ -209,17 +211,17 @@ final class StripeLookups implements ProviderLookups {
   }
 
   @Override
-  public List<Callback.Verified> refunds(String providerRef)
+  public List<WebhookResult.Verified> refunds(String providerRef)
       throws IOException, TimeoutException, InterruptedException {
     return refundsOf(providerRef).stream()
-        .filter(refund -> !StripeFields.isLapsedHold(refund))
+        .filter(refund -> !StripeFields.isExpiredHoldRelease(refund))
         .map(refund -> StripeEvent.ofLookup("refund.updated", refund))
         .toList();
   }
 
   private List<JsonObject> refundsOf(String intent)
       throws IOException, TimeoutException, InterruptedException {
-    return stripe.all("/v1/refunds?payment_intent=" + ProviderHttp.encoded(intent));
+    return stripe.listAll("/v1/refunds?payment_intent=" + ProviderHttp.urlEncode(intent));
   }
 
   @Override
@@ -241,22 +243,22 @@ final class StripeLookups implements ProviderLookups {
         StripeEvent.POLLED_TYPES.stream()
             .map(type -> "&types%5B%5D=" + type)
             .collect(Collectors.joining());
-    StripeReader reader = new StripeReader(accounts.ofNewPayments());
+    StripeReader reader = new StripeReader(accounts.clientForNewPayments());
     JsonObject page =
-        reader.list(
+        reader.listPage(
             "/v1/events?created%5Bgte%5D="
                 + (Math.min(from, to) - OVERLAP.toSeconds())
                 + "&created%5Blte%5D="
                 + to
                 + types,
             parts.length > 1 ? parts[2] : "");
-    List<Callback.Verified> events = new ArrayList<>();
+    List<WebhookResult.Verified> events = new ArrayList<>();
     for (JsonObject item : StripeReader.items(page)) {
-      if (StripeEvent.read(item, provider) instanceof Callback.Verified event) {
+      if (StripeEvent.read(item, provider) instanceof WebhookResult.Verified event) {
         events.add(0, event);
       }
     }
-    String after = StripeReader.next(page);
+    String after = StripeReader.nextCursor(page);
     return new Events(
         events,
         after.isEmpty() ? String.valueOf(to) : from + " " + to + " " + after,

@@ -24,7 +24,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
-import org.justonce.provider.Callback;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderAccountStore;
@@ -36,6 +35,7 @@ import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.ProviderProtocol;
 import org.justonce.provider.ProviderRefund;
 import org.justonce.provider.ProviderSettings;
+import org.justonce.provider.WebhookResult;
 
 /**
  * The adapter for Stripe. A payment request opens a Checkout Session, a page at Stripe where the
@@ -139,7 +139,7 @@ public class StripeProtocol implements ProviderProtocol {
       throws IOException, TimeoutException, InterruptedException {
     SessionCreateParams params = StripeSession.of(request);
     RequestOptions options = RequestOptions.builder().setIdempotencyKey(request.key()).build();
-    StripeClient client = clients.get(provider.name()).ofNewPayments();
+    StripeClient client = clients.get(provider.name()).clientForNewPayments();
     Session session =
         StripeHttp.execute(() -> client.v1().checkout().sessions().create(params, options));
     return ProviderPayment.read(session.getLastResponse().body().getBytes(StandardCharsets.UTF_8));
@@ -154,7 +154,7 @@ public class StripeProtocol implements ProviderProtocol {
   @Override
   public Optional<ProviderAuthorizations> authorizations(ProviderSettings provider) {
     return Optional.ofNullable(clients.get(provider.name()))
-        .map(client -> new StripeAuthorizations(client.ofExistingPayments(), provider));
+        .map(client -> new StripeAuthorizations(client.clientForExistingPayments(), provider));
   }
 
   @Override
@@ -179,11 +179,11 @@ public class StripeProtocol implements ProviderProtocol {
   @Override
   public ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
       throws IOException, TimeoutException, InterruptedException {
-    StripeClient client = clients.get(provider.name()).ofExistingPayments();
+    StripeClient client = clients.get(provider.name()).clientForExistingPayments();
     RefundCreateParams.Builder params =
         RefundCreateParams.builder()
             .setPaymentIntent(refund.providerRef())
-            .setAmount(StripeAmount.of(refund.amountMinor(), refund.currency()))
+            .setAmount(StripeAmount.fromMinor(refund.amountMinor(), refund.currency()))
             .putMetadata(REFUND_ID, refund.id());
     if (refund.orderId() != null) {
       params.putMetadata(ORDER_ID, refund.orderId());
@@ -207,19 +207,19 @@ public class StripeProtocol implements ProviderProtocol {
   }
 
   @Override
-  public Callback readWebhook(
+  public WebhookResult readWebhook(
       String provider, Function<String, List<String>> headers, byte[] body) {
     List<String> signature = headers.apply(SIGNATURE);
     if (signature.isEmpty()) {
-      return new Callback.Rejected(null);
+      return new WebhookResult.Rejected(null);
     }
     String event = new String(body, StandardCharsets.UTF_8);
     String header = String.join(",", signature);
     if (!isSigned(provider, event, header, 0)) {
-      return new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE);
+      return new WebhookResult.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE);
     }
     if (!isSigned(provider, event, header, toleranceSeconds)) {
-      return new Callback.Rejected(ProviderEventStore.Reason.WRONG_TIME);
+      return new WebhookResult.Rejected(ProviderEventStore.Reason.WRONG_TIME);
     }
     return StripeEvent.read(event, settings.get(provider));
   }

@@ -15,30 +15,31 @@ import org.justonce.provider.RejectedByProviderException;
 record StripeReader(StripeClient client) {
 
   /** The items of all pages, the oldest first. */
-  List<JsonObject> all(String query) throws IOException, TimeoutException, InterruptedException {
+  List<JsonObject> listAll(String query)
+      throws IOException, TimeoutException, InterruptedException {
     List<JsonObject> all = new ArrayList<>();
     String after = "";
     do {
-      JsonObject page = list(query, after);
+      JsonObject page = listPage(query, after);
       items(page).forEach(item -> all.add(0, item));
-      after = next(page);
+      after = nextCursor(page);
     } while (!after.isEmpty());
     return all;
   }
 
   /** Reads one page. Restarts at the first page if Stripe no longer has the event {@code after}. */
-  JsonObject list(String query, String after)
+  JsonObject listPage(String query, String after)
       throws IOException, TimeoutException, InterruptedException {
     try {
       return get(
           query
               + "&limit=100"
-              + (after.isEmpty() ? "" : "&starting_after=" + ProviderHttp.encoded(after)));
+              + (after.isEmpty() ? "" : "&starting_after=" + ProviderHttp.urlEncode(after)));
     } catch (RejectedByProviderException e) {
       if (!after.startsWith("evt_")) {
         throw e;
       }
-      return list(query, "");
+      return listPage(query, "");
     }
   }
 
@@ -47,7 +48,7 @@ record StripeReader(StripeClient client) {
   }
 
   /** The id after which the next page begins; empty on the last page. */
-  static String next(JsonObject page) {
+  static String nextCursor(JsonObject page) {
     List<JsonObject> items = items(page);
     return page.getBoolean("has_more") ? items.get(items.size() - 1).getString("id") : "";
   }

@@ -17,7 +17,7 @@ import org.justonce.provider.CheckoutRequest;
 final class StripeSession {
 
   /** The metadata key that marks manual capture, which no other field of a session shows. */
-  static final String MANUAL = "justonceCapture";
+  static final String MANUAL_CAPTURE_KEY = "justonceCapture";
 
   /** Stripe requires an expiry 30 minutes to 24 hours after it receives the request. */
   private static final Duration MIN_LIFETIME = Duration.ofMinutes(35);
@@ -27,14 +27,18 @@ final class StripeSession {
   private StripeSession() {}
 
   static SessionCreateParams of(CheckoutRequest request) {
-    JsonObject body = request.json();
+    JsonObject body = request.parseBody();
     String orderId = body.getString("orderId");
     String name = "Order " + Objects.requireNonNullElse(request.orderReference(), orderId);
     String currency = body.getString("currency");
-    long amount = StripeAmount.of(body.getJsonNumber("amountMinor").longValueExact(), currency);
+    long amount =
+        StripeAmount.fromMinor(body.getJsonNumber("amountMinor").longValueExact(), currency);
     Map<String, String> metadata =
         Map.of(
-            StripeProtocol.ORDER_ID, orderId, StripeProtocol.INSTALLATION, request.installation());
+            StripeProtocol.ORDER_ID,
+            orderId,
+            StripeProtocol.INSTALLATION,
+            request.installationId());
     boolean isManual = body.containsKey("capture");
     return SessionCreateParams.builder()
         .setMode(SessionCreateParams.Mode.PAYMENT)
@@ -46,7 +50,7 @@ final class StripeSession {
         .setManagedPayments(SessionCreateParams.ManagedPayments.builder().setEnabled(false).build())
         .setClientReferenceId(orderId)
         .putAllMetadata(metadata)
-        .putAllMetadata(isManual ? Map.of(MANUAL, "manual") : Map.of())
+        .putAllMetadata(isManual ? Map.of(MANUAL_CAPTURE_KEY, "manual") : Map.of())
         .setPaymentIntentData(
             PaymentIntentData.builder()
                 .setDescription(name)

@@ -2,7 +2,7 @@ package org.justonce.admin.approval;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.justonce.security.TestedCaller.as;
+import static org.justonce.security.TestedCaller.runAs;
 
 import java.util.List;
 import java.util.Optional;
@@ -21,10 +21,10 @@ import org.justonce.admin.ResolvePayment;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.OnEachDatabase;
@@ -66,18 +66,19 @@ class FourEyesTest {
   @BeforeDatabase
   void wire(TestDatabase database) {
     shop = new TestedOrders(database);
-    TestedGate services = servicesWith("5 EUR", null);
-    dualControl = services.money();
+    TestedApprovalServices services = servicesWith("5 EUR", null);
+    dualControl = services.dualControl();
     approvals = services.approvals();
   }
 
-  private TestedGate servicesWith(String threshold, String dailyLimit) {
-    return TestedGate.of(shop, new PaymentProviders(), WITHOUT_LOOKUPS, threshold, dailyLimit);
+  private TestedApprovalServices servicesWith(String threshold, String dailyLimit) {
+    return TestedApprovalServices.of(
+        shop, new PaymentProviders(), WITHOUT_LOOKUPS, threshold, dailyLimit);
   }
 
   @BeforeEach
   void placeOrder() {
-    order = shop.place(shop.product(20), 20, true);
+    order = shop.placeOrder(shop.createProduct(20), 20, true);
   }
 
   private PaymentFact bankPayment(long amount) {
@@ -88,25 +89,26 @@ class FourEyesTest {
   private String receivePayment(long amount) {
     PaymentFact fact = bankPayment(amount);
     shop.orders.markPaid(TenantScope.ALL, fact, new Arrival(Door.QUEUE, "delivery", "{}"));
-    return shop.strings("SELECT id FROM payment WHERE provider_ref = ?", fact.providerRef()).get(0);
+    return shop.queryStrings("SELECT id FROM payment WHERE provider_ref = ?", fact.providerRef())
+        .get(0);
   }
 
-  private Optional<String> submitForApprovalId(Supplier<Guarded<?>> command) {
-    return as(ANN, command).waiting().map(Approval::id);
+  private Optional<String> submitForApprovalId(Supplier<ResultOrApproval<?>> command) {
+    return runAs(ANN, command).approval().map(Approval::id);
   }
 
   /** Requests a refund as Ann. Returns the id of the approval request, if approval is needed. */
   private Optional<String> refund(long amount, String reference) {
     return submitForApprovalId(
-        () -> dualControl.refund(order, new AskRefund(amount, "goodwill", reference, List.of())));
+        () -> dualControl.refund(order, new RefundOrder(amount, "goodwill", reference, List.of())));
   }
 
   private Approval.Status approve(ApiClient approver, Optional<String> id) {
-    return as(approver, () -> approvals.approve(id.orElseThrow())).status();
+    return runAs(approver, () -> approvals.approve(id.orElseThrow())).status();
   }
 
   private List<String> refundAmounts() {
-    return shop.strings("SELECT amount_minor FROM refund WHERE order_id = ?", order);
+    return shop.queryStrings("SELECT amount_minor FROM refund WHERE order_id = ?", order);
   }
 
   @Test
@@ -121,7 +123,7 @@ class FourEyesTest {
 
     assertThat(refundAmounts()).containsExactly("600");
     assertThat(
-            shop.strings(
+            shop.queryStrings(
                 "SELECT actor || ': ' || credential FROM audit_entry WHERE target = ?", order))
         .containsExactly("ann: approved by ben, test");
   }
@@ -131,21 +133,22 @@ class FourEyesTest {
   void thePreviewNamesTheLargestRefundThatNeedsNoApproval(
       String threshold, String dailyLimit, long allowanceMinor) {
     receivePayment(2000);
-    DualControl limited = servicesWith(threshold, dailyLimit).money();
+    DualControl limited = servicesWith(threshold, dailyLimit).dualControl();
     ApiClient clerk = operator(order, order, Roles.SUPPORT);
     LongPredicate needsApproval =
         minor ->
-            as(
+            runAs(
                     clerk,
                     () ->
                         limited.refund(
-                            order, new AskRefund(minor, "goodwill", Identifiers.next(), List.of())))
-                .waiting()
+                            order,
+                            new RefundOrder(minor, "goodwill", Identifiers.next(), List.of())))
+                .approval()
                 .isPresent();
     long refundableMinor = needsApproval.test(200) ? 2000 : 1800;
 
-    assertThat(as(clerk, () -> limited.preview(order)))
-        .contains(new DualControl.Preview(refundableMinor, allowanceMinor));
+    assertThat(runAs(clerk, () -> limited.limitsFor(order)))
+        .contains(new DualControl.AmountLimits(refundableMinor, allowanceMinor));
     assertThat(needsApproval.test(allowanceMinor + 1)).isTrue();
     assertThat(allowanceMinor > 0 && needsApproval.test(allowanceMinor)).isFalse();
   }
@@ -161,7 +164,7 @@ class FourEyesTest {
 
     Optional<String> request =
         submitForApprovalId(
-            () -> dualControl.refund(order, new AskRefund(1, "goodwill", "a", List.of()), true));
+            () -> dualControl.refund(order, new RefundOrder(1, "goodwill", "a", List.of()), true));
 
     assertThat(refundAmounts()).isEmpty();
     assertThat(approve(BEN, request)).isEqualTo(Approval.Status.APPROVED);
@@ -204,15 +207,15 @@ class FourEyesTest {
     List<Optional<String>> requests =
         Stream.of("a", "b", "c").map(reference -> refund(1500, reference)).toList();
     Supplier<Approval> rejection = () -> approvals.reject(requests.get(0).orElseThrow(), "no");
-    assertThatThrownBy(() -> as(operator("sam", "sam", Roles.SUPPORT), rejection))
+    assertThatThrownBy(() -> runAs(operator("sam", "sam", Roles.SUPPORT), rejection))
         .isInstanceOf(ProblemException.class);
-    as(BEN, rejection);
+    runAs(BEN, rejection);
 
     assertThat(requests.stream().map(request -> approve(BEN, request)))
         .containsExactly(
             Approval.Status.REJECTED, Approval.Status.APPROVED, Approval.Status.FAILED);
     assertThat(
-            shop.strings(
+            shop.queryStrings(
                 "SELECT reason FROM audit_entry WHERE target = ?", requests.get(2).orElseThrow()))
         .anyMatch(reason -> reason.contains("Not carried out"));
     assertThat(List.of(refund(1500, "b"), refund(1500, "d")))
@@ -231,14 +234,14 @@ class FourEyesTest {
 
     approve(BEN, submitForApprovalId(() -> dualControl.refundUnapplied(unappliedId, DECISION)));
 
-    assertThat(shop.order(order).getInt("paidMinor")).isEqualTo(2000);
-    assertThat(shop.strings("SELECT asked_by FROM refund WHERE amount_minor = 1999"))
+    assertThat(shop.orderJson(order).getInt("paidMinor")).isEqualTo(2000);
+    assertThat(shop.queryStrings("SELECT asked_by FROM refund WHERE amount_minor = 1999"))
         .containsExactly("ann");
   }
 
   @Test
   void acceptingALargeShortfallNeedsApproval() {
-    order = shop.place(shop.product(20), 20, false);
+    order = shop.placeOrder(shop.createProduct(20), 20, false);
     String oneCentPayment = receivePayment(1);
 
     approve(
@@ -250,20 +253,20 @@ class FourEyesTest {
                     new ResolvePayment(
                         ResolutionAction.APPLY, order, null, true, List.of(), DECISION))));
 
-    assertThat(shop.order(order).getString("status")).isEqualTo("PAID");
+    assertThat(shop.orderJson(order).getString("status")).isEqualTo("PAID");
   }
 
   @Test
   void aRefundByAnotherPersonOrForAnotherReasonIsANewRequest() {
     receivePayment(2000);
-    AskRefund same = new AskRefund(600, "goodwill", null, List.of());
-    AskRefund other = new AskRefund(600, "second parcel", null, List.of());
+    RefundOrder same = new RefundOrder(600, "goodwill", null, List.of());
+    RefundOrder other = new RefundOrder(600, "second parcel", null, List.of());
 
     assertThat(
             List.of(
                 refund(600, null),
                 submitForApprovalId(() -> dualControl.refund(order, other)),
-                as(BEN, () -> dualControl.refund(order, same)).waiting().map(Approval::id)))
+                runAs(BEN, () -> dualControl.refund(order, same)).approval().map(Approval::id)))
         .doesNotHaveDuplicates();
   }
 }

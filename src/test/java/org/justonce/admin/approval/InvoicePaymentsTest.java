@@ -3,7 +3,7 @@ package org.justonce.admin.approval;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.justonce.order.TestedOrders.TENANT;
-import static org.justonce.security.TestedCaller.as;
+import static org.justonce.security.TestedCaller.runAs;
 
 import jakarta.json.JsonObject;
 import java.time.Duration;
@@ -69,20 +69,21 @@ class InvoicePaymentsTest {
   private static final Duration PAYMENT_TERM = Duration.ofDays(30);
 
   private TestedShop shop;
-  private TestedGate services;
+  private TestedApprovalServices services;
   private GenericAccount bank;
   private String invoice;
 
   @BeforeDatabase
   void wire(DataSource emptyDatabase) {
     shop = new TestedShop(emptyDatabase);
-    services = TestedGate.of(shop.books, shop.providers, shop.operator, "5 EUR", null);
+    services =
+        TestedApprovalServices.of(shop.services, shop.providers, shop.inquiries, "5 EUR", null);
   }
 
   @BeforeEach
   void reset() {
     shop.reset(List.of("plain", "of-globex"));
-    bank = shop.generic.get("plain");
+    bank = shop.genericAccounts.get("plain");
     invoice = shop.placeInvoice(PAYMENT_TERM);
   }
 
@@ -93,13 +94,13 @@ class InvoicePaymentsTest {
 
   /** Returns the id of the payment. */
   private String receivePayment(String order, long amount) {
-    String ref = bank.report(new GenericAccount.Payment(Identifiers.next(), order, amount));
-    shop.deliverAll();
-    return shop.books.strings("SELECT id FROM payment WHERE provider_ref = ?", ref).get(0);
+    String ref = bank.receivePayment(new GenericAccount.Payment(Identifiers.next(), order, amount));
+    shop.deliverWebhooks();
+    return shop.services.queryStrings("SELECT id FROM payment WHERE provider_ref = ?", ref).get(0);
   }
 
   private String state(String order) {
-    JsonObject json = shop.books.order(order);
+    JsonObject json = shop.services.orderJson(order);
     return json.getString("status")
         + " "
         + json.getInt("paidMinor")
@@ -107,14 +108,18 @@ class InvoicePaymentsTest {
   }
 
   private List<String> overdueOrderIds() {
-    return shop.books.queries.list(OrderFilter.ofTenant(TENANT, null, null, true), null, 9).stream()
+    return shop
+        .services
+        .queries
+        .list(OrderFilter.ofTenant(TENANT, null, null, true), null, 9)
+        .stream()
         .map(OrderView::id)
         .toList();
   }
 
   private ChangeResult extend(String order, Duration dueIn, Duration expiresIn) {
     Instant now = StoredInstant.now();
-    return shop.books.deadlines.extend(
+    return shop.services.deadlines.extend(
         TenantScope.of(TENANT),
         order,
         new ExtendOrder(
@@ -123,18 +128,18 @@ class InvoicePaymentsTest {
   }
 
   /** Asserts that Ann's command awaits approval for this amount, then approves it as Ben. */
-  private void approve(long approvalMinor, Supplier<Guarded<?>> command) {
-    JsonObject before = shop.books.order(invoice);
-    Approval request = as(ANN, command).waiting().orElseThrow();
+  private void approve(long approvalMinor, Supplier<ResultOrApproval<?>> command) {
+    JsonObject before = shop.services.orderJson(invoice);
+    Approval request = runAs(ANN, command).approval().orElseThrow();
     assertThat(request.stake().amountMinor()).isEqualTo(approvalMinor);
-    assertThat(shop.books.order(invoice)).isEqualTo(before);
-    assertThat(as(BEN, () -> services.approvals().approve(request.id())).status())
+    assertThat(shop.services.orderJson(invoice)).isEqualTo(before);
+    assertThat(runAs(BEN, () -> services.approvals().approve(request.id())).status())
         .isEqualTo(Approval.Status.APPROVED);
   }
 
-  private Guarded<ResolutionResult> split(String payment, PaymentShare... shares) {
+  private ResultOrApproval<ResolutionResult> split(String payment, PaymentShare... shares) {
     return services
-        .money()
+        .dualControl()
         .resolve(
             payment,
             new ResolvePayment(
@@ -144,18 +149,18 @@ class InvoicePaymentsTest {
   @Test
   void aPartlyPaidInvoiceBecomesOverdueAndALatePaymentSettlesIt() {
     receivePayment(invoice, 800);
-    shop.pass(1, Duration.ofDays(29));
+    shop.advanceTime(1, Duration.ofDays(29));
     assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 800");
     assertThat(overdueOrderIds()).isEmpty();
 
-    shop.pass(3, Duration.ofDays(200));
+    shop.advanceTime(3, Duration.ofDays(200));
     assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 800 overdue");
     assertThat(overdueOrderIds()).containsExactly(invoice);
     receivePayment(invoice, 500);
 
     assertThat(state(invoice)).isEqualTo("PAID 1300");
     assertThat(overdueOrderIds()).isEmpty();
-    assertThat(shop.books.events(invoice))
+    assertThat(shop.services.eventTypes(invoice))
         .containsExactly("order.placed", "order.overdue", "order.paid");
   }
 
@@ -163,33 +168,33 @@ class InvoicePaymentsTest {
   void anInvoicePaidInTimeIsNeverOverdue() {
     receivePayment(invoice, 1300);
 
-    shop.pass(2, PAYMENT_TERM);
+    shop.advanceTime(2, PAYMENT_TERM);
 
-    assertThat(shop.books.events(invoice)).containsExactly("order.placed", "order.paid");
+    assertThat(shop.services.eventTypes(invoice)).containsExactly("order.placed", "order.paid");
   }
 
   @Test
   void anExtensionMovesEitherDateAndEachDueDateIsAnnouncedOnce() {
-    shop.pass(2, PAYMENT_TERM);
+    shop.advanceTime(2, PAYMENT_TERM);
     extend(invoice, PAYMENT_TERM, PAYMENT_TERM.multipliedBy(3));
     assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 0");
 
-    shop.pass(2, PAYMENT_TERM.plusDays(1));
+    shop.advanceTime(2, PAYMENT_TERM.plusDays(1));
     assertThat(extend(invoice, PAYMENT_TERM.multipliedBy(2), null))
         .isInstanceOf(ChangeResult.Invalid.class);
-    shop.pass(1, PAYMENT_TERM);
+    shop.advanceTime(1, PAYMENT_TERM);
 
-    assertThat(shop.books.events(invoice))
+    assertThat(shop.services.eventTypes(invoice))
         .containsExactly("order.placed", "order.overdue", "order.overdue", "order.expired");
     assertThat(extend(invoice, null, PAYMENT_TERM)).isInstanceOf(ChangeResult.Refused.class);
   }
 
   @Test
   void anOrderWithStockIsExtendedUpToItsLongestReservationAndHasNoDueDate() {
-    String stockOrder = shop.place(false);
+    String stockOrder = shop.placeOrder(false);
     assertThat(extend(stockOrder, null, Duration.ofDays(10)))
         .isInstanceOf(ChangeResult.Changed.class);
-    shop.pass(1, Duration.ofDays(9));
+    shop.advanceTime(1, Duration.ofDays(9));
 
     assertThat(state(stockOrder)).isEqualTo("INVENTORY_RESERVED 0");
     assertThat(extend(stockOrder, null, Duration.ofDays(6)))
@@ -198,9 +203,9 @@ class InvoicePaymentsTest {
         .isInstanceOf(ChangeResult.Invalid.class);
     String withStock =
         "{'currency':'EUR','dueAt':'2020-01-01T00:00:00Z','lines':[{'sku':'%s','quantity':1}]}"
-            .formatted(shop.books.product(1));
+            .formatted(shop.services.createProduct(1));
     assertThat(
-            shop.books.orders.place(
+            shop.services.orders.place(
                 TENANT, PlaceOrder.read(new RequestDocument(TestedOrders.json(withStock)))))
         .isInstanceOf(PlaceResult.Invalid.class);
   }
@@ -209,13 +214,13 @@ class InvoicePaymentsTest {
   void cancellingAnInvoiceNeedsApprovalAndUnappliesItsPartialPayments() {
     receivePayment(invoice, 300);
 
-    approve(1300, () -> services.money().cancel(invoice, DECISION));
+    approve(1300, () -> services.dualControl().cancel(invoice, DECISION));
 
     assertThat(state(invoice)).isEqualTo("CANCELLED 0");
-    assertThat(shop.books.strings("SELECT reason FROM payment WHERE status = 'UNAPPLIED'"))
+    assertThat(shop.services.queryStrings("SELECT reason FROM payment WHERE status = 'UNAPPLIED'"))
         .containsExactly("order-cancelled");
     assertThat(
-            shop.books.strings(
+            shop.services.queryStrings(
                 "SELECT actor || ': ' || note FROM order_history WHERE type = 'CANCELLED'"))
         .containsExactly("ann: by the statement");
   }
@@ -226,28 +231,32 @@ class InvoicePaymentsTest {
     PaymentFact fact = new PaymentFact("bank", "statement-1", invoice, amount, "EUR");
 
     approve(
-        approvalMinor, () -> services.money().markPaid(new MarkOrderPaid(fact, true, DECISION)));
+        approvalMinor,
+        () -> services.dualControl().markPaid(new MarkOrderPaid(fact, true, DECISION)));
 
     assertThat(state(invoice)).isEqualTo("PAID " + amount);
     assertThat(
-            shop.books.strings(
+            shop.services.queryStrings(
                 "SELECT amount_minor FROM order_note WHERE type = 'difference-accepted'"))
         .containsExactly(String.valueOf(amount - 1300));
   }
 
   @Test
   void onlyTheUncapturedAmountCountsTowardsTheThreshold() {
-    invoice = shop.placeManual();
-    String other = shop.placeManual();
-    Stream.of(invoice, other).forEach(order -> bank.pay(shop.open(order, "plain").orElseThrow()));
-    shop.deliverAll();
+    invoice = shop.placeManualCaptureOrder();
+    String other = shop.placeManualCaptureOrder();
+    Stream.of(invoice, other)
+        .forEach(order -> bank.pay(shop.openPaymentPage(order, "plain").orElseThrow()));
+    shop.deliverWebhooks();
 
-    approve(501, () -> services.money().capture(invoice, new CapturePayment(799L), DECISION));
+    approve(501, () -> services.dualControl().capture(invoice, new CapturePayment(799L), DECISION));
     assertThat(
-            as(ANN, () -> services.money().capture(other, new CapturePayment(null), DECISION))
-                .waiting())
+            runAs(
+                    ANN,
+                    () -> services.dualControl().capture(other, new CapturePayment(null), DECISION))
+                .approval())
         .isEmpty();
-    shop.pass(1, Duration.ofSeconds(5));
+    shop.advanceTime(1, Duration.ofSeconds(5));
 
     assertThat(List.of(state(invoice), state(other))).containsExactly("PAID 799", "PAID 1300");
   }
@@ -267,15 +276,18 @@ class InvoicePaymentsTest {
     bank.events.forEach(
         event -> shop.deliver("plain", new GenericAccount.Event("again", event.body())));
 
-    assertThat(as(ANN, () -> split(transfer, shares)).result().orElseThrow())
+    assertThat(runAs(ANN, () -> split(transfer, shares)).result().orElseThrow())
         .isInstanceOfSatisfying(
             ResolutionResult.Resolved.class, again -> assertThat(again.alreadyResolved()).isTrue());
     assertThat(Stream.of(invoice, second, third).map(this::state))
         .containsExactly("PAID 1300", "PAID 1274", "INVENTORY_RESERVED 700");
-    assertThat(shop.books.strings("SELECT amount_minor FROM payment WHERE status = 'UNAPPLIED'"))
+    assertThat(
+            shop.services.queryStrings(
+                "SELECT amount_minor FROM payment WHERE status = 'UNAPPLIED'"))
         .containsExactly("226");
     assertThat(
-            shop.books.strings("SELECT SUM(amount_minor) FROM payment WHERE status <> 'DISMISSED'"))
+            shop.services.queryStrings(
+                "SELECT SUM(amount_minor) FROM payment WHERE status <> 'DISMISSED'"))
         .containsExactly("3500");
   }
 
@@ -291,8 +303,8 @@ class InvoicePaymentsTest {
     String other = second == 0 ? "unknown" : shop.placeInvoice(PAYMENT_TERM);
     String transfer = receivePayment("INV-1", 2000);
 
-    Guarded<ResolutionResult> result =
-        as(
+    ResultOrApproval<ResolutionResult> result =
+        runAs(
             ANN,
             () ->
                 split(
@@ -303,7 +315,8 @@ class InvoicePaymentsTest {
     assertThat(
             ((ResolutionResult.Refused) result.result().orElseThrow()).refusal().problem().code())
         .isEqualTo(problem);
-    assertThat(shop.books.strings("SELECT status FROM payment")).containsExactly("UNAPPLIED");
+    assertThat(shop.services.queryStrings("SELECT status FROM payment"))
+        .containsExactly("UNAPPLIED");
   }
 
   @Test
@@ -315,7 +328,7 @@ class InvoicePaymentsTest {
               callers.race(
                   3,
                   () ->
-                      shop.books.splits.split(
+                      shop.services.splits.split(
                           transfer,
                           List.of(new PaymentShare(shop.placeInvoice(PAYMENT_TERM), 1300, false)),
                           DECISION)))
@@ -329,19 +342,20 @@ class InvoicePaymentsTest {
   void aBankRefundOfASplitTransferReducesTheRemainderBeforeTheShares(
       long amount, long refundedMinor, long refundableMinor) {
     String transfer = receivePayment("INV-1", amount);
-    shop.books.splits.split(transfer, List.of(new PaymentShare(invoice, 1300, false)), DECISION);
+    shop.services.splits.split(transfer, List.of(new PaymentShare(invoice, 1300, false)), DECISION);
 
     bank.refundByStaff(bank.payments.get(0).ref(), refundedMinor);
-    shop.deliverAll();
+    shop.deliverWebhooks();
 
-    assertThat(shop.books.strings("SELECT id FROM payment WHERE status = 'UNAPPLIED'")).isEmpty();
-    assertThat(shop.books.strings("SELECT reason FROM provider_event"))
+    assertThat(shop.services.queryStrings("SELECT id FROM payment WHERE status = 'UNAPPLIED'"))
+        .isEmpty();
+    assertThat(shop.services.queryStrings("SELECT reason FROM provider_event"))
         .hasSize(refundedMinor == 200 ? 0 : 1);
     assertThat(shop.refund(invoice, refundableMinor + 1, "R-1", null))
         .isInstanceOf(RefundResult.Refused.class);
     assertThat(shop.refund(invoice, refundableMinor, "R-2", null))
         .isInstanceOf(RefundResult.Accepted.class);
-    shop.pass(1, Duration.ofSeconds(5));
+    shop.advanceTime(1, Duration.ofSeconds(5));
     assertThat(bank.refunds.values().stream().mapToLong(GenericAccount.Refund::amount).sum())
         .isEqualTo(amount);
   }
@@ -350,11 +364,11 @@ class InvoicePaymentsTest {
   @CsvSource({"of-globex,globex,true", "of-globex,acme,false", "plain,globex,false"})
   void aPaymentWithoutAnOrderBelongsToItsProvidersOnlyTenant(
       String provider, String tenant, boolean isVisible) {
-    bank = shop.generic.get(provider);
+    bank = shop.genericAccounts.get(provider);
     String payment = receivePayment("INV-2027-1", 400);
-    shop.books.unapplied.refund(payment, DECISION);
+    shop.services.unappliedPayments.refund(payment, DECISION);
     TenantScope scope = TenantScope.of(tenant);
-    Transactions transactions = shop.books.transactions;
+    Transactions transactions = shop.services.transactions;
 
     assertThat(
             transactions.commit(
@@ -362,7 +376,7 @@ class InvoicePaymentsTest {
                     new PaymentList(transactions.database)
                         .oldestFirst(scope, Payment.Status.UNAPPLIED, null, 9)))
         .hasSize(isVisible ? 1 : 0);
-    assertThat(shop.books.refunds.list(scope, null, TimeSlice.oldestFirst(null), 9))
+    assertThat(shop.services.refunds.list(scope, null, TimeSlice.oldestFirst(null), 9))
         .hasSize(isVisible ? 1 : 0);
     assertThat(
             transactions.commit(

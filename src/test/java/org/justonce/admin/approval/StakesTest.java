@@ -1,7 +1,7 @@
 package org.justonce.admin.approval;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.security.TestedCaller.as;
+import static org.justonce.security.TestedCaller.runAs;
 
 import java.time.Duration;
 import java.util.List;
@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.OnEachDatabase;
@@ -45,7 +45,7 @@ class StakesTest {
   private static final Decision DECISION = new Decision("ann", "the customer has called");
 
   private TestedShop shop;
-  private TestedGate services;
+  private TestedApprovalServices services;
   private DualControl dualControl;
   private GenericAccount provider;
 
@@ -56,14 +56,15 @@ class StakesTest {
   @BeforeDatabase
   void wire(DataSource emptyDatabase) {
     shop = new TestedShop(emptyDatabase);
-    services = TestedGate.of(shop.books, shop.providers, shop.operator, "5 EUR", null);
-    dualControl = services.money();
+    services =
+        TestedApprovalServices.of(shop.services, shop.providers, shop.inquiries, "5 EUR", null);
+    dualControl = services.dualControl();
   }
 
   @BeforeEach
   void reset() {
     shop.reset(List.of("plain"));
-    provider = shop.generic.get("plain");
+    provider = shop.genericAccounts.get("plain");
   }
 
   @AfterDatabase
@@ -73,28 +74,29 @@ class StakesTest {
 
   /** Returns the id of the payment. */
   private String receivePayment(String order, long amount) {
-    String ref = provider.report(new GenericAccount.Payment(Identifiers.next(), order, amount));
-    shop.deliverAll();
-    return shop.books.strings("SELECT id FROM payment WHERE provider_ref = ?", ref).get(0);
+    String ref =
+        provider.receivePayment(new GenericAccount.Payment(Identifiers.next(), order, amount));
+    shop.deliverWebhooks();
+    return shop.services.queryStrings("SELECT id FROM payment WHERE provider_ref = ?", ref).get(0);
   }
 
   private String paidOrder() {
-    String order = shop.place(false);
-    receivePayment(order, TestedShop.TOTAL);
+    String order = shop.placeOrder(false);
+    receivePayment(order, TestedShop.ORDER_TOTAL);
     return order;
   }
 
   /** Runs the command as Ann. Returns the id of the approval request, if approval is needed. */
-  private static Optional<String> runAsAnn(Supplier<Guarded<?>> command) {
-    return as(ANN, command).waiting().map(Approval::id);
+  private static Optional<String> runAsAnn(Supplier<ResultOrApproval<?>> command) {
+    return runAs(ANN, command).approval().map(Approval::id);
   }
 
   private Approval approve(Optional<String> request) {
-    return as(BEN, () -> services.approvals().approve(request.orElseThrow()));
+    return runAs(BEN, () -> services.approvals().approve(request.orElseThrow()));
   }
 
-  private static AskRefund refundOf(long amount) {
-    return new AskRefund(amount, DECISION.note(), Identifiers.next(), List.of());
+  private static RefundOrder refundOf(long amount) {
+    return new RefundOrder(amount, DECISION.note(), Identifiers.next(), List.of());
   }
 
   private Optional<String> resolve(
@@ -108,9 +110,9 @@ class StakesTest {
 
   /** Has the provider respond {@code pending}, and returns the id of the refund. */
   private String pendingRefund() {
-    provider.behave(() -> Fault.SLOW);
-    shop.pass(1, Duration.ofSeconds(5));
-    return shop.books.strings("SELECT id FROM refund WHERE status = 'PENDING'").get(0);
+    provider.injectFaults(() -> Fault.STAYS_PENDING);
+    shop.advanceTime(1, Duration.ofSeconds(5));
+    return shop.services.queryStrings("SELECT id FROM refund WHERE status = 'PENDING'").get(0);
   }
 
   @ParameterizedTest
@@ -119,14 +121,14 @@ class StakesTest {
     String order = paidOrder();
     assertThat(runAsAnn(() -> dualControl.refund(order, refundOf(500)))).isEmpty();
     String refund = pendingRefund();
-    assertThat(runAsAnn(() -> dualControl.endRefund(refund, false, null, DECISION))).isEmpty();
+    assertThat(runAsAnn(() -> dualControl.resolveRefund(refund, false, null, DECISION))).isEmpty();
     assertThat(
-            shop.books.strings(
+            shop.services.queryStrings(
                 "SELECT outcome FROM audit_entry WHERE order_id = ? ORDER BY id", order))
         .containsExactly("REQUESTED", "REFUND_NOT_MADE");
     if (providerConfirms) {
       provider.endRefund(provider.refunds.values().iterator().next(), false);
-      shop.deliverAll();
+      shop.deliverWebhooks();
     }
     assertThat(runAsAnn(() -> dualControl.refund(order, refundOf(500))).isEmpty())
         .isEqualTo(providerConfirms);
@@ -138,12 +140,12 @@ class StakesTest {
     shop.refund(paidOrder(), 600, null, null);
     String refund = pendingRefund();
     Optional<String> request =
-        runAsAnn(() -> dualControl.endRefund(refund, succeeded, null, DECISION));
-    assertThat(shop.books.strings("SELECT status FROM refund")).containsExactly("PENDING");
+        runAsAnn(() -> dualControl.resolveRefund(refund, succeeded, null, DECISION));
+    assertThat(shop.services.queryStrings("SELECT status FROM refund")).containsExactly("PENDING");
     approve(request);
-    assertThat(shop.books.strings("SELECT status FROM refund")).containsExactly(status);
+    assertThat(shop.services.queryStrings("SELECT status FROM refund")).containsExactly(status);
     assertThat(
-            shop.books.strings(
+            shop.services.queryStrings(
                 "SELECT outcome FROM audit_entry WHERE amount_minor = 600 AND currency = 'EUR' ORDER BY id"))
         .containsExactly("WAITING", outcome, "DONE");
   }
@@ -151,29 +153,30 @@ class StakesTest {
   @Test
   void aRefundIsNotMarkedFailedIfTheProviderReportedItSinceTheRequest() {
     shop.refund(paidOrder(), 600, null, null);
-    provider.behave(() -> Fault.SLOW);
+    provider.injectFaults(() -> Fault.STAYS_PENDING);
     String refund = pendingRefund();
     shop.clock.database.execute("UPDATE refund SET back_ref = NULL");
-    Optional<String> request = runAsAnn(() -> dualControl.endRefund(refund, false, null, DECISION));
-    shop.deliverAll();
+    Optional<String> request =
+        runAsAnn(() -> dualControl.resolveRefund(refund, false, null, DECISION));
+    shop.deliverWebhooks();
     assertThat(approve(request).status()).isEqualTo(Approval.Status.FAILED);
   }
 
   @Test
   void aPaymentAppliedToAnotherOrderOrMarkedRefundedCountsInFull() {
-    String other = shop.place(false);
-    String payment = receivePayment(paidOrder(), TestedShop.TOTAL);
+    String other = shop.placeOrder(false);
+    String payment = receivePayment(paidOrder(), TestedShop.ORDER_TOTAL);
     assertThat(resolve(payment, ResolutionAction.REFUND, null, false)).isPresent();
     assertThat(
             approve(resolve(payment, ResolutionAction.APPLY, other, false)).stake().amountMinor())
-        .isEqualTo(TestedShop.TOTAL);
-    assertThat(shop.books.order(other).getString("status")).isEqualTo("PAID");
+        .isEqualTo(TestedShop.ORDER_TOTAL);
+    assertThat(shop.services.orderJson(other).getString("status")).isEqualTo("PAID");
   }
 
   @ParameterizedTest
   @CsvSource({"1299, false", "1800, false", "799, true", "1801, true"})
   void applyingAPaymentToItsOwnOrderCountsOnlyTheDifference(long amount, boolean needsApproval) {
-    String order = shop.place(false);
+    String order = shop.placeOrder(false);
     assertThat(
             resolve(receivePayment(order, amount), ResolutionAction.APPLY, order, true).isPresent())
         .isEqualTo(needsApproval);
@@ -181,54 +184,56 @@ class StakesTest {
 
   @Test
   void anUnreadableAmountAlwaysNeedsApproval() {
-    provider.reportUnreadably(shop.place(false));
-    shop.deliverAll();
-    String payment = shop.books.strings("SELECT id FROM payment").get(0);
+    provider.emitMalformedPayment(shop.placeOrder(false));
+    shop.deliverWebhooks();
+    String payment = shop.services.queryStrings("SELECT id FROM payment").get(0);
     approve(resolve(payment, ResolutionAction.DISMISS, null, false));
-    assertThat(shop.books.strings("SELECT status FROM payment")).containsExactly("DISMISSED");
+    assertThat(shop.services.queryStrings("SELECT status FROM payment"))
+        .containsExactly("DISMISSED");
   }
 
   @Test
   void manualPaymentsStillAddUpWhenAppliedToAnotherOrder() {
-    for (String order : List.of(shop.place(true), shop.place(true))) {
+    for (String order : List.of(shop.placeOrder(true), shop.placeOrder(true))) {
       PaymentFact part = new PaymentFact("bank", order, order, 500, "EUR");
       assertThat(runAsAnn(() -> dualControl.markPaid(new MarkOrderPaid(part, false, DECISION))))
           .isEmpty();
     }
-    shop.pass(1, Duration.ofHours(1));
-    String last = shop.place(true);
+    shop.advanceTime(1, Duration.ofHours(1));
+    String last = shop.placeOrder(true);
     assertThat(
-            shop.books.strings("SELECT id FROM payment").stream()
+            shop.services.queryStrings("SELECT id FROM payment").stream()
                 .map(part -> resolve(part, ResolutionAction.APPLY, last, false).isPresent()))
         .containsExactly(false, true);
   }
 
   @Test
   void aRequestFailsWhenItsStakeHasGrownAndCanBeMadeAgain() {
-    String order = shop.place(false);
+    String order = shop.placeOrder(false);
     String payment = receivePayment(order, 700);
     Optional<String> request = resolve(payment, ResolutionAction.APPLY, order, true);
     provider.refundByStaff(provider.payments.get(0).ref(), 399);
-    shop.deliverAll();
+    shop.deliverWebhooks();
     Optional<String> again = resolve(payment, ResolutionAction.APPLY, order, true);
     assertThat(approve(request).status()).isEqualTo(Approval.Status.FAILED);
-    assertThat(shop.books.order(order).getString("status")).isEqualTo("INVENTORY_RESERVED");
+    assertThat(shop.services.orderJson(order).getString("status")).isEqualTo("INVENTORY_RESERVED");
     assertThat(approve(again).stake().amountMinor()).isEqualTo(999);
-    assertThat(shop.books.order(order).getString("status")).isEqualTo("PAID");
+    assertThat(shop.services.orderJson(order).getString("status")).isEqualTo("PAID");
   }
 
   @Test
   void theDailyLimitSpansOrdersLoginsAndConcurrentRequestsFor24Hours() {
     DualControl limited =
-        TestedGate.of(shop.books, shop.providers, shop.operator, null, "10 EUR").money();
+        TestedApprovalServices.of(shop.services, shop.providers, shop.inquiries, null, "10 EUR")
+            .dualControl();
     Queue<String> orders =
         new ConcurrentLinkedQueue<>(Stream.generate(this::paidOrder).limit(7).toList());
-    Supplier<Guarded<?>> refund = () -> limited.refund(orders.remove(), refundOf(500));
+    Supplier<ResultOrApproval<?>> refund = () -> limited.refund(orders.remove(), refundOf(500));
     try (Rivals callers = new Rivals()) {
       assertThat(callers.race(4, () -> runAsAnn(refund))).filteredOn(Optional::isEmpty).hasSize(2);
     }
-    assertThat(as(person("ann", "oidc:console id:ann"), refund).waiting()).isPresent();
-    assertThat(as(BEN, refund).waiting()).isEmpty();
+    assertThat(runAs(person("ann", "oidc:console id:ann"), refund).approval()).isPresent();
+    assertThat(runAs(BEN, refund).approval()).isEmpty();
     shop.clock.advance(Duration.ofHours(25));
     assertThat(runAsAnn(refund)).isEmpty();
   }

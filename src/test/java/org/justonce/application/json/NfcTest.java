@@ -15,7 +15,7 @@ class NfcTest {
   @ParameterizedTest
   @ValueSource(strings = {COMPOSED, DECOMPOSED})
   void composedAndDecomposedStringsNormalizeAlike(String text) {
-    assertThat(Nfc.of(text)).isEqualTo(COMPOSED);
+    assertThat(Nfc.normalize(text)).isEqualTo(COMPOSED);
     assertThat(Nfc.storedForms(text)).containsExactly(COMPOSED, DECOMPOSED);
   }
 

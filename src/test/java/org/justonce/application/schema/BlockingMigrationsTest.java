@@ -114,7 +114,8 @@ class BlockingMigrationsTest {
   }
 
   private static List<String> blockingStatements(String migration) throws SQLException {
-    MigrationScript script = MigrationScript.of(migration, SchemaUpgrade.placeholders(postgres()));
+    MigrationScript script =
+        MigrationScript.fromSource(migration, SchemaUpgrade.placeholders(postgres()));
     List<String> all = script.statements();
     if (!script.concurrentIndexes().isEmpty()) {
       return all.stream().filter(sql -> !sql.contains(" CONCURRENTLY ")).toList();

@@ -194,7 +194,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
     Logger engineLog = Logger.getLogger(DistributedEngine.class.getName());
     engineLog.setFilter(entry -> warnings.add(entry.getMessage()));
     try {
-      SessionCheck.require(dataSource);
+      SessionCheck.verify(dataSource);
     } finally {
       engineLog.setFilter(null);
     }

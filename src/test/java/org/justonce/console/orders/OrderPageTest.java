@@ -8,8 +8,8 @@ class OrderPageTest {
 
   @Test
   void theMessageForAPartialPaymentNamesTheAmountDue() {
-    assertThat(OrderPage.paid(150, "EUR"))
+    assertThat(OrderPage.paymentMessage(150, "EUR"))
         .isEqualTo("Partial payment recorded. €1.50 is still due.");
-    assertThat(OrderPage.paid(0, "EUR")).isEqualTo("The order is paid.");
+    assertThat(OrderPage.paymentMessage(0, "EUR")).isEqualTo("The order is paid.");
   }
 }

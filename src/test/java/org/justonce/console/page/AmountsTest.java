@@ -80,19 +80,19 @@ class AmountsTest {
 
   @Test
   void minorUnitsInApiMessagesAreFormattedAsAmounts() {
-    assertThat(amounts.formatted("The order's total is 5069 EUR in minor units."))
+    assertThat(amounts.formatAmountsIn("The order's total is 5069 EUR in minor units."))
         .isEqualTo("The order's total is €50.69.");
-    assertThat(amounts.formatted("The amount due is 500 JPY in minor units."))
+    assertThat(amounts.formatAmountsIn("The amount due is 500 JPY in minor units."))
         .isEqualTo("The amount due is ¥500.");
-    assertThat(amounts.formatted("The total is 100 USD in minor units."))
+    assertThat(amounts.formatAmountsIn("The total is 100 USD in minor units."))
         .isEqualTo("The total is $1.00.");
     assertThat(
-            amounts.formatted(
+            amounts.formatAmountsIn(
                 "Requested by clerk-2. At most 100000 EUR in minor units can be refunded."))
         .isEqualTo("Requested by clerk-2. At most €1,000.00 can be refunded.");
-    assertThat(amounts.formatted(Refusal.paymentReversed(500, "EUR", 30).detail()))
+    assertThat(amounts.formatAmountsIn(Refusal.paymentReversed(500, "EUR", 30).detail()))
         .startsWith("Of the payment's €5.00, €0.30 were refunded or are disputed. ");
-    assertThat(amounts.formatted("The returned units of '500 EUR' must be at most 1."))
+    assertThat(amounts.formatAmountsIn("The returned units of '500 EUR' must be at most 1."))
         .isEqualTo("The returned units of '500 EUR' must be at most 1.");
   }
 }

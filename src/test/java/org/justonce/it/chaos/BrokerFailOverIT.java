@@ -21,7 +21,7 @@ import org.justonce.it.rig.ZooKeeper;
 
 /** A short chaos test in which the primary of a replicated broker pair is frozen, then killed. */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @Tag("proof")
 @Tag("not-per-server")
 class BrokerFailOverIT {
@@ -60,8 +60,8 @@ class BrokerFailOverIT {
     takeOver.run();
     long takeoverNanos = System.nanoTime();
 
-    String order = client.place(0, CampaignProbe.newKey()).join();
-    String message = client.send(pair.backup.url(), Settlement.of(order));
+    String order = client.placeOrder(0, CampaignProbe.newKey()).join();
+    String message = client.payByJms(pair.backup.url(), Settlement.of(order));
     String inboxCountSql = "SELECT count(*) FROM inbox WHERE message_id = ?";
     String unsentCountSql = "SELECT count(*) FROM outbox WHERE stream = ? AND sent_at IS NULL";
     double paymentSeconds =

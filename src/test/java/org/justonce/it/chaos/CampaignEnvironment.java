@@ -15,18 +15,19 @@ import org.justonce.it.rig.TcpProxy;
  * The running systems of a chaos test.
  *
  * @param nodes the application servers
- * @param parts the faults that can be injected into the database, the broker and the provider
+ * @param backendFaults the faults that can be injected into the database, the broker and the
+ *     provider
  * @param proxies breakable connections besides the nodes' own; JMS senders use the first
- * @param broker the broker's URL
+ * @param brokerUrl the broker's URL
  * @param rows access to the current primary database
  * @param subscription a subscription to all events
  * @param inDoubtQueries queries that list the database's unfinished transactions and lock waits
  */
 record CampaignEnvironment(
     List<CampaignNode> nodes,
-    List<CampaignSchedule.Named> parts,
+    List<CampaignSchedule.Named> backendFaults,
     List<TcpProxy> proxies,
-    String broker,
+    String brokerUrl,
     Rows rows,
     EventSubscription subscription,
     ProviderServer provider,
@@ -34,14 +35,14 @@ record CampaignEnvironment(
 
   /** The URL at which senders of payment results reach the broker. */
   String senderBrokerUrl() {
-    return proxies.isEmpty() ? broker : "tcp://127.0.0.1:" + proxies.get(0).port();
+    return proxies.isEmpty() ? brokerUrl : "tcp://127.0.0.1:" + proxies.get(0).port();
   }
 
   /** Describes the unfinished work of the database, the broker and the servers. */
-  List<String> inDoubt() {
+  List<String> unfinishedWork() {
     List<String> findings = new ArrayList<>();
     inDoubtQueries.forEach(query -> findings.addAll(rows.run(query)));
-    int prepared = BrokerWatch.inDoubt(broker);
+    int prepared = BrokerWatch.inDoubt(brokerUrl);
     if (prepared > 0) {
       findings.add(prepared + " prepared at the broker");
     }
@@ -56,14 +57,14 @@ record CampaignEnvironment(
 
   /** The number of payment results in the queue. */
   long queuedMessages() {
-    try (BrokerWatch watch = BrokerWatch.at(broker)) {
+    try (BrokerWatch watch = BrokerWatch.at(brokerUrl)) {
       return watch.messages(PaymentQueue.RESULTS);
     }
   }
 
   /** The ids of the payment results in the dead letter queue. */
   List<String> deadLetters() {
-    try (PaymentQueue queue = PaymentQueue.at(broker)) {
+    try (PaymentQueue queue = PaymentQueue.at(brokerUrl)) {
       return queue.deadMessages();
     }
   }

@@ -169,7 +169,7 @@ final class CampaignFaults {
     return faults;
   }
 
-  static List<CampaignSchedule.Named> ofPair(BrokerPair pair) {
+  static List<CampaignSchedule.Named> ofBrokerPair(BrokerPair pair) {
     return List.of(
         fault("kill primary broker", pair::killPrimary, pair::failBack),
         fault("freeze primary broker", pair::freezePrimary, pair::thawAndFailBack));

@@ -15,7 +15,7 @@ import org.justonce.it.rig.TestBed;
  * It does not skew clocks, because that needs a C compiler.
  */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @Tag("not-per-server")
 class CampaignIT {
 

@@ -48,7 +48,7 @@ final class CampaignProbe {
   }
 
   /** Places an order of one unit, and completes with its id. */
-  CompletableFuture<String> place(int node, String key) {
+  CompletableFuture<String> placeOrder(int node, String key) {
     return inThread(
         () -> {
           CampaignBooks.Decided response = post(node, key, Api.ORDERS, Api.orderBody(SKU, 1));
@@ -77,12 +77,12 @@ final class CampaignProbe {
   }
 
   /** Reports a payment by JMS, and returns the id of the message. */
-  String send(Settlement payment) {
-    return send(environment.broker(), payment);
+  String payByJms(Settlement payment) {
+    return payByJms(environment.brokerUrl(), payment);
   }
 
   /** Reports a payment by JMS to the broker at this URL, and returns the id of the message. */
-  String send(String broker, Settlement payment) {
+  String payByJms(String broker, Settlement payment) {
     String id = newKey();
     try (PaymentQueue queue = PaymentQueue.at(broker)) {
       queue.send(id, payment.asEvent());

@@ -83,7 +83,7 @@ final class CampaignReceiver implements AutoCloseable {
     for (int round = 0; !awaitStop(pause(random).plus(pause(random))); round++) {
       int fault = round % (faults.size() + 1);
       if (fault == faults.size()) {
-        receiver.die();
+        receiver.stop();
         awaitStop(pause(random));
         receiver.start();
       } else {
@@ -99,7 +99,7 @@ final class CampaignReceiver implements AutoCloseable {
   }
 
   private synchronized void checkAttempt(Receiver.Request request) {
-    String event = request.orderId() + " " + request.step();
+    String event = request.orderId() + " " + request.eventSummary();
     String idAndBody = request.id() + " " + request.body();
     if (!firstAttempts.computeIfAbsent(event, any -> idAndBody).equals(idAndBody)
         || !request.id().equals(request.event().getString("id"))) {
@@ -118,8 +118,8 @@ final class CampaignReceiver implements AutoCloseable {
     synchronized (this) {
       List<String> steps =
           acceptedEvents.computeIfAbsent(request.orderId(), any -> new ArrayList<>());
-      if (!steps.contains(request.step())) {
-        steps.add(request.step());
+      if (!steps.contains(request.eventSummary())) {
+        steps.add(request.eventSummary());
       }
     }
     exchange.sendResponseHeaders(204, -1);

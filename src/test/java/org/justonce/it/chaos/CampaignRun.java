@@ -107,7 +107,7 @@ final class CampaignRun {
             bed.keep(
                 BrokerProcess.start(DELIVERY_ATTEMPTS, SmallDisk.mountIfPossible(DISK_BYTES)))) {
       return onTwoServers(
-          postgres.create("campaign"),
+          postgres.createDatabase("campaign"),
           List.of(postgres.port()),
           CampaignFaults.ofDatabase(() -> postgres, severeFaults),
           broker,
@@ -121,7 +121,7 @@ final class CampaignRun {
       PatroniCluster databases, FaultPlan serverFaults, FaultPlan backendFaults) throws Exception {
     try (BrokerProcess broker = bed.keep(BrokerProcess.start(DELIVERY_ATTEMPTS))) {
       return onTwoServers(
-          databases.create("campaign"),
+          databases.createDatabase("campaign"),
           databases.ports(),
           CampaignFaults.ofCluster(databases),
           broker,
@@ -144,7 +144,7 @@ final class CampaignRun {
       List<TcpProxy> proxies = new ArrayList<>();
       databasePorts.forEach(port -> proxies.add(bed.keep(TcpProxy.to(port))));
       PostgresDatabase proxiedDatabase =
-          database.through(proxies.stream().map(TcpProxy::port).toList());
+          database.viaPort(proxies.stream().map(TcpProxy::port).toList());
       TcpProxy toBroker = bed.keep(TcpProxy.to(broker.port()));
       proxies.add(toBroker);
       ServerSetup setup =
@@ -177,15 +177,15 @@ final class CampaignRun {
       BrokerPair pair, FaultPlan serverFaults, FaultPlan backendFaults) throws Exception {
     try (PostgresProcess postgres =
         bed.keep(PostgresProcess.start(bed.postgres(), name, Optional.empty()))) {
-      PostgresDatabase database = postgres.create("campaign");
+      PostgresDatabase database = postgres.createDatabase("campaign");
       ProviderServer provider = bed.keep(new ProviderServer(Ports.free()));
       List<CampaignNode> nodes = new ArrayList<>();
       for (String node : List.of(name + "-1", name + "-2")) {
-        ServerSetup setup = pair.brokerOf(ServerSetup.postgres(node, archive, database));
+        ServerSetup setup = pair.applyTo(ServerSetup.postgres(node, archive, database));
         nodes.add(CampaignNode.launch(bed, withCommonSettings(setup, provider), List.of()));
       }
       nodes.forEach(node -> node.server().awaitReady());
-      List<CampaignSchedule.Named> faults = new ArrayList<>(CampaignFaults.ofPair(pair));
+      List<CampaignSchedule.Named> faults = new ArrayList<>(CampaignFaults.ofBrokerPair(pair));
       faults.addAll(CampaignFaults.ofDatabase(() -> postgres, severeFaults));
       faults.addAll(CampaignFaults.ofProvider(provider));
       CampaignEnvironment environment =

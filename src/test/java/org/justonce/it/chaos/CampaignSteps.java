@@ -99,8 +99,8 @@ final class CampaignSteps {
             records)) {
       runClientsDuringFaults(
           clients,
-          () -> serverFaults.inject(schedule, environment.parts()),
-          () -> backendFaults.inject(schedule, environment.parts()));
+          () -> serverFaults.inject(schedule, environment.backendFaults()),
+          () -> backendFaults.inject(schedule, environment.backendFaults()));
       receiver.ifPresent(webhooks -> records.attempt("the receiver", webhooks::stopFaults));
       awaitExpiry();
       awaitIdle();
@@ -187,7 +187,7 @@ final class CampaignSteps {
     Set<String> forgedIds = records.forgedAfter.keySet();
     tryAwait(() -> environment.deadLetters().containsAll(forgedIds));
     tryAwait(() -> environment.queuedMessages() == 0);
-    tryAwait(() -> environment.inDoubt().isEmpty());
+    tryAwait(() -> environment.unfinishedWork().isEmpty());
     List<String> deadIds = environment.deadLetters();
     Map<String, List<String>> events = environment.subscription().takeByOrder();
     CampaignAudit audit = new CampaignAudit(records, environment.rows(), events);
@@ -196,7 +196,7 @@ final class CampaignSteps {
       audit.eventsArriveOnce();
     }
     receiver.ifPresent(webhooks -> webhooks.audit(audit, events));
-    audit.also("nothing is in doubt", environment.nodes().size(), environment.inDoubt());
+    audit.also("nothing is in doubt", environment.nodes().size(), environment.unfinishedWork());
     long queuedCount = environment.queuedMessages();
     audit.also(
         "no letter is left",
@@ -214,7 +214,7 @@ final class CampaignSteps {
         "each order was opened at the provider once",
         records.requestedPayments.size(),
         records.requestedPayments.stream()
-            .filter(order -> environment.provider().keys(order) > 1)
+            .filter(order -> environment.provider().distinctKeyCount(order) > 1)
             .toList());
     audit.also("each refund is made once", records.refunds.size(), wrongRefunds());
     return audit;

@@ -10,7 +10,7 @@ import org.justonce.it.rig.TestBed;
 
 /** The crash with everything embedded: database and broker die with the server. */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @Tag("proof")
 @Tag("not-per-server")
 class CrashOnDerbyIT extends CrashContract {

@@ -11,7 +11,7 @@ import org.justonce.it.rig.TestBed;
 
 /** Runs the crash tests on PostgreSQL, which keeps running when the server is killed. */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @Tag("landing")
 class CrashOnPostgresIT extends CrashContract {
 

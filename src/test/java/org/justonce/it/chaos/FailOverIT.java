@@ -29,7 +29,7 @@ import org.justonce.it.rig.TestBed;
 
 /** A short chaos test in which Patroni replaces the primary database three times, unattended. */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @Tag("proof")
 @Tag("not-per-server")
 class FailOverIT {
@@ -94,7 +94,7 @@ class FailOverIT {
     PatroniMember newPrimary;
     try {
       newPrimary = awaitResumption("frozen", primary, payments);
-      String order = probe.place(0, newKey()).join();
+      String order = probe.placeOrder(0, newKey()).join();
       primary.continuePostgres();
       assertThat(primary.isPrimary()).as("two primaries").isTrue();
       for (Site site : probe.sites()) {
@@ -135,7 +135,7 @@ class FailOverIT {
    */
   private void killDuringConcurrentRequests(PatroniMember primary) {
     List<Settlement> payments = paymentsForNewOrders();
-    Settlement first = Settlement.of(probe.place(0, newKey()).join());
+    Settlement first = Settlement.of(probe.placeOrder(0, newKey()).join());
     Site site = probe.sites().get(0);
     site.rows()
         .run(
@@ -144,7 +144,7 @@ class FailOverIT {
     String orderKey = newKey();
     String paymentKey = newKey();
     List<ProcessHandle> walReceivers =
-        cluster.allBut(primary).stream().map(PatroniMember::logReceiver).toList();
+        cluster.allBut(primary).stream().map(PatroniMember::walReceiver).toList();
     try (Gate gate = bed.gate()) {
       List<CompletableFuture<Answer>> pausedRequests =
           Stream.of(
@@ -156,7 +156,7 @@ class FailOverIT {
           .pollInterval(POLL)
           .until(() -> primary.rows().count(IDLE_WRITERS_SQL) >= 2);
       List<CompletableFuture<String>> orders =
-          List.of(probe.place(0, orderKey), probe.place(1, orderKey));
+          List.of(probe.placeOrder(0, orderKey), probe.placeOrder(1, orderKey));
       List<CompletableFuture<Integer>> statuses =
           List.of(
               probe.pay(0, paymentKey, first),
@@ -194,7 +194,7 @@ class FailOverIT {
 
   private List<Settlement> paymentsForNewOrders() {
     return IntStream.range(0, MESSAGES)
-        .mapToObj(i -> Settlement.of(probe.place(i % 2, newKey()).join()))
+        .mapToObj(i -> Settlement.of(probe.placeOrder(i % 2, newKey()).join()))
         .toList();
   }
 
@@ -209,9 +209,9 @@ class FailOverIT {
     long faultNanos = System.nanoTime();
     List<CompletableFuture<Long>> orders =
         Stream.of(0, 1)
-            .map(node -> probe.place(node, newKey()).thenApply(id -> System.nanoTime()))
+            .map(node -> probe.placeOrder(node, newKey()).thenApply(id -> System.nanoTime()))
             .toList();
-    String messageIds = String.join(",", payments.stream().map(probe::send).toList());
+    String messageIds = String.join(",", payments.stream().map(probe::payByJms).toList());
     PatroniMember newPrimary = cluster.awaitTakeover(oldPrimary);
     long takeoverNanos = System.nanoTime();
     Rows rows =

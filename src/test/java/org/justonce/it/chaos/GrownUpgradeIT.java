@@ -41,7 +41,7 @@ import org.justonce.platform.Rivals;
  * -Dupgrade.from=}, or else this build.
  */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @Tag("proof")
 @Tag("not-per-server")
 class GrownUpgradeIT {

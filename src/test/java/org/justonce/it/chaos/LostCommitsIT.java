@@ -48,13 +48,13 @@ class LostCommitsIT {
   LostCommitsIT(TestBed bed) {
     primary = bed.keep(PostgresProcess.start(bed.postgres(), "lost-1", Optional.empty()));
     standby = bed.keep(PostgresProcess.prepare(bed.postgres(), "lost-2"));
-    PostgresDatabase database = primary.create("lost");
+    PostgresDatabase database = primary.createDatabase("lost");
     primary.stop();
-    standby.copy(primary);
-    standby.follow(primary, "standby");
+    standby.copyDataFrom(primary);
+    standby.replicateFrom(primary, "standby");
     primary.restart();
     standby.restart();
-    PostgresDatabase failoverDatabase = database.through(List.of(primary.port(), standby.port()));
+    PostgresDatabase failoverDatabase = database.viaPort(List.of(primary.port(), standby.port()));
     server =
         bed.start(
             ServerSetup.postgres("lost-commits", bed.testArchive(), failoverDatabase)
@@ -94,7 +94,7 @@ class LostCommitsIT {
     standby.stop();
     assertThat(shop.api.pay(repeatedPayment).send().status()).isEqualTo(201);
     assertThat(shop.api.pay(lostPayment).send().status()).isEqualTo(201);
-    await().until(() -> receiver.steps(repeatedPayment.orderId()).contains(PAID_EVENT));
+    await().until(() -> receiver.eventSummaries(repeatedPayment.orderId()).contains(PAID_EVENT));
     awaitOutboxSent();
     assertThat(recoveries()).isEmpty();
 
@@ -111,7 +111,10 @@ class LostCommitsIT {
     assertThat(shop.api.pay(repeatedPayment).send().status()).isEqualTo(201);
     await()
         .until(
-            () -> Collections.frequency(receiver.steps(repeatedPayment.orderId()), PAID_EVENT) > 1);
+            () ->
+                Collections.frequency(
+                        receiver.eventSummaries(repeatedPayment.orderId()), PAID_EVENT)
+                    > 1);
     awaitOutboxSent();
     assertThat(
             Stream.concat(

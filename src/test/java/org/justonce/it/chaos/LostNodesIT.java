@@ -36,7 +36,7 @@ import org.justonce.it.rig.TestBed;
  * once.
  */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 class LostNodesIT {
@@ -110,7 +110,7 @@ class LostNodesIT {
   private CompletableFuture<Answer> heldAtA() {
     provider.hold(order);
     CompletableFuture<Answer> held = request(a).sendAsync();
-    await().until(() -> provider.waiting(order) == 1);
+    await().until(() -> provider.heldRequestCount(order) == 1);
     return held;
   }
 
@@ -193,7 +193,7 @@ class LostNodesIT {
     assertThat(records("state = 'COMPLETED' AND owner IS NULL AND status = 202")).isEqualTo(1);
     assertThat(requests(order)).isEqualTo(1);
     assertThat(provider.requestCount(order)).isEqualTo(2);
-    assertThat(provider.keys(order)).isEqualTo(1);
+    assertThat(provider.distinctKeyCount(order)).isEqualTo(1);
   }
 
   @Test
@@ -238,7 +238,7 @@ class LostNodesIT {
     assertThat(taken.status()).isEqualTo(202);
     assertThat(taken.isReplay()).isFalse();
     assertThat(provider.requestCount(first)).isEqualTo(2);
-    assertThat(provider.keys(first)).isEqualTo(1);
+    assertThat(provider.distinctKeyCount(first)).isEqualTo(1);
     assertThat(requests(first)).isEqualTo(1);
     provider.release(first);
 
@@ -303,7 +303,7 @@ class LostNodesIT {
     await("as many as are admitted are at the provider, the others are refused")
         .until(
             () ->
-                orders.stream().mapToInt(provider::waiting).sum() == PERMITS
+                orders.stream().mapToInt(provider::heldRequestCount).sum() == PERMITS
                     && answers.stream().filter(CompletableFuture::isDone).count()
                         == CALLERS - PERMITS);
 
@@ -319,7 +319,7 @@ class LostNodesIT {
                                 + " WHERE datname = current_database()"
                                 + " AND state LIKE 'idle in transaction%'")
                     == 0);
-    assertThat(orders.stream().mapToInt(provider::waiting).sum()).isEqualTo(PERMITS);
+    assertThat(orders.stream().mapToInt(provider::heldRequestCount).sum()).isEqualTo(PERMITS);
     orders.forEach(provider::release);
 
     assertThat(answers.stream().map(CompletableFuture::join).map(Answer::summary))

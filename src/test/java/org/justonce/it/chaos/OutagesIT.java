@@ -50,7 +50,7 @@ import org.justonce.it.rig.TestBed;
  * more. The name of a run is the seed of its moments.
  */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 @Tag("not-per-server")
@@ -83,7 +83,7 @@ class OutagesIT {
     this.postgres = bed.keep(PostgresProcess.start(bed.postgres(), "outages", Optional.empty()));
     this.broker = bed.keep(BrokerProcess.start());
     this.wayToBroker = bed.keep(TcpProxy.to(broker.port()));
-    PostgresDatabase database = postgres.create("outages");
+    PostgresDatabase database = postgres.createDatabase("outages");
     this.rows = database.rows();
     CompletableFuture<Site> other =
         CompletableFuture.supplyAsync(() -> site("outages-2", database));

@@ -21,7 +21,7 @@ import org.justonce.it.rig.ServerFolder;
  */
 final class PatroniAccount implements AutoCloseable {
 
-  static final String PROGRAMS =
+  static final String POSTGRES_BIN =
       System.getProperty("justonce.test.postgres-bin", "/usr/lib/postgresql/15/bin");
 
   private static final String USER = "postgres";
@@ -35,7 +35,7 @@ final class PatroniAccount implements AutoCloseable {
     logs = ServerFolder.ofTests().resolve(name + "-patroni").toAbsolutePath();
     ServerFolder.delete(logs);
     Files.createDirectories(logs);
-    folder = own(Files.createTempDirectory("justonce-patroni"));
+    folder = chown(Files.createTempDirectory("justonce-patroni"));
   }
 
   Path folder() {
@@ -43,7 +43,7 @@ final class PatroniAccount implements AutoCloseable {
   }
 
   /** Makes the account the owner of the file. */
-  Path own(Path file) throws IOException {
+  Path chown(Path file) throws IOException {
     return IS_ROOT
         ? Files.setOwner(
             file, file.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(USER))
@@ -64,7 +64,7 @@ final class PatroniAccount implements AutoCloseable {
     commandLine.addAll(List.of(command));
     ProcessBuilder program = new ProcessBuilder(commandLine).directory(folder.toFile());
     program.environment().clear();
-    program.environment().put("PATH", PROGRAMS + ":" + System.getenv("PATH"));
+    program.environment().put("PATH", POSTGRES_BIN + ":" + System.getenv("PATH"));
     program.environment().put("HOME", folder.toString());
     program.environment().put("LANG", "C.UTF-8");
     program.environment().putAll(variables);

@@ -88,7 +88,7 @@ final class PatroniCluster implements AutoCloseable {
   }
 
   /** Creates a database, which tests find on whichever member is the primary. */
-  PostgresDatabase create(String name) {
+  PostgresDatabase createDatabase(String name) {
     return PostgresDatabase.create(
         database -> superuser(ports(), database, "primary"), ports().get(0), name);
   }
@@ -154,11 +154,11 @@ final class PatroniCluster implements AutoCloseable {
 
   /** Makes another member the primary, with the command from the manual. */
   void switchOver() {
-    run("high-availability.md", "patronictl switchover", Map.of(), "");
+    runDocumented("high-availability.md", "patronictl switchover", Map.of(), "");
   }
 
   /** Runs the first shell block of the documentation page that contains the command. */
-  void run(String page, String command, Map<String, String> variables, String stdin) {
+  void runDocumented(String page, String command, Map<String, String> variables, String stdin) {
     Map<String, String> environment = new HashMap<>(variables);
     environment.put("PATRONICTL_CONFIG_FILE", members.get(0).configuration().toString());
     account.run(findShellBlock(page, command), environment, stdin);

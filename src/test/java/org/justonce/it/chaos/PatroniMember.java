@@ -30,9 +30,10 @@ final class PatroniMember {
     try {
       Files.copy(
           Path.of("src/docs/examples/patroni.yml"),
-          account.own(Files.createDirectory(configuration())).resolve("example.yml"));
-      account.own(configuration().resolve("example.yml"));
-      account.own(Files.writeString(configuration().resolve("overrides.yml"), overrides(etcdPort)));
+          account.chown(Files.createDirectory(configuration())).resolve("example.yml"));
+      account.chown(configuration().resolve("example.yml"));
+      account.chown(
+          Files.writeString(configuration().resolve("overrides.yml"), overrides(etcdPort)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -53,7 +54,7 @@ final class PatroniMember {
           parameters: {unix_socket_directories: ''}
         watchdog: {mode: 'off'}
         """
-        .formatted(name, apiPort, etcdPort, port, data(), PatroniAccount.PROGRAMS);
+        .formatted(name, apiPort, etcdPort, port, dataFolder(), PatroniAccount.POSTGRES_BIN);
   }
 
   String name() {
@@ -72,7 +73,7 @@ final class PatroniMember {
     return account.folder().resolve(name + "-configuration");
   }
 
-  Path data() {
+  Path dataFolder() {
     return account.folder().resolve(name);
   }
 
@@ -130,7 +131,7 @@ final class PatroniMember {
     Signal.CONT.send(patroni.toHandle());
   }
 
-  ProcessHandle logReceiver() {
+  ProcessHandle walReceiver() {
     long pid = rows().count("SELECT pid FROM pg_stat_wal_receiver");
     return postgresProcesses().filter(process -> process.pid() == pid).findAny().orElseThrow();
   }
@@ -146,11 +147,12 @@ final class PatroniMember {
    */
   private Optional<ProcessHandle> postmaster() {
     try {
-      return Files.readString(data().resolve("postmaster.pid"))
+      return Files.readString(dataFolder().resolve("postmaster.pid"))
           .lines()
           .findFirst()
           .flatMap(pid -> ProcessHandle.of(Math.abs(Long.parseLong(pid))))
-          .filter(process -> process.info().commandLine().orElse("").contains(data().toString()));
+          .filter(
+              process -> process.info().commandLine().orElse("").contains(dataFolder().toString()));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {

@@ -56,16 +56,16 @@ final class PostgresProcess implements AutoCloseable {
 
   /** Starts an empty server from the installation's binaries. Closing it closes the data disk. */
   static PostgresProcess start(Postgres installation, String name, Optional<SmallDisk> disk) {
-    PostgresProcess postgres = new PostgresProcess(installation.programs(), name, disk);
+    PostgresProcess postgres = new PostgresProcess(installation.binFolder(), name, disk);
     postgres.initialize();
     postgres.restart();
     PostgresDatabase.createUser(postgres.dataSource("postgres"));
     return postgres;
   }
 
-  /** Returns a stopped server without data, to be filled by {@link #copy}. */
+  /** Returns a stopped server without data, to be filled by {@link #copyDataFrom}. */
   static PostgresProcess prepare(Postgres installation, String name) {
-    return new PostgresProcess(installation.programs(), name, Optional.empty());
+    return new PostgresProcess(installation.binFolder(), name, Optional.empty());
   }
 
   private void initialize() {
@@ -92,7 +92,7 @@ final class PostgresProcess implements AutoCloseable {
   }
 
   private Process run(String program, String... arguments) {
-    List<String> command = new ArrayList<>(disk.map(SmallDisk::command).orElse(List.of()));
+    List<String> command = new ArrayList<>(disk.map(SmallDisk::commandPrefix).orElse(List.of()));
     if (disk.isPresent() || isRoot()) {
       // PostgreSQL refuses to run as root. In a user namespace without mappings, nobody is root.
       command.addAll(List.of("unshare", "--user"));
@@ -189,7 +189,7 @@ final class PostgresProcess implements AutoCloseable {
   }
 
   /** Replaces the data with a copy of the other server's data. Both servers must be stopped. */
-  void copy(PostgresProcess other) {
+  void copyDataFrom(PostgresProcess other) {
     ServerFolder.delete(data);
     try (Stream<Path> paths = Files.walk(other.data)) {
       for (Path path : paths.toList()) {
@@ -202,7 +202,7 @@ final class PostgresProcess implements AutoCloseable {
   }
 
   /** Makes this server a standby of the primary from its next start on. */
-  void follow(PostgresProcess primary, String name) {
+  void replicateFrom(PostgresProcess primary, String name) {
     try {
       Files.writeString(
           data.resolve(SETTINGS_FILE),
@@ -214,7 +214,7 @@ final class PostgresProcess implements AutoCloseable {
     }
   }
 
-  PostgresDatabase create(String name) {
+  PostgresDatabase createDatabase(String name) {
     return PostgresDatabase.create(this::dataSource, port, name);
   }
 

@@ -31,7 +31,7 @@ import org.justonce.messaging.PausedRedrive;
 
 /** Dead letters at a stand-alone broker, when it or the server dies. */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 @Tag("not-per-server")

@@ -36,7 +36,7 @@ class RestoreIT {
   @Test
   void aRestoredClusterHasTheOrdersFromBeforeTheBackupAndAcceptsNewOnes() throws Exception {
     try (PatroniCluster cluster = PatroniCluster.start(bed, "restore")) {
-      PostgresDatabase database = cluster.create("restored").through(cluster.ports());
+      PostgresDatabase database = cluster.createDatabase("restored").viaPort(cluster.ports());
       try (AppServer server =
           bed.start(ServerSetup.postgres("restore", bed.testArchive(), database))) {
         Site site = new Site(server, database.rows());
@@ -82,7 +82,8 @@ class RestoreIT {
     String sessionCountSql = "SELECT sessions FROM pg_stat_database WHERE datname = 'template1'";
     long before = standby.rows().count(sessionCountSql);
     CompletableFuture<Void> backup =
-        CompletableFuture.runAsync(() -> cluster.run(MANUAL_PAGE, "pg_basebackup", variables, ""));
+        CompletableFuture.runAsync(
+            () -> cluster.runDocumented(MANUAL_PAGE, "pg_basebackup", variables, ""));
     await().until(() -> backup.isDone() || standby.rows().count(sessionCountSql) >= before + 2);
     standby.rows().run("SELECT pg_wal_replay_resume()");
     backup.join();
@@ -92,13 +93,15 @@ class RestoreIT {
     for (int i = cluster.members().size() - 1; i >= 0; i--) {
       cluster.members().get(i).stop();
     }
-    cluster.run(MANUAL_PAGE, "patronictl remove", Map.of(), "justonce\nYes I am aware\n");
-    cluster.members().forEach(member -> cluster.run(MANUAL_PAGE, "mv ", pgDataOf(member), ""));
-    cluster.run(MANUAL_PAGE, "cp -a", pgDataOf(cluster.members().get(0)), "");
+    cluster.runDocumented(MANUAL_PAGE, "patronictl remove", Map.of(), "justonce\nYes I am aware\n");
+    cluster
+        .members()
+        .forEach(member -> cluster.runDocumented(MANUAL_PAGE, "mv ", pgDataOf(member), ""));
+    cluster.runDocumented(MANUAL_PAGE, "cp -a", pgDataOf(cluster.members().get(0)), "");
     cluster.startMembers();
   }
 
   private static Map<String, String> pgDataOf(PatroniMember member) {
-    return Map.of("PGDATA", member.data().toString());
+    return Map.of("PGDATA", member.dataFolder().toString());
   }
 }

@@ -41,13 +41,13 @@ class StandbyIT {
   StandbyIT(TestBed bed) {
     primary = bed.keep(PostgresProcess.start(bed.postgres(), "by-hand-1", Optional.empty()));
     standby = bed.keep(PostgresProcess.prepare(bed.postgres(), "by-hand-2"));
-    PostgresDatabase database = primary.create("by_hand");
+    PostgresDatabase database = primary.createDatabase("by_hand");
     primary.stop();
-    standby.copy(primary);
-    standby.follow(primary, STANDBY_NAME);
+    standby.copyDataFrom(primary);
+    standby.replicateFrom(primary, STANDBY_NAME);
     primary.restart();
     standby.restart();
-    PostgresDatabase viaBothHosts = database.through(List.of(primary.port(), standby.port()));
+    PostgresDatabase viaBothHosts = database.viaPort(List.of(primary.port(), standby.port()));
     site =
         new Site(
             bed.start(ServerSetup.postgres("by-hand", bed.testArchive(), viaBothHosts)),

@@ -55,7 +55,7 @@ class StoreDownIT {
     this.database = bed.postgres().create("store_down");
     this.proxy = bed.keep(TcpProxy.to(database.port()));
     ServerSetup setup =
-        ServerSetup.postgres("store-down", bed.testArchive(), database.through(proxy.port()))
+        ServerSetup.postgres("store-down", bed.testArchive(), database.viaPort(proxy.port()))
             .givingUpSoon()
             .with("justonce.order.expiry-interval", "PT0.1S")
             .with("justonce.messages.purge-interval", "PT0.1S")

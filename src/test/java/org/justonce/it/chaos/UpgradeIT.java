@@ -18,7 +18,7 @@ import org.justonce.it.rig.TestBed;
  * fingerprints in their own ways.
  */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @Tag("proof")
 @Tag("not-per-server")
 class UpgradeIT {

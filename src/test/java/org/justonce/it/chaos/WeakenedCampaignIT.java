@@ -19,7 +19,7 @@ import org.justonce.it.rig.TestBed;
  * in the normal build, all by a command; see src/docs/contributing.md.
  */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @Tag("proof")
 @Tag("not-per-server")
 @Tag("weakened-chaos")

@@ -39,8 +39,8 @@ class ApiPromiseIT {
   @MethodSource(Promises.RELEASES)
   void theOpenApiDocumentIsBackwardCompatible(String release) {
     PublishedApi published =
-        PublishedApi.of(site.as(null).get("/openapi?format=JSON").send().json());
-    Promises.write(API_FILE, published.lines());
+        PublishedApi.fromOpenApi(site.as(null).get("/openapi?format=JSON").send().json());
+    Promises.writeCurrent(API_FILE, published.lines());
     PublishedApi released = PublishedApi.parse(Promises.releasedLines(release, API_FILE));
     assertThat(released.breakingChangesIn(published)).isEmpty();
   }
@@ -74,7 +74,7 @@ class ApiPromiseIT {
                     .filteredOn(ApiPromiseIT::isExpectedOnThisServer)
                     .as("released metrics, or labels of them, that are not shown")
                     .isEmpty());
-    Promises.write(METRICS_FILE, metrics());
+    Promises.writeCurrent(METRICS_FILE, metrics());
   }
 
   /** The released metrics were recorded on Open Liberty; other servers export no quantiles. */
@@ -85,13 +85,13 @@ class ApiPromiseIT {
 
   private void generateTraffic() {
     String key = UUID.randomUUID().toString();
-    site.as(GatewayFixture.ACME).post("/gateway/shop/" + key, "{}").key(key).send();
+    site.as(GatewayFixture.ACME_KEY).post("/gateway/shop/" + key, "{}").key(key).send();
     try (Receiver receiver = new Receiver();
         Subscriber subscriber = new Subscriber(site);
         PaymentQueue queue = site.queue()) {
       String endpoint = subscriber.subscribe(receiver);
       subscriber.api.order(TestArchive.sku(0), 1).key(key).send();
-      subscriber.awaitNothingWaits(endpoint);
+      subscriber.awaitAllDelivered(endpoint);
       site.awaitAllTaken(queue, key);
     }
   }

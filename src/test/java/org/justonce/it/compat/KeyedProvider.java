@@ -20,9 +20,9 @@ import org.justonce.it.rig.ProviderServer.Request;
  */
 final class KeyedProvider implements AutoCloseable {
 
-  static final int REJECTED_CAPTURE = 1313;
+  static final int REJECTED_CAPTURE_AMOUNT = 1313;
 
-  static final int PENDING_CAPTURE = 7777;
+  static final int PENDING_CAPTURE_AMOUNT = 7777;
 
   private final Set<String> refundIds = ConcurrentHashMap.newKeySet();
   private final ProviderServer server = new ProviderServer(0, this::respond);
@@ -44,16 +44,16 @@ final class KeyedProvider implements AutoCloseable {
   }
 
   /** From now on, captures and releases get 503. */
-  void failHolds() {
+  void failCapturesAndReleases() {
     failsHolds = true;
   }
 
-  Optional<String> unanswered() {
+  Optional<String> lastUnansweredPaymentId() {
     return Optional.ofNullable(lastUnansweredPaymentId);
   }
 
   /** The ids of all requested refunds, with or without a response. */
-  Set<String> refunds() {
+  Set<String> refundIds() {
     return Set.copyOf(refundIds);
   }
 
@@ -66,7 +66,7 @@ final class KeyedProvider implements AutoCloseable {
    */
   List<String> callsAbout(String targetId) {
     return Stream.concat(
-            server.requests(targetId).stream().filter(Request::isAboutPage),
+            server.requests(targetId).stream().filter(Request::isCaptureOrCancellation),
             server.requests(refundsOf(targetId)).stream())
         .map(KeyedProvider::describe)
         .toList();
@@ -85,7 +85,7 @@ final class KeyedProvider implements AutoCloseable {
   /** A refund with the reason {@code slow} stays pending. */
   private void respond(Request request, HttpExchange exchange) throws IOException {
     String id = request.createdId();
-    if (request.isAboutPage()) {
+    if (request.isCaptureOrCancellation()) {
       String result = request.path().endsWith("/capture") ? captureResult(request) : "{}";
       send(exchange, failsHolds ? 503 : 200, failsHolds ? "{}" : NamedOrders.json(result));
     } else if (request.isRefund()) {
@@ -105,11 +105,11 @@ final class KeyedProvider implements AutoCloseable {
   private static String captureResult(Request request) {
     int amount = request.json().getInt("amountMinor");
     return switch (amount) {
-      case REJECTED_CAPTURE -> "{'status':'failed','reason':'declined'}";
-      case PENDING_CAPTURE -> "{'status':'pending'}";
+      case REJECTED_CAPTURE_AMOUNT -> "{'status':'failed','reason':'declined'}";
+      case PENDING_CAPTURE_AMOUNT -> "{'status':'pending'}";
       default ->
           "{'status':'done','providerRef':'money-%s','amountMinor':%d,'currency':'EUR'}"
-              .formatted(request.subject(), amount);
+              .formatted(request.target(), amount);
     };
   }
 

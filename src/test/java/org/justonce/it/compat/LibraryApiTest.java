@@ -96,8 +96,8 @@ class LibraryApiTest {
     String releasedRecord = "library.Shop$Line(int units, int price)";
 
     assertThat(LibraryApi.breakingChanges(released, later)).isEmpty();
-    assertThat(RecordComponents.of(released)).containsExactly(releasedRecord);
-    assertThat(RecordComponents.of(later)).hasSize(1).doesNotContain(releasedRecord);
+    assertThat(RecordComponents.signaturesIn(released)).containsExactly(releasedRecord);
+    assertThat(RecordComponents.signaturesIn(later)).hasSize(1).doesNotContain(releasedRecord);
   }
 
   private File signatures() throws IOException {

@@ -33,9 +33,10 @@ class LibraryPromiseIT {
       throws IOException, ClassNotFoundException {
     Set<String> records = new TreeSet<>();
     for (String jar : List.of("sdk.jar", "layers.jar", "client.jar")) {
-      records.addAll(RecordComponents.of(BuildOutput.ofLibraries("justonce-" + jar).toFile()));
+      records.addAll(
+          RecordComponents.signaturesIn(BuildOutput.libraryFile("justonce-" + jar).toFile()));
     }
-    Promises.write("records.txt", records);
+    Promises.writeCurrent("records.txt", records);
 
     assertThat(Promises.missingLines(release, "records.txt", records))
         .as("released records whose components have changed")
@@ -57,9 +58,9 @@ class LibraryPromiseIT {
     "schema-55, client.jar"
   })
   void thePublicAndProtectedApiHasNoBreakingChanges(String release, String jar) throws IOException {
-    File builtJar = BuildOutput.ofLibraries("justonce-" + jar).toFile();
+    File builtJar = BuildOutput.libraryFile("justonce-" + jar).toFile();
     LibraryApi.writeSignatures(builtJar, Promises.outputFile(jar));
 
-    assertThat(LibraryApi.breakingChanges(Promises.released(release, jar), builtJar)).isEmpty();
+    assertThat(LibraryApi.breakingChanges(Promises.releasedFile(release, jar), builtJar)).isEmpty();
   }
 }

@@ -31,22 +31,22 @@ record NamedOrders(AppServer server) {
     return text.replace('\'', '"');
   }
 
-  JsonObject get(String path) {
+  JsonObject getAdminJson(String path) {
     Answer response = new Api(server, Api.OPERATOR).get(Api.ADMIN + path).send();
     assertThat(response.status()).as(response.text()).isEqualTo(200);
     return response.json();
   }
 
-  List<JsonObject> items(String path) {
-    return get(path).getJsonArray("items").getValuesAs(JsonObject.class);
+  List<JsonObject> adminItems(String path) {
+    return getAdminJson(path).getJsonArray("items").getValuesAs(JsonObject.class);
   }
 
   String id(String reference) {
-    return items("/orders?reference=" + reference).get(0).getString("id");
+    return adminItems("/orders?reference=" + reference).get(0).getString("id");
   }
 
   JsonObject order(String reference) {
-    return get("/orders/" + id(reference));
+    return getAdminJson("/orders/" + id(reference));
   }
 
   /** The path of a shop's operation on the order. */
@@ -77,13 +77,13 @@ record NamedOrders(AppServer server) {
 
   /** Returns the sequence number and type of the order's events, oldest first. */
   List<String> events(String reference) {
-    return items("/outbox-events?order=OLDEST&stream=" + id(reference)).stream()
+    return adminItems("/outbox-events?order=OLDEST&stream=" + id(reference)).stream()
         .map(event -> event.getInt("sequence") + " " + event.getString("type"))
         .toList();
   }
 
-  String unapplied(String providerRef) {
-    return items("/payments?status=UNAPPLIED&limit=200").stream()
+  String unappliedPaymentPath(String providerRef) {
+    return adminItems("/payments?status=UNAPPLIED&limit=200").stream()
         .filter(payment -> providerRef.equals(payment.getString("providerRef", null)))
         .map(payment -> Api.ADMIN_PAYMENTS + "/" + payment.getString("id"))
         .findFirst()
@@ -91,7 +91,7 @@ record NamedOrders(AppServer server) {
   }
 
   /** Sends a webhook under a new id, and returns its outcome. */
-  String report(
+  String sendPaymentWebhook(
       String provider,
       String type,
       String providerRef,
@@ -103,7 +103,7 @@ record NamedOrders(AppServer server) {
             .add("amountMinor", amountMinor)
             .add("currency", "EUR");
     extraFields.forEach(data::add);
-    return deliver(
+    return sendWebhook(
         provider,
         Json.createObjectBuilder()
             .add("type", "payment." + type)
@@ -112,7 +112,7 @@ record NamedOrders(AppServer server) {
             .toString());
   }
 
-  String deliver(String provider, String event) {
+  String sendWebhook(String provider, String event) {
     return new WebhookSender(new Api(server, null), provider, ServerSetup.WEBHOOK_SECRET)
         .deliver(UUID.randomUUID().toString(), event)
         .send()
@@ -125,7 +125,7 @@ record NamedOrders(AppServer server) {
     try {
       String signature =
           Webhook.Signature.generateSignatureHeader(
-              event.toString(), StripeServer.SECRET, Instant.now().getEpochSecond());
+              event.toString(), StripeServer.WEBHOOK_SECRET, Instant.now().getEpochSecond());
       return new Api(server, null)
           .post("/api/v1/webhooks/" + provider, event.toString())
           .header("Stripe-Signature", signature)
@@ -140,7 +140,7 @@ record NamedOrders(AppServer server) {
   /** Sums the providers' totals over all days, because restoring a snapshot shifts its dates. */
   JsonObject totals(Set<String> providers) {
     Map<String, Long> sums = new TreeMap<>();
-    for (JsonObject day : items("/money")) {
+    for (JsonObject day : adminItems("/money")) {
       String provider = day.getString("provider");
       day.forEach(
           (field, value) -> {

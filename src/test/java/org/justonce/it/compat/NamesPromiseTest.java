@@ -54,7 +54,7 @@ class NamesPromiseTest {
   void everyReleasedNameIsStillKnown(String release) throws IOException {
     Set<String> names = namesInSources();
     names.addAll(OBSOLETE_SETTINGS);
-    Promises.write(NAMES_FILE, names);
+    Promises.writeCurrent(NAMES_FILE, names);
     assertThat(Promises.missingLines(release, NAMES_FILE, names))
         .as("released names that nothing reads")
         .isEmpty();

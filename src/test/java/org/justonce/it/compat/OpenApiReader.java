@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.justonce.it.compat.PublishedApi.Promise;
+import org.justonce.it.compat.PublishedApi.Guarantee;
 
 /**
  * Flattens an OpenAPI document into the entries of a {@link PublishedApi}, one for each operation,
@@ -20,13 +20,13 @@ final class OpenApiReader {
       Set.of("get", "post", "put", "delete", "patch", "head", "options", "trace");
 
   private final JsonObject document;
-  private final Map<String, Promise> guarantees = new TreeMap<>();
+  private final Map<String, Guarantee> guarantees = new TreeMap<>();
 
   OpenApiReader(JsonObject document) {
     this.document = document;
   }
 
-  Map<String, Promise> read() {
+  Map<String, Guarantee> read() {
     childObjects(document, "paths")
         .forEach(
             (path, pathItem) ->
@@ -59,7 +59,7 @@ final class OpenApiReader {
         .forEach(
             (status, response) -> {
               if (status.startsWith("2") || status.startsWith("3")) {
-                readResponse(location + PublishedApi.RESPONSE + status, response);
+                readResponse(location + PublishedApi.RESPONSE_MARKER + status, response);
               } else {
                 readProblems(status, response);
               }
@@ -90,10 +90,10 @@ final class OpenApiReader {
   }
 
   private void readProblems(String status, JsonObject response) {
-    readResponse(PublishedApi.PROBLEM, response);
+    readResponse(PublishedApi.PROBLEM_PREFIX, response);
     childObjects(response, "content").values().stream()
         .flatMap(media -> childObjects(media, "examples").keySet().stream())
-        .forEach(code -> put(PublishedApi.PROBLEM + " " + status + " " + code, false));
+        .forEach(code -> put(PublishedApi.PROBLEM_PREFIX + " " + status + " " + code, false));
   }
 
   private void readContent(String location, JsonObject parent) {
@@ -128,7 +128,7 @@ final class OpenApiReader {
   }
 
   private void put(String location, boolean required) {
-    guarantees.put(location, new Promise(required, Set.of(), Set.of()));
+    guarantees.put(location, new Guarantee(required, Set.of(), Set.of()));
   }
 
   private void put(String location, boolean required, JsonShape shape) {
@@ -138,7 +138,7 @@ final class OpenApiReader {
   private void put(String location, String separator, boolean required, JsonShape shape) {
     boolean isResponse = PublishedApi.isResponse(location);
     guarantees.put(
-        location, new Promise(required, shape.types(), isResponse ? Set.of() : shape.values()));
+        location, new Guarantee(required, shape.types(), isResponse ? Set.of() : shape.values()));
     shape
         .fields()
         .forEach(

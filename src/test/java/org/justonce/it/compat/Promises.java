@@ -27,12 +27,12 @@ final class Promises {
     return List.of("schema-15", "schema-30", "schema-39", "schema-55");
   }
 
-  static File released(String release, String name) {
+  static File releasedFile(String release, String name) {
     return RELEASED.resolve(release).resolve(name).toFile();
   }
 
   static List<String> releasedLines(String release, String name) {
-    return UncheckedIo.get(() -> Files.readAllLines(released(release, name).toPath()));
+    return UncheckedIo.get(() -> Files.readAllLines(releasedFile(release, name).toPath()));
   }
 
   /** Returns the lines of a release's file that the current build no longer has. */
@@ -47,7 +47,7 @@ final class Promises {
     return UncheckedIo.get(() -> Files.createDirectories(CURRENT_BUILD).resolve(name));
   }
 
-  static void write(String name, Iterable<String> lines) {
+  static void writeCurrent(String name, Iterable<String> lines) {
     UncheckedIo.run(() -> Files.write(outputFile(name), lines));
   }
 }

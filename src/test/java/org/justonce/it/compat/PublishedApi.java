@@ -20,13 +20,13 @@ import java.util.stream.Stream;
  * <p>For errors, the problem codes, their statuses and the problem fields are guaranteed, but not
  * which operation returns them.
  *
- * @param promises the guarantees by location, such as {@code POST /api/v1/orders request
+ * @param guarantees the guarantees by location, such as {@code POST /api/v1/orders request
  *     application/json lines[].sku}
  */
-record PublishedApi(Map<String, Promise> promises) {
+record PublishedApi(Map<String, Guarantee> guarantees) {
 
-  static final String RESPONSE = " answer:";
-  static final String PROBLEM = "problem";
+  static final String RESPONSE_MARKER = " answer:";
+  static final String PROBLEM_PREFIX = "problem";
 
   private static final String SEPARATOR = ": ";
   private static final String REQUIRED = "required";
@@ -39,14 +39,14 @@ record PublishedApi(Map<String, Promise> promises) {
    * @param types the types in the notation of {@link JsonShape}; empty if the element has no value
    * @param values the values that a request may use; empty if they are not restricted
    */
-  record Promise(boolean required, Set<String> types, Set<String> values) {
+  record Guarantee(boolean required, Set<String> types, Set<String> values) {
 
-    private static Promise parse(String description) {
+    private static Guarantee parse(String description) {
       List<String> parts = Arrays.asList(description.split(VALUE_PREFIX));
       Set<String> types = new TreeSet<>(Arrays.asList(parts.get(0).split(" ")));
       types.remove("");
       boolean required = types.remove(REQUIRED);
-      return new Promise(required, types, new TreeSet<>(parts.subList(1, parts.size())));
+      return new Guarantee(required, types, new TreeSet<>(parts.subList(1, parts.size())));
     }
 
     private String describe() {
@@ -57,23 +57,23 @@ record PublishedApi(Map<String, Promise> promises) {
     }
   }
 
-  static PublishedApi of(JsonObject document) {
+  static PublishedApi fromOpenApi(JsonObject document) {
     return new PublishedApi(new OpenApiReader(document).read());
   }
 
   /** Parses the format of {@link #lines}. */
   static PublishedApi parse(List<String> lines) {
-    Map<String, Promise> promises = new TreeMap<>();
+    Map<String, Guarantee> promises = new TreeMap<>();
     for (String line : lines) {
       String[] parts = line.split(SEPARATOR, 2);
-      promises.put(parts[0], Promise.parse(parts.length == 1 ? "" : parts[1]));
+      promises.put(parts[0], Guarantee.parse(parts.length == 1 ? "" : parts[1]));
     }
     return new PublishedApi(promises);
   }
 
   /** Returns one line for each guarantee, sorted by location. */
   List<String> lines() {
-    return promises.entrySet().stream()
+    return guarantees.entrySet().stream()
         .map(
             entry -> {
               String description = entry.getValue().describe();
@@ -83,20 +83,20 @@ record PublishedApi(Map<String, Promise> promises) {
   }
 
   static boolean isResponse(String location) {
-    return location.contains(RESPONSE) || location.startsWith(PROBLEM);
+    return location.contains(RESPONSE_MARKER) || location.startsWith(PROBLEM_PREFIX);
   }
 
   /** Returns one description for each breaking change in the later API. */
   List<String> breakingChangesIn(PublishedApi later) {
     List<String> changes = new ArrayList<>();
-    Set<String> removed = new TreeSet<>(promises.keySet());
-    removed.removeAll(later.promises.keySet());
+    Set<String> removed = new TreeSet<>(guarantees.keySet());
+    removed.removeAll(later.guarantees.keySet());
     removed.stream()
         .filter(location -> container(location, removed).isEmpty())
         .forEach(location -> changes.add(location + " is gone"));
-    later.promises.forEach(
+    later.guarantees.forEach(
         (location, now) -> {
-          Promise before = promises.get(location);
+          Guarantee before = guarantees.get(location);
           if (before == null) {
             if (now.required && isInExistingRequestPart(location, later)) {
               changes.add(location + " is new and required");
@@ -113,7 +113,9 @@ record PublishedApi(Map<String, Promise> promises) {
   /** Returns whether the location is inside a part of a request that this API already has. */
   private boolean isInExistingRequestPart(String location, PublishedApi later) {
     return !isResponse(location)
-        && container(location, later.promises.keySet()).filter(promises::containsKey).isPresent();
+        && container(location, later.guarantees.keySet())
+            .filter(guarantees::containsKey)
+            .isPresent();
   }
 
   /** Returns the innermost of the given locations that encloses {@code location}. */
@@ -125,7 +127,7 @@ record PublishedApi(Map<String, Promise> promises) {
   }
 
   private static void compareResponse(
-      String location, Promise before, Promise now, List<String> changes) {
+      String location, Guarantee before, Guarantee now, List<String> changes) {
     if (before.required && !now.required) {
       changes.add(location + " may be missing now");
     }
@@ -138,7 +140,7 @@ record PublishedApi(Map<String, Promise> promises) {
   }
 
   private static void compareRequest(
-      String location, Promise before, Promise now, List<String> changes) {
+      String location, Guarantee before, Guarantee now, List<String> changes) {
     if (now.required && !before.required) {
       changes.add(location + " is required now");
     }

@@ -38,7 +38,7 @@ class PublishedApiTest {
             "examples": {"order-not-found": {"value": {}}}}}}}}}}}""";
 
   private static PublishedApi api(String json) {
-    return PublishedApi.of(JsonText.object(json));
+    return PublishedApi.fromOpenApi(JsonText.object(json));
   }
 
   /** Returns the breaking changes caused by replacing a string in the sample document. */

@@ -21,7 +21,7 @@ final class RecordComponents {
   private RecordComponents() {}
 
   /** Returns the signature of each accessible record, such as {@code shop.Line(int size)}. */
-  static Set<String> of(File library) throws IOException, ClassNotFoundException {
+  static Set<String> signaturesIn(File library) throws IOException, ClassNotFoundException {
     Set<String> records = new TreeSet<>();
     try (JarFile jar = new JarFile(library);
         URLClassLoader loader =

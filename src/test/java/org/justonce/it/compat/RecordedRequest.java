@@ -25,7 +25,7 @@ record RecordedRequest(String apiKey, String path, String key, String body) {
     return new RecordedRequest(apiKey, path, "", "");
   }
 
-  static RecordedRequest read(JsonObject json) {
+  static RecordedRequest fromJson(JsonObject json) {
     return new RecordedRequest(
         json.getString("apiKey"),
         json.getString("path"),
@@ -45,7 +45,7 @@ record RecordedRequest(String apiKey, String path, String key, String body) {
     return (body.isEmpty() ? api.post(path) : api.post(path, body)).key(key).send();
   }
 
-  JsonObjectBuilder json() {
+  JsonObjectBuilder toJson() {
     return Json.createObjectBuilder()
         .add("apiKey", apiKey)
         .add("path", path)

@@ -43,7 +43,7 @@ import org.justonce.it.rig.UncheckedIo;
 record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
 
   /** The optional field of {@code memory.json} with the server settings that the snapshot needs. */
-  static final String SETTINGS = "settings";
+  static final String SETTINGS_FIELD = "settings";
 
   /** Matches the timestamps to shift. It excludes the year 9999, which stands for "never". */
   static final Pattern INSTANT = Pattern.compile("2\\d{3}-\\d\\d-\\d\\dT[0-9:.]+Z");
@@ -79,8 +79,8 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
   }
 
   /** Returns the setup of a server that uses this database and data folder. */
-  ServerSetup server(String name, Path war) {
-    return database.server(name, war).with("justonce.data.dir", folder.toString());
+  ServerSetup serverSetup(String name, Path war) {
+    return database.serverSetup(name, war).with("justonce.data.dir", folder.toString());
   }
 
   /**
@@ -88,7 +88,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
    *
    * @param settings the settings by name; may be null
    */
-  static ServerSetup with(JsonObject settings, ServerSetup server) {
+  static ServerSetup withSettings(JsonObject settings, ServerSetup server) {
     ServerSetup changed = server;
     for (String name : settings == null ? Set.<String>of() : settings.keySet()) {
       changed = changed.with(name, settings.getString(name));
@@ -128,7 +128,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
   }
 
   /** Reads {@code memory.json}. */
-  JsonObject memory() {
+  JsonObject recordedValues() {
     try (JsonReader reader = Json.createReader(Files.newBufferedReader(recordedValuesFile()))) {
       return reader.readObject();
     } catch (IOException e) {
@@ -145,9 +145,9 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
   Duration restore(Consumer<Rows> change) {
     database.load(snapshotFolder);
     packedBroker().unpack(brokerFolder());
-    Instant stoppedAt = Instant.parse(memory().getString(STOPPED_AT));
+    Instant stoppedAt = Instant.parse(recordedValues().getString(STOPPED_AT));
     Duration age = Duration.ofSeconds(stoppedAt.until(Instant.now(), ChronoUnit.SECONDS));
-    database.change(
+    database.withDataSource(
         dataSource -> {
           shiftDatabaseTimes(dataSource, age);
           change.accept(new JdbcRows(dataSource));

@@ -41,10 +41,10 @@ abstract class ReleasedDataContract {
   /** The durable subscription to order events, which was created before the first order. */
   static final String SUBSCRIBER = "since-the-release";
 
-  final ReleasedPeers peers;
+  final UpgradeStubs stubs;
 
   /** The ids, requests and responses that were recorded when the snapshot was written. */
-  final JsonObject memory;
+  final JsonObject recordedValues;
 
   private final Duration snapshotAge;
   final AppServer server;
@@ -63,14 +63,17 @@ abstract class ReleasedDataContract {
    * @param beforeStart updates stored URLs so that they point to the stubs of this test run
    */
   ReleasedDataContract(TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart) {
-    this.memory = data.memory();
+    this.recordedValues = data.recordedValues();
     this.snapshotAge = data.restore(beforeStart);
-    this.peers = new ReleasedPeers(bed);
-    ServerSetup setup = peers.addTo(data.server(name, TestArchive.product()));
-    this.server = bed.start(ReleasedData.with(memory.getJsonObject(ReleasedData.SETTINGS), setup));
+    this.stubs = new UpgradeStubs(bed);
+    ServerSetup setup = stubs.addTo(data.serverSetup(name, TestArchive.product()));
+    this.server =
+        bed.start(
+            ReleasedData.withSettings(
+                recordedValues.getJsonObject(ReleasedData.SETTINGS_FIELD), setup));
     this.operator = new Api(server, Api.OPERATOR);
     recorded("seen").stream()
-        .map(RecordedRequest::read)
+        .map(RecordedRequest::fromJson)
         .forEach(request -> initialResponses.put(request, request.send(server).json()));
   }
 
@@ -80,11 +83,11 @@ abstract class ReleasedDataContract {
   }
 
   private List<JsonObject> recorded(String section) {
-    return memory.getJsonArray(section).getValuesAs(JsonObject.class);
+    return recordedValues.getJsonArray(section).getValuesAs(JsonObject.class);
   }
 
   private String orderId(String name) {
-    return memory.getJsonObject("orders").getString(name);
+    return recordedValues.getJsonObject("orders").getString(name);
   }
 
   private String statusOf(String order) {
@@ -98,7 +101,7 @@ abstract class ReleasedDataContract {
   @Test
   void storedDataReadsTheSameAfterTheUpgrade() {
     for (JsonObject recorded : recorded("seen")) {
-      RecordedRequest request = RecordedRequest.read(recorded);
+      RecordedRequest request = RecordedRequest.fromJson(recorded);
       JsonValue expected = withShiftedTimes(recorded.get("answer"));
       assertThat(withoutNewFields(initialResponses.get(request), expected))
           .as(request.path())
@@ -151,7 +154,7 @@ abstract class ReleasedDataContract {
   @Test
   void completedKeysAreReplayedByteForByte() {
     for (JsonObject recorded : recorded("answers")) {
-      RecordedRequest request = RecordedRequest.read(recorded);
+      RecordedRequest request = RecordedRequest.fromJson(recorded);
       assertThat(RecordedRequest.replayedParts(request.send(server)))
           .as(request.key())
           .isEqualTo(recorded.getJsonObject("answer"));
@@ -161,7 +164,7 @@ abstract class ReleasedDataContract {
   @Test
   void completedKeysRejectDifferentRequests() {
     for (JsonObject recorded : recorded("answers")) {
-      RecordedRequest request = RecordedRequest.read(recorded);
+      RecordedRequest request = RecordedRequest.fromJson(recorded);
       assertThat(request.withBody(request.body() + " ").send(server).summary())
           .as(request.key())
           .isEqualTo("409 idempotency-key-reused");
@@ -170,8 +173,8 @@ abstract class ReleasedDataContract {
 
   @Test
   void anInterruptedRequestRunsAgainWithTheSameProviderKey() {
-    JsonObject interrupted = memory.getJsonObject("brokenOff");
-    Answer retry = RecordedRequest.read(interrupted).send(server);
+    JsonObject interrupted = recordedValues.getJsonObject("brokenOff");
+    Answer retry = RecordedRequest.fromJson(interrupted).send(server);
     assertThat(retry.status()).as(retry.text()).isEqualTo(202);
     assertThat(retry.isReplay()).isFalse();
     assertThat(retry.json().getString("providerPaymentId"))
@@ -190,12 +193,12 @@ abstract class ReleasedDataContract {
                     .allMatch(List.of("SENT", "PARKED")::contains));
     Map<String, List<String>> eventsByOrder =
         EventSubscription.openEmbedded(server.setup().brokerUrl(), SUBSCRIBER).takeByOrder();
-    assertThat(memory.getJsonObject("events"))
+    assertThat(recordedValues.getJsonObject("events"))
         .allSatisfy(
             (order, events) ->
                 assertThat(eventsByOrder.get(order))
                     .isEqualTo(events.asJsonArray().getValuesAs(JsonString::getString)));
-    memory
+    recordedValues
         .getOrDefault("firstEvents", JsonValue.EMPTY_JSON_OBJECT)
         .asJsonObject()
         .forEach(
@@ -219,10 +222,10 @@ abstract class ReleasedDataContract {
   void messagesProcessedBeforeTheUpgradeAreStillDeduplicated() {
     WebhookSender webhooks =
         new WebhookSender(new Api(server, null), Settlement.PROVIDER, ServerSetup.WEBHOOK_SECRET);
-    assertThat(webhooks.deliver("callback", memory.getString("callback")).send().text())
+    assertThat(webhooks.deliver("callback", recordedValues.getString("callback")).send().text())
         .contains("\"DUPLICATE_DELIVERY\"");
     try (PaymentQueue queue = PaymentQueue.at(server.setup().brokerUrl())) {
-      queue.send("event", memory.getString("event"));
+      queue.send("event", recordedValues.getString("event"));
     }
     await("the inbox knows it")
         .until(
@@ -233,7 +236,7 @@ abstract class ReleasedDataContract {
 
   @Test
   void aDeadLetterIsListedWithItsReason() {
-    JsonObject recorded = memory.getJsonObject("deadLetter");
+    JsonObject recorded = recordedValues.getJsonObject("deadLetter");
     assertThat(items("/dead-letters"))
         .singleElement()
         .satisfies(
@@ -248,7 +251,7 @@ abstract class ReleasedDataContract {
 
   @Test
   void anUnappliedPaymentCanBeAppliedToAnUnpaidOrder() {
-    String payment = memory.getString("unapplied");
+    String payment = recordedValues.getString("unapplied");
     assertThat(statusOf("waiting")).isEqualTo("INVENTORY_RESERVED");
     operator.resolve(payment, Api.applyTo(orderId("waiting"))).send().assertStatus(200);
     assertThat(statusOf("waiting")).isEqualTo("PAID");
@@ -256,7 +259,7 @@ abstract class ReleasedDataContract {
 
   @Test
   void aRevokedApiKeyStaysRevoked() {
-    Api revokedClient = new Api(server, memory.getString("revoked"));
+    Api revokedClient = new Api(server, recordedValues.getString("revoked"));
     assertThat(revokedClient.get(Api.ORDERS).send().summary()).isEqualTo("401 unauthenticated");
   }
 

@@ -53,7 +53,7 @@ class ReleasedDataWriter {
   private static final Duration DELIVERY_DELAY = Duration.ofMinutes(2);
 
   private final TestBed bed;
-  private final ReleasedPeers stubs;
+  private final UpgradeStubs stubs;
   private final KeyedProvider provider;
   private final JsonObjectBuilder recordedValues = Json.createObjectBuilder();
   private final JsonArrayBuilder replays = Json.createArrayBuilder();
@@ -64,7 +64,7 @@ class ReleasedDataWriter {
 
   ReleasedDataWriter(TestBed bed) {
     this.bed = bed;
-    this.stubs = new ReleasedPeers(bed);
+    this.stubs = new UpgradeStubs(bed);
     this.provider = stubs.provider();
   }
 
@@ -86,9 +86,9 @@ class ReleasedDataWriter {
     Map<String, String> requiredSettings = new TreeMap<>(Schema39Writer.SETTINGS);
     requiredSettings.putAll(Schema55Writer.SETTINGS);
     JsonObject settings = Json.createObjectBuilder(requiredSettings).build();
-    recordedValues.add(ReleasedData.SETTINGS, settings);
+    recordedValues.add(ReleasedData.SETTINGS_FIELD, settings);
     ServerSetup setup =
-        ReleasedData.with(settings, stubs.addTo(data.server(name, archive())))
+        ReleasedData.withSettings(settings, stubs.addTo(data.serverSetup(name, archive())))
             .with("justonce.idempotency.lease", "PT3S");
     server = bed.start(setup);
     EventSubscription.openEmbedded(setup.brokerUrl(), ReleasedDataContract.SUBSCRIBER);
@@ -98,40 +98,43 @@ class ReleasedDataWriter {
     schema30.write();
     interruptPaymentRequest();
     String expireSql = "UPDATE customer_order SET expires_at = created_at WHERE id = ?";
-    data.database().change(rows -> new JdbcRows(rows).run(expireSql, orderId("expired")));
-    data.database().change(rows -> Schema39Writer.addAccountant(new JdbcRows(rows)));
-    data.database().change(rows -> Schema55Writer.prepare(new JdbcRows(rows)));
+    data.database().withDataSource(rows -> new JdbcRows(rows).run(expireSql, orderId("expired")));
+    data.database().withDataSource(rows -> Schema39Writer.addAccountant(new JdbcRows(rows)));
+    data.database().withDataSource(rows -> Schema55Writer.prepare(new JdbcRows(rows)));
     StripeServer stripe = bed.keep(new StripeServer());
 
     // Artemis rejects messages with this property, so new events stay in the outbox
     server =
         bed.start(
             stripe
-                .providerOf(setup, "PT2M")
+                .applyTo(setup, "PT2M")
                 .named(name + "-2")
                 .with("justonce.outbox.duplicate-id-property", "JMS_ACTIVEMQ_RESERVED"));
     NamedOrders namedOrders = new NamedOrders(server);
     Schema55Writer schema55 =
         new Schema55Writer(namedOrders, this::postAndRecord, recordedValues, pathsToRecord);
-    schema55.checkTheRecovery();
+    schema55.confirmRecovery();
     await("the expiry")
         .until(() -> new Api(server, shopApiKey).statusOf(orderId("expired")).equals("EXPIRED"));
     provider.resumeResponding();
     new Schema39Writer(server, shopApiKey, this::postAndRecord, recordedValues, pathsToRecord)
         .write();
-    Schema55Holds holds = new Schema55Holds(schema55, namedOrders, stubs.cards(), recordedValues);
+    Schema55HoldsWriter holds =
+        new Schema55HoldsWriter(schema55, namedOrders, stubs.cardProvider(), recordedValues);
     holds.write();
-    holds.writeAt(stripe.ledger);
+    holds.writeStripeHold(stripe.ledger);
     schema55.write();
-    schema55.remember();
+    schema55.recordExpectedState();
     holds.leaveOutcomesUnknown();
     leaveWorkPending();
     recordExpectedState();
     provider.stopResponding();
     schema30.leaveARefundUnanswered(new Api(server, shopApiKey), provider);
     server.stop();
-    data.database().change(rows -> Schema39Writer.assertSecretsAreEncrypted(new JdbcRows(rows)));
-    data.database().change(rows -> Schema55Writer.assertNewTablesHaveRows(new JdbcRows(rows)));
+    data.database()
+        .withDataSource(rows -> Schema39Writer.assertSecretsAreEncrypted(new JdbcRows(rows)));
+    data.database()
+        .withDataSource(rows -> Schema55Writer.assertNewTablesHaveRows(new JdbcRows(rows)));
     data.save(recordedValues.build());
   }
 
@@ -151,7 +154,7 @@ class ReleasedDataWriter {
     if (!replay.isReplay()) {
       throw new IllegalStateException(key + ": " + replay.text());
     }
-    replays.add(request.json().add("answer", RecordedRequest.replayedParts(replay)));
+    replays.add(request.toJson().add("answer", RecordedRequest.replayedParts(replay)));
     return first;
   }
 
@@ -304,11 +307,12 @@ class ReleasedDataWriter {
             .post(request.path(), request.body())
             .key(request.key())
             .sendAsync();
-    await("the provider is asked").until(() -> provider.unanswered().isPresent());
+    await("the provider is asked").until(() -> provider.lastUnansweredPaymentId().isPresent());
     server.kill();
     assertThat(pendingResponse).failsWithin(Duration.ofMinutes(1));
     recordedValues.add(
-        "brokenOff", request.json().add("payment", provider.unanswered().orElseThrow()));
+        "brokenOff",
+        request.toJson().add("payment", provider.lastUnansweredPaymentId().orElseThrow()));
   }
 
   private void leaveWorkPending() {
@@ -374,7 +378,7 @@ class ReleasedDataWriter {
     if (response.status() != 200) {
       throw new IllegalStateException(request.path() + ": " + response.text());
     }
-    return request.json().add("answer", response.json());
+    return request.toJson().add("answer", response.json());
   }
 
   /** Returns the expected sequence of events for each order whose events are known in full. */

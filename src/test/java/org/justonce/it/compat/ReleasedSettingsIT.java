@@ -55,7 +55,7 @@ class ReleasedSettingsIT {
             .map(build -> build.resolve("justonce.war"))
             .orElseGet(TestArchive::product);
     ServerSetup setup = ServerSetup.postgres("released-settings", war, database);
-    ReleasedPeers stubs = new ReleasedPeers(bed);
+    UpgradeStubs stubs = new UpgradeStubs(bed);
     for (String release : releases()) {
       StripeServer stripe = bed.keep(new StripeServer());
       stripeByRelease.put(release, stripe);
@@ -66,12 +66,12 @@ class ReleasedSettingsIT {
               "@provider@",
               stubs.provider().url(),
               "@service@",
-              stubs.service().url("/api/"));
+              stubs.upstream().url("/api/"));
       Properties settings = new Properties();
       settings.load(
           new StringReader(
               Files.readString(
-                  Promises.released(release, "programs/settings.properties").toPath())));
+                  Promises.releasedFile(release, "programs/settings.properties").toPath())));
       settingNamesByRelease.put(release, settings.stringPropertyNames());
       for (String name : settings.stringPropertyNames()) {
         String value = settings.getProperty(name);
@@ -97,17 +97,18 @@ class ReleasedSettingsIT {
   void settingsHaveTheEffectsThatTheyHad(String release) {
     assertMatchesRecording(
         RecordedResults.of(release, "settings"),
-        new SettingsProgram(site).run(settingNamesByRelease.get(release)));
+        new SettingsProbe(site).run(settingNamesByRelease.get(release)));
   }
 
   @ParameterizedTest
   @MethodSource("releases")
   void theStripeAccountSettingKeepsItsMeaning(String release) {
     RecordedResults recorded = RecordedResults.of(release, "stripe-account");
-    StripeAccountProgram program =
-        new StripeAccountProgram(site, stripeByRelease.get(release), release);
+    StripeAccountProbe program =
+        new StripeAccountProbe(site, stripeByRelease.get(release), release);
     if (!isRecording) {
-      program.storeAnEarlierPayment(recorded.expected().get(StripeAccountProgram.OPENED_ON));
+      program.storeAnEarlierPayment(
+          recorded.expected().get(StripeAccountProbe.PAYMENT_ACCOUNT_RESULT));
     }
     assertMatchesRecording(recorded, program.run());
     if (!isRecording) {

@@ -35,15 +35,21 @@ abstract class Schema30Contract extends ReleasedDataContract {
   }
 
   private int amount(String orderName, String field) {
-    return shop.get(Api.ORDERS + "/" + memory.getString(orderName)).send().json().getInt(field);
+    return shop.get(Api.ORDERS + "/" + recordedValues.getString(orderName))
+        .send()
+        .json()
+        .getInt(field);
   }
 
   private Answer refund(String orderName, String body) {
-    return shop.post(Schema30Writer.refundsOf(memory.getString(orderName)), body).send();
+    return shop.post(Schema30Writer.refundsPath(recordedValues.getString(orderName)), body).send();
   }
 
   private JsonObject refundOf(String orderName) {
-    return shop.get(Schema30Writer.refundsOf(memory.getString(orderName))).send().items().get(0);
+    return shop.get(Schema30Writer.refundsPath(recordedValues.getString(orderName)))
+        .send()
+        .items()
+        .get(0);
   }
 
   @Test
@@ -55,7 +61,7 @@ abstract class Schema30Contract extends ReleasedDataContract {
 
   @Test
   void aPendingRefundIsCompletedByItsWebhook() {
-    Schema30Writer.report(
+    Schema30Writer.sendWebhook(
         server,
         "payment.refunded",
         "refundPending",
@@ -72,7 +78,8 @@ abstract class Schema30Contract extends ReleasedDataContract {
         .atMost(Duration.ofMinutes(3))
         .until(() -> amount("refundUnanswered", "refundedMinor") == 200);
 
-    assertThat(peers.provider().refunds()).containsExactly(memory.getString("unansweredRefundRef"));
+    assertThat(stubs.provider().refundIds())
+        .containsExactly(recordedValues.getString("unansweredRefundRef"));
   }
 
   @Test
@@ -81,30 +88,31 @@ abstract class Schema30Contract extends ReleasedDataContract {
     assertThat(refund("disputeOpen", "{\"amountMinor\":1}").summary())
         .isEqualTo("422 refund-too-high");
 
-    Schema30Writer.report(server, "payment.dispute-won", "disputeOpen", "dp-1", 1000);
+    Schema30Writer.sendWebhook(server, "payment.dispute-won", "disputeOpen", "dp-1", 1000);
     assertThat(amount("disputeOpen", "disputedMinor")).isZero();
   }
 
   @Test
   void anEndpointReceivesItsPendingEventsSignedWithItsSecret() {
     byte[] secret =
-        Base64.getDecoder().decode(memory.getString("endpointSecret").substring("whsec_".length()));
-    String endpoint = memory.getString("endpoint");
+        Base64.getDecoder()
+            .decode(recordedValues.getString("endpointSecret").substring("whsec_".length()));
+    String endpoint = recordedValues.getString("endpoint");
     try (Receiver receiver = new Receiver()) {
       Subscriber.patch(shop, endpoint, "{\"enabled\":true,\"url\":\"" + receiver.url() + "\"}")
           .send();
       await().until(() -> shop.get(endpoint).send().json().isNull("oldestWaitingSince"));
       Subscriber.patch(shop, endpoint, "{\"enabled\":false}").send();
 
-      assertThat(receiver.steps(memory.getString("undelivered")))
+      assertThat(receiver.eventSummaries(recordedValues.getString("undelivered")))
           .containsExactly("1 order.placed", "2 order.paid");
-      assertThat(receiver.steps(memory.getString("delivered"))).isEmpty();
+      assertThat(receiver.eventSummaries(recordedValues.getString("delivered"))).isEmpty();
       assertThat(receiver.requests())
           .allSatisfy(
               request ->
                   assertThat(request.header("webhook-signature"))
                       .isEqualTo(
-                          WebhookSignature.of(
+                          WebhookSignature.compute(
                               secret,
                               request.id(),
                               request.header("webhook-timestamp"),
@@ -114,8 +122,11 @@ abstract class Schema30Contract extends ReleasedDataContract {
 
   @Test
   void aGatewayKeyWhoseEffectIsUnknownIsNotSentAgain() {
-    assertThat(RecordedRequest.read(memory.getJsonObject("bookingInDoubt")).send(server).summary())
+    assertThat(
+            RecordedRequest.fromJson(recordedValues.getJsonObject("bookingInDoubt"))
+                .send(server)
+                .summary())
         .isEqualTo("503 effect-unknown");
-    assertThat(peers.service().requests("bookings")).isEmpty();
+    assertThat(stubs.upstream().requests("bookings")).isEmpty();
   }
 }

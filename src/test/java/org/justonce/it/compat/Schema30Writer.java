@@ -25,7 +25,7 @@ import org.justonce.it.rig.WebhookSender;
 final class Schema30Writer {
 
   /** Sends a POST with an idempotency key, and records the response that a replay must return. */
-  interface Commands {
+  interface RequestRecorder {
     Answer send(String apiKey, String key, String path, String body);
   }
 
@@ -35,7 +35,7 @@ final class Schema30Writer {
 
   private final AppServer server;
   private final Api shop;
-  private final Commands recorder;
+  private final RequestRecorder recorder;
   private final JsonObjectBuilder recordedValues;
   private final List<String> pathsToRecord;
   private String orderForUnansweredRefund;
@@ -49,7 +49,7 @@ final class Schema30Writer {
   Schema30Writer(
       AppServer server,
       String apiKey,
-      Commands recorder,
+      RequestRecorder recorder,
       JsonObjectBuilder recordedValues,
       List<String> pathsToRecord) {
     this.server = server;
@@ -106,7 +106,7 @@ final class Schema30Writer {
     pathsToRecord.addAll(List.of(path, path + "/refunds", path + "/history"));
   }
 
-  static String refundsOf(String order) {
+  static String refundsPath(String order) {
     return Api.ORDERS + "/" + order + "/refunds";
   }
 
@@ -118,32 +118,32 @@ final class Schema30Writer {
 
   private String refund(String name, String body) {
     String order = placePaidOrder(name);
-    recorder.send(shop.apiKey(), name, refundsOf(order), body);
+    recorder.send(shop.apiKey(), name, refundsPath(order), body);
     await("the provider's response")
-        .until(() -> shop.get(refundsOf(order)).send().text().contains("\"refundRef\":\"re-"));
+        .until(() -> shop.get(refundsPath(order)).send().text().contains("\"refundRef\":\"re-"));
     return order;
   }
 
   /** Requests a refund that the provider receives but never responds to. */
   void leaveARefundUnanswered(Api client, KeyedProvider silentProvider) {
-    Set<String> before = silentProvider.refunds();
-    client.post(refundsOf(orderForUnansweredRefund), "{\"amountMinor\":200}").send();
-    await("the provider is asked").until(() -> silentProvider.refunds().size() > before.size());
-    silentProvider.refunds().stream()
+    Set<String> before = silentProvider.refundIds();
+    client.post(refundsPath(orderForUnansweredRefund), "{\"amountMinor\":200}").send();
+    await("the provider is asked").until(() -> silentProvider.refundIds().size() > before.size());
+    silentProvider.refundIds().stream()
         .filter(id -> !before.contains(id))
         .forEach(id -> recordedValues.add("unansweredRefundRef", id));
   }
 
   private void createDisputes() {
     placePaidOrder("disputeOpen");
-    report(server, "payment.disputed", "disputeOpen", "dp-1", 1000);
+    sendWebhook(server, "payment.disputed", "disputeOpen", "dp-1", 1000);
     recordOrder(placePaidOrder("disputeLost"));
-    report(server, "payment.disputed", "disputeLost", "dp-2", 600);
-    report(server, "payment.dispute-lost", "disputeLost", "dp-2", 600);
+    sendWebhook(server, "payment.disputed", "disputeLost", "dp-2", 600);
+    sendWebhook(server, "payment.dispute-lost", "disputeLost", "dp-2", 600);
   }
 
   /** Sends the provider's webhook about a refund or dispute of a payment. */
-  static void report(
+  static void sendWebhook(
       AppServer server, String type, String payment, String reference, long amountMinor) {
     String event =
         """
@@ -185,9 +185,9 @@ final class Schema30Writer {
                 "{\"client\":\"web\",\"roles\":[\"gateway\"],\"reason\":\"new\"}")
             .json()
             .getString("key");
-    recorder.send(gatewayKey, "booked", ReleasedPeers.BOOKINGS, "room 1");
+    recorder.send(gatewayKey, "booked", UpgradeStubs.BOOKINGS_PATH, "room 1");
     RecordedRequest booking =
-        new RecordedRequest(gatewayKey, ReleasedPeers.BOOKINGS, "in-doubt", "room 2");
+        new RecordedRequest(gatewayKey, UpgradeStubs.BOOKINGS_PATH, "in-doubt", "room 2");
     assertThat(
             new Api(server, gatewayKey)
                 .post(booking.path(), booking.body())
@@ -196,6 +196,6 @@ final class Schema30Writer {
                 .send()
                 .summary())
         .isEqualTo("503 effect-unknown");
-    recordedValues.add("bookingInDoubt", booking.json());
+    recordedValues.add("bookingInDoubt", booking.toJson());
   }
 }

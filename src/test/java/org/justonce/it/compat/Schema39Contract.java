@@ -48,16 +48,18 @@ abstract class Schema39Contract extends Schema30Contract {
   }
 
   private JsonObject invoice(String name) {
-    return shop.get(Api.ORDERS + "/" + memory.getString(name)).send().json();
+    return shop.get(Api.ORDERS + "/" + recordedValues.getString(name)).send().json();
   }
 
   Answer approve(String apiKey, String approvalName) {
-    return new Api(server, apiKey).post(memory.getString(approvalName) + "/approval").send();
+    return new Api(server, apiKey)
+        .post(recordedValues.getString(approvalName) + "/approval")
+        .send();
   }
 
   @Test
   void anInvoiceIsDeduplicatedByReferenceAndAcceptsTheRemainingPayment() {
-    String id = memory.getString("invoicePartPaid");
+    String id = recordedValues.getString("invoicePartPaid");
     Answer retry = shop.post(Api.ORDERS, Schema39Writer.invoiceBody("invoicePartPaid")).send();
     assertThat(retry.status()).as(retry.text()).isEqualTo(200);
     assertThat(retry.json().getString("id")).isEqualTo(id);
@@ -71,26 +73,28 @@ abstract class Schema39Contract extends Schema30Contract {
   void aWaitingApprovalStillNeedsASecondPersonAndIsCarriedOutOnce() {
     assertThat(approve(Api.OPERATOR, "waitingApproval").summary())
         .isEqualTo("403 second-person-required");
-    assertThat(approve(memory.getString("keyMadeByRequester"), "waitingApproval").summary())
+    assertThat(approve(recordedValues.getString("keyMadeByRequester"), "waitingApproval").summary())
         .isEqualTo("403 second-person-required");
     assertThat(invoice("invoiceUnpaid").getInt("paidMinor")).isZero();
 
-    assertThat(approve(Schema39Writer.ACCOUNTANT, "waitingApproval").status()).isEqualTo(200);
-    assertThat(approve(Schema39Writer.ACCOUNTANT, "waitingApproval").status()).isEqualTo(200);
+    assertThat(approve(Schema39Writer.ACCOUNTANT_KEY, "waitingApproval").status()).isEqualTo(200);
+    assertThat(approve(Schema39Writer.ACCOUNTANT_KEY, "waitingApproval").status()).isEqualTo(200);
     assertThat(invoice("invoiceUnpaid").getString("status")).isEqualTo("PAID");
     assertThat(invoice("invoiceUnpaid").getInt("paidMinor")).isEqualTo(15_000);
   }
 
   @Test
   void aRejectedApprovalCannotBeGranted() {
-    assertThat(approve(Schema39Writer.ACCOUNTANT, "rejectedApproval").summary())
+    assertThat(approve(Schema39Writer.ACCOUNTANT_KEY, "rejectedApproval").summary())
         .isEqualTo("409 approval-state-conflict");
     assertThat(invoice("invoiceRefunded").getInt("refundedMinor")).isEqualTo(9000);
   }
 
   @Test
   void anEndpointGetsItsEncryptedHeader() {
-    new Api(server, Api.GLOBEX).post(memory.getString("endpointWithHeader") + "/test").send();
+    new Api(server, Api.GLOBEX)
+        .post(recordedValues.getString("endpointWithHeader") + "/test")
+        .send();
 
     assertThat(await().until(receiver::requests, requests -> !requests.isEmpty()))
         .allSatisfy(

@@ -26,7 +26,7 @@ final class Schema39Writer {
           "justonce.secrets.keys", "a2V5LW9mLXRoZS1yZWxlYXNlZC10ZXN0LWRhdGEtMzk=");
 
   /** The API key of the person who approves the operator's requests. */
-  static final String ACCOUNTANT = "key-of-the-accountant";
+  static final String ACCOUNTANT_KEY = "key-of-the-accountant";
 
   static final String APPROVALS = Api.ADMIN + "/approvals/";
   static final String ENDPOINT_TOKEN = "Bearer token-of-the-receiver";
@@ -36,14 +36,14 @@ final class Schema39Writer {
 
   private final AppServer server;
   private final Api shop;
-  private final Schema30Writer.Commands recorder;
+  private final Schema30Writer.RequestRecorder recorder;
   private final JsonObjectBuilder recordedValues;
   private final List<String> pathsToRecord;
 
   Schema39Writer(
       AppServer server,
       String apiKey,
-      Schema30Writer.Commands recorder,
+      Schema30Writer.RequestRecorder recorder,
       JsonObjectBuilder recordedValues,
       List<String> pathsToRecord) {
     this.server = server;
@@ -55,7 +55,7 @@ final class Schema39Writer {
 
   /** Inserts the key by SQL, because a key created by an operator counts as that operator. */
   static void addAccountant(Rows rows) {
-    ApiKeys.add(rows, ACCOUNTANT, "accountant", null, "finance");
+    ApiKeys.add(rows, ACCOUNTANT_KEY, "accountant", null, "finance");
   }
 
   static void assertSecretsAreEncrypted(Rows rows) {
@@ -126,13 +126,14 @@ final class Schema39Writer {
     pay(order, "invoice-first", 7000);
     pay(order, "invoice-second", 8000);
     String rejectedPath = requestRefund("rejectedApproval", order, 15_000);
-    recorder.send(ACCOUNTANT, "reject", rejectedPath + "/rejection", "{\"reason\":\"too much\"}");
+    recorder.send(
+        ACCOUNTANT_KEY, "reject", rejectedPath + "/rejection", "{\"reason\":\"too much\"}");
     String approvedPath = requestRefund("grantedApproval", order, 9000);
-    recorder.send(ACCOUNTANT, "approve", approvedPath + "/approval", "");
+    recorder.send(ACCOUNTANT_KEY, "approve", approvedPath + "/approval", "");
     String path = Api.ADMIN_ORDERS + "/" + order;
     await("both parts")
         .until(
-            () -> new Api(server, ACCOUNTANT).get(path).send().json().getInt("refundedMinor"),
+            () -> new Api(server, ACCOUNTANT_KEY).get(path).send().json().getInt("refundedMinor"),
             refunded -> refunded == 9000);
     pathsToRecord.addAll(
         List.of(

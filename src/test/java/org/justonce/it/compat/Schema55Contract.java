@@ -3,7 +3,7 @@ package org.justonce.it.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.justonce.it.compat.NamedOrders.json;
-import static org.justonce.it.compat.ReleasedPeers.BANK;
+import static org.justonce.it.compat.UpgradeStubs.BANK_PROVIDER;
 
 import jakarta.json.JsonObject;
 import java.util.Map;
@@ -28,8 +28,8 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   private final JsonObject totalsAtTheStart;
 
   Schema55Contract(TestBed bed, ReleasedData data, String name) {
-    super(bed, data, name, rows -> prepare(rows, data.memory()));
-    totalsAtTheStart = orders.totals(Schema55Writer.AT_REST);
+    super(bed, data, name, rows -> prepare(rows, data.recordedValues()));
+    totalsAtTheStart = orders.totals(Schema55Writer.IDLE_PROVIDERS);
   }
 
   private static void prepare(Rows rows, JsonObject recordedValues) {
@@ -41,8 +41,8 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   }
 
   private String reportTransfer(String reference, int amountMinor, String order) {
-    return orders.report(
-        BANK, "settled", reference, amountMinor, Map.of("orderId", orders.id(order)));
+    return orders.sendPaymentWebhook(
+        BANK_PROVIDER, "settled", reference, amountMinor, Map.of("orderId", orders.id(order)));
   }
 
   private String postAs(String apiKey, String path, String body) {
@@ -51,8 +51,8 @@ abstract class Schema55Contract extends Schema55HoldsContract {
 
   @Test
   void theTotalsAreThoseOfTheReleaseAndAgreeWithTheOrders() {
-    assertThat(totalsAtTheStart).containsAllEntriesOf(memory.getJsonObject("totals"));
-    assertThat(orders.items("/money/check"))
+    assertThat(totalsAtTheStart).containsAllEntriesOf(recordedValues.getJsonObject("totals"));
+    assertThat(orders.adminItems("/money/check"))
         .isNotEmpty()
         .allSatisfy(figure -> assertThat(figure.getInt("differenceMinor")).isZero());
   }
@@ -61,7 +61,7 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   @CsvSource({"overdue, 2000", "overduePartPaid, 1200", "dueInTheOutage, 2000"})
   void anOverdueInvoiceHasOneOverdueEventAndCanBePaid(String order, int dueMinor) {
     await().until(() -> orders.events("dueInTheOutage").contains("2 order.overdue"));
-    assertThat(orders.items("/orders?overdue=true"))
+    assertThat(orders.adminItems("/orders?overdue=true"))
         .extracting(item -> item.getString("reference"))
         .contains(order)
         .doesNotContain("extended", "voided");
@@ -97,9 +97,9 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   })
   void theBalanceIsRefundedUnderTheOriginalProviderReference(
       String order, int refundableMinor, String providerRef, String state) {
-    refundAllThatIsLeft(order, refundableMinor);
+    refundExactBalance(order, refundableMinor);
     orders.awaitState(order, state);
-    assertThat(peers.cards().callsAbout(orders.id(order)))
+    assertThat(stubs.cardProvider().callsAbout(orders.id(order)))
         .containsExactly("refund " + refundableMinor + " " + providerRef);
   }
 
@@ -112,9 +112,13 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   @Test
   void aPendingRefundOfAShareEndsByItsWebhook() {
     JsonObject refund =
-        orders.items("/orders/" + orders.id("shareRefundPending") + "/refunds").get(0);
-    orders.report(
-        BANK, "refunded", "split-whole", 200, Map.of("refundRef", refund.getString("refundRef")));
+        orders.adminItems("/orders/" + orders.id("shareRefundPending") + "/refunds").get(0);
+    orders.sendPaymentWebhook(
+        BANK_PROVIDER,
+        "refunded",
+        "split-whole",
+        200,
+        Map.of("refundRef", refund.getString("refundRef")));
     assertThat(orders.state("shareRefundPending")).isEqualTo("PAID +900 -200");
   }
 
@@ -132,13 +136,14 @@ abstract class Schema55Contract extends Schema55HoldsContract {
 
   @Test
   void splitAndSharedTransfersAreNotBookedAgain() {
-    String totalName = BANK + " EUR arrivedMinor";
-    int before = orders.totals(Set.of(BANK)).getInt(totalName);
-    orders.report(BANK, "settled", "split", 4000, Map.of("orderId", "several"));
+    String totalName = BANK_PROVIDER + " EUR arrivedMinor";
+    int before = orders.totals(Set.of(BANK_PROVIDER)).getInt(totalName);
+    orders.sendPaymentWebhook(
+        BANK_PROVIDER, "settled", "split", 4000, Map.of("orderId", "several"));
     reportTransfer("shared", 1000, "sharedFirst");
     reportTransfer("shared", 500, "sharedSecond");
     reportTransfer("shared", 300, "sharedThird");
-    assertThat(orders.totals(Set.of(BANK)).getInt(totalName)).isEqualTo(before);
+    assertThat(orders.totals(Set.of(BANK_PROVIDER)).getInt(totalName)).isEqualTo(before);
   }
 
   @ParameterizedTest
@@ -147,7 +152,7 @@ abstract class Schema55Contract extends Schema55HoldsContract {
     assertThat(
             postAs(
                 Api.OPERATOR,
-                orders.unapplied(providerRef) + "/resolution",
+                orders.unappliedPaymentPath(providerRef) + "/resolution",
                 Api.applyTo(orders.id(order))))
         .isEqualTo("200");
     assertThat(orders.state(order)).isEqualTo(state);
@@ -158,12 +163,14 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   void theBalanceOfAnUnappliedPaymentCanBeRefunded(String providerRef, int refundableMinor) {
     assertThat(
             postAs(
-                Api.OPERATOR, orders.unapplied(providerRef) + "/refunds", "{'reason':'no order'}"))
+                Api.OPERATOR,
+                orders.unappliedPaymentPath(providerRef) + "/refunds",
+                "{'reason':'no order'}"))
         .isEqualTo("201");
     await()
         .untilAsserted(
             () ->
-                assertThat(peers.cards().callsAbout(providerRef))
+                assertThat(stubs.cardProvider().callsAbout(providerRef))
                     .containsExactly("refund " + refundableMinor + " " + providerRef));
   }
 
@@ -183,7 +190,7 @@ abstract class Schema55Contract extends Schema55HoldsContract {
 
   private String cancelAsClerk(String order) {
     return postAs(
-        Schema55Writer.CLERK,
+        Schema55Writer.CLERK_KEY,
         Api.ADMIN_ORDERS + "/" + orders.id(order) + "/cancellation",
         "{'reason':'credit note'}");
   }
@@ -202,7 +209,7 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   void aResentMessageGetsItsStoredReply() {
     try (MessagePartner partner = MessagePartner.of(new Site(server, null))) {
       MessagePartner.Reply reply =
-          partner.ask("justonce.orders", "byMessage", Schema55Writer.ORDER_MESSAGE);
+          partner.request("justonce.orders", "byMessage", Schema55Writer.ORDER_MESSAGE);
       assertThat(reply.status()).isEqualTo(201);
       assertThat(reply.body().getString("id")).isEqualTo(orders.id("byMessage"));
     }

@@ -2,7 +2,7 @@ package org.justonce.it.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.justonce.it.compat.NamedOrders.json;
-import static org.justonce.it.compat.ReleasedPeers.CARDS;
+import static org.justonce.it.compat.UpgradeStubs.CARD_PROVIDER;
 
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
@@ -40,7 +40,7 @@ abstract class Schema55HoldsContract extends Schema39Contract {
   }
 
   /** Asserts that a refund above this amount is rejected, then refunds the amount. */
-  void refundAllThatIsLeft(String order, int amountMinor) {
+  void refundExactBalance(String order, int amountMinor) {
     assertThat(post(order, "refunds", "{'amountMinor':" + (amountMinor + 1) + "}"))
         .isEqualTo("422 refund-too-high");
     assertThat(post(order, "refunds", "{'amountMinor':" + amountMinor + "}")).isEqualTo("201");
@@ -48,21 +48,21 @@ abstract class Schema55HoldsContract extends Schema39Contract {
 
   void approveTwice(String approval) {
     assertThat(approve(Api.OPERATOR, approval).summary()).isEqualTo("403 second-person-required");
-    assertThat(approve(Schema39Writer.ACCOUNTANT, approval).status()).isEqualTo(200);
-    assertThat(approve(Schema39Writer.ACCOUNTANT, approval).status()).isEqualTo(200);
+    assertThat(approve(Schema39Writer.ACCOUNTANT_KEY, approval).status()).isEqualTo(200);
+    assertThat(approve(Schema39Writer.ACCOUNTANT_KEY, approval).status()).isEqualTo(200);
   }
 
   private List<String> providerCalls(String order) {
-    return peers.cards().callsAbout(memory.getString(order));
+    return stubs.cardProvider().callsAbout(recordedValues.getString(order));
   }
 
   private String sendWebhook(String type, String order, String providerRef, int amountMinor) {
-    return orders.report(
-        CARDS,
+    return orders.sendPaymentWebhook(
+        CARD_PROVIDER,
         type,
         providerRef,
         amountMinor,
-        Map.of("orderId", orders.id(order), "paymentId", memory.getString(order)));
+        Map.of("orderId", orders.id(order), "paymentId", recordedValues.getString(order)));
   }
 
   @ParameterizedTest
@@ -86,7 +86,9 @@ abstract class Schema55HoldsContract extends Schema39Contract {
   @ParameterizedTest
   @ValueSource(strings = {"heldForStaff", "capturePending"})
   void aCaptureThatTheProviderReportsPaysTheOrder(String order) {
-    assertThat(sendWebhook("settled", order, "money-of-" + order, KeyedProvider.PENDING_CAPTURE))
+    assertThat(
+            sendWebhook(
+                "settled", order, "money-of-" + order, KeyedProvider.PENDING_CAPTURE_AMOUNT))
         .isEqualTo("APPLIED");
     assertThat(orders.state(order)).isEqualTo("PAID CAPTURED +7777 -0");
   }
@@ -100,7 +102,8 @@ abstract class Schema55HoldsContract extends Schema39Contract {
   @Test
   void aCaptureWithAnUnknownOutcomeIsRetriedUnderItsKey() {
     orders.awaitState("captureUnknown", "PAID CAPTURED +7000 -0");
-    assertThat(providerCalls("captureUnknown")).containsOnly(memory.getString("unknownCapture"));
+    assertThat(providerCalls("captureUnknown"))
+        .containsOnly(recordedValues.getString("unknownCapture"));
   }
 
   @Test
@@ -116,7 +119,7 @@ abstract class Schema55HoldsContract extends Schema39Contract {
     assertThat(providerCalls("captureRejected"))
         .singleElement()
         .asString()
-        .doesNotEndWith(memory.getString("rejectedCaptureKey"));
+        .doesNotEndWith(recordedValues.getString("rejectedCaptureKey"));
   }
 
   @Test
@@ -128,15 +131,17 @@ abstract class Schema55HoldsContract extends Schema39Contract {
 
   @Test
   void refundsAreLimitedToTheCapturedMoneyAndNameItsReference() {
-    refundAllThatIsLeft("capturedInPart", 5000);
+    refundExactBalance("capturedInPart", 5000);
     orders.awaitState("capturedInPart", "PAID CAPTURED +6000 -6000");
-    assertThat(peers.cards().callsAbout(orders.id("capturedInPart")))
-        .containsExactly("refund 5000 money-" + memory.getString("capturedInPart"));
+    assertThat(stubs.cardProvider().callsAbout(orders.id("capturedInPart")))
+        .containsExactly("refund 5000 money-" + recordedValues.getString("capturedInPart"));
   }
 
   @Test
   void capturedMoneyIsNotBookedAgain() {
-    assertThat(sendWebhook("settled", "captured", "money-" + memory.getString("captured"), 9000))
+    assertThat(
+            sendWebhook(
+                "settled", "captured", "money-" + recordedValues.getString("captured"), 9000))
         .isEqualTo("ALREADY_PAID");
     assertThat(orders.state("captured")).isEqualTo("PAID CAPTURED +9000 -0");
   }
@@ -153,7 +158,8 @@ abstract class Schema55HoldsContract extends Schema39Contract {
   @Test
   void stripesEventsChangeNothingUnderTheirOldIdsOrNewOnes() {
     JsonObject before = orders.totals(Set.of("stripe"));
-    for (JsonObject event : memory.getJsonArray("stripeEvents").getValuesAs(JsonObject.class)) {
+    for (JsonObject event :
+        recordedValues.getJsonArray("stripeEvents").getValuesAs(JsonObject.class)) {
       assertThat(orders.deliverFromStripe("stripe", event)).isIn("DUPLICATE_DELIVERY", "IGNORED");
       orders.deliverFromStripe(
           "stripe",

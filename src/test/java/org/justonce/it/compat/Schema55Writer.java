@@ -3,8 +3,8 @@ package org.justonce.it.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.justonce.it.compat.NamedOrders.json;
-import static org.justonce.it.compat.ReleasedPeers.BANK;
-import static org.justonce.it.compat.ReleasedPeers.CARDS;
+import static org.justonce.it.compat.UpgradeStubs.BANK_PROVIDER;
+import static org.justonce.it.compat.UpgradeStubs.CARD_PROVIDER;
 
 import jakarta.jms.JMSException;
 import jakarta.json.Json;
@@ -36,20 +36,21 @@ final class Schema55Writer {
       Map.of(
           "justonce.approval.daily-limits", "300 EUR",
           "justonce.payment.providers.stripe.type", "stripe",
-          "justonce.payment.providers.stripe.webhook-secrets", StripeServer.SECRET);
+          "justonce.payment.providers.stripe.webhook-secrets", StripeServer.WEBHOOK_SECRET);
 
   /** The API key of a user who may move only 6.00 EUR more today without an approval. */
-  static final String CLERK = "key-of-the-clerk";
+  static final String CLERK_KEY = "key-of-the-clerk";
 
   /** The providers whose totals do not change until a test acts. */
-  static final Set<String> AT_REST = Set.of(BANK, CARDS, "stripe", "globex-bank");
+  static final Set<String> IDLE_PROVIDERS =
+      Set.of(BANK_PROVIDER, CARD_PROVIDER, "stripe", "globex-bank");
 
   static final String ORDER_MESSAGE =
       json(
           "{'tenant':'acme','reference':'byMessage','currency':'EUR','lines':[{'name':'Advice','quantity':1,'unitPriceMinor':1000}]}");
 
   private final NamedOrders orders;
-  private final Schema30Writer.Commands recorder;
+  private final Schema30Writer.RequestRecorder recorder;
   private final JsonObjectBuilder recordedValues;
   private final List<String> pathsToRecord;
   private final List<String> orderReferences = new ArrayList<>();
@@ -57,7 +58,7 @@ final class Schema55Writer {
 
   Schema55Writer(
       NamedOrders orders,
-      Schema30Writer.Commands recorder,
+      Schema30Writer.RequestRecorder recorder,
       JsonObjectBuilder recordedValues,
       List<String> pathsToRecord) {
     this.orders = orders;
@@ -68,7 +69,7 @@ final class Schema55Writer {
 
   /** Adds the clerk's API key, and marks the database as restored from a backup. */
   static void prepare(Rows rows) {
-    ApiKeys.add(rows, CLERK, "clerk", null, "finance");
+    ApiKeys.add(rows, CLERK_KEY, "clerk", null, "finance");
     rows.run("UPDATE heartbeat SET copy_id = 'restored'");
   }
 
@@ -90,10 +91,10 @@ final class Schema55Writer {
   }
 
   /** Confirms the recovery from backup as an operator. No order expires before that. */
-  void checkTheRecovery() {
+  void confirmRecovery() {
     JsonObject recovery =
         await("the recovery")
-            .until(() -> orders.items("/recoveries"), all -> !all.isEmpty())
+            .until(() -> orders.adminItems("/recoveries"), all -> !all.isEmpty())
             .get(0);
     send(
         Api.OPERATOR,
@@ -103,7 +104,7 @@ final class Schema55Writer {
   }
 
   void write() {
-    new Schema55Transfers(this, orders, recordedValues).write();
+    new Schema55TransfersWriter(this, orders, recordedValues).write();
     useUpADailyLimit();
     writeOrdersWithMetadata();
     orderByMessage();
@@ -134,11 +135,11 @@ final class Schema55Writer {
         "{'amountMinor':%d,'reason':'%s'}".formatted(amountMinor, reason));
   }
 
-  Answer decide(String apiKey, String order, String operation, String body) {
+  Answer postAdminAction(String apiKey, String order, String operation, String body) {
     return send(apiKey, Api.ADMIN_ORDERS + "/" + order + "/" + operation, body);
   }
 
-  void keepApproval(String name, Answer response) {
+  void recordApproval(String name, Answer response) {
     String path = Schema39Writer.APPROVALS + response.json().getString("id");
     recordedValues.add(name, path);
     pathsToRecord.add(path);
@@ -147,8 +148,8 @@ final class Schema55Writer {
   private void useUpADailyLimit() {
     for (int i = 0; i < 6; i++) {
       Answer cancellation =
-          decide(
-              CLERK,
+          postAdminAction(
+              CLERK_KEY,
               place("voidedByClerk" + i, 4900, ""),
               "cancellation",
               "{'reason':'credit note'}");
@@ -170,7 +171,7 @@ final class Schema55Writer {
                     "{'currency':'EUR','reference':'erased','metadata':{'email':'bob@example.com'},'lines':[{'sku':'licence','quantity':1}]}"))
             .send()
             .orderId();
-    decide(Api.OPERATOR, erasedOrder, "erasure", "{'reason':'requested'}");
+    postAdminAction(Api.OPERATOR, erasedOrder, "erasure", "{'reason':'requested'}");
     orderReferences.add("erased");
   }
 
@@ -186,12 +187,12 @@ final class Schema55Writer {
     } catch (JMSException e) {
       throw new IllegalStateException(e);
     }
-    await("the order").until(() -> !orders.items("/orders?reference=byMessage").isEmpty());
+    await("the order").until(() -> !orders.adminItems("/orders?reference=byMessage").isEmpty());
     orderReferences.add("byMessage");
   }
 
   /** Records the events, totals and GET paths that must be the same after an upgrade. */
-  void remember() {
+  void recordExpectedState() {
     orderReferences.remove("dueInTheOutage");
     JsonObjectBuilder events = Json.createObjectBuilder();
     for (String name : orderReferences) {
@@ -200,15 +201,15 @@ final class Schema55Writer {
           .forEach(part -> pathsToRecord.add(Api.ADMIN_ORDERS + "/" + id + part));
       events.add(id, Json.createArrayBuilder(orders.events(name)));
     }
-    orders.items("/payments?limit=200").stream()
-        .filter(payment -> AT_REST.contains(payment.getString("provider")))
+    orders.adminItems("/payments?limit=200").stream()
+        .filter(payment -> IDLE_PROVIDERS.contains(payment.getString("provider")))
         .forEach(payment -> pathsToRecord.add(Api.ADMIN_PAYMENTS + "/" + payment.getString("id")));
-    pathsToRecord.add(Api.ADMIN + "/provider-events?provider=" + BANK);
-    orders.items("/audit?limit=200").stream()
+    pathsToRecord.add(Api.ADMIN + "/provider-events?provider=" + BANK_PROVIDER);
+    orders.adminItems("/audit?limit=200").stream()
         .filter(entry -> entry.get("amountMinor") instanceof JsonNumber)
         .map(entry -> Api.ADMIN + "/audit?target=" + entry.getString("target"))
         .distinct()
         .forEach(pathsToRecord::add);
-    recordedValues.add("firstEvents", events).add("totals", orders.totals(AT_REST));
+    recordedValues.add("firstEvents", events).add("totals", orders.totals(IDLE_PROVIDERS));
   }
 }

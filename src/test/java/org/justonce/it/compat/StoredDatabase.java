@@ -9,10 +9,10 @@ import org.justonce.it.rig.ServerSetup;
 interface StoredDatabase {
 
   /** Returns the setup of a server that uses this database and an embedded broker. */
-  ServerSetup server(String name, Path war);
+  ServerSetup serverSetup(String name, Path war);
 
   /** Runs the work on the database. No server may be using the database. */
-  void change(Consumer<DataSource> work);
+  void withDataSource(Consumer<DataSource> work);
 
   /** Saves the schema and rows to a file in the folder. */
   void save(Path folder);

@@ -29,12 +29,12 @@ record StoredDerby(Path folder) implements StoredDatabase {
   }
 
   @Override
-  public ServerSetup server(String name, Path war) {
+  public ServerSetup serverSetup(String name, Path war) {
     return ServerSetup.derby(name, war);
   }
 
   @Override
-  public void change(Consumer<DataSource> work) {
+  public void withDataSource(Consumer<DataSource> work) {
     EmbeddedDataSource dataSource = new EmbeddedDataSource();
     dataSource.setDatabaseName(folder.toString());
     work.accept(dataSource);
@@ -51,7 +51,7 @@ record StoredDerby(Path folder) implements StoredDatabase {
   /** Opens and shuts down the database first, so that the snapshot needs no crash recovery. */
   @Override
   public void save(Path snapshotFolder) {
-    change(dataSource -> new JdbcRows(dataSource).run("VALUES 1"));
+    withDataSource(dataSource -> new JdbcRows(dataSource).run("VALUES 1"));
     removeAbsolutePath();
     zipIn(snapshotFolder).pack(folder);
   }

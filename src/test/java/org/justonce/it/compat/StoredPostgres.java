@@ -53,12 +53,12 @@ record StoredPostgres(PostgresDatabase database) implements StoredDatabase {
       ORDER BY relname""";
 
   @Override
-  public ServerSetup server(String name, Path war) {
+  public ServerSetup serverSetup(String name, Path war) {
     return ServerSetup.postgres(name, war, database);
   }
 
   @Override
-  public void change(Consumer<DataSource> work) {
+  public void withDataSource(Consumer<DataSource> work) {
     work.accept(database.dataSource());
   }
 

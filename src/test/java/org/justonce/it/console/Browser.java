@@ -122,11 +122,11 @@ final class Browser implements AutoCloseable {
   }
 
   /** Sets the value of a field that is picked and not typed, such as a date. */
-  void set(String label, String value) {
+  void setFieldValue(String label, String value) {
     driver.executeScript("arguments[0].value = arguments[1]", field(label), value);
   }
 
-  void choose(String label, Path file) {
+  void chooseFile(String label, Path file) {
     field(label).sendKeys(file.toAbsolutePath().toString());
   }
 
@@ -170,7 +170,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Presses Filter and waits for the new page, because the old page may also satisfy the test. */
-  void filter() {
+  void applyFilter() {
     driver.executeScript("window.isUnfiltered = true");
     press("Filter");
     awaitTrue("!window.isUnfiltered && document.readyState === 'complete'");
@@ -260,7 +260,7 @@ final class Browser implements AutoCloseable {
     return driver.getCurrentUrl();
   }
 
-  String source() {
+  String pageSource() {
     return driver.getPageSource();
   }
 
@@ -273,12 +273,12 @@ final class Browser implements AutoCloseable {
             name);
   }
 
-  boolean has(String selector) {
+  boolean hasElement(String selector) {
     return !driver.findElements(By.cssSelector(selector)).isEmpty();
   }
 
   /** Clicks a link of the menu while an update of the page is under way. */
-  void followDuringAnUpdate(String page) {
+  void followLinkDuringRefresh(String page) {
     awaitTrue("!!PrimeFaces.getWidgetById('live:poll')");
     driver.executeScript(
         "PrimeFaces.getWidgetById('live:poll').cfg.fn(); arguments[0].click()",
@@ -346,7 +346,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Waits until the page has a status badge with this text. */
-  void awaitState(String state) {
+  void awaitStatusBadge(String state) {
     String badge = "//span[starts-with(@class, 'state ')][normalize-space(.) = '" + state + "']";
     newWait()
         .ignoring(WebDriverException.class)

@@ -57,7 +57,7 @@ class ConsoleEndpointsIT {
     browser.type("Reason", "the shop is back");
     browser.press("Enable");
     browser.awaitText("The endpoint is enabled");
-    shop.awaitNothingWaits(id);
+    shop.awaitAllDelivered(id);
     browser.follow(receiver.requests().get(0).id());
     browser.awaitText("thanks");
     browser.assertAccessibleAndResponsive("delivery");
@@ -65,12 +65,12 @@ class ConsoleEndpointsIT {
     browser.follow("Resend this event");
     browser.awaitText("To one endpoint");
     resendAndAwait("The resend has started");
-    shop.awaitNothingWaits(id);
+    shop.awaitAllDelivered(id);
     resendAndAwait("From is required");
-    browser.set(
+    browser.setFieldValue(
         "From", LocalDateTime.now(ZoneOffset.UTC).minusMinutes(1).toString().substring(0, 16));
     resendAndAwait("The resend has started");
-    await().until(() -> receiver.steps(order).size() == 4);
+    await().until(() -> receiver.eventSummaries(order).size() == 4);
     browser.assertAccessibleAndResponsive("resends-to-endpoint");
 
     String event = receiver.requests().get(0).id();

@@ -19,7 +19,7 @@ import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.ClosedSwitch;
+import org.justonce.it.rig.FailFastFixture;
 import org.justonce.it.rig.KeptPayments;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.ProviderServer;
@@ -87,7 +87,7 @@ class ConsoleIT {
         .contains(", Peak ");
     browser.press("Pause updates");
     browser.awaitText("Updates are paused");
-    assertThat(browser.has("[id='live:poll']")).isFalse();
+    assertThat(browser.hasElement("[id='live:poll']")).isFalse();
     long paused = replays();
     order.send();
     browser.press("Resume updates");
@@ -114,11 +114,11 @@ class ConsoleIT {
     browser.follow("Products");
     browser.follow("import the file");
     browser.assertAccessible();
-    browser.choose("File", file);
+    browser.chooseFile("File", file);
     browser.press("Show what would change");
     browser.awaitText("can be the price");
     browser.assertAccessibleAndResponsive("import-mapping");
-    browser.set("Price", "Preis@D");
+    browser.setFieldValue("Price", "Preis@D");
     browser.press("Read again");
     browser.awaitText("A new product needs a currency");
     browser.type("Currency of new products", "eur");
@@ -140,7 +140,7 @@ class ConsoleIT {
     provider.hold(order);
     try {
       bed.secondNode().acme().requestPayment(order, PROVIDER).key(key).sendAsync();
-      await("the provider is asked").until(() -> provider.waiting(order) == 1);
+      await("the provider is asked").until(() -> provider.heldRequestCount(order) == 1);
     } finally {
       other.kill();
       provider.release(order);
@@ -151,19 +151,19 @@ class ConsoleIT {
       logInAsOperator();
       browser.follow("Idempotency keys");
       browser.type("Key", key);
-      browser.filter();
-      browser.awaitState("Running");
+      browser.applyFilter();
+      browser.awaitStatusBadge("Running");
       browser.screenshot("idempotency-keys");
       browser.follow(key);
       browser.type("Reason", "the customer waits");
       browser.pressAndConfirm("Release key");
       browser.awaitText("The key is released. The next retry runs the operation, unless");
-      browser.awaitState("Abandoned");
+      browser.awaitStatusBadge("Abandoned");
       browser.screenshot("idempotency-key-released");
       Answer paying = retry.send();
       assertThat(paying.status()).isEqualTo(202);
       assertThat(paying.isReplay()).isFalse();
-      assertThat(provider.keys(order)).as("opened by both under one key").isEqualTo(1);
+      assertThat(provider.distinctKeyCount(order)).as("opened by both under one key").isEqualTo(1);
       browser.follow("Audit log");
       browser.awaitText("the customer waits");
       browser.follow("Idempotency key released");
@@ -190,7 +190,7 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Dead letters");
     browser.type("Message", key);
-    browser.filter();
+    browser.applyFilter();
     browser.follow(order);
     browser.awaitText("A payment result for this order failed and is a dead letter.");
     browser.assertAccessible();
@@ -217,7 +217,7 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Provider events");
     browser.type("Provider", " " + Settlement.PROVIDER + " ");
-    browser.filter();
+    browser.applyFilter();
     browser.awaitText("payment.blessed");
     browser.awaitText("ask the provider to send a known type");
     browser.assertAccessible();
@@ -246,7 +246,7 @@ class ConsoleIT {
     browser.awaitText("the provider shows none");
     browser.assertAccessible();
     assertThat(site.acme().requestPayment(order, PROVIDER).send().status()).isEqualTo(202);
-    assertThat(bed.provider().keys(order)).isEqualTo(2);
+    assertThat(bed.provider().distinctKeyCount(order)).isEqualTo(2);
   }
 
   @Test
@@ -286,16 +286,16 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Events");
     browser.type("Order", stream);
-    browser.filter();
-    browser.awaitState("Parked");
+    browser.applyFilter();
+    browser.awaitStatusBadge("Parked");
     browser.assertAccessible();
     browser.screenshot("outbox-found");
     browser.follow(event);
-    browser.awaitState("Waiting");
+    browser.awaitStatusBadge("Waiting");
     browser.pressWithoutReason("Park");
     park("a subscriber is broken");
     browser.awaitText("The event is parked");
-    browser.awaitState("Parked");
+    browser.awaitStatusBadge("Parked");
     browser.assertAccessible();
     browser.screenshot("outbox-event-parked");
     retry("an attempt");
@@ -309,11 +309,11 @@ class ConsoleIT {
     String order = site.acme().newOrder();
     awaitSent(site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0));
     browser.open("outbox-event.xhtml?id=" + event);
-    browser.awaitState("Parked");
+    browser.awaitStatusBadge("Parked");
     retry("the subscriber is mended");
     awaitSent(event);
     browser.reload();
-    browser.awaitState("Sent");
+    browser.awaitStatusBadge("Sent");
     browser.follow("Show in audit log");
     browser.awaitText("Event parked");
     browser.awaitText("the subscriber is mended");
@@ -349,13 +349,13 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Messages");
     browser.type("Message", key);
-    browser.filter();
+    browser.applyFilter();
     browser.awaitText("webhook:" + Settlement.PROVIDER);
     browser.awaitText(key);
     browser.assertAccessible();
     browser.follow("Failed messages");
     browser.type("Message", key);
-    browser.filter();
+    browser.applyFilter();
     browser.awaitText("webhook:" + Settlement.PROVIDER);
     browser.assertAccessibleAndResponsive("message-failures-found");
     browser.type("Reason", "the sender knows");
@@ -370,12 +370,12 @@ class ConsoleIT {
     String payment = new KeptPayments(site).lost();
     logInAsOperator();
     browser.open("payment.xhtml?id=" + payment);
-    browser.awaitState("Unapplied");
+    browser.awaitStatusBadge("Unapplied");
     browser.pressWithoutReason("Mark as refunded");
     browser.type("Reason for refunding", "sent back by hand");
     browser.pressAndConfirm("Mark as refunded");
     browser.awaitText("The payment is resolved.");
-    browser.awaitState("Refunded");
+    browser.awaitStatusBadge("Refunded");
   }
 
   @Test
@@ -387,11 +387,11 @@ class ConsoleIT {
     logInAsOperator();
     browser.follow("Orders");
     browser.type("Payment reference", key);
-    browser.filter();
-    browser.awaitState("Awaiting payment");
+    browser.applyFilter();
+    browser.awaitStatusBadge("Awaiting payment");
     browser.screenshot("orders-found");
     browser.follow(order);
-    browser.awaitState("Awaiting payment");
+    browser.awaitStatusBadge("Awaiting payment");
     browser.pressWithoutReason("Mark as paid");
     browser.type("Reason", "the bank has told us");
     browser.pressAndConfirm("Mark as paid");
@@ -418,7 +418,7 @@ class ConsoleIT {
     assertLeadsToTheOrder("payment.xhtml?id=" + paymentWith(key + "-2"), order);
     browser.follow("Idempotency keys");
     browser.type("Key", key);
-    browser.filter();
+    browser.applyFilter();
     browser.follow(key);
     browser.follow(order);
     browser.awaitText("Timeline");
@@ -449,7 +449,7 @@ class ConsoleIT {
     browser.type("Reason", "transferred");
     browser.pressAndConfirm("Mark as succeeded");
     browser.awaitText("The result of the refund is recorded.");
-    browser.awaitState("Succeeded");
+    browser.awaitStatusBadge("Succeeded");
     assertThat(site.acme().get(Api.ORDERS + "/" + order).send().json().getInt("refundedMinor"))
         .isEqualTo(30);
   }
@@ -494,7 +494,7 @@ class ConsoleIT {
     assertThat(site.as(made).order(TestArchive.sku(0), 1).send().status()).isEqualTo(201);
     browser.reload();
     browser.awaitText("shop-" + key);
-    assertThat(browser.source()).doesNotContain(made);
+    assertThat(browser.pageSource()).doesNotContain(made);
 
     browser.type("Reason for replacing", "it is old");
     browser.pressAndConfirm("Replace key");
@@ -508,7 +508,7 @@ class ConsoleIT {
     browser.type("Reason for revoking", "it has leaked");
     browser.pressAndConfirm("Revoke key");
     browser.awaitText("The key is revoked");
-    browser.awaitState("Disabled");
+    browser.awaitStatusBadge("Disabled");
     assertThat(site.as(successor).get(Api.ORDERS).send().status()).isEqualTo(401);
     browser.follow("Show in audit log");
     browser.awaitText("it has leaked");
@@ -528,7 +528,7 @@ class ConsoleIT {
       browser.type("Reason for revoking", "a mistake");
       browser.pressAndConfirm("Revoke key");
       browser.awaitText("This is the last operator key");
-      browser.awaitState("Enabled");
+      browser.awaitStatusBadge("Enabled");
     } finally {
       site.rows().run("UPDATE api_key SET expires_at = NULL WHERE expires_at > '2900-01-01'");
     }
@@ -549,7 +549,7 @@ class ConsoleIT {
       browser.pressAndConfirm("Stop taking orders");
       browser.awaitText("All nodes reject orders and payments");
       browser.screenshot("fail-fast-closed");
-      ClosedSwitch.awaitClosed(bed);
+      FailFastFixture.awaitClosed(bed);
       browser.follow("Products");
       browser.awaitText("New product");
       browser.awaitText("This node rejects orders and payments: stopped by an operator.");
@@ -560,7 +560,7 @@ class ConsoleIT {
       browser.type("Reason", "moved");
       browser.press("Resume");
       browser.awaitText("All nodes accept orders and payments again");
-      ClosedSwitch.awaitOpen(bed);
+      FailFastFixture.awaitOpen(bed);
     }
     assertThat(site.acme().order(TestArchive.sku(0), 1).key(key).send().status()).isEqualTo(201);
   }
@@ -586,7 +586,7 @@ class ConsoleIT {
 
   @Test
   void whoIsNoOperatorGetsInNowhere() {
-    for (String page : ConsoleLooksIT.pages()) {
+    for (String page : ConsoleAccessibilityIT.pages()) {
       browser.open(page);
       assertThat(browser.title()).as(page).startsWith("Log in");
     }

@@ -32,7 +32,7 @@ class ConsoleProvidersIT {
   ConsoleProvidersIT(TestBed bed) {
     site =
         Site.onDerby(
-            bed.start(stripe.providerOf(ServerSetup.derby("polling", bed.testArchive()), "PT1S")));
+            bed.start(stripe.applyTo(ServerSetup.derby("polling", bed.testArchive()), "PT1S")));
     browser = new Browser(site.server().uri("/admin/"));
     browser.open("login.xhtml");
     browser.type("API key", Api.OPERATOR);
@@ -77,18 +77,18 @@ class ConsoleProvidersIT {
     String order = site.acme().newOrder();
     String intent = stripe.ledger.pay(openCheckoutSession(order));
     stripe.ledger.refund(intent, 30, "succeeded", Map.of());
-    String dispute = stripe.ledger.dispute(intent);
+    String dispute = stripe.ledger.openDispute(intent);
 
     reloadUntilText("disputes.xhtml", dispute);
     browser.assertAccessibleAndResponsive("open-disputes");
     browser.open("order.xhtml?id=" + order);
-    List.of("Paid", "Partially refunded", "Disputed").forEach(browser::awaitState);
+    List.of("Paid", "Partially refunded", "Disputed").forEach(browser::awaitStatusBadge);
     browser.assertAccessibleAndResponsive("disputed-order");
     reloadUntilText("", "open dispute");
     assertThat(browser.text()).contains("missed webhook");
     browser.follow("1 overrefunded order");
     browser.awaitText(order.substring(28));
-    browser.awaitState("Overrefunded");
+    browser.awaitStatusBadge("Overrefunded");
     browser.assertAccessibleAndResponsive("overdrawn-orders");
     browser.follow("Payment providers");
     browser.follow("stripe");
@@ -102,7 +102,8 @@ class ConsoleProvidersIT {
   void aCheckoutSessionThatCannotBeFetchedIsShownAsStuck() {
     String order = site.acme().newOrder();
     String session = openCheckoutSession(order);
-    stripe.api.behave(call -> call.contains(session) ? Fault.FAILED_BEFORE : Fault.NONE);
+    stripe.api.injectFaults(
+        call -> call.contains(session) ? Fault.ERROR_BEFORE_EFFECT : Fault.NONE);
     site.acme().cancel(order).send();
     String failedItemSql = "work_item WHERE subject = ? AND failure IS NOT NULL";
     await().until(() -> site.rows().count("SELECT COUNT(*) FROM " + failedItemSql, order) == 1);
@@ -118,7 +119,7 @@ class ConsoleProvidersIT {
     await()
         .until(() -> Metrics.of(site).value("justonce_provider_work_stuck{provider=stripe}") == 1);
 
-    stripe.api.behave(call -> Fault.NONE);
+    stripe.api.injectFaults(call -> Fault.NONE);
     browser.press("Check now");
     await().until(() -> !stripe.ledger.isOpen(session));
   }
@@ -153,12 +154,13 @@ class ConsoleProvidersIT {
     browser.press("Sync with provider");
 
     browser.awaitText("The order is up to date with the provider.");
-    browser.awaitState("Paid");
+    browser.awaitStatusBadge("Paid");
   }
 
   @Test
   void anUnappliedPaymentIsRefundedThroughTheProvider() {
-    String intent = stripe.ledger.payElsewhere(70, Map.of("orderId", site.acme().newOrder()));
+    String intent =
+        stripe.ledger.payAnotherApplication(70, Map.of("orderId", site.acme().newOrder()));
     awaitAndOpenPayment("SELECT id FROM payment WHERE provider_ref = ?", intent);
     browser.type("Reason for the refund", "too little");
     browser.screenshot("refundable-payment");
@@ -166,7 +168,7 @@ class ConsoleProvidersIT {
     browser.pressAndConfirm("Refund");
 
     browser.awaitText("Refund requested.");
-    await().until(() -> stripe.ledger.refunded(intent, "succeeded") == 70);
+    await().until(() -> stripe.ledger.refundedAmount(intent, "succeeded") == 70);
     String refund = site.rows().run("SELECT id FROM refund WHERE provider_ref = ?", intent).get(0);
     reloadUntilText("refund.xhtml?id=" + refund, "too little");
   }

@@ -82,7 +82,9 @@ class SingleSignOnIT {
       assertThat(browser.text()).doesNotContain("API key");
       signIn(browser, "sam");
       browser.awaitText("sam, acme");
-      assertThat(browser.source()).contains(order).doesNotContain(otherTenantsOrder, "API keys");
+      assertThat(browser.pageSource())
+          .contains(order)
+          .doesNotContain(otherTenantsOrder, "API keys");
       browser.open("order.xhtml?id=" + order);
       browser.type("Amount", "500");
       browser.type("Reason", "never delivered");
@@ -161,9 +163,10 @@ class SingleSignOnIT {
         """
         {"tenant":"initech","reference":"1","currency":"EUR","lines":[{"name":"Consulting","quantity":1,"unitPriceMinor":100}]}""";
     try (MessagePartner partner = MessagePartner.of(site)) {
-      assertThat(partner.ask("justonce.orders", "known", order).summary()).isEqualTo("201");
+      assertThat(partner.request("justonce.orders", "known", order).summary()).isEqualTo("201");
       String unknownTenantsOrder = order.replace("initech", "none");
-      assertThat(partner.ask("justonce.orders", "unknown", unknownTenantsOrder).body().toString())
+      assertThat(
+              partner.request("justonce.orders", "unknown", unknownTenantsOrder).body().toString())
           .contains("unknown-tenant");
     }
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
-import org.justonce.it.rig.BackService;
+import org.justonce.it.rig.BackendStub;
 import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
@@ -28,11 +28,11 @@ class GatewayForwardingIT {
   private final String id = UUID.randomUUID().toString();
   private final Site site;
   private final Api acme;
-  private final BackService service;
+  private final BackendStub service;
 
   GatewayForwardingIT(TestBed bed) {
     this.site = bed.gateway().site();
-    this.acme = site.as(GatewayFixture.ACME);
+    this.acme = site.as(GatewayFixture.ACME_KEY);
     this.service = bed.gateway().service();
   }
 
@@ -48,9 +48,9 @@ class GatewayForwardingIT {
     assertThat(response.status()).isEqualTo(201);
     assertThat(service.requests(id))
         .singleElement()
-        .returns(method, BackService.Request::method)
-        .returns("/api" + target, BackService.Request::target)
-        .returns("a=%C3%A4&b=\u00fc", BackService.Request::body)
+        .returns(method, BackendStub.Request::method)
+        .returns("/api" + target, BackendStub.Request::target)
+        .returns("a=%C3%A4&b=\u00fc", BackendStub.Request::body)
         .returns("application/x-www-form-urlencoded", request -> request.header("Content-Type"));
   }
 
@@ -61,7 +61,7 @@ class GatewayForwardingIT {
       acme.call(method, "/gateway/once/" + id, null).key("not valid").send().assertStatus(201);
     }
     assertThat(service.requests(id))
-        .extracting(BackService.Request::method)
+        .extracting(BackendStub.Request::method)
         .containsExactly(method, method);
   }
 
@@ -80,12 +80,12 @@ class GatewayForwardingIT {
         .header("Cookie", "cart=1; justonce-console=session; theme=dark")
         .send();
 
-    BackService.Request request = service.requests(id).get(0);
+    BackendStub.Request request = service.requests(id).get(0);
     assertThat(request.headers().get("Justonce-Client")).containsExactly("K%C3%B6ln%201");
     assertThat(request.headers().get("Justonce-Tenant")).containsExactly("acme");
     assertThat(request.headers().get("X-Forwarded-For")).containsExactly("127.0.0.1");
     assertThat(request.headers().get("X-Own")).containsExactly("1", "2");
-    assertThat(request.header("Justonce-Secret")).isEqualTo(GatewayFixture.SECRET);
+    assertThat(request.header("Justonce-Secret")).isEqualTo(GatewayFixture.ROUTE_SECRET);
     assertThat(request.header("Idempotency-Key")).matches("[0-9a-f]{64}");
     assertThat(request.header("Justonce-Original-Key")).isEqualTo(id);
     assertThat(request.header("X-Request-ID")).isEqualTo("request-1");
@@ -164,7 +164,7 @@ class GatewayForwardingIT {
   void aNameThatIsNotAsciiArrivesByteForByte() {
     assertThat(postWithToken("li.1").status()).isEqualTo(201);
     assertThat(service.requests(id).get(0).header("Justonce-Client"))
-        .isEqualTo(BackService.NAME_IN_UTF_8);
+        .isEqualTo(BackendStub.NAME_IN_UTF_8);
   }
 
   @ParameterizedTest
@@ -221,7 +221,7 @@ class GatewayForwardingIT {
         .allMatch(name -> response.header(name).isEmpty());
     assertThat(service.requests(id))
         .singleElement()
-        .returns("", BackService.Request::body)
+        .returns("", BackendStub.Request::body)
         .returns(null, request -> request.header("X-HTTP-Method-Override"));
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
-import org.justonce.it.rig.BackService;
+import org.justonce.it.rig.BackendStub;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Metrics;
@@ -39,11 +39,11 @@ class GatewayIT {
   private final String id = UUID.randomUUID().toString();
   private final Site site;
   private final Api acme;
-  private final BackService service;
+  private final BackendStub service;
 
   GatewayIT(TestBed bed) {
     this.site = bed.gateway().site();
-    this.acme = site.as(GatewayFixture.ACME);
+    this.acme = site.as(GatewayFixture.ACME_KEY);
     this.service = bed.gateway().service();
   }
 
@@ -117,7 +117,7 @@ class GatewayIT {
   void twoTenantsShareNeitherResponsesNorDownstreamKeys() {
     keyedBooking("shop").send();
     assertThat(
-            site.as(GatewayFixture.GLOBEX)
+            site.as(GatewayFixture.GLOBEX_KEY)
                 .post("/gateway/shop/" + id, "{}")
                 .key(id)
                 .send()

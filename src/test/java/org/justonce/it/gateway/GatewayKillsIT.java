@@ -38,7 +38,7 @@ import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.AppServer;
-import org.justonce.it.rig.BackService;
+import org.justonce.it.rig.BackendStub;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
@@ -59,7 +59,7 @@ import org.justonce.platform.Rivals;
 @Tag("proof")
 @Tag("not-per-server")
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 class GatewayKillsIT {
 
   private static final int CLIENTS = 32;
@@ -72,7 +72,7 @@ class GatewayKillsIT {
   private final Map<String, Outcome> outcomes = new ConcurrentHashMap<>();
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private final Rivals threads = closeLater(new Rivals());
-  private final BackService stub = closeLater(new BackService());
+  private final BackendStub stub = closeLater(new BackendStub());
   private final URI bookingsUrl = URI.create("http://127.0.0.1:" + Ports.free() + "/");
   private final TestBed bed;
   private List<AppServer> gateways;

@@ -14,7 +14,7 @@ import org.justonce.client.JustonceClient;
 import org.justonce.client.Outcome;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
-import org.justonce.it.rig.BackService;
+import org.justonce.it.rig.BackendStub;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Site;
@@ -26,7 +26,7 @@ class GatewayRetriesIT {
 
   private final String id = UUID.randomUUID().toString();
   private final Site site;
-  private final BackService service;
+  private final BackendStub service;
 
   GatewayRetriesIT(TestBed bed) {
     this.site = bed.gateway().site();
@@ -34,7 +34,7 @@ class GatewayRetriesIT {
   }
 
   private Call postWithKey(String route, String body) {
-    return site.as(GatewayFixture.ACME).post("/gateway/" + route + "/" + id, body).key(id);
+    return site.as(GatewayFixture.ACME_KEY).post("/gateway/" + route + "/" + id, body).key(id);
   }
 
   private Answer sendWithUpstreamStatus(String route, int status) {
@@ -70,7 +70,7 @@ class GatewayRetriesIT {
             .build()
             .send(
                 HttpRequest.newBuilder(site.server().uri("/gateway/shop/" + id))
-                    .header("Authorization", "Bearer " + GatewayFixture.ACME)
+                    .header("Authorization", "Bearer " + GatewayFixture.ACME_KEY)
                     .header("Content-Type", "application/json")
                     .header("X-Do", "status " + rejection)
                     .POST(HttpRequest.BodyPublishers.ofString("{}"))
@@ -140,7 +140,7 @@ class GatewayRetriesIT {
 
   @Test
   void aByteFingerprintFromThePreviousReleaseStillMatches() {
-    Api acme = site.as(GatewayFixture.ACME);
+    Api acme = site.as(GatewayFixture.ACME_KEY);
     acme.post("/gateway/tuned/released", "{ }").key(id).send();
     site.rows()
         .run(

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
-import org.justonce.it.rig.BackService;
+import org.justonce.it.rig.BackendStub;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.OwnServers;
@@ -54,7 +54,7 @@ abstract class StreamsContract {
   private static final String API_KEY = "key-for-streams";
   private static final String FIRST_EVENT = "data: 1\n\n";
 
-  private final BackService service = new BackService();
+  private final BackendStub service = new BackendStub();
   private final BrokerProcess broker;
   private final Api api;
   private String id;
@@ -246,7 +246,7 @@ abstract class StreamsContract {
           .isIn(400, 404);
     }
     assertThat(service.requests(id))
-        .extracting(BackService.Request::target)
+        .extracting(BackendStub.Request::target)
         .containsExactly("/api/" + id + "/2026%2F17");
   }
 

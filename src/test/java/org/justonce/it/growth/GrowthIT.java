@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.justonce.inquiry.Search;
-import org.justonce.it.growth.PagesRead.Cost;
+import org.justonce.it.growth.PageReadCounter.Cost;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.GrownShop;
@@ -101,8 +101,8 @@ class GrowthIT {
   private final Rows rows;
   private final GrownShop shop;
   private final Site site;
-  private final PagesRead pageCounter;
-  private final Tour crawler;
+  private final PageReadCounter pageCounter;
+  private final CostCrawler crawler;
 
   GrowthIT(TestBed bed) {
     postgres = bed.keep(Postgres.startCountingPages());
@@ -117,8 +117,8 @@ class GrowthIT {
     site = new Site(bed.start(setup), rows);
     shop = new GrownShop(database, YOUNG_ORDERS / YOUNG_AGE_DAYS);
     growTo(YOUNG_ORDERS);
-    pageCounter = new PagesRead(rows);
-    crawler = new Tour(site, pageCounter);
+    pageCounter = new PageReadCounter(rows);
+    crawler = new CostCrawler(site, pageCounter);
   }
 
   /**
@@ -148,7 +148,7 @@ class GrowthIT {
     List<String> smallTables =
         rows.run(
             "SELECT relname FROM pg_class WHERE relkind = 'r' AND reltuples < "
-                + Search.NEWEST_ROWS);
+                + Search.MAX_SCANNED_ROWS);
     growTo(OLD_ORDERS);
     Map<String, Map<String, Cost>> oldCosts = measureAll();
 
@@ -168,12 +168,12 @@ class GrowthIT {
             UNINDEXED_REQUEST.matcher(request).matches()
                 || ALL_TIME_REQUEST.matcher(request).matches()
                 || (DAY_STATEMENT.matcher(after.sql()).matches()
-                    && after.perCall() <= MAX_PAGES_PER_DAY)
+                    && after.pagesPerCall() <= MAX_PAGES_PER_DAY)
                 || (SMALL_TENANT_REQUEST.matcher(request).matches()
-                    && after.perCall() <= MAX_SMALL_TENANT_PAGES)
+                    && after.pagesPerCall() <= MAX_SMALL_TENANT_PAGES)
                 || (search.matches() && smallTables.contains(search.group(1)));
         boolean hasGrown =
-            after.perCall() > 2 * before.perCall() + PAGE_TOLERANCE
+            after.pagesPerCall() > 2 * before.pagesPerCall() + PAGE_TOLERANCE
                 || (!youngCosts.get(JOBS_LABEL).containsKey(id)
                     && after.calls() > 2 * before.calls() + CALL_TOLERANCE);
         (hasGrown && !isExempt ? grownCosts : steadyCosts)
@@ -181,9 +181,9 @@ class GrowthIT {
                 "%d x %d -> %d x %d pages: %s: %s"
                     .formatted(
                         before.calls(),
-                        before.perCall(),
+                        before.pagesPerCall(),
                         after.calls(),
-                        after.perCall(),
+                        after.pagesPerCall(),
                         request,
                         after.sql()));
       }
@@ -194,7 +194,7 @@ class GrowthIT {
             .flatMap(Collection::stream)
             .toList());
     assertThat(Stream.concat(crawler.failures().stream(), grownCosts.stream()))
-        .as("what %s does not cover, and what has grown", Script.FILE)
+        .as("what %s does not cover, and what has grown", RequestScript.FILE)
         .isEmpty();
   }
 
@@ -205,13 +205,13 @@ class GrowthIT {
             Collectors.toMap(
                 Map.Entry::getKey,
                 Map.Entry::getValue,
-                BinaryOperator.maxBy(Comparator.comparingLong(Cost::perCall))));
+                BinaryOperator.maxBy(Comparator.comparingLong(Cost::pagesPerCall))));
   }
 
   private Map<String, Map<String, Cost>> measureAll() {
     Map<String, Map<String, Cost>> costs = crawler.run();
-    costs.put("messages", pageCounter.during(this::orderAndPayByMessage));
-    costs.put(JOBS_LABEL, pageCounter.during(this::runJobs));
+    costs.put("messages", pageCounter.measure(this::orderAndPayByMessage));
+    costs.put(JOBS_LABEL, pageCounter.measure(this::runJobs));
     return costs;
   }
 
@@ -227,7 +227,7 @@ class GrowthIT {
           """
           {"tenant":"acme","reference":"%s","currency":"EUR","lines":[{"sku":"%s","quantity":1}]}"""
               .formatted(id, TestArchive.sku(0));
-      String order = partner.ask("justonce.orders", id, body).body().getString("id");
+      String order = partner.request("justonce.orders", id, body).body().getString("id");
       partner.send("justonce.payment-results", id, Settlement.of(order).asEvent());
       await().until(() -> rows.payments(order) == 1);
     }
@@ -273,7 +273,7 @@ class GrowthIT {
         SELECT CASE WHEN n = 0 THEN '00000000-0000-3000-8000-000000000000' ELSE md5(n::text)::uuid::text END,
           'many-' || n, 'acme-pay', 'many-' || n, 1, 'EUR', 'FAILED', 're_many_' || n || '_', 0, now() - n * interval '1 second'
         FROM generate_series(0, %d) n"""
-            .formatted(Search.NEWEST_ROWS));
+            .formatted(Search.MAX_SCANNED_ROWS));
 
     assertThat(
             ConsolePages.of(site, Api.OPERATOR).open("search.xhtml?q=many_0_").headers("Location"))
@@ -306,9 +306,9 @@ class GrowthIT {
 
   /** The most pages per call among the action's statements that contain the text. */
   private long maxPagesPerCall(Runnable action, String text) {
-    return pageCounter.during(action).values().stream()
+    return pageCounter.measure(action).values().stream()
         .filter(cost -> cost.sql().contains(text))
-        .mapToLong(Cost::perCall)
+        .mapToLong(Cost::pagesPerCall)
         .max()
         .orElseThrow();
   }

@@ -10,11 +10,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.FullDisk;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.WriteFault;
 
 /** Tests that a failed request is reported as retryable only if it left nothing in the database. */
 class FailedRequestsIT {
@@ -61,7 +61,7 @@ class FailedRequestsIT {
   void aPaymentThatTheDatabaseRejectsHasNoEffectAndIsRetryable(String sqlState, String summary) {
     String order = site.acme().newOrder();
     Settlement payment = Settlement.of(order).withReference(id);
-    try (FullDisk fault = FullDisk.forPayment(site.rows(), id, sqlState)) {
+    try (WriteFault fault = WriteFault.forPayment(site.rows(), id, sqlState)) {
       paymentCalls(payment).forEach(call -> assertRetryable(call.send(), summary));
       paymentCalls(payment).forEach(call -> assertRetryable(call.key(id).send(), summary));
       assertThat(fault.attempts()).isEqualTo(2L * paymentCalls(payment).size());
@@ -82,7 +82,7 @@ class FailedRequestsIT {
   void anOrderThatFailsReservesNothing(boolean keyed) {
     long before = availableStock();
     String condition = "NEW.quantity = " + RARE_QUANTITY;
-    try (FullDisk fault = FullDisk.forRows(site.rows(), "order_line", condition, "53100")) {
+    try (WriteFault fault = WriteFault.forRows(site.rows(), "order_line", condition, "53100")) {
       Call order = site.acme().order(SKU, RARE_QUANTITY);
       assertRetryable((keyed ? order.key(id) : order).send(), "503 store-unavailable");
       assertThat(fault.attempts()).isEqualTo(1);
@@ -100,7 +100,7 @@ class FailedRequestsIT {
     long before = availableStock();
     Call order = site.acme().order(SKU, RARE_QUANTITY).key(id);
     String condition = "NEW.quantity = " + RARE_QUANTITY;
-    try (FullDisk fault = FullDisk.forRows(site.rows(), "order_line", condition, sqlState)) {
+    try (WriteFault fault = WriteFault.forRows(site.rows(), "order_line", condition, sqlState)) {
       Answer failed = order.send();
       assertRetryable(failed, summary);
       assertThat(failed.header("Location")).isEmpty();

@@ -19,7 +19,6 @@ import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
-import org.justonce.it.rig.FullDisk;
 import org.justonce.it.rig.Gate;
 import org.justonce.it.rig.JsonText;
 import org.justonce.it.rig.OwnServers;
@@ -31,6 +30,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.WriteFault;
 import org.justonce.platform.Sha256;
 
 /** The API layer, the login and messages, with other settings than the default ones. */
@@ -84,7 +84,7 @@ class IdempotencySettingsIT {
   private void aConsumerWaitsNoLongerThanItMayForADatabaseThatTakesNoWrites(Site site) {
     String order = order(site).key("order-" + id).send().orderId();
     try (PaymentQueue queue = site.queue()) {
-      try (FullDisk disk = FullDisk.forPayment(site.rows(), id)) {
+      try (WriteFault disk = WriteFault.forPayment(site.rows(), id)) {
         queue.send(id, Settlement.of(order).withReference(id).asEvent());
         await("a delivery fails")
             .until(

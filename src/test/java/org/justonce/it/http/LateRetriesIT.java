@@ -10,7 +10,7 @@ import org.justonce.idempotency.DownstreamKey;
 import org.justonce.idempotency.RecordId;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
-import org.justonce.it.rig.BackService;
+import org.justonce.it.rig.BackendStub;
 import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
@@ -26,7 +26,7 @@ class LateRetriesIT {
   private final String id = UUID.randomUUID().toString();
   private final RecordId key = new RecordId("acme", id);
   private final Site site;
-  private final BackService service;
+  private final BackendStub service;
 
   LateRetriesIT(TestBed bed) {
     this.site = bed.gateway().site();
@@ -97,7 +97,7 @@ class LateRetriesIT {
 
   @Test
   void theGatewayDoesNotForwardALateRetry() {
-    Api acme = site.as(GatewayFixture.ACME);
+    Api acme = site.as(GatewayFixture.ACME_KEY);
     acme.post("/gateway/shop/" + id, "{}").key(id).send();
     expireKey();
     assertExpired(acme.post("/gateway/shop/" + id, "{}").key(id).send());

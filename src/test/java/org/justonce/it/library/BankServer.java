@@ -28,34 +28,34 @@ final class BankServer {
   private BankServer() {}
 
   /** Starts a server on the tables of versions 1.0.0 and 1.1.0, and waits until it responds. */
-  static Bank start(TestBed bed, ServerKind kind, WebArchive archive) throws IOException {
-    PostgresDatabase database = bed.postgres().create(program(kind).replace('-', '_'));
-    String tables = Files.readString(SOURCE.resolve("released-tables.sql")) + Bank.OWN_TABLES;
+  static BankClient start(TestBed bed, ServerKind kind, WebArchive archive) throws IOException {
+    PostgresDatabase database = bed.postgres().create(recordingName(kind).replace('-', '_'));
+    String tables = Files.readString(SOURCE.resolve("released-tables.sql")) + BankClient.TABLES_DDL;
     database.rows().run("SET ROLE " + PostgresDatabase.USER + ";" + tables);
     boolean onLiberty = kind == ServerKind.LIBERTY;
     Path folder = onLiberty ? SOURCE.resolve("liberty") : StockArchive.SOURCE.resolve("wildfly");
     Path war = StockArchive.export(archive, "bank.war");
     ServerSetup setup =
-        ServerSetup.postgres(program(kind), war, database)
+        ServerSetup.postgres(recordingName(kind), war, database)
             .running(TestedApplication.configuredBy(folder, war, "bank.war", "/bank/api/teller"));
     AppServer server =
         bed.keep(
             AppServer.launch(
-                setup, onLiberty ? kind.layDown(setup) : WildFlyHome.withMessaging(setup)));
+                setup, onLiberty ? kind.createHome(setup) : WildFlyHome.withMessaging(setup)));
     if (onLiberty) {
       server.deploy(war);
     }
-    Bank bank = new Bank(server, database.rows());
+    BankClient bank = new BankClient(server, database.rows());
     awaitServing(bank, archive);
     return bank;
   }
 
-  static void deploy(Bank bank, WebArchive archive) throws IOException {
+  static void redeploy(BankClient bank, WebArchive archive) throws IOException {
     bank.server().deploy(StockArchive.export(archive, "bank.war"));
     awaitServing(bank, archive);
   }
 
-  private static void awaitServing(Bank bank, WebArchive archive) {
+  private static void awaitServing(BankClient bank, WebArchive archive) {
     await()
         .atMost(AppServer.START)
         .failFast(bank.server()::requireAlive)
@@ -63,7 +63,7 @@ final class BankServer {
   }
 
   /** The name under which the results on this server are recorded. */
-  static String program(ServerKind kind) {
+  static String recordingName(ServerKind kind) {
     return "bank-on-" + kind.name().toLowerCase(Locale.ROOT);
   }
 
@@ -76,7 +76,8 @@ final class BankServer {
         .setWebXML(SOURCE.resolve("web.xml").toFile())
         .addAsWebResource(SOURCE.resolve("open.xhtml").toFile())
         .addAsResource(
-            new StringAsset(StockArchive.text("persistence.xml")), "META-INF/persistence.xml")
+            new StringAsset(StockArchive.readResource("persistence.xml")),
+            "META-INF/persistence.xml")
         .addAsResource(
             new StringAsset("bank.archive=" + war.getName() + "\n" + settings),
             "META-INF/microprofile-config.properties");

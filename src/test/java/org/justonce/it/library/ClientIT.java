@@ -2,9 +2,9 @@ package org.justonce.it.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.justonce.client.ScriptedServer.errorPage;
 import static org.justonce.client.ScriptedServer.hangUp;
 import static org.justonce.client.ScriptedServer.overloaded;
-import static org.justonce.client.ScriptedServer.page;
 import static org.justonce.client.ScriptedServer.respond;
 
 import java.io.IOException;
@@ -154,7 +154,7 @@ class ClientIT {
   @ValueSource(strings = {"rest", "microprofile", "async"})
   void theFilterRetriesAfterLostResponsesAndPlacesOneOrder(String clientKind) {
     long before = orderCount();
-    proxy.play(forwardThen(hangUp()), forwardThen(page(502)), passThrough());
+    proxy.setScript(forwardThen(hangUp()), forwardThen(errorPage(502)), passThrough());
     assertIsReserved(placeOrder(clientKind, SKU));
     assertThat(orderCount()).isEqualTo(before + 1);
     ReceivedRequest first = proxy.receivedRequests().get(0);
@@ -167,7 +167,7 @@ class ClientIT {
   @ParameterizedTest
   @ValueSource(strings = {"rest", "microprofile", "async"})
   void aRejectionReachesTheCallerAsItsResponse(String clientKind) {
-    proxy.play(forwardThen(hangUp()), passThrough());
+    proxy.setScript(forwardThen(hangUp()), passThrough());
     assertThat(placeOrder(clientKind, "no-such-sku")).isEqualTo("refused unknown-sku");
     assertThat(proxy.receivedRequests()).hasSize(2);
   }
@@ -175,9 +175,9 @@ class ClientIT {
   @ParameterizedTest
   @ValueSource(strings = {"rest", "microprofile", "async"})
   void theFilterTellsNotDoneFromUnknown(String clientKind) {
-    proxy.play(RETRY_IN_AN_HOUR);
+    proxy.setScript(RETRY_IN_AN_HOUR);
     assertThat(placeOrder(clientKind, SKU)).isEqualTo("not placed");
-    proxy.play(hangUp(), RETRY_IN_AN_HOUR);
+    proxy.setScript(hangUp(), RETRY_IN_AN_HOUR);
     assertThat(placeOrder(clientKind, SKU))
         .isEqualTo(UNKNOWN_PREFIX + proxy.receivedRequests().get(0).key());
   }
@@ -186,10 +186,10 @@ class ClientIT {
   @ValueSource(strings = {"rest", "microprofile"})
   void theKeyOfAnUnknownOutcomeFindsTheOrder(String clientKind) {
     long before = orderCount();
-    proxy.play(forwardThen(hangUp()), RETRY_IN_AN_HOUR);
+    proxy.setScript(forwardThen(hangUp()), RETRY_IN_AN_HOUR);
     String key = placeOrder(clientKind, SKU).substring(UNKNOWN_PREFIX.length());
     assertThat(placeOrder(clientKind, SKU + "?key=" + key)).isEqualTo(UNKNOWN_PREFIX + key);
-    proxy.play(passThrough());
+    proxy.setScript(passThrough());
     assertIsReserved(placeOrder(clientKind, SKU + "?key=" + key));
     assertThat(orderCount()).isEqualTo(before + 1);
   }
@@ -211,7 +211,7 @@ class ClientIT {
   @Test
   void aReadIsRetriedWithoutAKey() {
     String order = site.acme().newOrder();
-    proxy.play(page(503), passThrough());
+    proxy.setScript(errorPage(503), passThrough());
     assertThat(shop().get("/shop/orders/" + order).send().text()).isEqualTo("INVENTORY_RESERVED");
     assertThat(proxy.receivedRequests())
         .extracting(ReceivedRequest::key)
@@ -221,7 +221,7 @@ class ClientIT {
 
   @Test
   void aResponseWithoutABodyKeepsItsStatusAndHeaders() {
-    proxy.play(respond(204, "text/plain", "").replayed());
+    proxy.setScript(respond(204, "text/plain", "").replayed());
     assertThat(shop().post("/shop/raw").send().text()).isEqualTo("204 true false");
   }
 
@@ -229,7 +229,7 @@ class ClientIT {
   void aPlainJdkClientResumesWithItsStoredKeyAfterACrash() {
     long before = orderCount();
     String json = Api.orderBody(SKU, 1);
-    proxy.play(forwardThen(hangUp()), RETRY_IN_AN_HOUR);
+    proxy.setScript(forwardThen(hangUp()), RETRY_IN_AN_HOUR);
     String key = new Checkout(proxy.uri(), Api.ACME).place(json).substring(UNKNOWN_PREFIX.length());
 
     Checkout restarted = new Checkout(site.server().uri("/"), Api.ACME);

@@ -29,7 +29,7 @@ import org.justonce.it.rig.Gzip;
  * @param keyRequired whether the keyed request goes to an operation that requires a key
  * @param rewrite the changes that {@link Rewriter} makes to the responses
  */
-record Differential(Stock stock, String resource, boolean keyRequired, String rewrite) {
+record Differential(StockClient stock, String resource, boolean keyRequired, String rewrite) {
 
   private static final Pattern ID = Pattern.compile("(?<=\"id\":|/items/)\\d+");
   private static final Pattern PER_REQUEST_VALUES =
@@ -52,7 +52,7 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
   /** The observable result of a request, with generated ids replaced by item names. */
   private record Result(String summary, String response, List<String> rows) {}
 
-  Differential(Stock stock, String resource) {
+  Differential(StockClient stock, String resource) {
     this(stock, resource, false, "nothing");
   }
 
@@ -106,10 +106,10 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
     Result keyed = run(script, true);
     Result expected =
         endsWithException(script)
-            ? new Result(unkeyed.summary, unkeyed.response, Stock.UNTOUCHED)
+            ? new Result(unkeyed.summary, unkeyed.response, StockClient.INITIAL_ITEMS)
             : unkeyed;
     boolean rejected =
-        keyed.summary.equals(UNSUPPORTED_SUMMARY) && keyed.rows.equals(Stock.UNTOUCHED);
+        keyed.summary.equals(UNSUPPORTED_SUMMARY) && keyed.rows.equals(StockClient.INITIAL_ITEMS);
     if (!unkeyed.summary.startsWith("5")
         && (keyed.equals(expected)
             || (rejected && mayBeRejected(script))
@@ -146,7 +146,7 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
    * Entity versions are ignored, because a single transaction increments them less often.
    */
   private boolean matchesTransactionalRun(Script script, Result keyed, Result unkeyed) {
-    Stock.Shelf shelf = stock.shelf();
+    StockClient.Shelf shelf = stock.newShelf();
     shelf
         .post("effects", "", new Script(script.steps(), Ending.CREATED).toString())
         .key(shelf.name())
@@ -172,7 +172,7 @@ record Differential(Stock stock, String resource, boolean keyRequired, String re
   }
 
   private Result run(Script script, boolean keyed) {
-    Stock.Shelf shelf = stock.shelf();
+    StockClient.Shelf shelf = stock.newShelf();
     Call call =
         shelf
             .post(resource, keyed && keyRequired ? "/key-required" : "", script.toString())

@@ -25,37 +25,37 @@ import org.justonce.it.rig.WildFlyHome;
  */
 abstract class EarContract extends StockContract {
 
-  static final int BROKEN_LAYOUTS = OTHER_LAYOUTS + 1;
+  static final int BROKEN_LAYOUTS_ORDER = OTHER_LAYOUTS_ORDER + 1;
 
   private final ServerKind kind;
 
   EarContract(TestBed bed, ServerKind kind) throws IOException {
     super(bed, kind.name().toLowerCase(Locale.ROOT));
     this.kind = kind;
-    Path ear = StockArchive.ear(StockArchive.Ear.USUAL, kind);
+    Path ear = StockArchive.ear(StockArchive.EarLayout.USUAL, kind);
     ServerSetup setup = setup(kind.name().toLowerCase(Locale.ROOT), ear);
     if (kind == ServerKind.WILDFLY) {
       server = bed.keep(AppServer.launch(setup, WildFlyHome.withMessaging(setup)));
     } else {
-      server = bed.keep(AppServer.launch(setup, kind.layDown(setup)));
+      server = bed.keep(AppServer.launch(setup, kind.createHome(setup)));
       server.deploy(ear);
     }
     defaultDeployment = awaitServing("/stock", "USUAL");
   }
 
-  final Stock deploy(StockArchive.Ear layout) throws IOException {
+  final StockClient deploy(StockArchive.EarLayout layout) throws IOException {
     server.deploy(StockArchive.ear(layout, kind));
     return awaitServing("/stock", layout.name());
   }
 
-  final Stock deploy(WebArchive war) throws IOException {
+  final StockClient deploy(WebArchive war) throws IOException {
     String name = war.getName().replace(".war", "");
     server.deploy(StockArchive.export(war));
     return awaitServing("/" + name, name);
   }
 
   /** Asserts the behaviour of a session bean that only a deployment descriptor declares. */
-  abstract void assertDeclaredBeansWork(Stock stock);
+  abstract void assertXmlDeclaredBeansWork(StockClient stock);
 
   /** Deploys an archive that must not start, and waits until the log gives the reason. */
   final void assertDoesNotStart(Path archive, String... reason) {
@@ -70,33 +70,34 @@ abstract class EarContract extends StockContract {
 
   @Test
   @Tag("proof")
-  @Order(OTHER_LAYOUTS)
+  @Order(OTHER_LAYOUTS_ORDER)
   void aMetadataCompleteEarIsProtected() throws IOException {
-    Stock stock = deploy(StockArchive.Ear.METADATA_COMPLETE);
+    StockClient stock = deploy(StockArchive.EarLayout.METADATA_COMPLETE);
 
-    stock.assertProtected("items");
+    stock.assertIdempotent("items");
     stock.assertDeduplicated();
-    assertDeclaredBeansWork(stock);
-    assertThat(stock.shelf().postForm().send().text()).isEqualTo("tea");
+    assertXmlDeclaredBeansWork(stock);
+    assertThat(stock.newShelf().postForm().send().text()).isEqualTo("tea");
     assertThat(server.status("/stock/problems/idempotency-unsupported")).isEqualTo(200);
   }
 
   @Test
   @Tag("proof")
-  @Order(OTHER_LAYOUTS)
+  @Order(OTHER_LAYOUTS_ORDER)
   void aMetadataCompleteWarThatListsItsClassesIsProtected() throws IOException {
-    Stock stock = deploy(StockArchive.makeMetadataComplete(StockArchive.war("complete"), kind, ""));
+    StockClient stock =
+        deploy(StockArchive.makeMetadataComplete(StockArchive.war("complete"), kind, ""));
 
-    stock.assertProtected("items");
-    assertThat(stock.shelf().postForm().send().text()).isEqualTo("tea");
+    stock.assertIdempotent("items");
+    assertThat(stock.newShelf().postForm().send().text()).isEqualTo("tea");
     assertThat(server.status("/complete/policy/idempotency")).isEqualTo(200);
   }
 
   @Test
   @Tag("proof")
-  @Order(OTHER_LAYOUTS)
+  @Order(OTHER_LAYOUTS_ORDER)
   void aKeyDoesNotChangeResultsInAPlainWar() throws IOException {
-    Stock stock = deploy(StockArchive.war("plain"));
+    StockClient stock = deploy(StockArchive.war("plain"));
 
     assertThat(new Differential(stock, "items").differences(Differential.longScripts(50)))
         .isEmpty();
@@ -105,9 +106,9 @@ abstract class EarContract extends StockContract {
 
   @Test
   @Tag("proof")
-  @Order(OTHER_LAYOUTS)
+  @Order(OTHER_LAYOUTS_ORDER)
   void anObserversChangeBeforeTheCommitIsSaved() throws IOException {
-    Stock.Shelf shelf = deploy(StockArchive.war("stamped").addClass(Stamp.class)).shelf();
+    StockClient.Shelf shelf = deploy(StockArchive.war("stamped").addClass(Stamp.class)).newShelf();
 
     shelf.post("items", "", "ADD_AND_ANNOUNCE CREATED").key(shelf.name()).send();
 
@@ -116,29 +117,29 @@ abstract class EarContract extends StockContract {
 
   @Test
   @Tag("proof")
-  @Order(OTHER_LAYOUTS)
+  @Order(OTHER_LAYOUTS_ORDER)
   void twoWarsOfAnEarShareTheLibrary() throws IOException {
-    deploy(StockArchive.Ear.TWO_WARS).assertProtected("items");
-    awaitServing("/second", "TWO_WARS").assertProtected("items");
+    deploy(StockArchive.EarLayout.TWO_WARS).assertIdempotent("items");
+    awaitServing("/second", "TWO_WARS").assertIdempotent("items");
   }
 
   /** Disables the startup check, to test the runtime guard for setups that the check misses. */
   @Test
-  @Order(OTHER_LAYOUTS)
+  @Order(OTHER_LAYOUTS_ORDER)
   void anOperationThatBypassedTheIdempotencyFilterDoesNotRun() throws IOException {
     WebArchive war = StockArchive.war("deaf", "justonce.db.start.check=false");
-    Stock stock = deploy(StockArchive.withApplication(DeafApplication.class, war));
-    Stock.Shelf shelf = stock.shelf();
+    StockClient stock = deploy(StockArchive.withApplication(DeafApplication.class, war));
+    StockClient.Shelf shelf = stock.newShelf();
 
     stock.assertRejected(shelf.post("items", "/new", "").key("k"), UNSUPPORTED, "has not admitted");
     stock.assertRejected(shelf.post("items", "/new", ""), UNSUPPORTED, "has not admitted");
     assertThat(shelf.post("ejb", "/new", "").key("k").send().status()).isEqualTo(500);
-    assertThat(shelf.added()).isZero();
+    assertThat(shelf.addedItemCount()).isZero();
   }
 
   @Test
   @Tag("proof")
-  @Order(BROKEN_LAYOUTS)
+  @Order(BROKEN_LAYOUTS_ORDER)
   void theAnnotationOnAServletFailsStartupAndSuggestsTheGateway() throws IOException {
     assertDoesNotStart(
         StockArchive.export(StockArchive.war("servlet").addClass(OrderServlet.class)),

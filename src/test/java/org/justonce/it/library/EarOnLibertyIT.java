@@ -25,8 +25,8 @@ class EarOnLibertyIT extends EarContract {
    * the log warns that the library cannot see its calls.
    */
   @Override
-  void assertDeclaredBeansWork(Stock stock) {
-    Stock.Shelf shelf = stock.shelf();
+  void assertXmlDeclaredBeansWork(StockClient stock) {
+    StockClient.Shelf shelf = stock.newShelf();
 
     shelf.post("items", "", "ADD_BY_EJB CREATED").key(shelf.name()).send();
 
@@ -41,36 +41,36 @@ class EarOnLibertyIT extends EarContract {
    */
   @Test
   void aFormPostIsRejectedIfTheServletListenerIsNotDeclared() {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     defaultDeployment.assertRejected(
         shelf.postForm(), UNSUPPORTED, "org.justonce.library.WebModuleSetup");
 
-    assertThat(shelf.added()).isZero();
+    assertThat(shelf.addedItemCount()).isZero();
   }
 
   @Test
   @Tag("proof")
-  @Order(OTHER_LAYOUTS)
+  @Order(OTHER_LAYOUTS_ORDER)
   void theLibraryMayBeAnEjbModule() throws IOException {
-    Stock stock = deploy(StockArchive.Ear.LIBRARY_AS_MODULE);
+    StockClient stock = deploy(StockArchive.EarLayout.LIBRARY_AS_MODULE);
 
-    stock.assertProtected("items");
+    stock.assertIdempotent("items");
     stock.assertDeduplicated();
   }
 
   @Test
   @Tag("proof")
-  @Order(OTHER_LAYOUTS)
+  @Order(OTHER_LAYOUTS_ORDER)
   void aSettingSelectsOneOfSeveralPersistenceUnits() throws IOException {
-    deploy(StockArchive.Ear.TWO_UNITS).assertProtected("items");
+    deploy(StockArchive.EarLayout.TWO_UNITS).assertIdempotent("items");
   }
 
   @Test
   @Tag("proof")
-  @Order(BROKEN_LAYOUTS)
+  @Order(BROKEN_LAYOUTS_ORDER)
   void anEarWithoutAWarDoesItsBackgroundWork() throws IOException {
-    server.deploy(StockArchive.ear(StockArchive.Ear.LISTENERS_ONLY, ServerKind.LIBERTY));
+    server.deploy(StockArchive.ear(StockArchive.EarLayout.LISTENERS_ONLY, ServerKind.LIBERTY));
     await().atMost(AppServer.START).until(() -> server.status("/stock/api/front") == 404);
 
     database

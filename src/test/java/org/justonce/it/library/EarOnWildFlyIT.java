@@ -18,28 +18,28 @@ class EarOnWildFlyIT extends EarContract {
   }
 
   @Override
-  void assertDeclaredBeansWork(Stock stock) {
+  void assertXmlDeclaredBeansWork(StockClient stock) {
     assertThat(new Differential(stock, "items").differences(Differential.longScripts(50)))
         .isEmpty();
   }
 
   @Test
   void theLibraryRegistersItsServletFilterAndPolicyPage() {
-    assertThat(defaultDeployment.shelf().postForm().send().text()).isEqualTo("tea");
+    assertThat(defaultDeployment.newShelf().postForm().send().text()).isEqualTo("tea");
     assertThat(server.status("/stock/policy/idempotency")).isEqualTo(200);
   }
 
   @Test
-  @Order(OTHER_LAYOUTS)
+  @Order(OTHER_LAYOUTS_ORDER)
   void aPropertySelectsOneOfSeveralPersistenceUnits() throws IOException {
-    deploy(StockArchive.Ear.TWO_UNITS).assertProtected("items");
+    deploy(StockArchive.EarLayout.TWO_UNITS).assertIdempotent("items");
   }
 
   @Test
-  @Order(BROKEN_LAYOUTS)
+  @Order(BROKEN_LAYOUTS_ORDER)
   void anEarWithoutAWarIsToldToAddOne() throws IOException {
     assertDoesNotStart(
-        StockArchive.ear(StockArchive.Ear.LISTENERS_ONLY, ServerKind.WILDFLY),
+        StockArchive.ear(StockArchive.EarLayout.LISTENERS_ONLY, ServerKind.WILDFLY),
         "an EAR needs a WAR");
   }
 }

@@ -15,7 +15,7 @@ import org.example.stock.web.Script;
  *
  * @param channel the path that delivers the message: {@code /listener} or {@code /inbox}
  */
-record InboxDifferential(Stock stock, String channel) {
+record InboxDifferential(StockClient stock, String channel) {
 
   private record Result(String outcome, List<String> items, long inboxRows, long failureRows) {}
 
@@ -30,18 +30,19 @@ record InboxDifferential(Stock stock, String channel) {
   }
 
   private Optional<String> difference(String script, Mishap fault) {
-    Stock.Shelf baseline = stock.shelf();
+    StockClient.Shelf baseline = stock.newShelf();
     baseline.postEffect("", script, fault).send();
     if (script.contains("RENAME")) {
-      assertThat(baseline.added() > 0)
+      assertThat(baseline.addedItemCount() > 0)
           .as("a transaction commits after %s", fault)
           .isEqualTo(fault == Mishap.NONE);
     }
     Result expected =
-        baseline.added() > 0
+        baseline.addedItemCount() > 0
             ? new Result("acknowledged", baseline.items(), 1, 0)
-            : new Result("failed", Stock.UNTOUCHED, 0, channel.equals("/listener") ? 1 : 0);
-    Stock.Shelf shelf = stock.shelf();
+            : new Result(
+                "failed", StockClient.INITIAL_ITEMS, 0, channel.equals("/listener") ? 1 : 0);
+    StockClient.Shelf shelf = stock.newShelf();
     String outcome = shelf.postEffect(channel, script, fault).send().text();
     Result actual =
         new Result(
@@ -52,7 +53,7 @@ record InboxDifferential(Stock stock, String channel) {
             "%n%s, %s%n  expected: %s%n  found:    %s".formatted(script, fault, expected, actual));
   }
 
-  private long countRows(String table, Stock.Shelf shelf) {
+  private long countRows(String table, StockClient.Shelf shelf) {
     return stock
         .rows()
         .count("SELECT COUNT(*) FROM " + table + " WHERE message_id LIKE ?", "%" + shelf.name());

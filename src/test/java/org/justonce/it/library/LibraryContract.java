@@ -50,14 +50,14 @@ abstract class LibraryContract implements FormCases {
   LibraryContract(TestBed bed, ServerKind kind) throws IOException {
     this.kind = kind;
     String serverName = kind.name().toLowerCase(Locale.ROOT);
-    String keysDdl = NotesArchive.ddl("keys") + NotesArchive.OWN_TABLE;
+    String keysDdl = NotesArchive.ddl("keys") + NotesArchive.TABLE_DDL;
     PostgresDatabase notesDatabase = database(bed, "notes_" + serverName, keysDdl);
     this.notesRows = notesDatabase.rows();
     // simulate a table that an earlier release created
     notesRows.run("ALTER TABLE idempotency_record DROP COLUMN first_request");
     this.mailRows =
         database(bed, "mail_" + serverName, NotesArchive.ddl("messages") + keysDdl).rows();
-    database(bed, "empty_" + serverName, NotesArchive.OWN_TABLE);
+    database(bed, "empty_" + serverName, NotesArchive.TABLE_DDL);
     TestedApplication application =
         TestedApplication.configuredBy(
             NotesArchive.SOURCE.resolve(serverName),
@@ -73,7 +73,9 @@ abstract class LibraryContract implements FormCases {
         bed.keep(
             AppServer.launch(
                 setup,
-                kind == ServerKind.WILDFLY ? WildFlyHome.asShipped(setup) : kind.layDown(setup)));
+                kind == ServerKind.WILDFLY
+                    ? WildFlyHome.withDefaults(setup)
+                    : kind.createHome(setup)));
     awaitServing(NOTES);
     server.deploy(
         NotesArchive.write(kind, "mail", "persistence-with-messages.xml", MailResource.class));

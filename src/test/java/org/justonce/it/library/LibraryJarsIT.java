@@ -35,7 +35,7 @@ class LibraryJarsIT {
         .contains("<artifactId>" + artifact + "</artifactId>")
         .doesNotContain("${", "<parent>");
     JavaClasses classes;
-    try (JarFile jar = new JarFile(BuildOutput.ofLibraries(artifact + ".jar").toFile())) {
+    try (JarFile jar = new JarFile(BuildOutput.libraryFile(artifact + ".jar").toFile())) {
       classes = new ClassFileImporter().importJar(jar);
     }
     assertThat(
@@ -62,14 +62,14 @@ class LibraryJarsIT {
 
   @Test
   void theClientsJarHoldsTheClientAlone() throws IOException {
-    assertThat(entries(BuildOutput.ofLibraries("justonce-client.jar")))
+    assertThat(entries(BuildOutput.libraryFile("justonce-client.jar")))
         .filteredOn(name -> !name.startsWith("org/justonce/client/"))
         .containsExactlyInAnyOrder("META-INF/MANIFEST.MF", "META-INF/LICENSE");
   }
 
   @Test
   void theLayersJarEqualsTheSdkJarWithoutThrowableMapper() throws IOException {
-    List<String> layers = entries(BuildOutput.ofLibraries("justonce-layers.jar"));
+    List<String> layers = entries(BuildOutput.libraryFile("justonce-layers.jar"));
     assertThat(entries(BuildOutput.library()))
         .filteredOn(name -> !layers.contains(name) && !name.startsWith("META-INF/maven/"))
         .containsExactly("org/justonce/platform/ThrowableMapper.class");
@@ -77,7 +77,7 @@ class LibraryJarsIT {
 
   @Test
   void theWarContainsNoLibraryOnlyFiles() throws IOException {
-    assertThat(entries(BuildOutput.archive()))
+    assertThat(entries(BuildOutput.productWar()))
         .contains("WEB-INF/classes/org/justonce/platform/ThrowableMapper.class")
         .noneMatch(name -> name.matches(".*/(justonce/client|justonce/library|sql/library)/.*"));
   }

@@ -17,7 +17,7 @@ record LibraryPom(String text) {
 
   static LibraryPom of(String artifact) {
     return UncheckedIo.get(
-        () -> new LibraryPom(Files.readString(BuildOutput.ofLibraries(artifact + ".pom"))));
+        () -> new LibraryPom(Files.readString(BuildOutput.libraryFile(artifact + ".pom"))));
   }
 
   /** Returns the jars of the pom's dependencies, taken from the test class path. */

@@ -25,18 +25,18 @@ final class NotesArchive {
 
   static final Path SOURCE = Path.of("src/test/resources/notes");
 
-  static final String OWN_TABLE =
+  static final String TABLE_DDL =
       "CREATE TABLE note (id VARCHAR(36) PRIMARY KEY, text VARCHAR(64), written BIGINT)";
 
   private NotesArchive() {}
 
-  static File library() {
-    return BuildOutput.ofLibraries("justonce-layers.jar").toFile();
+  static File libraryJar() {
+    return BuildOutput.libraryFile("justonce-layers.jar").toFile();
   }
 
   /** Returns the library's PostgreSQL DDL for {@code keys} or {@code messages}. */
   static String ddl(String part) throws IOException {
-    try (ZipFile jar = new ZipFile(library())) {
+    try (ZipFile jar = new ZipFile(libraryJar())) {
       String name = "META-INF/justonce/postgresql-" + part + ".sql";
       return new String(
           jar.getInputStream(jar.getEntry(name)).readAllBytes(), StandardCharsets.UTF_8);
@@ -83,7 +83,7 @@ final class NotesArchive {
 
   static WebArchive withLibrary() {
     return ShrinkWrap.create(WebArchive.class)
-        .addAsLibraries(library())
+        .addAsLibraries(libraryJar())
         .addAsLibraries(LibraryPom.of("justonce-layers").dependencies().toArray(File[]::new));
   }
 

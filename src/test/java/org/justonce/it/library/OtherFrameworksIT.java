@@ -54,7 +54,7 @@ class OtherFrameworksIT {
         String.join(
             File.pathSeparator,
             classes.toString(),
-            NotesArchive.library().toString(),
+            NotesArchive.libraryJar().toString(),
             Files.readString(jars));
     String shop = "src/test/resources/spring/Shop.java";
     assertThat(runJdkTool("javac", "-cp", classPath, "-d", classes.toString(), shop)).isZero();
@@ -75,7 +75,7 @@ class OtherFrameworksIT {
 
   @Test
   void quarkusDoesNotBuild() throws IOException {
-    int status = runMaven("quarkus", "package", "-Dlayers=" + NotesArchive.library());
+    int status = runMaven("quarkus", "package", "-Dlayers=" + NotesArchive.libraryJar());
 
     assertThat(log()).content().contains("Unsatisfied dependency for type org.justonce.");
     assertThat(status).isNotZero();

@@ -42,7 +42,7 @@ abstract class ReleasedHostContract {
   private static final int REDEPLOYMENT_ORDER = Order.DEFAULT + 1;
 
   private final ServerKind kind;
-  private final Bank bank;
+  private final BankClient bank;
   private final Map<String, String> defaultResults;
 
   ReleasedHostContract(TestBed bed, ServerKind kind) throws IOException {
@@ -52,8 +52,8 @@ abstract class ReleasedHostContract {
         BankServer.start(
             bed,
             kind,
-            BankServer.archive(NotesArchive.library(), "justonce.idempotency.cache-bytes=0"));
-    defaultResults = bank.results();
+            BankServer.archive(NotesArchive.libraryJar(), "justonce.idempotency.cache-bytes=0"));
+    defaultResults = bank.runAllCases();
   }
 
   @AfterAll
@@ -69,9 +69,9 @@ abstract class ReleasedHostContract {
   @Test
   @Order(REDEPLOYMENT_ORDER)
   void compatibilityModeReproducesVersion100() throws IOException {
-    BankServer.deploy(bank, BankServer.archive(NotesArchive.library(), COMPATIBILITY_1_0));
+    BankServer.redeploy(bank, BankServer.archive(NotesArchive.libraryJar(), COMPATIBILITY_1_0));
 
-    assertResultsOf("schema-39", bank.results());
+    assertResultsOf("schema-39", bank.runAllCases());
     assertThat(bank.server().log()).contains("A filter sets the caller too late");
   }
 
@@ -80,19 +80,19 @@ abstract class ReleasedHostContract {
   @Order(REDEPLOYMENT_ORDER)
   void compatibilityModeReproducesVersion110WhereAKeyIsRequired() throws IOException {
     Map<String, String> expected =
-        RecordedResults.of("schema-55", BankServer.program(kind)).recorded();
+        RecordedResults.of("schema-55", BankServer.recordingName(kind)).recorded();
     expected
         .entrySet()
         .removeIf(
             result ->
                 !result.getKey().startsWith("required")
                     || !result.getValue().matches("200 (?!count).*"));
-    BankServer.deploy(
+    BankServer.redeploy(
         bank,
-        BankServer.archive(NotesArchive.library(), COMPATIBILITY_1_0.replace("1.0.0", "1.1.0")));
+        BankServer.archive(NotesArchive.libraryJar(), COMPATIBILITY_1_0.replace("1.0.0", "1.1.0")));
 
     assertThat(expected).containsKey("required DEBIT_THEN_SAVE");
-    assertThat(bank.results()).containsAllEntriesOf(expected);
+    assertThat(bank.runAllCases()).containsAllEntriesOf(expected);
     assertThat(logLinesWith("withRequiredKey changed Account.balance")).hasSize(1);
   }
 
@@ -101,7 +101,7 @@ abstract class ReleasedHostContract {
   @Tag("proof")
   void anUnknownVersionStopsTheStart() throws IOException {
     WebArchive war =
-        BankServer.archive(NotesArchive.library(), COMPATIBILITY_1_0.replace("1.0.0", "old"));
+        BankServer.archive(NotesArchive.libraryJar(), COMPATIBILITY_1_0.replace("1.0.0", "old"));
 
     bank.server().deploy(StockArchive.export(war, "bank.war"));
 
@@ -178,7 +178,7 @@ abstract class ReleasedHostContract {
     bank.rows().run("UPDATE idempotency_record SET " + sqlAssignment);
 
     assertThat(bank.send(LOGIN_CASE)).isEqualTo(response);
-    assertThat(bank.stored(Bank.customer(LOGIN_CASE))).isEqualTo(expectedRows);
+    assertThat(bank.storedRows(BankClient.customerOf(LOGIN_CASE))).isEqualTo(expectedRows);
   }
 
   @Test
@@ -189,7 +189,7 @@ abstract class ReleasedHostContract {
   }
 
   private void restoreRecordsOf(String... releases) {
-    bank.empty();
+    bank.clearTables();
     for (String release : releases) {
       for (String row : RecordedResults.of(release, "bank-records").expected().values()) {
         bank.rows()
@@ -218,7 +218,7 @@ abstract class ReleasedHostContract {
   }
 
   private Map<String, String> resultsOf(String release) {
-    return RecordedResults.of(release, BankServer.program(kind)).expected();
+    return RecordedResults.of(release, BankServer.recordingName(kind)).expected();
   }
 
   private List<String> logLinesWith(String text) {

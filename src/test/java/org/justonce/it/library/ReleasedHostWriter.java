@@ -31,9 +31,9 @@ class ReleasedHostWriter {
       // Version 1.1.0 does not start with this class.
       war.deleteClass(NeedlesslyAnnotated.class);
     }
-    Bank bank = BankServer.start(bed, kind, war);
+    BankClient bank = BankServer.start(bed, kind, war);
 
-    RecordedResults.of(release, BankServer.program(kind)).record(bank.results());
+    RecordedResults.of(release, BankServer.recordingName(kind)).record(bank.runAllCases());
     if (kind == ServerKind.LIBERTY) {
       RecordedResults.of(release, "bank-records").record(idempotencyRecords(bank));
     }
@@ -41,13 +41,13 @@ class ReleasedHostWriter {
   }
 
   /** Returns the stored idempotency records as JSON, for tests of retries after an upgrade. */
-  private static Map<String, String> idempotencyRecords(Bank bank) {
+  private static Map<String, String> idempotencyRecords(BankClient bank) {
     Map<String, String> records = new TreeMap<>();
-    for (String name : Bank.FILTERED) {
+    for (String name : BankClient.FILTER_CASES) {
       bank.rows()
           .run(
               "SELECT row_to_json(r) FROM idempotency_record r WHERE idempotency_key = ?",
-              Bank.customer(name))
+              BankClient.customerOf(name))
           .forEach(row -> records.put(name, row));
     }
     return records;

@@ -39,7 +39,7 @@ abstract class SecondResourceContract implements FormCases {
 
   SecondResourceContract(TestBed bed, ServerKind kind) throws IOException {
     database = bed.postgres().create("second_" + kind.name().toLowerCase(Locale.ROOT));
-    String ddl = NotesArchive.ddl("keys") + NotesArchive.ddl("messages") + NotesArchive.OWN_TABLE;
+    String ddl = NotesArchive.ddl("keys") + NotesArchive.ddl("messages") + NotesArchive.TABLE_DDL;
     database.rows().run("SET ROLE " + PostgresDatabase.USER + ";" + ddl);
   }
 

@@ -40,7 +40,7 @@ class SecondResourceOnLibertyIT extends SecondResourceContract {
     server =
         bed.launch(
             ServerSetup.postgres(
-                    database.name(), application.war(), database.through(databaseProxy.port()))
+                    database.name(), application.war(), database.viaPort(databaseProxy.port()))
                 .running(application),
             ServerKind.LIBERTY);
     awaitServing("/notes");

@@ -115,7 +115,7 @@ class SharedOutboxIT {
     AppServer server =
         AppServer.launch(
             setup,
-            kind == ServerKind.WILDFLY ? WildFlyHome.withMessaging(setup) : kind.layDown(setup));
+            kind == ServerKind.WILDFLY ? WildFlyHome.withMessaging(setup) : kind.createHome(setup));
     if (kind == ServerKind.LIBERTY) {
       server.deploy(sportWar);
     }
@@ -144,7 +144,8 @@ class SharedOutboxIT {
             .setWebXML(StockArchive.webXml(false, factory))
             .addAsWebInfResource(new StringAsset(topicOnWildFly), "news-jms.xml")
             .addAsResource(
-                new StringAsset(StockArchive.text("persistence.xml")), "META-INF/persistence.xml")
+                new StringAsset(StockArchive.readResource("persistence.xml")),
+                "META-INF/persistence.xml")
             .addAsResource(
                 new StringAsset("justonce.outbox.topic=" + name),
                 "META-INF/microprofile-config.properties"));

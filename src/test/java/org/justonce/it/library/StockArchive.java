@@ -28,7 +28,7 @@ final class StockArchive {
 
   static final Path SOURCE = Path.of("src/test/resources/stock");
 
-  static final String OWN_TABLE =
+  static final String TABLES_DDL =
       """
       CREATE TABLE item (id BIGSERIAL PRIMARY KEY, version INTEGER, shelf VARCHAR(36),
         name VARCHAR(64), secret VARCHAR(64), UNIQUE (shelf, name));
@@ -39,7 +39,7 @@ final class StockArchive {
   private static final String TOPIC_SETTING = "justonce.outbox.topic=events";
 
   /** The layout of an EAR. */
-  enum Ear {
+  enum EarLayout {
     /** The library is in {@code lib}, and the persistence unit is in the EJB jar. */
     USUAL,
     /** Like {@link #USUAL}, but the descriptors turn annotation scanning off. */
@@ -57,8 +57,8 @@ final class StockArchive {
   private StockArchive() {}
 
   /** Writes an EAR whose WAR has the context root {@code /stock}. */
-  static Path ear(Ear layout, ServerKind server) throws IOException {
-    boolean twoUnits = layout == Ear.TWO_UNITS;
+  static Path ear(EarLayout layout, ServerKind server) throws IOException {
+    boolean twoUnits = layout == EarLayout.TWO_UNITS;
     JavaArchive beans =
         ShrinkWrap.create(JavaArchive.class, "stock-ejb.jar")
             .addPackages(false, Item.class.getPackage(), Mail.class.getPackage());
@@ -74,32 +74,32 @@ final class StockArchive {
     EnterpriseArchive ear =
         ShrinkWrap.create(EnterpriseArchive.class)
             .addAsLibraries(LibraryPom.of("justonce-layers").dependencies().toArray(File[]::new));
-    String application = text("application.xml");
+    String application = readResource("application.xml");
     if (server == ServerKind.WILDFLY) {
       application = application.replace("jms/stock", "java:/JmsXA");
     }
-    if (layout == Ear.METADATA_COMPLETE) {
+    if (layout == EarLayout.METADATA_COMPLETE) {
       beans.addClasses(DeclaredWarehouse.class, DeclaredListener.class);
-      beans.addAsManifestResource(new StringAsset(text("ejb-jar.xml")), "ejb-jar.xml");
-      makeMetadataComplete(web, server, text("listener.xml"));
+      beans.addAsManifestResource(new StringAsset(readResource("ejb-jar.xml")), "ejb-jar.xml");
+      makeMetadataComplete(web, server, readResource("listener.xml"));
     }
-    if (layout == Ear.LIBRARY_AS_MODULE) {
-      ear.addAsModule(NotesArchive.library());
+    if (layout == EarLayout.LIBRARY_AS_MODULE) {
+      ear.addAsModule(NotesArchive.libraryJar());
       application =
           application.replaceFirst("<module>", "<module><ejb>justonce-layers.jar</ejb></module>$0");
     } else {
-      ear.addAsLibrary(NotesArchive.library());
+      ear.addAsLibrary(NotesArchive.libraryJar());
     }
-    String units = text(twoUnits ? "persistence-of-two.xml" : "persistence.xml");
+    String units = readResource(twoUnits ? "persistence-of-two.xml" : "persistence.xml");
     beans.addAsManifestResource(new StringAsset(units), "persistence.xml");
     ear.addAsModule(beans).addAsLibrary(settings);
-    if (layout == Ear.TWO_WARS) {
+    if (layout == EarLayout.TWO_WARS) {
       ear.addAsModule(ShrinkWrap.create(WebArchive.class, "second.war").merge(web));
       String module =
           "<web><web-uri>second.war</web-uri><context-root>/second</context-root></web>";
       application = application.replaceFirst("<module>", "<module>" + module + "</module>$0");
     }
-    if (layout == Ear.LISTENERS_ONLY) {
+    if (layout == EarLayout.LISTENERS_ONLY) {
       application = application.replaceFirst("<module><web>.*", "");
     } else {
       ear.addAsModule(web);
@@ -113,7 +113,7 @@ final class StockArchive {
         .merge(NotesArchive.withLibrary())
         .addPackages(false, Item.class.getPackage(), Clerk.class.getPackage())
         .addClasses(WriterFilter.Writer.class, Mail.class)
-        .addAsResource(new StringAsset(text("persistence.xml")), "META-INF/persistence.xml")
+        .addAsResource(new StringAsset(readResource("persistence.xml")), "META-INF/persistence.xml")
         .addAsResource(settings(name, settings), SETTINGS_FILE);
   }
 
@@ -151,7 +151,7 @@ final class StockArchive {
     return new StringAsset("stock.layout=" + layout + "\n" + String.join("\n", extras));
   }
 
-  static String text(String file) throws IOException {
+  static String readResource(String file) throws IOException {
     return Files.readString(SOURCE.resolve(file));
   }
 

@@ -44,7 +44,7 @@ import org.justonce.it.rig.TestedApplication;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class StockContract {
 
-  static final int OTHER_LAYOUTS = Order.DEFAULT + 1;
+  static final int OTHER_LAYOUTS_ORDER = Order.DEFAULT + 1;
   static final String UNSUPPORTED = "500 idempotency-unsupported";
 
   private static final int MAX_CONCURRENT_REQUESTS = 8;
@@ -53,11 +53,11 @@ abstract class StockContract {
   AppServer server;
 
   /** The deployment in the most common layout for this server. */
-  Stock defaultDeployment;
+  StockClient defaultDeployment;
 
   StockContract(TestBed bed, String name) throws IOException {
     database = bed.postgres().create("stock_" + name);
-    String ddl = NotesArchive.ddl("keys") + NotesArchive.ddl("messages") + StockArchive.OWN_TABLE;
+    String ddl = NotesArchive.ddl("keys") + NotesArchive.ddl("messages") + StockArchive.TABLES_DDL;
     database.rows().run("SET ROLE " + PostgresDatabase.USER + ";" + ddl);
   }
 
@@ -72,14 +72,14 @@ abstract class StockContract {
         .with("justonce.idempotency.max-concurrent", String.valueOf(MAX_CONCURRENT_REQUESTS));
   }
 
-  final Stock awaitServing(String root, String layout) {
-    Stock stock = new Stock(server, database.rows(), root);
+  final StockClient awaitServing(String root, String layout) {
+    StockClient stock = new StockClient(server, database.rows(), root);
     await(layout)
         .atMost(AppServer.START)
         .failFast(server::requireAlive)
         .until(() -> stock.get("/front").equals(layout));
     // in an EAR the layers may start after the WAR, and reject requests until then
-    await().until(() -> stock.shelf().post("items", "/new", "").send().status() != 503);
+    await().until(() -> stock.newShelf().post("items", "/new", "").send().status() != 503);
     return stock;
   }
 
@@ -91,7 +91,7 @@ abstract class StockContract {
   @ParameterizedTest
   @ValueSource(strings = {"items", "ejb"})
   void equalRequestsMakeOneRow(String resource) {
-    defaultDeployment.assertProtected(resource);
+    defaultDeployment.assertIdempotent(resource);
   }
 
   @Test
@@ -144,7 +144,7 @@ abstract class StockContract {
   })
   void anOperationThatReliesOnTheFiltersTransactionLosesNoChange(
       String resource, String operation, String script, int status, String expectedRow) {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     shelf.post(resource, operation, script).key(shelf.name()).send().assertStatus(status);
     assertThat(shelf.items()).anyMatch(item -> item.matches(expectedRow));
@@ -160,7 +160,7 @@ abstract class StockContract {
     "detached title merge bean, new story"
   })
   void lazyAndConvertedAttributesDoNotKeepAChangeFromBeingSaved(String steps, String expectedRow) {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
     database.rows().run("INSERT INTO sign VALUES (?, 'title', 'story', 'red')", shelf.name());
     database.rows().run("INSERT INTO sign_text VALUES (?, 'en', 'tea')", shelf.name());
 
@@ -184,7 +184,7 @@ abstract class StockContract {
   @ParameterizedTest
   @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
   void aRolledBackOperationReportsFailureEvenIfAnInterceptorWritesEarly(Mishap fault) {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     Answer response =
         shelf
@@ -198,13 +198,13 @@ abstract class StockContract {
     if (fault == Mishap.CATCH_FAILED_BEAN) {
       await().until(() -> server.log().contains("EffectResource.operation reported success, but"));
     }
-    assertThat(shelf.items()).isEqualTo(Stock.UNTOUCHED);
+    assertThat(shelf.items()).isEqualTo(StockClient.INITIAL_ITEMS);
   }
 
   @ParameterizedTest
   @CsvSource({"RETURN_402, Coder.GZIP", "RETURN_402, Coder.PREFIX", "CREATED, Coder.DROP_BODY"})
   void aFailedCommitReplacesTheResponseAndKeepsTheHeadersOfFilters(String ending, String rewrite) {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     Answer response =
         shelf
@@ -238,7 +238,7 @@ abstract class StockContract {
 
   @Test
   void aReplayUsesTheRetrysContentEncodingAndOmitsSecrets() {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
     Call call = shelf.post("effects", "/secret", "").key(shelf.name());
 
     byte[] first = Gzip.unpack(call.replacing("Rewrite", "Coder.GZIP Usual.PREFIX").send().body());
@@ -271,29 +271,29 @@ abstract class StockContract {
   })
   void anOperationThatAKeyWouldAlterIsRejectedAndTheLogExplainsTheFix(
       String resource, String operation, String script, String logMessage) {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     defaultDeployment.assertRejected(
         shelf.post(resource, operation, script).key(shelf.name()), UNSUPPORTED, logMessage);
 
-    assertThat(shelf.items()).isEqualTo(Stock.UNTOUCHED);
+    assertThat(shelf.items()).isEqualTo(StockClient.INITIAL_ITEMS);
     assertThat(shelf.post(resource, operation, script).send().status()).isBetween(200, 204);
   }
 
   @Test
   void anOperationThatCommitsTheFiltersTransactionIsNotRetryable() {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
     Call call = shelf.post("manual", "/any-transaction", "").key(shelf.name());
 
     defaultDeployment.assertRejected(call, "503 effect-unknown", "it uses a UserTransaction");
 
     assertThat(call.send().status()).isEqualTo(409);
-    assertThat(shelf.added()).isEqualTo(1);
+    assertThat(shelf.addedItemCount()).isEqualTo(1);
   }
 
   @Test
   void anOperationMayRelyOnTheFiltersTransaction() {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     for (String operation : List.of("/direct-insert", "/direct-update")) {
       shelf.post("items", operation, "").key(shelf.name() + operation).send().assertStatus(204);
@@ -307,7 +307,7 @@ abstract class StockContract {
   @ParameterizedTest
   @ValueSource(strings = {"User", "Late-User"})
   void eachCallerHasItsOwnKeysWhicheverFilterLogsItIn(String header) {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
     Function<String, Answer> send =
         user -> shelf.post("items", "/new", "").key(shelf.name()).header(header, user).send();
 
@@ -316,33 +316,33 @@ abstract class StockContract {
     assertThat(send.apply("bob").text()).isNotEqualTo(annsResponse);
     assertThat(send.apply("nobody").status()).isEqualTo(403);
     assertThat(send.apply("ann").text()).isEqualTo(annsResponse);
-    assertThat(shelf.added()).isEqualTo(2);
+    assertThat(shelf.addedItemCount()).isEqualTo(2);
   }
 
   @Test
   void aLoginFilterThatRunsAfterTheIdempotencyFilterIsRejected() {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     defaultDeployment.assertRejected(
         shelf.post("items", "/new", "").key(shelf.name()).header("Last-User", "ann"),
         UNSUPPORTED,
         "@Priority(Priorities.AUTHENTICATION)");
 
-    assertThat(shelf.added()).isZero();
+    assertThat(shelf.addedItemCount()).isZero();
   }
 
   @Test
   void theApplicationMayCallAProtectedOperationAsAMethod() {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     assertThat(shelf.post("front", "", "").send().status()).isEqualTo(204);
 
-    assertThat(shelf.added()).isEqualTo(2);
+    assertThat(shelf.addedItemCount()).isEqualTo(2);
   }
 
   @Test
   void requestsWithoutAKeyReleaseTheirConcurrencyPermits() {
-    Stock.Shelf shelf = defaultDeployment.shelf();
+    StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     for (int i = 0; i <= MAX_CONCURRENT_REQUESTS; i++) {
       assertThat(shelf.post("items", "/new", "").send().status()).isEqualTo(200);

@@ -55,7 +55,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
 
   ActiveMqClassicIT(TestBed bed) throws IOException, ReflectiveOperationException {
     broker = bed.keep(BrokerProcess.startClassic());
-    connectionFactory = ClassicClient.of(broker);
+    connectionFactory = ClassicClient.connectionFactory(broker);
     PostgresDatabase database = bed.postgres().create("classic");
     site =
         new Site(
@@ -65,7 +65,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
                     .without("justonce.broker.acceptor")
                     .with("justonce.broker.port", String.valueOf(broker.port()))
                     .with("justonce.messages.sessions", "2")
-                    .with("activemq.rar", BuildOutput.fetched("activemq").toString())
+                    .with("activemq.rar", BuildOutput.downloadFolder("activemq").toString())
                     .with("activemq.redelivery.delay.ms", "2")),
             database.rows());
   }
@@ -101,7 +101,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
 
   @Override
   public ConnectionFactory broker(String user) {
-    return OtherClients.loggedIn(connectionFactory, user);
+    return ThirdPartyClients.withCredentials(connectionFactory, user);
   }
 
   @Test
@@ -117,7 +117,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
         JMSConsumer consumer = jms.createConsumer(replyQueue);
         String id = sendOrder(jms, replyQueue);
 
-        Message reply = consumer.receive(PATIENCE_MS);
+        Message reply = consumer.receive(REPLY_TIMEOUT_MS);
         assertThat(reply.getIntProperty("status")).isEqualTo(201);
         assertThat(reply.getJMSCorrelationID()).isEqualTo(id);
       }
@@ -265,7 +265,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
   /** Returns the order's next event. Skips duplicates, which ActiveMQ Classic does not drop. */
   private String nextEvent(JMSConsumer events, String order) {
     while (true) {
-      Message event = events.receive(PATIENCE_MS);
+      Message event = events.receive(REPLY_TIMEOUT_MS);
       assertThat(event).as("an event of " + order).isNotNull();
       try {
         String text = event.getBody(String.class);

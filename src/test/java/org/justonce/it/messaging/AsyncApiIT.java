@@ -39,7 +39,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
-import org.justonce.order.value.EventAudience;
+import org.justonce.order.value.WebhookEventQueue;
 
 /** Tests that the AsyncAPI document is valid, and that real messages match its schemas. */
 class AsyncApiIT {
@@ -88,13 +88,15 @@ class AsyncApiIT {
     try (MessagePartner partner = MessagePartner.of(site)) {
       assertValid(
           "OrderReply",
-          partner.ask("justonce.orders", id, assertValid("PlaceOrder", order)).body());
+          partner.request("justonce.orders", id, assertValid("PlaceOrder", order)).body());
       assertValid(
           "MovementReply",
-          partner.ask("justonce.stock-movements", id, assertValid("MoveStock", movement)).body());
+          partner
+              .request("justonce.stock-movements", id, assertValid("MoveStock", movement))
+              .body());
       String payment = Settlement.of(site.acme().newOrder()).asEvent();
-      assertValid("PaymentReply", partner.ask(PaymentQueue.RESULTS, id, payment).body());
-      assertValid("Problem", partner.ask("justonce.orders", id + "-2", invalidOrder).body());
+      assertValid("PaymentReply", partner.request(PaymentQueue.RESULTS, id, payment).body());
+      assertValid("Problem", partner.request("justonce.orders", id + "-2", invalidOrder).body());
     }
     assertThat(validationErrors("PlaceOrder", invalidOrder)).hasSize(1);
   }
@@ -115,7 +117,7 @@ class AsyncApiIT {
       site.acme().newOrder();
       causeEachTypeOfEvent();
 
-      Set<String> missingTypes = new HashSet<>(EventAudience.TYPES);
+      Set<String> missingTypes = new HashSet<>(WebhookEventQueue.TYPES);
       while (!missingTypes.isEmpty()) {
         Message event = events.poll(1, TimeUnit.MINUTES);
         assertThat(event).as("one of %s", missingTypes).isNotNull();
@@ -143,16 +145,17 @@ class AsyncApiIT {
         .run("UPDATE customer_order SET expires_at = created_at WHERE id = ?", shop.newOrder());
     bed.provider();
     PayLaterOrders payLaterOrders = new PayLaterOrders(site, shop);
-    payLaterOrders.overdue();
-    String authorizedOrder = payLaterOrders.held();
+    payLaterOrders.placeOverdueInvoice();
+    String authorizedOrder = payLaterOrders.placeAuthorizedOrder();
     String command =
         "{\"type\":\"%s\",\"tenant\":\"globex\",\"orderId\":\"" + authorizedOrder + "\"%s}";
     try (MessagePartner partner = MessagePartner.of(site)) {
       String capture =
           assertValid("CaptureOrder", command.formatted("capture", ",\"amountMinor\":1"));
-      assertValid("OrderReply", partner.ask("justonce.orders", id + "-capture", capture).body());
+      assertValid(
+          "OrderReply", partner.request("justonce.orders", id + "-capture", capture).body());
       payLaterOrders.awaitAuthorization(authorizedOrder, "HELD");
-      partner.ask(
+      partner.request(
           "justonce.orders",
           id + "-cancel",
           assertValid("CancelOrder", command.formatted("cancellation", "")));
@@ -212,7 +215,7 @@ class AsyncApiIT {
             .formatted(id, line);
     try (MessagePartner partner = MessagePartner.of(site)) {
       JsonObject reply =
-          partner.ask("justonce.orders", id, assertValid("PlaceOrder", invoice)).body();
+          partner.request("justonce.orders", id, assertValid("PlaceOrder", invoice)).body();
       assertThat(assertValid("OrderReply", reply)).contains(line);
       assertThat(site.acme().get(Api.ORDERS + "/" + reply.getString("id")).send().json())
           .isEqualTo(reply);

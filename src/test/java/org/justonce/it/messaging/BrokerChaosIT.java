@@ -51,7 +51,7 @@ class BrokerChaosIT {
       pair = brokers;
       EventSubscription subscription = EventSubscription.open(pair.url(), "shop");
       ServerSetup setup =
-          pair.brokerOf(ServerSetup.postgres("pair-1", bed.testArchive(), database))
+          pair.applyTo(ServerSetup.postgres("pair-1", bed.testArchive(), database))
               .with("justonce.outbox.claim", "PT2S");
       try (AppServer first = bed.start(setup);
           AppServer second =

@@ -38,7 +38,7 @@ abstract class BrokerFaultsContract extends RealClientsContract {
   private void assertOrdersAreConsumed() throws ClientException {
     assertThat(
             partner
-                .requestByAmqp(ORDERS, Message.create(order("acme")).messageId(id))
+                .requestByAmqp(ORDERS, Message.create(orderJson("acme")).messageId(id))
                 .property("status"))
         .isEqualTo(201);
     awaitDegraded(false);
@@ -49,7 +49,7 @@ abstract class BrokerFaultsContract extends RealClientsContract {
     console.call("queue." + ORDERS, "pause");
     try {
       for (String copy : List.of("a", "b", "c")) {
-        partner.sendByAmqp(ORDERS, Message.create(order("acme")).messageId(id + copy));
+        partner.sendByAmqp(ORDERS, Message.create(orderJson("acme")).messageId(id + copy));
       }
       assertThat(ConsolePages.of(site, Api.OPERATOR).read("queues.xhtml"))
           .containsPattern(ORDERS + " (Consuming|Failing) 3 ");
@@ -94,7 +94,7 @@ abstract class BrokerFaultsContract extends RealClientsContract {
   @Test
   void anUndeliverableReplyIsReportedThenAbandonedAndCanBeRequestedAgain() throws ClientException {
     partner.sendByAmqp(
-        ORDERS, Message.create(order("acme")).messageId(id).replyTo("missing." + id));
+        ORDERS, Message.create(orderJson("acme")).messageId(id).replyTo("missing." + id));
 
     awaitPageText("queues.xhtml", "missing." + id);
     assertThat(Metrics.of(site).value("justonce_replies_undeliverable")).isEqualTo(1);
@@ -118,7 +118,7 @@ abstract class BrokerFaultsContract extends RealClientsContract {
         awaitPageText("queues.xhtml", "3 unreadable dead letters")
             .replaceFirst(".*messageID ([0-9, ]+) in DLQ.*", "$1");
 
-    assertThat(deadLetter(id + "-behind").toString()).contains("no JSON");
+    assertThat(awaitDeadLetter(id + "-behind").toString()).contains("no JSON");
     for (String messageId : messageIds.split(", ", -1)) {
       assertThat(console.call("queue.DLQ", "removeMessage", Long.parseLong(messageId)))
           .isEqualTo("true");
@@ -130,12 +130,12 @@ abstract class BrokerFaultsContract extends RealClientsContract {
     try (MessagePartner acme = MessagePartner.at(broker.url(), "acme", "answers.acme." + id)) {
       console.delete(ORDERS);
       try {
-        acme.send("orders.acme", id, order("acme"));
+        acme.send("orders.acme", id, orderJson("acme"));
       } finally {
         console.create(ORDERS);
       }
 
-      String deadLetterId = deadLetter("acme/" + id).getString("id");
+      String deadLetterId = awaitDeadLetter("acme/" + id).getString("id");
       assertThat(site.as(Api.OPERATOR).get(Api.DEAD_LETTERS).send().text()).doesNotContain(id);
       site.as(Api.OPERATOR)
           .post(Api.DEAD_LETTERS + "/" + deadLetterId + "/redrive?queue=" + ORDERS)

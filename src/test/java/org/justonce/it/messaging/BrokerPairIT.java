@@ -40,7 +40,7 @@ class BrokerPairIT {
     try (BrokerPair pair = new BrokerPair(BrokerPairIT::withCustomNames)) {
       pair.killPrimary();
       ServerSetup setup =
-          pair.brokerOf(ServerSetup.postgres(name, TestArchive.product(), database))
+          pair.applyTo(ServerSetup.postgres(name, TestArchive.product(), database))
               .with("justonce.messages.prefix", "test.")
               .with("justonce.messages.payment-results-queue", "PAYMENTS");
       try (AppServer server = bed.launch(setup, kind)) {

@@ -98,7 +98,10 @@ class BrokerRestoreIT {
   private long replicaReadyLogCount() throws IOException {
     Path log = brokerFolders.get("mq2").resolve("log/artemis.log");
     return Files.exists(log)
-        ? Files.readString(log).lines().filter(line -> line.contains(BrokerPair.ANNOUNCED)).count()
+        ? Files.readString(log)
+            .lines()
+            .filter(line -> line.contains(BrokerPair.BACKUP_READY_LOG_CODE))
+            .count()
         : 0;
   }
 

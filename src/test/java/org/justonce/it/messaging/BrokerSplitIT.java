@@ -53,7 +53,7 @@ class BrokerSplitIT {
     try (BrokerPair brokers = BrokerPair.withoutQuorum();
         AppServer server =
             bed.launch(
-                brokers.brokerOf(ServerSetup.postgres(name, TestArchive.product(), database)),
+                brokers.applyTo(ServerSetup.postgres(name, TestArchive.product(), database)),
                 kind)) {
       pair = brokers;
       EventSubscription primarySubscription = EventSubscription.open(pair.primary.url(), "shop");
@@ -148,7 +148,9 @@ class BrokerSplitIT {
         {"tenant":"acme","reference":"%s","currency":"EUR","lines":[{"sku":"%s","quantity":1}]}""";
     try (MessagePartner partner =
         MessagePartner.at(broker.url(), BrokerUsers.PARTNER, "answers." + id)) {
-      return partner.ask("justonce.orders", id, order.formatted(id, TestArchive.sku(1))).status();
+      return partner
+          .request("justonce.orders", id, order.formatted(id, TestArchive.sku(1)))
+          .status();
     }
   }
 

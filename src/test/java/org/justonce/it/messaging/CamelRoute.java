@@ -119,7 +119,7 @@ final class CamelRoute implements AutoCloseable {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
-  Exchange order(String json) throws IOException {
+  Exchange sendOrder(String json) throws IOException {
     try (ProducerTemplate template = camel.createProducerTemplate()) {
       return template.request("direct:order", exchange -> exchange.getMessage().setBody(json));
     }

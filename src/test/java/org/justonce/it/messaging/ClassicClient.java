@@ -16,12 +16,12 @@ import org.justonce.it.rig.BuildOutput;
 final class ClassicClient {
   private ClassicClient() {}
 
-  static ConnectionFactory of(BrokerProcess broker)
+  static ConnectionFactory connectionFactory(BrokerProcess broker)
       throws IOException, ReflectiveOperationException {
     List<URL> jars = new ArrayList<>();
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(
-            BuildOutput.fetched("activemq"), "{activemq-client,hawtbuf}*.jar")) {
+            BuildOutput.downloadFolder("activemq"), "{activemq-client,hawtbuf}*.jar")) {
       for (Path jar : files) {
         jars.add(jar.toUri().toURL());
       }

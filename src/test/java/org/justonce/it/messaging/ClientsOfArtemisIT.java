@@ -36,13 +36,13 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
 
   @Override
   public ConnectionFactory broker(String user) {
-    return OtherClients.loggedIn(new ActiveMQConnectionFactory(broker.url()), user);
+    return ThirdPartyClients.withCredentials(new ActiveMQConnectionFactory(broker.url()), user);
   }
 
   /** The example configurations of earlier releases let the server only send to reply queues. */
   @Test
   void aReplyStaysInAQueueThatTheServerMayNotReadAndTheLogNamesTheSetting() throws JMSException {
-    Requester sender = partner();
+    Requester sender = newOrderSender();
     String queue = "answers." + sender.id();
     String partnerRole = "order-partners";
     console.call(
@@ -60,7 +60,7 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
         partnerRole,
         "");
 
-    String jmsMessageId = sendExpiring(sender, id);
+    String jmsMessageId = sendRequestWithTimeToLive(sender, id);
 
     await()
         .untilAsserted(
@@ -68,8 +68,8 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
                 assertThat(site.server().log())
                     .containsPattern(
                         queue + ".*browse and consume.*justonce.messages.correlate-by"));
-    assertThat(sender.next().getJMSCorrelationID()).isEqualTo(jmsMessageId);
-    sender.assertThatNothingMoreCame();
+    assertThat(sender.nextReply().getJMSCorrelationID()).isEqualTo(jmsMessageId);
+    sender.assertNoMoreReplies();
   }
 
   @Test
@@ -85,7 +85,7 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
     try (MessagePartner partnerBeforeCrash =
             MessagePartner.at(broker.url(), BrokerUsers.PARTNER, replies);
         StalledBroker stall = new StalledBroker(broker)) {
-      partnerBeforeCrash.send(ORDERS, id, order("nobody"));
+      partnerBeforeCrash.send(ORDERS, id, orderJson("nobody"));
       stall.awaitSends(2);
       assertThat(site.rows().count("SELECT COUNT(due_at) FROM reply WHERE message_id = ?", id))
           .isOne();
@@ -97,7 +97,7 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
     await().atMost(Duration.ofMinutes(4)).until(() -> console.messages(replies) > 0);
     try (MessagePartner partnerAfterCrash =
         MessagePartner.at(broker.url(), BrokerUsers.PARTNER, replies)) {
-      assertThat(partnerAfterCrash.receive().subject()).isEqualTo(id);
+      assertThat(partnerAfterCrash.receive().correlationId()).isEqualTo(id);
     }
   }
 }

@@ -27,7 +27,7 @@ class CorrelationSettingIT {
   @CsvSource({"schema-39, messageId", "schema-55, both"})
   void theSettingReproducesTheRecordedResultsOfARelease(
       String release, String correlateBy, TestBed bed, @TempDir Path folder) throws Exception {
-    String recordingName = ReleasedSendersIT.PROGRAM;
+    String recordingName = ReleasedSendersIT.RECORDING_NAME;
     Path recording = Path.of(release, "programs", recordingName + ".txt");
     Files.createDirectories(folder.resolve(recording).getParent());
     Files.copy(
@@ -37,7 +37,7 @@ class CorrelationSettingIT {
     String name = "senders_" + release.replace('-', '_');
     ServerSetup setup = ServerSetup.postgres(name, bed.testArchive(), bed.postgres().create(name));
     try (AppServer server = bed.start(setup.with("justonce.messages.correlate-by", correlateBy))) {
-      assertThat(ReleasedSendersIT.results(server, release, recorded)).isEqualTo(recorded);
+      assertThat(ReleasedSendersIT.runSenders(server, release, recorded)).isEqualTo(recorded);
     }
   }
 }

@@ -53,7 +53,7 @@ abstract class EndpointsContract {
   }
 
   private static String signature(String secret, Receiver.Request request) {
-    return WebhookSignature.of(
+    return WebhookSignature.compute(
         Base64.getDecoder().decode(secret.substring("whsec_".length())),
         request.id(),
         request.header("webhook-timestamp"),
@@ -62,7 +62,7 @@ abstract class EndpointsContract {
 
   @Test
   void aTenantReceivesOnlyItsOwnEventsSignedAndUnchanged() {
-    Call create = shop.create(receiver.url()).key("endpoint-1");
+    Call create = shop.endpointRequest(receiver.url()).key("endpoint-1");
     Answer creation = create.send();
     String id = creation.json().getString("id");
     assertThat(creation.header("Location").orElseThrow()).endsWith(ENDPOINTS + "/" + id);
@@ -73,9 +73,10 @@ abstract class EndpointsContract {
     String paid = placePaidOrder();
     String cancelled = shop.api.newOrder();
     shop.api.cancel(cancelled).send();
-    shop.awaitNothingWaits(id);
-    assertThat(receiver.steps(paid)).containsExactly("1 order.placed", "2 order.paid");
-    assertThat(receiver.steps(cancelled)).containsExactly("1 order.placed", "2 order.cancelled");
+    shop.awaitAllDelivered(id);
+    assertThat(receiver.eventSummaries(paid)).containsExactly("1 order.placed", "2 order.paid");
+    assertThat(receiver.eventSummaries(cancelled))
+        .containsExactly("1 order.placed", "2 order.cancelled");
     assertThat(receiver.requests())
         .hasSize(4)
         .allSatisfy(
@@ -100,7 +101,7 @@ abstract class EndpointsContract {
   void aFailedDeliveryIsListedAndRetriedWithoutBlockingOtherEndpointsOrOrders() {
     String id = shop.subscribe(receiver);
     try (Receiver silentReceiver = new Receiver()) {
-      silentReceiver.setResponder(Receiver.silent());
+      silentReceiver.setResponder(Receiver.neverResponding());
       shop.subscribe(silentReceiver);
       receiver.setResponder(Receiver.responding(500, "the till is broken"));
       String first = placePaidOrder();
@@ -112,9 +113,9 @@ abstract class EndpointsContract {
       await()
           .until(
               () ->
-                  receiver.steps(second).contains("2 order.paid")
-                      && receiver.steps(first).size() > 1);
-      assertThat(receiver.steps(first)).containsOnly("1 order.placed");
+                  receiver.eventSummaries(second).contains("2 order.paid")
+                      && receiver.eventSummaries(first).size() > 1);
+      assertThat(receiver.eventSummaries(first)).containsOnly("1 order.placed");
       String event = receiver.requests().get(0).id();
       assertThat(receiver.requests())
           .filteredOn(item -> item.orderId().equals(first))
@@ -129,8 +130,8 @@ abstract class EndpointsContract {
 
       receiver.setResponder(Receiver.responding(200, "ok"));
       Subscriber.patch(shop.api, ENDPOINTS + "/" + id, "{\"enabled\":true}").send();
-      shop.awaitNothingWaits(id);
-      assertThat(receiver.steps(first)).endsWith("1 order.placed", "2 order.paid");
+      shop.awaitAllDelivered(id);
+      assertThat(receiver.eventSummaries(first)).endsWith("1 order.placed", "2 order.paid");
       assertThat(silentReceiver.requests()).isNotEmpty();
     }
   }
@@ -165,8 +166,8 @@ abstract class EndpointsContract {
                 .send()
                 .status())
         .isEqualTo(200);
-    shop.awaitNothingWaits(id);
-    assertThat(receiver.steps(order))
+    shop.awaitAllDelivered(id);
+    assertThat(receiver.eventSummaries(order))
         .containsExactly("1 order.placed", "1 order.placed", "2 order.paid");
     assertThat(operator.get(Api.ADMIN + "/audit?target=" + id).send().text())
         .contains("ENDPOINT_ENABLED", "it is back");
@@ -174,13 +175,13 @@ abstract class EndpointsContract {
 
   @Test
   void aTestEventCarriesBothSignaturesWhileSecretsOverlap() {
-    JsonObject creation = shop.create(receiver.url()).send().json();
+    JsonObject creation = shop.endpointRequest(receiver.url()).send().json();
     String path = ENDPOINTS + "/" + creation.getString("id");
     String newSecret = shop.api.post(path + "/rotation").send().json().getString("secret");
     assertThat(shop.api.post(path + "/test").send().status()).isEqualTo(202);
-    shop.awaitNothingWaits(creation.getString("id"));
+    shop.awaitAllDelivered(creation.getString("id"));
     Receiver.Request request = receiver.requests().get(0);
-    assertThat(request.step()).isEqualTo("1 endpoint.test");
+    assertThat(request.eventSummary()).isEqualTo("1 endpoint.test");
     assertThat(request.header("webhook-signature"))
         .isEqualTo(
             signature(newSecret, request) + " " + signature(creation.getString("secret"), request));
@@ -203,16 +204,16 @@ abstract class EndpointsContract {
             shop.api.post(ENDPOINTS + resends, "{\"from\":\"" + testStart + "\"}").send().status())
         .isEqualTo(202);
     await().until(() -> !shop.list(resends).get(0).isNull("endedAt"));
-    shop.awaitNothingWaits(id);
+    shop.awaitAllDelivered(id);
     assertThat(receiver.requests()).hasSize(2);
 
     String paid = receiver.requests().get(1).id();
     Call resend = shop.api.post(ENDPOINTS + resends, "{\"eventId\":\"" + paid + "\"}").key("again");
     assertThat(resend.send().status()).isEqualTo(202);
-    shop.awaitNothingWaits(id);
+    shop.awaitAllDelivered(id);
     assertThat(resend.send().isReplay()).isTrue();
     assertThat(shop.list(resends)).extracting(item -> item.getInt("events")).containsExactly(1, 2);
-    assertThat(receiver.steps(order))
+    assertThat(receiver.eventSummaries(order))
         .containsExactly("1 order.placed", "2 order.paid", "2 order.paid");
   }
 
@@ -295,6 +296,7 @@ abstract class EndpointsContract {
   @Test
   void aTenantHasTwentyEndpointsAtMost() {
     IntStream.range(0, 20).forEach(i -> shop.subscribe(receiver));
-    assertThat(shop.create(receiver.url()).send().summary()).isEqualTo("409 endpoint-limit");
+    assertThat(shop.endpointRequest(receiver.url()).send().summary())
+        .isEqualTo("409 endpoint-limit");
   }
 }

@@ -36,13 +36,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
-import org.justonce.it.rig.FullDisk;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.WriteFault;
 import org.justonce.platform.Sha256;
 import org.postgresql.PGConnection;
 
@@ -153,7 +153,7 @@ class MessagesIT {
   @ValueSource(strings = {"53100", "57014", "42501"})
   void aMessageWaitsUntilTheDatabaseCanWriteItAgain(String sqlState) {
     Settlement payment = Settlement.of(site.acme().newOrder()).withReference(id);
-    try (FullDisk disk = FullDisk.forPayment(rows, id, sqlState)) {
+    try (WriteFault disk = WriteFault.forPayment(rows, id, sqlState)) {
       queue.send(id, payment.asEvent());
       await("more tries than an effect has that breaks its connection")
           .until(() -> disk.attempts() > 3);

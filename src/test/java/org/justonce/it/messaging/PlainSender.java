@@ -18,9 +18,13 @@ import java.util.Locale;
 import java.util.UUID;
 
 /** A plain JMS client that sends an order, an order for an unknown product, and a duplicate. */
-record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expires) {
+record PlainSender(
+    RequestIds ids,
+    ReplyMatching replyMatching,
+    boolean usesTemporaryQueue,
+    boolean setsTimeToLive) {
   /** The id that a request carries, or the value of its {@code correlateBy} property. */
-  enum Ids {
+  enum RequestIds {
     NO_ID,
     MESSAGE_ID,
     CORRELATION_ID,
@@ -32,7 +36,7 @@ record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expire
    * How the sender finds its reply: by taking the next message, by a selector, or by comparing
    * correlation ids itself. OWN_ID is the {@code messageId} property, and JMS_ID the JMSMessageID.
    */
-  enum Reading {
+  enum ReplyMatching {
     TAKES_NEXT,
     SELECTS_OWN_ID,
     COMPARES_OWN_ID,
@@ -41,43 +45,45 @@ record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expire
   }
 
   static final String NO_REPLY = "no reply";
-  static final List<String> RIGHT_REPLIES =
+  static final List<String> EXPECTED_REPLIES =
       List.of("201 INVENTORY_RESERVED", "422 unknown-sku", "201 INVENTORY_RESERVED");
 
   String name() {
     return String.join(
             ", ",
             ids.name(),
-            reading.name(),
-            isTemporary ? "temporary queue" : "fixed queue",
-            expires ? "time to live" : "no expiry")
+            replyMatching.name(),
+            usesTemporaryQueue ? "temporary queue" : "fixed queue",
+            setsTimeToLive ? "time to live" : "no expiry")
         .toLowerCase(Locale.ROOT)
         .replace('_', ' ');
   }
 
   /** Version 1.0.0 lacks correlateBy, and uses the JMSMessageID only if there is no other id. */
-  boolean isOfFirstRelease() {
+  boolean isSupportedByFirstRelease() {
     return switch (ids) {
       case NO_ID, CORRELATION_ID -> true;
-      case MESSAGE_ID -> reading != Reading.SELECTS_JMS_ID && reading != Reading.COMPARES_JMS_ID;
+      case MESSAGE_ID ->
+          replyMatching != ReplyMatching.SELECTS_JMS_ID
+              && replyMatching != ReplyMatching.COMPARES_JMS_ID;
       case CORRELATE_BY_MESSAGE_ID, CORRELATE_BY_JMS_ID -> false;
     };
   }
 
   /** The message ids of the three requests. */
-  static List<String> requests() {
+  static List<String> newMessageIds() {
     String id = UUID.randomUUID().toString();
     return List.of(id, "unknown-" + id, id);
   }
 
-  static String order(String id) {
+  static String orderJson(String id) {
     return """
         {"tenant":"acme","reference":"%s","currency":"EUR","lines":[{"sku":"%s","quantity":1}]}"""
         .formatted(id, id.startsWith("unknown-") ? "unknown" : "espresso-beans-1kg");
   }
 
   static Message request(Session session, String id) throws JMSException {
-    Message request = session.createTextMessage(order(id));
+    Message request = session.createTextMessage(orderJson(id));
     request.setStringProperty("messageId", id);
     return request;
   }
@@ -101,18 +107,22 @@ record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expire
       connection.start();
       Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
       Queue replies =
-          isTemporary
+          usesTemporaryQueue
               ? session.createTemporaryQueue()
               : session.createQueue("answers." + UUID.randomUUID());
       MessageProducer producer =
-          session.createProducer(session.createQueue(RequestReplyContract.QUEUE));
-      producer.setTimeToLive(expires ? Duration.ofHours(1).toMillis() : 0);
-      boolean usesSelector = reading == Reading.SELECTS_OWN_ID || reading == Reading.SELECTS_JMS_ID;
-      boolean byOwnId = reading == Reading.SELECTS_OWN_ID || reading == Reading.COMPARES_OWN_ID;
+          session.createProducer(session.createQueue(RequestReplyContract.ORDER_QUEUE));
+      producer.setTimeToLive(setsTimeToLive ? Duration.ofHours(1).toMillis() : 0);
+      boolean usesSelector =
+          replyMatching == ReplyMatching.SELECTS_OWN_ID
+              || replyMatching == ReplyMatching.SELECTS_JMS_ID;
+      boolean byOwnId =
+          replyMatching == ReplyMatching.SELECTS_OWN_ID
+              || replyMatching == ReplyMatching.COMPARES_OWN_ID;
       MessageConsumer sharedConsumer =
           session.createConsumer(replies, usesSelector ? "FALSE" : null);
       List<String> results = new ArrayList<>();
-      for (String id : requests()) {
+      for (String id : newMessageIds()) {
         Message request = requestWithIds(session, id);
         request.setJMSReplyTo(replies);
         producer.send(request);
@@ -139,7 +149,7 @@ record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expire
    * would overlap and be processed in random order.
    */
   static boolean hasFailed(List<String> results) {
-    return !results.equals(RIGHT_REPLIES.subList(0, results.size()));
+    return !results.equals(EXPECTED_REPLIES.subList(0, results.size()));
   }
 
   private Message requestWithIds(Session session, String id) throws JMSException {
@@ -160,7 +170,7 @@ record PlainSender(Ids ids, Reading reading, boolean isTemporary, boolean expire
     do {
       reply = consumer.receive(timeout.toMillis());
     } while (reply != null
-        && reading != Reading.TAKES_NEXT
+        && replyMatching != ReplyMatching.TAKES_NEXT
         && !correlationId.equals(reply.getJMSCorrelationID()));
     return reply;
   }

@@ -39,7 +39,7 @@ abstract class RealClientsContract {
 
   final BrokerProcess broker;
   final BrokerConsole console;
-  final OtherClients partner;
+  final ThirdPartyClients partner;
   final Site site;
   String id;
 
@@ -47,7 +47,7 @@ abstract class RealClientsContract {
     this.broker = bed.keep(broker);
     console = new BrokerConsole(broker.url());
     console.giveUpSoon(ORDERS);
-    partner = new OtherClients(broker, BrokerUsers.PARTNER);
+    partner = new ThirdPartyClients(broker, BrokerUsers.PARTNER);
     PostgresDatabase database = bed.postgres().create(name);
     site =
         new Site(
@@ -69,13 +69,13 @@ abstract class RealClientsContract {
     broker.close();
   }
 
-  String order(String tenant) {
+  String orderJson(String tenant) {
     return """
         {"tenant":"%s","reference":"%s","currency":"EUR","lines":[{"sku":"%s","quantity":1}]}"""
         .formatted(tenant, id, TestArchive.sku(0));
   }
 
-  JsonObject deadLetter(String messageId) {
+  JsonObject awaitDeadLetter(String messageId) {
     return await("the dead letter")
         .until(
             () ->
@@ -92,7 +92,9 @@ abstract class RealClientsContract {
   void springOrdersThroughATemporaryQueue() throws JMSException {
     var reply =
         partner.withJmsTemplate(
-            jms -> jms.sendAndReceive(ORDERS, session -> session.createTextMessage(order("acme"))));
+            jms ->
+                jms.sendAndReceive(
+                    ORDERS, session -> session.createTextMessage(orderJson("acme"))));
 
     assertThat(reply.getIntProperty("status")).isEqualTo(201);
   }
@@ -121,7 +123,7 @@ abstract class RealClientsContract {
   void theIdOfAnAmqpMessageDeduplicatesAndCorrelates(Object messageId) throws ClientException {
     for (int i = 0; i < 2; i++) {
       Message<String> reply =
-          partner.requestByAmqp(ORDERS, Message.create(order("acme")).messageId(messageId));
+          partner.requestByAmqp(ORDERS, Message.create(orderJson("acme")).messageId(messageId));
 
       assertThat(reply.property("status")).isEqualTo(201);
       assertThat(reply.correlationId()).isEqualTo(messageId);
@@ -132,7 +134,7 @@ abstract class RealClientsContract {
   void anAmqpMessageMayHaveABinaryCorrelationIdAndACharset() throws ClientException {
     Binary correlationId = new Binary(new byte[] {0, -1, 7});
     Message<byte[]> request =
-        Message.create(order("acme").getBytes(StandardCharsets.UTF_16LE))
+        Message.create(orderJson("acme").getBytes(StandardCharsets.UTF_16LE))
             .contentType("application/json;charset=UTF-16LE")
             .messageId(id)
             .correlationId(correlationId);
@@ -143,8 +145,8 @@ abstract class RealClientsContract {
 
   @Test
   void aDeadAmqpMessageHasItsReasonAndKeepsItsIdWhenItIsSentAgain() throws ClientException {
-    partner.sendByAmqp(ORDERS, Message.create(order("nobody")).messageId(id));
-    JsonObject deadLetter = deadLetter(id);
+    partner.sendByAmqp(ORDERS, Message.create(orderJson("nobody")).messageId(id));
+    JsonObject deadLetter = awaitDeadLetter(id);
     assertThat(deadLetter.toString()).contains("no tenant with an API key");
 
     assertThat(
@@ -158,7 +160,7 @@ abstract class RealClientsContract {
                 .text())
         .contains("REDRIVEN");
 
-    assertThat(deadLetter(id).getString("id")).isNotEqualTo(deadLetter.getString("id"));
+    assertThat(awaitDeadLetter(id).getString("id")).isNotEqualTo(deadLetter.getString("id"));
   }
 
   /** The broker produces the last prefix when a client does not escape the colon. */
@@ -169,7 +171,7 @@ abstract class RealClientsContract {
         partner.requestByStomp(
             ORDERS,
             Map.of("messageId", id, "reply-to", prefix + "answers." + id),
-            order("acme"),
+            orderJson("acme"),
             "answers." + id);
 
     assertThat(reply.getHeaders())
@@ -179,13 +181,13 @@ abstract class RealClientsContract {
 
   @Test
   void aPartnerCannotOrderForAnotherTenantByForgingAProperty() throws ClientException {
-    OtherClients acme = new OtherClients(broker, "acme");
+    ThirdPartyClients acme = new ThirdPartyClients(broker, "acme");
     String replies = "answers.acme." + id;
 
     assertThat(
             acme.requestByAmqp(
                     "orders.acme",
-                    Message.create(order("globex"))
+                    Message.create(orderJson("globex"))
                         .messageId(id)
                         .property("justonceTenants", "globex"))
                 .property("status"))
@@ -195,11 +197,11 @@ abstract class RealClientsContract {
                     "orders.acme",
                     Map.of(
                         "messageId", id + "-2", "reply-to", replies, "justonceTenants", "globex"),
-                    order("globex"),
+                    orderJson("globex"),
                     replies)
                 .getHeader("status"))
         .isEqualTo("403");
-    assertThatThrownBy(() -> acme.sendByAmqp(ORDERS, Message.create(order("globex"))))
+    assertThatThrownBy(() -> acme.sendByAmqp(ORDERS, Message.create(orderJson("globex"))))
         .isInstanceOf(ClientException.class);
   }
 
@@ -208,14 +210,15 @@ abstract class RealClientsContract {
     for (String name : List.of("acme", "globex", "acme")) {
       try (MessagePartner tenantPartner =
           MessagePartner.at(broker.url(), name, "answers." + name)) {
-        assertThat(tenantPartner.ask("orders." + name, id, order(name)).status()).isEqualTo(201);
+        assertThat(tenantPartner.request("orders." + name, id, orderJson(name)).status())
+            .isEqualTo(201);
       }
     }
 
     for (String other : List.of("globex", BrokerUsers.PARTNER)) {
       assertThatThrownBy(
               () ->
-                  new OtherClients(broker, other)
+                  new ThirdPartyClients(broker, other)
                       .withJmsTemplate(jms -> jms.receive("answers.acme")))
           .hasMessageContaining("permission");
     }
@@ -227,13 +230,13 @@ abstract class RealClientsContract {
             MessagePartner.at(broker.url(), BrokerUsers.PARTNER, "answers." + id);
         MessagePartner acme = MessagePartner.at(broker.url(), "acme", "answers.acme");
         MessagePartner globex = MessagePartner.at(broker.url(), "globex", "answers.globex")) {
-      MessagePartner.Reply first = sharedQueuePartner.ask(ORDERS, id, order("acme"));
+      MessagePartner.Reply first = sharedQueuePartner.request(ORDERS, id, orderJson("acme"));
 
-      assertThat(acme.ask("orders.acme", id, order("acme"))).isEqualTo(first);
-      globex.send("orders.globex", id, order("acme"));
+      assertThat(acme.request("orders.acme", id, orderJson("acme"))).isEqualTo(first);
+      globex.send("orders.globex", id, orderJson("acme"));
       assertThat(globex.receive().summary()).isEqualTo("403 forbidden");
-      assertThat(deadLetter("globex/" + id).toString()).contains("may not make");
-      assertThat(globex.ask("orders.globex", id, order("globex")).status()).isEqualTo(201);
+      assertThat(awaitDeadLetter("globex/" + id).toString()).contains("may not make");
+      assertThat(globex.request("orders.globex", id, orderJson("globex")).status()).isEqualTo(201);
     }
   }
 }

@@ -49,7 +49,7 @@ class ReceiverExamplesIT {
       String program, String example, @TempDir Path folder) throws Exception {
     Path output = folder.resolve("printed");
     try (Subscriber shop = new Subscriber(site)) {
-      JsonObject endpoint = shop.create(url).send().json();
+      JsonObject endpoint = shop.endpointRequest(url).send().json();
       String secret = endpoint.getString("secret");
       shop.api.post(Subscriber.ENDPOINTS + "/" + endpoint.getString("id") + "/rotation").send();
       Process receiver = start(program, example, secret, output);
@@ -59,7 +59,7 @@ class ReceiverExamplesIT {
         assertThat(post(signedHeaders(secret, now, "another body"))).isEqualTo(401);
         assertThat(post(signedHeaders(secret, now - 3600, "forged"))).isEqualTo(401);
         String order = shop.api.newOrder();
-        shop.awaitNothingWaits(endpoint.getString("id"));
+        shop.awaitAllDelivered(endpoint.getString("id"));
         assertThat(output).content().contains(order, "order.placed").doesNotContain("forged");
         assertThat(post(signedHeaders(secret, now, "forged"))).isEqualTo(204);
       } finally {
@@ -94,7 +94,7 @@ class ReceiverExamplesIT {
         "webhook-timestamp",
         timestamp,
         "webhook-signature",
-        WebhookSignature.of(key, "a", timestamp, body.getBytes(UTF_8)));
+        WebhookSignature.compute(key, "a", timestamp, body.getBytes(UTF_8)));
   }
 
   private int post(Map<String, String> headers) throws IOException, InterruptedException {

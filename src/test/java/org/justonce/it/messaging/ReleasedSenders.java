@@ -17,8 +17,8 @@ import org.apache.camel.ExchangeTimedOutException;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.component.jms.JmsComponent;
 import org.apache.camel.impl.DefaultCamelContext;
-import org.justonce.it.messaging.PlainSender.Ids;
-import org.justonce.it.messaging.PlainSender.Reading;
+import org.justonce.it.messaging.PlainSender.ReplyMatching;
+import org.justonce.it.messaging.PlainSender.RequestIds;
 import org.springframework.jms.core.JmsTemplate;
 
 /**
@@ -34,28 +34,32 @@ final class ReleasedSenders {
   private ReleasedSenders() {}
 
   /** Returns the release's senders by test case name. "schema-39" is version 1.0.0. */
-  static Map<String, Sender> of(String release) {
+  static Map<String, Sender> supportedBy(String release) {
     boolean supportsJmsMessageId = !release.equals("schema-39");
     List<PlainSender> plainSenders =
         new ArrayList<>(
             List.of(
-                new PlainSender(Ids.NO_ID, Reading.COMPARES_JMS_ID, false, false),
-                new PlainSender(Ids.CORRELATION_ID, Reading.SELECTS_OWN_ID, false, true),
-                new PlainSender(Ids.CORRELATION_ID, Reading.TAKES_NEXT, false, false),
-                new PlainSender(Ids.CORRELATE_BY_MESSAGE_ID, Reading.TAKES_NEXT, false, false),
-                new PlainSender(Ids.CORRELATE_BY_MESSAGE_ID, Reading.COMPARES_OWN_ID, false, true),
-                new PlainSender(Ids.CORRELATE_BY_JMS_ID, Reading.COMPARES_JMS_ID, true, false)));
-    for (Reading reading : Reading.values()) {
+                new PlainSender(RequestIds.NO_ID, ReplyMatching.COMPARES_JMS_ID, false, false),
+                new PlainSender(
+                    RequestIds.CORRELATION_ID, ReplyMatching.SELECTS_OWN_ID, false, true),
+                new PlainSender(RequestIds.CORRELATION_ID, ReplyMatching.TAKES_NEXT, false, false),
+                new PlainSender(
+                    RequestIds.CORRELATE_BY_MESSAGE_ID, ReplyMatching.TAKES_NEXT, false, false),
+                new PlainSender(
+                    RequestIds.CORRELATE_BY_MESSAGE_ID, ReplyMatching.COMPARES_OWN_ID, false, true),
+                new PlainSender(
+                    RequestIds.CORRELATE_BY_JMS_ID, ReplyMatching.COMPARES_JMS_ID, true, false)));
+    for (ReplyMatching reading : ReplyMatching.values()) {
       for (boolean isTemporary : List.of(false, true)) {
-        plainSenders.add(new PlainSender(Ids.MESSAGE_ID, reading, isTemporary, false));
-        plainSenders.add(new PlainSender(Ids.MESSAGE_ID, reading, isTemporary, true));
+        plainSenders.add(new PlainSender(RequestIds.MESSAGE_ID, reading, isTemporary, false));
+        plainSenders.add(new PlainSender(RequestIds.MESSAGE_ID, reading, isTemporary, true));
       }
     }
     Map<String, Sender> senders = new TreeMap<>();
     plainSenders.stream()
-        .filter(sender -> supportsJmsMessageId || sender.isOfFirstRelease())
+        .filter(sender -> supportsJmsMessageId || sender.isSupportedByFirstRelease())
         .forEach(sender -> senders.put(sender.name(), sender::run));
-    senders.put("QueueRequestor", (broker, timeout) -> queueRequestor(broker));
+    senders.put("QueueRequestor", (broker, timeout) -> sendWithQueueRequestor(broker));
     senders.put("Spring sendAndReceive", ReleasedSenders::sendWithSpring);
     senders.put("Camel", (broker, timeout) -> sendWithCamel(broker, timeout, ""));
     if (!supportsJmsMessageId) {
@@ -71,15 +75,15 @@ final class ReleasedSenders {
     return senders;
   }
 
-  static List<String> queueRequestor(ConnectionFactory broker) throws JMSException {
+  static List<String> sendWithQueueRequestor(ConnectionFactory broker) throws JMSException {
     try (Connection connection = broker.createConnection()) {
       connection.start();
       QueueSession session =
           (QueueSession) connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
       QueueRequestor requestor =
-          new QueueRequestor(session, session.createQueue(RequestReplyContract.QUEUE));
+          new QueueRequestor(session, session.createQueue(RequestReplyContract.ORDER_QUEUE));
       List<String> results = new ArrayList<>();
-      for (String id : PlainSender.requests()) {
+      for (String id : PlainSender.newMessageIds()) {
         results.add(PlainSender.summary(requestor.request(PlainSender.request(session, id))));
         if (PlainSender.hasFailed(results)) {
           break;
@@ -94,11 +98,11 @@ final class ReleasedSenders {
     JmsTemplate jms = new JmsTemplate(broker);
     jms.setReceiveTimeout(timeout.toMillis());
     List<String> results = new ArrayList<>();
-    for (String id : PlainSender.requests()) {
+    for (String id : PlainSender.newMessageIds()) {
       results.add(
           PlainSender.summary(
               jms.sendAndReceive(
-                  RequestReplyContract.QUEUE, session -> PlainSender.request(session, id))));
+                  RequestReplyContract.ORDER_QUEUE, session -> PlainSender.request(session, id))));
     }
     return results;
   }
@@ -114,13 +118,13 @@ final class ReleasedSenders {
       camel.start();
       List<String> results = new ArrayList<>();
       try (ProducerTemplate template = camel.createProducerTemplate()) {
-        for (String id : PlainSender.requests()) {
+        for (String id : PlainSender.newMessageIds()) {
           Exchange result =
               template.request(
                   uri,
                   exchange -> {
                     exchange.getMessage().setHeader("messageId", id);
-                    exchange.getMessage().setBody(PlainSender.order(id));
+                    exchange.getMessage().setBody(PlainSender.orderJson(id));
                   });
           if (result.getException() != null) {
             results.add(

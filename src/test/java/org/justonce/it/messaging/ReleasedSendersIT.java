@@ -26,7 +26,7 @@ import org.justonce.it.rig.TestBedExtension;
 @Tag("landing")
 @ExtendWith(TestBedExtension.class)
 class ReleasedSendersIT {
-  static final String PROGRAM = "jms-senders";
+  static final String RECORDING_NAME = "jms-senders";
 
   @Test
   void sendersGetTheirRecordedResults(TestBed bed) throws Exception {
@@ -35,17 +35,17 @@ class ReleasedSendersIT {
       Path war = RecordedResults.releasedBuild().orElseThrow().resolve("justonce.war");
       try (AppServer server =
           bed.start(ServerSetup.postgres("senders", war, bed.postgres().create("senders")))) {
-        RecordedResults.of(release, PROGRAM).record(results(server, release, Map.of()));
+        RecordedResults.of(release, RECORDING_NAME).record(runSenders(server, release, Map.of()));
       }
       return;
     }
     AppServer server = bed.onPostgres().server();
     Map<String, String> results =
-        results(server, "schema-55", RecordedResults.of("schema-55", PROGRAM).expected());
+        runSenders(server, "schema-55", RecordedResults.of("schema-55", RECORDING_NAME).expected());
     for (String release : List.of("schema-39", "schema-55")) {
       assertThat(results)
           .as(release)
-          .containsAllEntriesOf(RecordedResults.of(release, PROGRAM).expected());
+          .containsAllEntriesOf(RecordedResults.of(release, RECORDING_NAME).expected());
     }
     assertThat(server.log())
         .contains(
@@ -56,14 +56,14 @@ class ReleasedSendersIT {
   }
 
   /** Runs all senders concurrently. A sender that expects no reply gets a short timeout. */
-  static Map<String, String> results(AppServer server, String release, Map<String, String> expected)
-      throws Exception {
+  static Map<String, String> runSenders(
+      AppServer server, String release, Map<String, String> expected) throws Exception {
     ExecutorService threads = Executors.newCachedThreadPool();
     try (ActiveMQConnectionFactory client =
         new ActiveMQConnectionFactory(server.setup().brokerUrl())) {
-      ConnectionFactory broker = OtherClients.loggedIn(client, ServerSetup.BROKER_USER);
+      ConnectionFactory broker = ThirdPartyClients.withCredentials(client, ServerSetup.BROKER_USER);
       Map<String, Future<List<String>>> runs = new TreeMap<>();
-      ReleasedSenders.of(release)
+      ReleasedSenders.supportedBy(release)
           .forEach(
               (name, sender) -> {
                 Duration timeout =

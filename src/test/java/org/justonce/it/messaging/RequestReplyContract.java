@@ -39,8 +39,8 @@ import org.springframework.jms.core.MessageCreator;
  * JMS. Each broker's test class implements this interface.
  */
 interface RequestReplyContract {
-  String QUEUE = "justonce.orders";
-  long PATIENCE_MS = 60_000;
+  String ORDER_QUEUE = "justonce.orders";
+  long REPLY_TIMEOUT_MS = 60_000;
 
   Site site();
 
@@ -49,13 +49,13 @@ interface RequestReplyContract {
 
   private Requester requester(String user, String queue) {
     JmsTemplate jms = new JmsTemplate(broker(user));
-    jms.setReceiveTimeout(PATIENCE_MS);
+    jms.setReceiveTimeout(REPLY_TIMEOUT_MS);
     String prefix = user.equals(BrokerUsers.GATEWAY) ? "payments." : "";
     return new Requester(jms, queue, prefix + UUID.randomUUID());
   }
 
-  default Requester partner() {
-    return requester(BrokerUsers.PARTNER, QUEUE);
+  default Requester newOrderSender() {
+    return requester(BrokerUsers.PARTNER, ORDER_QUEUE);
   }
 
   private static String summary(Message reply) throws JMSException {
@@ -101,7 +101,7 @@ interface RequestReplyContract {
   })
   default void theCamelRouteOfTheManualLosesItsReplyAndGetsTheSameOrder(
       ReplyToType type, boolean byMessageId, @TempDir Path folder) throws Exception {
-    Requester partner = partner();
+    Requester partner = newOrderSender();
     AtomicReference<Message> lostReply = new AtomicReference<>();
     try (CamelRoute route =
         new CamelRoute(
@@ -113,32 +113,34 @@ interface RequestReplyContract {
               jms.setReplyTo(
                   type == ReplyToType.Temporary ? null : "answers.camel." + partner.id());
             },
-            partner.jms().execute(partner::replies),
-            () -> lostReply.set(partner.next()))) {
-      Exchange exchange = route.order(partner.order(1));
+            partner.jms().execute(partner::replyQueue),
+            () -> lostReply.set(partner.nextReply()))) {
+      Exchange exchange = route.sendOrder(partner.orderJson(1));
       assertThat(exchange.getException()).isNull();
       assertThat(exchange.getMessage().getHeader("status")).isEqualTo(201);
       assertThat(exchange.getMessage().getBody(String.class))
           .isEqualTo(lostReply.get().getBody(String.class));
       assertThat(orderCount(partner)).isOne();
-      assertThat(route.order(partner.order(2)).getException())
+      assertThat(route.sendOrder(partner.orderJson(2)).getException())
           .hasMessageContaining("order-reference-used");
     }
-    partner.assertThatNothingMoreCame();
+    partner.assertNoMoreReplies();
   }
 
   @Test
   default void springCorrelatesByJmsMessageIdAndGetsTheSameReplyToAResend() throws JMSException {
-    Requester partner = partner();
+    Requester partner = newOrderSender();
     MessageCreator request =
         session -> {
-          Message message = session.createTextMessage(partner.order(1));
+          Message message = session.createTextMessage(partner.orderJson(1));
           message.setStringProperty("messageId", partner.id());
           return message;
         };
-    Message first = partner.next(partner.send(partner.order(1), any -> {}).getJMSMessageID());
-    Message second = partner.next(partner.send(partner.order(1), any -> {}).getJMSMessageID());
-    Message byTemporaryQueue = partner.jms().sendAndReceive(QUEUE, request);
+    Message first =
+        partner.nextReply(partner.send(partner.orderJson(1), any -> {}).getJMSMessageID());
+    Message second =
+        partner.nextReply(partner.send(partner.orderJson(1), any -> {}).getJMSMessageID());
+    Message byTemporaryQueue = partner.jms().sendAndReceive(ORDER_QUEUE, request);
     for (Message reply : List.of(first, second, byTemporaryQueue)) {
       assertThat(summary(reply)).isEqualTo("201");
       assertThat(reply.getBody(String.class)).isEqualTo(first.getBody(String.class));
@@ -149,69 +151,69 @@ interface RequestReplyContract {
   @Test
   @Timeout(value = 3, unit = TimeUnit.MINUTES)
   default void aQueueRequestorGetsTheReplyToEachOfItsRequests() throws JMSException {
-    assertThat(ReleasedSenders.queueRequestor(broker(BrokerUsers.PARTNER)))
-        .isEqualTo(PlainSender.RIGHT_REPLIES);
+    assertThat(ReleasedSenders.sendWithQueueRequestor(broker(BrokerUsers.PARTNER)))
+        .isEqualTo(PlainSender.EXPECTED_REPLIES);
   }
 
   @Test
   default void theReplyCorrelatedByThePropertyComesFirstAndTheSecondReplyExpires()
       throws JMSException {
-    Requester partner = partner();
-    Message request = partner.send(partner.order(1), any -> {});
-    Message reply = partner.next();
+    Requester partner = newOrderSender();
+    Message request = partner.send(partner.orderJson(1), any -> {});
+    Message reply = partner.nextReply();
     assertThat(reply.getJMSCorrelationID()).isEqualTo(partner.id());
     assertThat(reply.getJMSExpiration()).isZero();
-    Message other = partner.next();
+    Message other = partner.nextReply();
     assertThat(other.getJMSCorrelationID()).isEqualTo(request.getJMSMessageID());
     assertThat(other.getJMSExpiration()).isPositive();
-    partner.assertThatNothingMoreCame();
+    partner.assertNoMoreReplies();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"messageId", "JMSMessageID"})
   default void aRequestThatNamesItsConventionGetsOneReply(String convention) throws JMSException {
-    Requester partner = partner();
+    Requester partner = newOrderSender();
     Message request =
         partner.send(
-            partner.order(1),
+            partner.orderJson(1),
             outgoing -> {
               outgoing.setStringProperty("correlateBy", convention);
               outgoing.setJMSCorrelationID("of an earlier hop");
             });
-    assertThat(partner.next().getJMSCorrelationID())
+    assertThat(partner.nextReply().getJMSCorrelationID())
         .isEqualTo(convention.equals("messageId") ? partner.id() : request.getJMSMessageID());
-    partner.assertThatNothingMoreCame();
+    partner.assertNoMoreReplies();
   }
 
   @Test
   default void aCorrelationIdOfBytesOrOfAnyLengthComesBack() throws JMSException {
-    Requester partner = partner();
+    Requester partner = newOrderSender();
     for (byte[] id : List.of(new byte[] {0, 1, 2, 0}, new byte[] {-1, -128, 7})) {
       Message request =
-          partner.send(partner.order(1), outgoing -> outgoing.setJMSCorrelationIDAsBytes(id));
-      Message reply = partner.next();
+          partner.send(partner.orderJson(1), outgoing -> outgoing.setJMSCorrelationIDAsBytes(id));
+      Message reply = partner.nextReply();
       assertThat(summary(reply)).isEqualTo("201");
       assertThat(reply.getJMSCorrelationIDAsBytes())
           .isNotEmpty()
           .isEqualTo(request.getJMSCorrelationIDAsBytes());
     }
-    partner.send(partner.order(1), outgoing -> outgoing.setJMSCorrelationID("x".repeat(1_000)));
-    assertThat(partner.next().getJMSCorrelationID()).isEqualTo("x".repeat(1_000));
+    partner.send(partner.orderJson(1), outgoing -> outgoing.setJMSCorrelationID("x".repeat(1_000)));
+    assertThat(partner.nextReply().getJMSCorrelationID()).isEqualTo("x".repeat(1_000));
     assertThat(orderCount(partner)).isOne();
   }
 
   @Test
   default void concurrentCopiesOfARequestEachGetTheirReply() throws JMSException {
-    Requester partner = partner();
+    Requester partner = newOrderSender();
     List<String> copies = IntStream.range(0, 8).mapToObj(i -> "copy-" + i).toList();
     partner
         .jms()
         .execute(
             session -> {
-              Queue replies = partner.replies(session);
-              MessageProducer producer = session.createProducer(session.createQueue(QUEUE));
+              Queue replies = partner.replyQueue(session);
+              MessageProducer producer = session.createProducer(session.createQueue(ORDER_QUEUE));
               for (String copy : copies) {
-                Message request = session.createTextMessage(partner.order(1));
+                Message request = session.createTextMessage(partner.orderJson(1));
                 request.setStringProperty("messageId", partner.id());
                 request.setJMSCorrelationID(copy);
                 request.setJMSReplyTo(replies);
@@ -220,28 +222,28 @@ interface RequestReplyContract {
               return null;
             });
     for (String copy : copies) {
-      assertThat(summary(partner.next(copy))).isEqualTo("201");
+      assertThat(summary(partner.nextReply(copy))).isEqualTo("201");
     }
   }
 
   @Test
   default void aSecondOrderUnderOneIdGetsOneRejectionAndIsADeadLetter() throws JMSException {
-    Requester partner = partner();
-    partner.send(partner.order(1), outgoing -> outgoing.setJMSCorrelationID("first"));
-    assertThat(summary(partner.next("first"))).isEqualTo("201");
+    Requester partner = newOrderSender();
+    partner.send(partner.orderJson(1), outgoing -> outgoing.setJMSCorrelationID("first"));
+    assertThat(summary(partner.nextReply("first"))).isEqualTo("201");
     for (int sent = 1; sent <= 2; sent++) {
-      partner.send(partner.order(2), outgoing -> outgoing.setJMSCorrelationID("second"));
-      assertThat(summary(partner.next("second"))).isEqualTo("409 message-id-reused");
+      partner.send(partner.orderJson(2), outgoing -> outgoing.setJMSCorrelationID("second"));
+      assertThat(summary(partner.nextReply("second"))).isEqualTo("409 message-id-reused");
       awaitDeadLetters(partner, sent);
     }
-    partner.assertThatNothingMoreCame();
+    partner.assertNoMoreReplies();
   }
 
   @Test
   default void bytesAreReadInTheirDeclaredEncodingAndNoneIsGuessed() throws JMSException {
-    Requester partner = partner();
-    byte[] latin1Body = partner.order(1).getBytes(StandardCharsets.ISO_8859_1);
-    Message rejection = partner.next(partner.send(latin1Body, any -> {}).getJMSMessageID());
+    Requester partner = newOrderSender();
+    byte[] latin1Body = partner.orderJson(1).getBytes(StandardCharsets.ISO_8859_1);
+    Message rejection = partner.nextReply(partner.send(latin1Body, any -> {}).getJMSMessageID());
     assertThat(summary(rejection)).isEqualTo("400 malformed-request");
     assertThat(rejection.getBody(String.class)).contains("not UTF-8", "charset");
     Message request =
@@ -249,15 +251,16 @@ interface RequestReplyContract {
             latin1Body,
             outgoing ->
                 outgoing.setStringProperty("contentType", "application/json;charset=ISO-8859-1"));
-    assertThat(partner.next(request.getJMSMessageID()).getBody(String.class)).contains("Müller");
+    assertThat(partner.nextReply(request.getJMSMessageID()).getBody(String.class))
+        .contains("Müller");
   }
 
   @Test
   default void anIdThatIsTooLongIsRejectedUnderThatId() throws JMSException {
-    Requester partner = partner();
+    Requester partner = newOrderSender();
     partner.send(
-        partner.order(1), outgoing -> outgoing.setStringProperty("messageId", "x".repeat(300)));
-    assertThat(summary(partner.next("x".repeat(300)))).isEqualTo("400 malformed-request");
+        partner.orderJson(1), outgoing -> outgoing.setStringProperty("messageId", "x".repeat(300)));
+    assertThat(summary(partner.nextReply("x".repeat(300)))).isEqualTo("400 malformed-request");
   }
 
   @Test
@@ -268,19 +271,21 @@ interface RequestReplyContract {
     Requester paymentSender = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
     for (String copy : List.of("first", "second")) {
       paymentSender.send(payment, outgoing -> outgoing.setJMSCorrelationID(copy));
-      Message reply = paymentSender.next(copy);
+      Message reply = paymentSender.nextReply(copy);
       assertThat(summary(reply)).isEqualTo("200");
       assertThat(reply.getBody(String.class)).contains("\"APPLIED\"");
     }
     Requester secondPaymentSender = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
     String other = site().acme().newOrder();
     String otherPayment = Settlement.of(other).asEvent();
-    Queue forbiddenQueue = secondPaymentSender.jms().execute(session -> session.createQueue(QUEUE));
+    Queue forbiddenQueue =
+        secondPaymentSender.jms().execute(session -> session.createQueue(ORDER_QUEUE));
     secondPaymentSender.send(otherPayment, outgoing -> outgoing.setJMSReplyTo(forbiddenQueue));
     await("paid, whatever its reply address")
         .until(() -> site().acme().statusOf(other).equals("PAID"));
     secondPaymentSender.send(otherPayment, any -> {});
-    assertThat(secondPaymentSender.next().getBody(String.class)).contains("\"DUPLICATE_DELIVERY\"");
+    assertThat(secondPaymentSender.nextReply().getBody(String.class))
+        .contains("\"DUPLICATE_DELIVERY\"");
     assertThat(List.of(site().rows().payments(order), site().rows().payments(other)))
         .allSatisfy(payments -> assertThat(payments).isOne());
   }
@@ -295,11 +300,11 @@ interface RequestReplyContract {
             outgoing ->
                 outgoing.setStringProperty(
                     "JMS_AMQP_ContentType", "text/plain;charset=ISO-8859-1"));
-    Message reply = paymentSender.next(request.getJMSMessageID());
+    Message reply = paymentSender.nextReply(request.getJMSMessageID());
     assertThat(summary(reply)).isEqualTo("400 malformed-request");
     assertThat(site().as(Api.OPERATOR).redrive(awaitDeadLetters(paymentSender, 1)).send().status())
         .isEqualTo(200);
-    assertThat(json(paymentSender.next(request.getJMSMessageID())).getString("detail"))
+    assertThat(json(paymentSender.nextReply(request.getJMSMessageID())).getString("detail"))
         .doesNotContain("UTF-8")
         .isEqualTo(json(reply).getString("detail"));
     awaitDeadLetters(paymentSender, 1);
@@ -307,20 +312,21 @@ interface RequestReplyContract {
 
   /** This check applies only to brokers that accept oversized messages. */
   default void assertOversizedMessagesAreRejected() throws JMSException {
-    Requester partner = partner();
+    Requester partner = newOrderSender();
     String largestAllowedBody =
-        partner.order(1) + " ".repeat((1 << 20) - partner.order(1).length());
+        partner.orderJson(1) + " ".repeat((1 << 20) - partner.orderJson(1).length());
     partner.send(
         largestAllowedBody + " ",
         outgoing -> outgoing.setStringProperty("messageId", "long-" + partner.id()));
-    assertThat(summary(partner.next("long-" + partner.id()))).isEqualTo("413 payload-too-large");
+    assertThat(summary(partner.nextReply("long-" + partner.id())))
+        .isEqualTo("413 payload-too-large");
     assertThat(orderCount(partner)).isZero();
     partner.send(largestAllowedBody, any -> {});
-    assertThat(summary(partner.next(partner.id()))).isEqualTo("201");
+    assertThat(summary(partner.nextReply(partner.id()))).isEqualTo("201");
     String order = site().acme().newOrder();
     Requester paymentSender = requester(BrokerUsers.GATEWAY, PaymentQueue.RESULTS);
     paymentSender.send(Settlement.of(order).asEvent() + " ".repeat(2_000_000), any -> {});
-    assertThat(summary(paymentSender.next())).isEqualTo("413 payload-too-large");
+    assertThat(summary(paymentSender.nextReply())).isEqualTo("413 payload-too-large");
     awaitDeadLetters(paymentSender, 1);
     assertThat(
             site()

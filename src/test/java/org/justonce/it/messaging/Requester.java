@@ -22,7 +22,7 @@ record Requester(JmsTemplate jms, String queue, String id) {
     void set(Message request) throws JMSException;
   }
 
-  String order(int quantity) {
+  String orderJson(int quantity) {
     return """
           {"tenant":"acme","reference":"%s","metadata":{"name":"Müller"},"currency":"EUR","lines":[{"sku":"%s","quantity":%d}]}"""
         .formatted(id, TestArchive.sku(43), quantity);
@@ -34,7 +34,7 @@ record Requester(JmsTemplate jms, String queue, String id) {
         session -> {
           Message request = jms.getMessageConverter().toMessage(body, session);
           request.setStringProperty("messageId", id);
-          request.setJMSReplyTo(replies(session));
+          request.setJMSReplyTo(replyQueue(session));
           headers.set(request);
           session.createProducer(session.createQueue(queue)).send(request);
           return request;
@@ -42,30 +42,30 @@ record Requester(JmsTemplate jms, String queue, String id) {
   }
 
   /** Returns the reply queue. Opening a consumer makes ActiveMQ Classic create the queue. */
-  Queue replies(Session session) throws JMSException {
+  Queue replyQueue(Session session) throws JMSException {
     Queue replies = session.createQueue("answers." + id);
     session.createConsumer(replies, "FALSE").close();
     return replies;
   }
 
-  Message next() {
+  Message nextReply() {
     return Objects.requireNonNull(jms.receive("answers." + id), "no reply");
   }
 
-  Message next(String correlationId) {
+  Message nextReply(String correlationId) {
     return Objects.requireNonNull(
         jms.receiveSelected("answers." + id, "JMSCorrelationID = '" + correlationId + "'"),
         "no reply for " + correlationId);
   }
 
   /** Sends a marker request. Replies are ordered, so any extra reply precedes the marker's. */
-  void assertThatNothingMoreCame() throws JMSException {
+  void assertNoMoreReplies() throws JMSException {
     send(
         "{}",
         request -> {
           request.setStringProperty("messageId", "last-" + id);
           request.setJMSCorrelationID("last");
         });
-    assertThat(next().getJMSCorrelationID()).isEqualTo("last");
+    assertThat(nextReply().getJMSCorrelationID()).isEqualTo("last");
   }
 }

@@ -50,7 +50,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   /** The embedded broker has one user. */
   @Override
   public ConnectionFactory broker(String user) {
-    return OtherClients.loggedIn(
+    return ThirdPartyClients.withCredentials(
         new ActiveMQConnectionFactory(site.server().setup().brokerUrl()), ServerSetup.BROKER_USER);
   }
 
@@ -63,16 +63,16 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   @Test
   void aRepeatedOrderIsPlacedOnceAndGetsAReplyEachTime() {
     long totalUnits = site.rows().pieces(sku);
-    MessagePartner.Reply first = partner.ask(ORDERS, "1-" + id, orderJson(1));
+    MessagePartner.Reply first = partner.request(ORDERS, "1-" + id, orderJson(1));
     assertThat(first.status()).isEqualTo(201);
     assertThat(first.body())
         .isEqualTo(site.acme().get(Api.ORDERS + "/" + first.body().getString("id")).send().json());
-    assertThat(partner.ask(ORDERS, "1-" + id, orderJson(1))).isEqualTo(first);
+    assertThat(partner.request(ORDERS, "1-" + id, orderJson(1))).isEqualTo(first);
 
-    MessagePartner.Reply replyToOtherId = partner.ask(ORDERS, "2-" + id, orderJson(1));
+    MessagePartner.Reply replyToOtherId = partner.request(ORDERS, "2-" + id, orderJson(1));
     assertThat(replyToOtherId.status()).isEqualTo(200);
     assertThat(replyToOtherId.body()).isEqualTo(first.body());
-    assertThat(partner.ask(ORDERS, "3-" + id, orderJson(2)).summary())
+    assertThat(partner.request(ORDERS, "3-" + id, orderJson(2)).summary())
         .isEqualTo("409 order-reference-used");
     assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
         .isOne();
@@ -85,7 +85,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
                             "SELECT COUNT(*) FROM reply WHERE message_id LIKE ? AND due_at IS NOT NULL",
                             "%-" + id)
                     == 0);
-    partner.assertThatNothingMoreCame();
+    partner.assertNoMoreReplies();
   }
 
   /** Consumers must leave database connections free for reads and health checks. */
@@ -132,13 +132,13 @@ class RequestsByMessageIT implements UnreadRepliesContract {
             "{\"name\":\"R\",\"currency\":\"EUR\",\"priceMinor\":1}".getBytes(UTF_8))
         .header("Content-Type", "application/json")
         .send();
-    assertThat(partner.ask(ORDERS, "1-" + id, largeOrder).summary())
+    assertThat(partner.request(ORDERS, "1-" + id, largeOrder).summary())
         .isEqualTo("409 insufficient-inventory");
-    assertThat(partner.ask(MOVEMENTS, "m-" + id, movement).status()).isEqualTo(201);
-    assertThat(partner.ask(ORDERS, "1-" + id, largeOrder).summary())
+    assertThat(partner.request(MOVEMENTS, "m-" + id, movement).status()).isEqualTo(201);
+    assertThat(partner.request(ORDERS, "1-" + id, largeOrder).summary())
         .isEqualTo("409 insufficient-inventory");
-    assertThat(partner.ask(ORDERS, "2-" + id, largeOrder).status()).isEqualTo(201);
-    assertThat(partner.ask(MOVEMENTS, "n-" + id, movement).status()).isEqualTo(200);
+    assertThat(partner.request(ORDERS, "2-" + id, largeOrder).status()).isEqualTo(201);
+    assertThat(partner.request(MOVEMENTS, "n-" + id, movement).status()).isEqualTo(200);
     JsonObject stock = site.acme().get(product).send().json();
     assertThat(List.of(stock.getInt("available"), stock.getInt("reserved")))
         .containsExactly(0, 1_000_000);
@@ -147,13 +147,13 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   /** The overdue order is about to expire and free its reference, so the conflict is transient. */
   @Test
   void aTransientFailureIsRetriedInsteadOfSentAsAReply() {
-    String firstOrderId = partner.ask(ORDERS, "1-" + id, orderJson(1)).body().getString("id");
+    String firstOrderId = partner.request(ORDERS, "1-" + id, orderJson(1)).body().getString("id");
     site.rows()
         .run(
             "UPDATE customer_order SET expires_at = created_at - INTERVAL '1 hour' WHERE id = '"
                 + firstOrderId
                 + "'");
-    MessagePartner.Reply reply = partner.ask(ORDERS, "2-" + id, orderJson(1));
+    MessagePartner.Reply reply = partner.request(ORDERS, "2-" + id, orderJson(1));
     assertThat(reply.summary()).isEqualTo("201");
     assertThat(reply.body().getString("id")).isNotEqualTo(firstOrderId);
   }
@@ -161,16 +161,19 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   @Test
   void validationErrorsAreReportedPerField() {
     MessagePartner.Reply rejected =
-        partner.ask(
+        partner.request(
             ORDERS, id, "{\"tenant\":\"user:x\",\"currency\":\"EUR\",\"lines\":[],\"a\":1}");
     assertThat(rejected.summary()).isEqualTo("422 validation-failed");
     assertThat(rejected.body().getJsonArray("errors").getValuesAs(JsonObject.class))
         .extracting(error -> error.getString("field") + " " + error.getString("code"))
         .containsExactly("tenant form", "lines size", "a unknown-member", "reference required");
     assertThat(
-            partner.ask(ORDERS, "y-" + id, orderJson(1).replace("acme", "acmee")).body().toString())
+            partner
+                .request(ORDERS, "y-" + id, orderJson(1).replace("acme", "acmee"))
+                .body()
+                .toString())
         .contains("unknown-tenant");
-    assertThat(partner.ask(ORDERS, "x-" + id, "no json").summary())
+    assertThat(partner.request(ORDERS, "x-" + id, "no json").summary())
         .isEqualTo("400 malformed-request");
   }
 
@@ -221,13 +224,13 @@ class RequestsByMessageIT implements UnreadRepliesContract {
             () ->
                 site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id = ?", "0-" + id)
                     == 1);
-    assertThat(partner.ask(ORDERS, "1-" + id, orderJson(1)).status()).isIn(200, 201);
-    assertThat(partner.ask(ORDERS, "0-" + id, orderJson(1)).status()).isIn(200, 201);
+    assertThat(partner.request(ORDERS, "1-" + id, orderJson(1)).status()).isIn(200, 201);
+    assertThat(partner.request(ORDERS, "0-" + id, orderJson(1)).status()).isIn(200, 201);
   }
 
   @Test
   void noReplyIsSentToAQueueThatThisApplicationReads() {
-    partner.sendForAnother("justonce.payment-results", ORDERS, id, orderJson(1));
+    partner.sendWithReplyQueue("justonce.payment-results", ORDERS, id, orderJson(1));
     try (PaymentQueue queue = site.queue()) {
       await("the dead letter").until(() -> queue.deadMessages().contains(id));
     }

@@ -61,7 +61,7 @@ import org.justonce.it.rig.TestBed;
  * documented {@code broker.xml}. Nodes and broker go away and come back.
  */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
 @Tag("not-per-server")
@@ -284,7 +284,7 @@ class StandAloneBrokerIT {
             .formatted(id, TestArchive.sku(0));
     String answers = "answers." + id;
     try (MessagePartner partner = partner(answers)) {
-      assertThat(partner.ask("justonce.orders", id, order).status()).isEqualTo(201);
+      assertThat(partner.request("justonce.orders", id, order).status()).isEqualTo(201);
       assertThatThrownBy(() -> partner.send(RESULTS, id, order))
           .isInstanceOf(JMSSecurityRuntimeException.class);
       first.server().pause();

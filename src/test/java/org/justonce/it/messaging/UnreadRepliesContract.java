@@ -16,8 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.justonce.it.messaging.PlainSender.Ids;
-import org.justonce.it.messaging.PlainSender.Reading;
+import org.justonce.it.messaging.PlainSender.ReplyMatching;
+import org.justonce.it.messaging.PlainSender.RequestIds;
 import org.justonce.it.rig.BrokerUsers;
 
 /**
@@ -29,38 +29,39 @@ interface UnreadRepliesContract extends RequestReplyContract {
   @ParameterizedTest
   @CsvSource({"SELECTS_OWN_ID, false, true", "SELECTS_JMS_ID, true, false"})
   default void aSenderThatSelectsByTheOtherIdGetsItsReplies(
-      Reading matching, boolean usesTemporaryQueue, boolean setsTimeToLive) throws JMSException {
+      ReplyMatching matching, boolean usesTemporaryQueue, boolean setsTimeToLive)
+      throws JMSException {
     assertThat(
-            new PlainSender(Ids.MESSAGE_ID, matching, usesTemporaryQueue, setsTimeToLive)
-                .run(broker(BrokerUsers.PARTNER), Duration.ofMillis(PATIENCE_MS)))
-        .isEqualTo(PlainSender.RIGHT_REPLIES);
+            new PlainSender(RequestIds.MESSAGE_ID, matching, usesTemporaryQueue, setsTimeToLive)
+                .run(broker(BrokerUsers.PARTNER), Duration.ofMillis(REPLY_TIMEOUT_MS)))
+        .isEqualTo(PlainSender.EXPECTED_REPLIES);
   }
 
   @Test
   default void aSenderWithSeveralOpenRequestsSelectsTheOldestReplyFirst() throws JMSException {
-    Requester partner = partner();
+    Requester partner = newOrderSender();
     List<String> ids = List.of("a" + partner.id(), "unknown-" + partner.id(), "c" + partner.id());
     for (String id : ids) {
       sendAndAwaitReply(partner, id);
     }
     List<String> replies = new ArrayList<>();
     for (String id : ids) {
-      Message reply = partner.next(id);
+      Message reply = partner.nextReply(id);
       assertThat(reply.getStringProperty("messageId")).isEqualTo(id);
       replies.add(PlainSender.summary(reply));
     }
-    assertThat(replies).isEqualTo(PlainSender.RIGHT_REPLIES);
-    partner.assertThatNothingMoreCame();
+    assertThat(replies).isEqualTo(PlainSender.EXPECTED_REPLIES);
+    partner.assertNoMoreReplies();
   }
 
   /** A consumer that is opened during an offer would get the reply under the wrong id. */
   @Test
   default void aReplyIsNotTouchedWhileItsQueueHasNoConsumer() throws JMSException {
-    Requester lateReader = partner();
+    Requester lateReader = newOrderSender();
     String request = sendAndAwaitReply(lateReader, lateReader.id());
     // Once these later replies have been offered, the first reply was due for an offer too.
-    aSenderThatSelectsByTheOtherIdGetsItsReplies(Reading.SELECTS_OWN_ID, false, true);
-    Message reply = lateReader.next();
+    aSenderThatSelectsByTheOtherIdGetsItsReplies(ReplyMatching.SELECTS_OWN_ID, false, true);
+    Message reply = lateReader.nextReply();
     assertThat(reply.getJMSCorrelationID()).isEqualTo(request);
     assertThat(wasOffered(reply)).isFalse();
   }
@@ -68,12 +69,12 @@ interface UnreadRepliesContract extends RequestReplyContract {
   @Test
   default void aSenderThatReadsLateFindsEachReplyOnceInOrderAndUnderItsFirstId()
       throws JMSException {
-    Requester partner = partner();
+    Requester partner = newOrderSender();
     List<String> jmsMessageIds = new ArrayList<>();
     try (Connection idleConnection = broker(BrokerUsers.PARTNER).createConnection()) {
       openIdleConsumer(idleConnection, partner);
-      for (String id : PlainSender.requests()) {
-        jmsMessageIds.add(sendExpiring(partner, id));
+      for (String id : PlainSender.newMessageIds()) {
+        jmsMessageIds.add(sendRequestWithTimeToLive(partner, id));
         await("the end of an offer")
             .pollInSameThread()
             .untilAsserted(
@@ -88,17 +89,17 @@ interface UnreadRepliesContract extends RequestReplyContract {
                 });
       }
     }
-    for (String expected : PlainSender.RIGHT_REPLIES) {
-      assertThat(PlainSender.summary(partner.next())).isEqualTo(expected);
+    for (String expected : PlainSender.EXPECTED_REPLIES) {
+      assertThat(PlainSender.summary(partner.nextReply())).isEqualTo(expected);
     }
-    partner.assertThatNothingMoreCame();
+    partner.assertNoMoreReplies();
   }
 
   /** Opens a consumer on the partner's reply queue with a selector that matches nothing. */
   private static void openIdleConsumer(Connection connection, Requester partner)
       throws JMSException {
     Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
-    session.createConsumer(partner.replies(session), "FALSE");
+    session.createConsumer(partner.replyQueue(session), "FALSE");
   }
 
   /** An offer requeues the reply without its duplicate detection id. */
@@ -107,7 +108,7 @@ interface UnreadRepliesContract extends RequestReplyContract {
   }
 
   private String sendAndAwaitReply(Requester partner, String id) {
-    String request = sendExpiring(partner, id);
+    String request = sendRequestWithTimeToLive(partner, id);
     await()
         .untilAsserted(
             () ->
@@ -118,14 +119,14 @@ interface UnreadRepliesContract extends RequestReplyContract {
   }
 
   /** Returns the JMSMessageID of the request. */
-  default String sendExpiring(Requester partner, String id) {
+  default String sendRequestWithTimeToLive(Requester partner, String id) {
     return partner
         .jms()
         .execute(
             session -> {
               Message request = PlainSender.request(session, id);
-              request.setJMSReplyTo(partner.replies(session));
-              MessageProducer producer = session.createProducer(session.createQueue(QUEUE));
+              request.setJMSReplyTo(partner.replyQueue(session));
+              MessageProducer producer = session.createProducer(session.createQueue(ORDER_QUEUE));
               producer.setTimeToLive(Duration.ofHours(1).toMillis());
               producer.send(request);
               return request.getJMSMessageID();

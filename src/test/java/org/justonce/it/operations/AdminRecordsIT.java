@@ -65,7 +65,7 @@ class AdminRecordsIT {
     order = site.acme().newOrder();
     provider.hold(order);
     CompletableFuture<Answer> stuck = request().sendAsync();
-    await("the provider is asked").until(() -> provider.waiting(order) == 1);
+    await("the provider is asked").until(() -> provider.heldRequestCount(order) == 1);
     return stuck;
   }
 

@@ -113,7 +113,7 @@ class AuthorizationIT {
     }
 
     Set<String> roles() {
-      return RoleTable.of(toString());
+      return RoleTable.allowedRoles(toString());
     }
 
     @Override

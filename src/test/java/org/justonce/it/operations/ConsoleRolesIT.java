@@ -36,7 +36,7 @@ class ConsoleRolesIT {
     ApiKeys.add(bed.onPostgres().rows(), apiKey, "acme", role);
     ConsolePages console = ConsolePages.of(bed.onPostgres(), apiKey);
     for (String page : pages()) {
-      boolean mayOpen = RoleTable.of(page).contains(role);
+      boolean mayOpen = RoleTable.allowedRoles(page).contains(role);
       assertThat(console.open(page).status()).as(page).isEqualTo(mayOpen ? 200 : 403);
       for (MatchResult form :
           FORM.matcher(sourceWithIncludes("admin/" + page)).results().toList()) {
@@ -49,7 +49,7 @@ class ConsoleRolesIT {
         String operation = page + " " + form.group(1);
         assertThat(response.status())
             .as(operation)
-            .isEqualTo(RoleTable.of(operation).contains(role) ? 200 : 403);
+            .isEqualTo(RoleTable.allowedRoles(operation).contains(role) ? 200 : 403);
       }
     }
   }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.ClosedSwitch;
+import org.justonce.it.rig.FailFastFixture;
 import org.justonce.it.rig.Gate;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.OnLibertyOnly;
@@ -259,7 +259,7 @@ class MetricsIT {
   void whatDashboardAndAlertsAskForIsShown() {
     order().key(id).send();
     order().key(id).send();
-    ClosedSwitch.during(
+    FailFastFixture.whileClosed(
         bed, () -> assertThat(order().key(id + "-closed").send().status()).isEqualTo(503));
     Metrics shown = Metrics.of(site);
     Stream.of(Monitoring.dashboard(), Monitoring.rules())
@@ -279,7 +279,7 @@ class MetricsIT {
 
   @Test
   void whyProtectedOperationsAreClosedIsShown() {
-    ClosedSwitch.during(
+    FailFastFixture.whileClosed(
         bed,
         () -> {
           assertThat(closedBy("manual")).isOne();

@@ -27,7 +27,7 @@ import org.justonce.it.rig.RunOrder;
 
 /** Runs the README's first two commands in a clean copy of the sources. */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @Tag("landing")
 @Tag("not-per-server")
 class QuickStartIT {
@@ -55,7 +55,7 @@ class QuickStartIT {
             "-Dliberty.bootstrap.justonce.broker.acceptor=" + brokerUrl,
             "-Dliberty.bootstrap.justonce.payment.providers.demo.url=http://127.0.0.1:"
                 + providerPort);
-    command.environment().put("JVM_ARGS", Maven.QUICK_JVM);
+    command.environment().put("JVM_ARGS", Maven.FAST_JVM_OPTIONS);
     command.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
     Process maven = command.start();
     try {

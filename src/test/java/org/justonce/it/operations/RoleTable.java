@@ -14,7 +14,7 @@ final class RoleTable {
   private RoleTable() {}
 
   /** Returns the roles that may use the operation, and fails if the operation is not listed. */
-  static Set<String> of(String operation) {
+  static Set<String> allowedRoles(String operation) {
     try (Stream<String> lines = Files.lines(FILE)) {
       return lines
           .map(line -> line.split(" {2,}", 2))

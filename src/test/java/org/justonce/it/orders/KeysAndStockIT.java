@@ -15,10 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
-import org.justonce.it.rig.FullDisk;
 import org.justonce.it.rig.Gate;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
+import org.justonce.it.rig.WriteFault;
 
 /** Tests that claiming an idempotency key neither waits for a product lock nor changes stock. */
 class KeysAndStockIT {
@@ -199,8 +199,8 @@ class KeysAndStockIT {
   })
   void aFailedProductUpdateIsAttemptedOnceAndLeavesTheKeyFree(String sqlState, String summary) {
     Call order = site.acme().order(firstSku, 2).key(id);
-    try (FullDisk writeFault =
-        FullDisk.forRows(site.rows(), "product", "NEW.sku = '" + firstSku + "'", sqlState)) {
+    try (WriteFault writeFault =
+        WriteFault.forRows(site.rows(), "product", "NEW.sku = '" + firstSku + "'", sqlState)) {
       assertThat(order.send().summary()).isEqualTo(summary);
       assertThat(writeFault.attempts()).as("by the operation alone").isOne();
     }

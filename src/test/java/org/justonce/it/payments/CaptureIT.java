@@ -42,7 +42,7 @@ class CaptureIT {
 
   @Test
   void aCaptureByHttpIsMadeOnce() {
-    String order = orders.held();
+    String order = orders.placeAuthorizedOrder();
     assertThat(post(site.globex(), order, "capture", "{}").status()).isEqualTo(404);
     assertThat(post(shop, order, "capture", "{\"amountMinor\":10001}").text())
         .contains("capture-too-high");
@@ -59,9 +59,9 @@ class CaptureIT {
 
   @Test
   void ordersAreCapturedExtendedAndReleasedByMessage() {
-    String captured = orders.held();
-    String released = orders.held();
-    String invoice = orders.overdue();
+    String captured = orders.placeAuthorizedOrder();
+    String released = orders.placeAuthorizedOrder();
+    String invoice = orders.placeOverdueInvoice();
     String message = "{\"type\":\"%s\",\"tenant\":\"%s\",\"orderId\":\"%s\"%s}";
     try (MessagePartner partner = MessagePartner.of(site)) {
       assertThat(
@@ -73,7 +73,8 @@ class CaptureIT {
                       message.formatted(
                           "extension", "acme", invoice, ",\"dueAt\":\"2099-01-01T00:00:00Z\""),
                       message.formatted("shipment", "acme", captured, ""))
-                  .map(body -> partner.ask(ORDERS, UUID.randomUUID().toString(), body).status()))
+                  .map(
+                      body -> partner.request(ORDERS, UUID.randomUUID().toString(), body).status()))
           .containsExactly(404, 202, 200, 200, 200, 422);
     }
 
@@ -86,8 +87,8 @@ class CaptureIT {
 
   @Test
   void operatorsSeeExpiringAuthorizationsAndCaptureOrCancelInTheConsole() {
-    String captured = orders.held();
-    String released = orders.held();
+    String captured = orders.placeAuthorizedOrder();
+    String released = orders.placeAuthorizedOrder();
     ConsolePages console = ConsolePages.of(site, Api.OPERATOR);
     assertThat(console.read("index.xhtml")).contains("lapsing authorization");
     assertThat(console.open("orders.xhtml?status=LAPSING").text()).contains(captured, released);
@@ -111,9 +112,9 @@ class CaptureIT {
 
   @Test
   void operatorsCaptureCancelAndAcceptADifferenceByApi() {
-    String authorizedOrder = orders.held();
-    String voidedInvoice = orders.overdue();
-    String discountedInvoice = orders.overdue();
+    String authorizedOrder = orders.placeAuthorizedOrder();
+    String voidedInvoice = orders.placeOverdueInvoice();
+    String discountedInvoice = orders.placeOverdueInvoice();
     String admin = "/api/v1/admin/orders/";
     assertThat(operator.get("/api/v1/admin/orders?overdue=true").send().text())
         .contains(voidedInvoice)
@@ -141,9 +142,9 @@ class CaptureIT {
 
   @Test
   void aTransferIsSplitInTheConsoleAndItsRemainderByApi() {
-    String first = orders.overdue();
-    String second = orders.overdue();
-    String third = orders.overdue();
+    String first = orders.placeOverdueInvoice();
+    String second = orders.placeOverdueInvoice();
+    String third = orders.placeOverdueInvoice();
     String event =
         "{\"type\":\"payment.settled\",\"data\":{\"orderId\":\"INV-1\",\"providerRef\":\"%s\",\"amountMinor\":29800,\"currency\":\"EUR\"}}";
     site.webhooks().as("test-pay").deliver(first, event.formatted(first)).send();

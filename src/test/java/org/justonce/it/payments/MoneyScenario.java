@@ -1,6 +1,5 @@
 package org.justonce.it.payments;
 
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,10 +57,10 @@ final class MoneyScenario extends RandomScenario {
     } else if (choice < 93) {
       openPaymentPage(random, actionId);
     } else if (choice < 96) {
-      cancel(random, actionId, any(random, orders));
+      cancel(random, actionId, pick(random, orders));
     } else {
       String lastField = ",\"acceptDifference\":" + random.nextBoolean() + "}";
-      resolveUnapplied(random, actionId, Api.applyTo(any(random, orders)).replace("}", lastField));
+      resolveUnapplied(random, actionId, Api.applyTo(pick(random, orders)).replace("}", lastField));
     }
   }
 
@@ -70,11 +69,11 @@ final class MoneyScenario extends RandomScenario {
     long amount = random.nextInt(4) == 0 ? TOTAL : 1 + random.nextInt((int) TOTAL / 2);
     Settlement payment =
         payments.isEmpty() || random.nextInt(4) > 0
-            ? new Settlement(PROVIDER, "ref-" + actionId, any(random, orders), amount, "EUR")
-            : any(random, payments);
+            ? new Settlement(PROVIDER, "ref-" + actionId, pick(random, orders), amount, "EUR")
+            : pick(random, payments);
     payments.add(payment);
     Channel channel = anyChannel(random);
-    Optional<Answer> response = report(random, channel, actionId, payment);
+    Optional<Answer> response = reportPayment(random, channel, actionId, payment);
     if (channel != Channel.API || response.orElseThrow().status() < 300) {
       acknowledgedAmountsByRef.put(payment.providerRef(), payment.amountMinor());
     }
@@ -98,8 +97,8 @@ final class MoneyScenario extends RandomScenario {
     if (candidates.isEmpty()) {
       return;
     }
-    Settlement payment = any(random, candidates);
-    String type = any(random, REVERSAL_TYPES);
+    Settlement payment = pick(random, candidates);
+    String type = pick(random, REVERSAL_TYPES);
     String field = type.equals("payment.refunded") ? "refundRef" : "disputeRef";
     String event =
         payment
@@ -114,7 +113,7 @@ final class MoneyScenario extends RandomScenario {
 
   /** The provider reports half of the opened pages as failed. */
   private void openPaymentPage(Random random, String actionId) {
-    String order = any(random, orders);
+    String order = pick(random, orders);
     Answer page = send(random, node -> node.acme().requestPayment(order, PROVIDER).key(actionId));
     if (page.status() == 202 && random.nextBoolean()) {
       String event =

@@ -257,7 +257,7 @@ class PartialPaymentsIT {
     String order = placeOrder(true);
     provider.hold(order);
     CompletableFuture<Answer> fullAmountPage = shop.requestPayment(order, "test-pay").sendAsync();
-    await("the question").until(() -> provider.waiting(order) == 1);
+    await("the question").until(() -> provider.heldRequestCount(order) == 1);
     shop.pay(part(order, 400)).send();
     provider.release(order);
     assertThat(fullAmountPage.join().summary()).isEqualTo("502 provider-failed");

@@ -116,7 +116,7 @@ abstract class PaymentRequestsContract {
     assertThat(provider.lastRequest(order).headers().get("Authorization"))
         .as("no key is configured")
         .isNull();
-    assertThat(provider.keys(order)).isEqualTo(2);
+    assertThat(provider.distinctKeyCount(order)).isEqualTo(2);
     assertThat(rows()).isEqualTo(2);
   }
 
@@ -129,7 +129,7 @@ abstract class PaymentRequestsContract {
             .mapToObj(i -> i == 0 ? request(i) : request(i).key(id + "-" + i))
             .map(Call::sendWhileBusyAsync)
             .toList();
-    await().until(() -> provider.waiting(order) == callers);
+    await().until(() -> provider.heldRequestCount(order) == callers);
     provider.release(order);
 
     assertThat(answers)
@@ -137,7 +137,7 @@ abstract class PaymentRequestsContract {
         .allSatisfy(answer -> assertThat(answer.status()).as(answer.text()).isEqualTo(202))
         .extracting(Answer::text)
         .containsOnly(answers.get(0).join().text());
-    assertThat(provider.keys(order)).isEqualTo(1);
+    assertThat(provider.distinctKeyCount(order)).isEqualTo(1);
     assertThat(rows()).isEqualTo(1);
   }
 
@@ -180,7 +180,7 @@ abstract class PaymentRequestsContract {
     provider.respond(order, status, "");
     assertThat(request(0).key(id).send().summary()).isEqualTo("502 provider-failed");
     assertThat(request(1).key(id).send().status()).isEqualTo(202);
-    assertThat(provider.keys(order)).isEqualTo(2);
+    assertThat(provider.distinctKeyCount(order)).isEqualTo(2);
   }
 
   /** The customer's card was declined. */
@@ -220,7 +220,7 @@ abstract class PaymentRequestsContract {
     assertThat(operator.post(path + "/" + PROVIDER + "/end", reason).send().text())
         .isEqualTo("{\"ended\":false}");
     assertThat(request(1).send().status()).isEqualTo(202);
-    assertThat(provider.keys(order)).isEqualTo(2);
+    assertThat(provider.distinctKeyCount(order)).isEqualTo(2);
     assertThat(operator.post(path + "/" + PROVIDER + "/end", reason).send().text())
         .as("the next attempt is another one")
         .isEqualTo("{\"ended\":false}");
@@ -236,7 +236,7 @@ abstract class PaymentRequestsContract {
             .formatted(order, id);
     assertThat(site.webhooks().as(PROVIDER).deliver(id, event).send().text()).contains("NOTED");
     assertThat(request(1).key(id).send().status()).isEqualTo(202);
-    assertThat(provider.keys(order)).isEqualTo(2);
+    assertThat(provider.distinctKeyCount(order)).isEqualTo(2);
   }
 
   /** Nobody knows which of the two has opened the payment that ends. */
@@ -259,7 +259,7 @@ abstract class PaymentRequestsContract {
         .as("it has ended before")
         .contains("NOTED");
     assertThat(request(1).send().status()).isEqualTo(202);
-    assertThat(provider.keys(order)).isEqualTo(3);
+    assertThat(provider.distinctKeyCount(order)).isEqualTo(3);
   }
 
   /** It recognises the order and not our key. */
@@ -283,7 +283,7 @@ abstract class PaymentRequestsContract {
   void aRefusalDoesNotEndWhatARivalHasOpened() {
     provider.fail(order, "refuse-late");
     CompletableFuture<Answer> refused = request(0).key(id).sendAsync();
-    await().until(() -> provider.waiting(order) == 1);
+    await().until(() -> provider.heldRequestCount(order) == 1);
     Answer opened = request(1).key(id + "-2").send();
     assertThat(opened.status()).as(opened.text()).isEqualTo(202);
     provider.release(order);
@@ -332,7 +332,7 @@ abstract class PaymentRequestsContract {
     provider.fail(order, how);
     node(0).requestPayment(order, PROVIDER).key(id).send().assertStatus(202);
     assertThat(provider.requestCount(order)).isEqualTo(2);
-    assertThat(provider.keys(order)).isEqualTo(1);
+    assertThat(provider.distinctKeyCount(order)).isEqualTo(1);
     assertThat(rows()).isEqualTo(1);
   }
 
@@ -367,7 +367,7 @@ abstract class PaymentRequestsContract {
     assertThat(retry.status()).as(retry.text()).isEqualTo(202);
     assertThat(retry.isReplay()).isFalse();
     assertThat(provider.requestCount(order)).isBetween(2, tries + 1);
-    assertThat(provider.keys(order)).isEqualTo(1);
+    assertThat(provider.distinctKeyCount(order)).isEqualTo(1);
     assertThat(rows()).isEqualTo(1);
   }
 
@@ -401,7 +401,7 @@ abstract class PaymentRequestsContract {
   void anOrderThatIsCancelledWhileTheProviderIsAskedKeepsNoPayment() {
     provider.hold(order);
     CompletableFuture<Answer> asking = request(0).key(id).sendAsync();
-    await().until(() -> provider.waiting(order) == 1);
+    await().until(() -> provider.heldRequestCount(order) == 1);
     assertThat(node(1).cancel(order).send().status()).isEqualTo(200);
     provider.release(order);
 
@@ -484,7 +484,7 @@ abstract class PaymentRequestsContract {
   void thePaymentOfAnEndedAttemptIsNotThatOfTheNext() {
     provider.hold(order);
     CompletableFuture<Answer> late = request(0).sendAsync();
-    await().until(() -> provider.waiting(order) == 1);
+    await().until(() -> provider.heldRequestCount(order) == 1);
     String end = "{\"attempt\":1,\"reason\":\"the provider shows none\"}";
     String path = Api.ADMIN_ORDERS + "/" + order + "/payment-requests/" + PROVIDER + "/end";
     assertThat(site.as(Api.OPERATOR).post(path, end).send().text()).contains("true");

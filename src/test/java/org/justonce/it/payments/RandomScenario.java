@@ -92,33 +92,33 @@ abstract class RandomScenario {
     return "ref-" + id + "%";
   }
 
-  static <T> T any(Random random, List<T> list) {
+  static <T> T pick(Random random, List<T> list) {
     return list.get(random.nextInt(list.size()));
   }
 
   static Channel anyChannel(Random random) {
-    return any(random, List.of(Channel.values()));
+    return pick(random, List.of(Channel.values()));
   }
 
   /** Sends a request to random nodes until the response is final, and checks its status. */
   final Answer send(Random random, Function<Site, Call> request) {
     Answer response;
     do {
-      response = request.apply(any(random, nodes)).send();
+      response = request.apply(pick(random, nodes)).send();
     } while (RETRYABLE.contains(response.summary()));
     assertThat(response.status()).as(response.text()).isIn(expectedStatuses);
     return response;
   }
 
   /** Reports a payment to a random node. The queue channel returns no response. */
-  final Optional<Answer> report(
+  final Optional<Answer> reportPayment(
       Random random, Channel channel, String deliveryId, Settlement payment) {
     return switch (channel) {
       case API -> Optional.of(send(random, node -> node.acme().pay(payment).key(deliveryId)));
       case WEBHOOK ->
           Optional.of(sendWebhook(random, payment.provider(), deliveryId, payment.asCallback()));
       case QUEUE -> {
-        PaymentQueue queue = any(random, queues);
+        PaymentQueue queue = pick(random, queues);
         synchronized (queue) {
           queue.send(deliveryId, payment.asEvent());
         }
@@ -140,7 +140,7 @@ abstract class RandomScenario {
     String sql = "SELECT id FROM payment WHERE status = 'UNAPPLIED' AND provider_ref LIKE ?";
     List<String> unapplied = nodes.get(0).rows().run(sql, referencePattern());
     if (!unapplied.isEmpty()) {
-      String payment = any(random, unapplied);
+      String payment = pick(random, unapplied);
       String decision = random.nextInt(4) == 0 ? Api.refund() : applyBody;
       send(random, node -> node.as(Api.OPERATOR).resolve(payment, decision).key(key));
     }

@@ -183,7 +183,7 @@ abstract class RefundsContract {
     refund(shop, amountJson(30)).send();
     awaitFirstRefund("DONE");
     assertThat(provider.requestCount(refundsOf(order))).isGreaterThan(1);
-    assertThat(provider.keys(refundsOf(order))).isOne();
+    assertThat(provider.distinctKeyCount(refundsOf(order))).isOne();
     assertThat(refundedMinor()).isEqualTo(30);
   }
 
@@ -256,7 +256,9 @@ abstract class RefundsContract {
   void aWebhookThatOvertakesTheProvidersResponseEndsTheRefund() {
     provider.hold(refundsOf(order));
     String refund = refund(shop, amountJson(30)).send().json().getString("id");
-    await("the question").atMost(TIMEOUT).until(() -> provider.waiting(refundsOf(order)) == 1);
+    await("the question")
+        .atMost(TIMEOUT)
+        .until(() -> provider.heldRequestCount(refundsOf(order)) == 1);
     String webhookJson =
         "\"amountMinor\":30,\"refundRef\":\"re-%s\",\"refundId\":\"%s\"".formatted(id, refund);
     assertThat(report("payment.refunded", webhookJson)).isEqualTo("NOTED");

@@ -58,14 +58,14 @@ final class StockScenario extends RandomScenario {
     } else if (choice < 75) {
       pay(random, actionId, 1 + random.nextInt(50));
     } else if (choice < 83) {
-      cancel(random, actionId, any(random, orders).id());
+      cancel(random, actionId, pick(random, orders).id());
     } else if (choice < 88) {
-      resolveUnapplied(random, actionId, Api.applyTo(any(random, orders).id()));
+      resolveUnapplied(random, actionId, Api.applyTo(pick(random, orders).id()));
     } else if (choice < 93) {
       moveStockTwice(random, actionId);
     } else {
       String expire = "UPDATE customer_order SET expires_at = created_at WHERE id = ?";
-      nodes.get(0).rows().run(expire, any(random, orders).id());
+      nodes.get(0).rows().run(expire, pick(random, orders).id());
     }
   }
 
@@ -88,7 +88,7 @@ final class StockScenario extends RandomScenario {
   }
 
   private void pay(Random random, String actionId, long excessMinor) {
-    PlacedOrder order = any(random, orders);
+    PlacedOrder order = pick(random, orders);
     long amount = order.totalMinor() + excessMinor;
     Settlement payment =
         new Settlement(Settlement.PROVIDER, "ref-" + actionId, order.id(), amount, "EUR");
@@ -100,12 +100,12 @@ final class StockScenario extends RandomScenario {
     if (deliveries.isEmpty()) {
       return;
     }
-    Delivery earlier = any(random, deliveries);
+    Delivery earlier = pick(random, deliveries);
     Settlement payment = earlier.payment();
     switch (random.nextInt(4)) {
       case 0 -> deliver(random, earlier);
       case 1 -> deliver(random, actionId, payment);
-      case 2 -> deliver(random, actionId, payment.withOrder(any(random, orders).id()));
+      case 2 -> deliver(random, actionId, payment.withOrder(pick(random, orders).id()));
       default -> deliver(random, actionId, payment.withAmount(payment.amountMinor() + 1));
     }
   }
@@ -118,7 +118,7 @@ final class StockScenario extends RandomScenario {
     deliveries.add(delivery);
     Set<String> expected =
         delivery.channel() == Channel.API ? PAYMENT_API_RESPONSES : Set.of("200");
-    report(random, delivery.channel(), delivery.id(), delivery.payment())
+    reportPayment(random, delivery.channel(), delivery.id(), delivery.payment())
         .ifPresent(
             response ->
                 assertThat(response.summary())
@@ -128,7 +128,7 @@ final class StockScenario extends RandomScenario {
 
   /** Sends one stock movement under two keys. */
   private void moveStockTwice(Random random, String reference) {
-    String sku = any(random, skus);
+    String sku = pick(random, skus);
     long quantity = random.nextBoolean() ? 3 : -2;
     for (int i = 0; i < 2; i++) {
       String key = reference + "-" + i;

@@ -51,7 +51,7 @@ class StripeIT {
   StripeIT(TestBed bed) {
     site =
         Site.onDerby(
-            bed.start(stripe.providerOf(ServerSetup.derby("stripe", bed.testArchive()), "PT24H")));
+            bed.start(stripe.applyTo(ServerSetup.derby("stripe", bed.testArchive()), "PT24H")));
     shop = site.acme();
   }
 
@@ -99,7 +99,8 @@ class StripeIT {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
       mac.init(
-          new SecretKeySpec(StripeServer.SECRET.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+          new SecretKeySpec(
+              StripeServer.WEBHOOK_SECRET.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
       return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
@@ -240,7 +241,7 @@ class StripeIT {
   @Test
   void aRetryAfterALostResponseOpensNoSecondSession() {
     String order = shop.newOrder();
-    stripe.api.failNext(StripeApi.Fault.LOST);
+    stripe.api.failNext(StripeApi.Fault.RESPONSE_LOST);
     openSession(order);
     assertThat(stripe.sessions(order)).hasSize(1);
   }
@@ -249,7 +250,7 @@ class StripeIT {
   @ParameterizedTest
   @EnumSource(
       value = StripeApi.Fault.class,
-      names = {"FAILED_BEFORE", "FAILED_AFTER"})
+      names = {"ERROR_BEFORE_EFFECT", "ERROR_AFTER_EFFECT"})
   void aFailureDoesNotKeepAnOrderFromBeingPaid(StripeApi.Fault fault) {
     String order = shop.newOrder();
     stripe.api.failNext(fault);
@@ -262,7 +263,7 @@ class StripeIT {
   @Test
   void theSessionOfAFailedRequestExpiresWithoutEffect() {
     String order = shop.newOrder();
-    stripe.api.failNext(StripeApi.Fault.FAILED_AFTER);
+    stripe.api.failNext(StripeApi.Fault.ERROR_AFTER_EFFECT);
     requestPayment(order);
     String second = openSession(order);
     JsonObject abandonedSession = stripe.sessions(order).get(0);
@@ -285,7 +286,7 @@ class StripeIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"LOST", "FAILED_AFTER", "RATE_LIMITED"})
+  @EnumSource(names = {"RESPONSE_LOST", "ERROR_AFTER_EFFECT", "RATE_LIMITED"})
   void aRefundWithAnUnknownOutcomeIsMadeOnce(StripeApi.Fault fault) {
     String order = shop.newOrder();
     String intent = pay(order).getString("id");
@@ -388,7 +389,7 @@ class StripeIT {
   @Test
   void anUnappliedPaymentIsRefundedOnce() {
     String order = shop.newOrder();
-    String intent = stripe.ledger.payElsewhere(70, Map.of("orderId", order));
+    String intent = stripe.ledger.payAnotherApplication(70, Map.of("orderId", order));
     deliver(event("payment_intent.succeeded", stripe.ledger.get(intent)));
     String payment =
         "/api/v1/admin/payments/"
@@ -401,7 +402,7 @@ class StripeIT {
     }
 
     await().until(() -> operator.get(payment).send().json().getString("status").equals("REFUNDED"));
-    assertThat(stripe.ledger.refunded(intent, "succeeded")).isEqualTo(70);
+    assertThat(stripe.ledger.refundedAmount(intent, "succeeded")).isEqualTo(70);
     assertThat(operator.get("/api/v1/admin/refunds").send().text()).contains(intent);
   }
 }

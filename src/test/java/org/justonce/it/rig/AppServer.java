@@ -71,7 +71,7 @@ public final class AppServer implements AutoCloseable {
 
   /** Starts a server and does not wait. */
   static AppServer launch(ServerSetup setup, ServerKind kind) {
-    return launch(setup, kind.layDown(setup));
+    return launch(setup, kind.createHome(setup));
   }
 
   /** Starts a server in folders that are laid down already, and does not wait. */
@@ -83,7 +83,7 @@ public final class AppServer implements AutoCloseable {
 
   /** Starts the process; the server must not be running. */
   public void launch() {
-    ServerStarts.count();
+    ServerStarts.recordStart();
     if (process != null) {
       // a killed JVM may count as ended before its last thread has let go of the port
       await("the port of " + setup.name())
@@ -91,7 +91,8 @@ public final class AppServer implements AutoCloseable {
           .until(() -> Ports.isFree(setup.httpPort()));
     }
     failuresBefore = failures();
-    List<String> command = new ArrayList<>(setup.disk().map(SmallDisk::command).orElse(List.of()));
+    List<String> command =
+        new ArrayList<>(setup.disk().map(SmallDisk::commandPrefix).orElse(List.of()));
     command.addAll(List.of("/bin/sh", "-c", ENDING_WITH_THE_TESTS));
     command.addAll(folder.command());
     ProcessBuilder builder = new ProcessBuilder(command);
@@ -101,11 +102,11 @@ public final class AppServer implements AutoCloseable {
     environment.putAll(folder.environment());
     environment.putAll(setup.environment());
     builder.redirectErrorStream(true);
-    builder.redirectOutput(ProcessBuilder.Redirect.appendTo(folder.console().toFile()));
+    builder.redirectOutput(ProcessBuilder.Redirect.appendTo(folder.consoleLog().toFile()));
     try {
       if (!(folder instanceof ServerFolder)) {
         // the others would go on with the log of the start before
-        Files.deleteIfExists(folder.messages());
+        Files.deleteIfExists(folder.serverLog());
       }
       process = builder.start();
     } catch (IOException e) {
@@ -139,7 +140,7 @@ public final class AppServer implements AutoCloseable {
 
   /** How often an application has not started, since the first start of the server. */
   private long failures() {
-    return Files.exists(folder.console())
+    return Files.exists(folder.consoleLog())
         ? console().lines().filter(line -> line.contains(folder.startFailureText())).count()
         : 0;
   }
@@ -188,12 +189,12 @@ public final class AppServer implements AutoCloseable {
   /** What the server has logged since its last start. */
   public String log() {
     return UncheckedIo.get(
-        () -> Files.exists(folder.messages()) ? Files.readString(folder.messages()) : "");
+        () -> Files.exists(folder.serverLog()) ? Files.readString(folder.serverLog()) : "");
   }
 
   /** The warnings and errors of all its starts, as its standard output has them. */
   public String console() {
-    return UncheckedIo.get(() -> Files.readString(folder.console()));
+    return UncheckedIo.get(() -> Files.readString(folder.consoleLog()));
   }
 
   /**
@@ -272,7 +273,7 @@ public final class AppServer implements AutoCloseable {
 
   /** Gives the running server one more application, under the name of its archive. */
   public void deploy(Path war) {
-    folder.dropIn(war);
+    folder.hotDeploy(war);
   }
 
   /**

@@ -88,7 +88,7 @@ final class BrokerMain {
         new ActiveMQJAASSecurityManager(InVMLoginModule.class.getName(), users));
     server.start();
     ActiveMQServer broker = server.getActiveMQServer();
-    broker.registerBrokerPlugin(new BrokerStall(broker, Path.of(arguments[1])));
+    broker.registerBrokerPlugin(new JournalStallPlugin(broker, Path.of(arguments[1])));
     System.out.println(READY);
   }
 }

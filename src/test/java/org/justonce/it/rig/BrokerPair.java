@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 /** A primary broker and its backup as the manual configures them, with connectors and TLS. */
 public final class BrokerPair implements AutoCloseable {
 
-  public static final String ANNOUNCED = "AMQ221031";
+  public static final String BACKUP_READY_LOG_CODE = "AMQ221031";
 
   private static final Duration TAKEOVER_TIMEOUT = Duration.ofMinutes(3);
 
@@ -109,7 +109,7 @@ public final class BrokerPair implements AutoCloseable {
   }
 
   /** Returns the setup with this pair as its broker. */
-  public ServerSetup brokerOf(ServerSetup setup) {
+  public ServerSetup applyTo(ServerSetup setup) {
     return setup
         .withBroker("remote")
         .without("justonce.broker.acceptor")
@@ -139,7 +139,7 @@ public final class BrokerPair implements AutoCloseable {
   /** Lets a frozen primary go on until the quorum stops it, and then starts it anew. */
   public void thawAndFailBack() {
     primary.resume();
-    await("a primary that stops itself").until(primary::hasGivenUp);
+    await("a primary that stops itself").until(primary::hasShutDown);
     failBack();
   }
 
@@ -158,7 +158,9 @@ public final class BrokerPair implements AutoCloseable {
 
   private void awaitReplica() {
     if (!sharesStore) {
-      await("a replica").atMost(TAKEOVER_TIMEOUT).until(() -> backup.log().contains(ANNOUNCED));
+      await("a replica")
+          .atMost(TAKEOVER_TIMEOUT)
+          .until(() -> backup.log().contains(BACKUP_READY_LOG_CODE));
     }
   }
 

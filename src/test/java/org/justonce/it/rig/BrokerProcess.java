@@ -93,8 +93,8 @@ public final class BrokerProcess implements AutoCloseable {
       Optional<SmallDisk> disk) {
     Path folder = newFolder();
     ProcessBuilder command = new ProcessBuilder();
-    command.command().addAll(disk.map(SmallDisk::command).orElse(List.of()));
-    command.command().add(java());
+    command.command().addAll(disk.map(SmallDisk::commandPrefix).orElse(List.of()));
+    command.command().add(javaExecutable());
     command.command().addAll(FAST_JVM_OPTIONS);
     command.command().add("-Dartemis.instance=" + disk.map(SmallDisk::folder).orElse(folder));
     command.command().addAll(properties);
@@ -125,7 +125,7 @@ public final class BrokerProcess implements AutoCloseable {
   /** Starts the broker that Open Liberty would embed for this setup. */
   public static BrokerProcess startAsEmbedded(ServerSetup setup) {
     Path folder = newFolder();
-    List<String> command = new ArrayList<>(List.of(java()));
+    List<String> command = new ArrayList<>(List.of(javaExecutable()));
     command.addAll(FAST_JVM_OPTIONS);
     setup.settings().forEach((name, value) -> command.add("-D" + name + "=" + value));
     command.addAll(
@@ -148,7 +148,7 @@ public final class BrokerProcess implements AutoCloseable {
   public static BrokerProcess startClassic() {
     int port = Ports.free();
     Path folder = newFolder();
-    ProcessBuilder command = new ProcessBuilder(java()).directory(folder.toFile());
+    ProcessBuilder command = new ProcessBuilder(javaExecutable()).directory(folder.toFile());
     command.command().addAll(FAST_JVM_OPTIONS);
     command
         .command()
@@ -157,7 +157,9 @@ public final class BrokerProcess implements AutoCloseable {
                 "-Dactivemq.data=" + folder,
                 "-Djustonce.broker.port=" + port,
                 "-cp",
-                BuildOutput.fetched("activemq") + "/*:" + System.getProperty("java.class.path"),
+                BuildOutput.downloadFolder("activemq")
+                    + "/*:"
+                    + System.getProperty("java.class.path"),
                 ClassicBrokerMain.class.getName(),
                 CONFIGURATION.resolveSibling("activemq.xml").toUri().toString()));
     for (String user :
@@ -249,7 +251,7 @@ public final class BrokerProcess implements AutoCloseable {
     }
   }
 
-  static String java() {
+  static String javaExecutable() {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
@@ -314,13 +316,13 @@ public final class BrokerProcess implements AutoCloseable {
 
   /** Restarts the broker if it has shut itself down, as it does on a full disk. */
   public void restartIfStopped() {
-    if (hasGivenUp()) {
+    if (hasShutDown()) {
       kill();
       restart();
     }
   }
 
-  boolean hasGivenUp() {
+  boolean hasShutDown() {
     return !process.isAlive() || log().contains(IO_ERROR_LOG_CODE);
   }
 

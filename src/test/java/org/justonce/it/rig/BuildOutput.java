@@ -18,7 +18,7 @@ public final class BuildOutput {
     return existing(FOLDER.resolve("liberty/wlp"));
   }
 
-  public static Path archive() {
+  public static Path productWar() {
     return existing(FOLDER.resolve("justonce.war"));
   }
 
@@ -37,23 +37,23 @@ public final class BuildOutput {
   }
 
   /** A file of a separately published library, such as {@code justonce-layers.pom}. */
-  public static Path ofLibraries(String name) {
+  public static Path libraryFile(String name) {
     return existing(FOLDER.resolve(name));
   }
 
   /** The folder with the setup scripts and libraries for WildFly and Payara. */
-  static Path servers() {
+  static Path serverSetupFolder() {
     return serverJar().resolveSibling("servers");
   }
 
   /** The distribution of an application server other than Open Liberty. */
   static Path distribution(String name) {
-    fetched(name);
+    downloadFolder(name);
     return onlyEntryOf(name);
   }
 
   /** A folder that the build downloads only in a profile such as {@code -Pproof}. */
-  public static Path fetched(String name) {
+  public static Path downloadFolder(String name) {
     Path folder = FOLDER.resolve(name);
     if (!Files.exists(folder)) {
       throw new IllegalStateException(folder + " is missing: add -Pproof to the command");

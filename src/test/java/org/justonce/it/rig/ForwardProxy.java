@@ -31,7 +31,7 @@ public final class ForwardProxy implements AutoCloseable {
   }
 
   /** Returns the settings for using this proxy. The correct password is "secret". */
-  public OutboundProxy with(String password, String bypassedHosts) {
+  public OutboundProxy clientSettings(String password, String bypassedHosts) {
     return new OutboundProxy(
         Optional.of("http://ann:" + password + "@127.0.0.1:" + port), bypassedHosts);
   }

@@ -3,11 +3,11 @@ package org.justonce.it.rig;
 import java.util.List;
 
 /** The fixture that gateway tests share: a server with gateway routes, and its backend stub. */
-public record GatewayFixture(Site site, BackService service) {
+public record GatewayFixture(Site site, BackendStub service) {
 
-  public static final String ACME = "key-of-acme-for-the-gateway";
-  public static final String GLOBEX = "key-of-globex-for-the-gateway";
-  public static final String SECRET = "secret-of-the-route";
+  public static final String ACME_KEY = "key-of-acme-for-the-gateway";
+  public static final String GLOBEX_KEY = "key-of-globex-for-the-gateway";
+  public static final String ROUTE_SECRET = "secret-of-the-route";
   public static final int MAX_BYTES = 100_000;
 
   /**
@@ -17,7 +17,7 @@ public record GatewayFixture(Site site, BackService service) {
    * check; {@code tuned} has the rarer settings; and {@code gone} points at a closed port.
    */
   static GatewayFixture start(TestBed bed) {
-    BackService service = bed.keep(new BackService());
+    BackendStub service = bed.keep(new BackendStub());
     PostgresDatabase database = bed.postgres().create("gateway");
     String routes = "justonce.gateway.routes.";
     ServerSetup setup = ServerSetup.postgres("gateway", bed.testArchive(), database);
@@ -29,7 +29,7 @@ public record GatewayFixture(Site site, BackService service) {
     }
     setup =
         setup
-            .with(routes + "shop.secret", SECRET)
+            .with(routes + "shop.secret", ROUTE_SECRET)
             .with(routes + "once.delivery", "at-most-once")
             .with(routes + "once.key-required", "true")
             .with(routes + "hasty-once.delivery", "at-most-once")
@@ -49,8 +49,8 @@ public record GatewayFixture(Site site, BackService service) {
             .with("justonce.idempotency.max-response-bytes", String.valueOf(MAX_BYTES))
             .with("justonce.http.max-request-bytes", String.valueOf(MAX_BYTES));
     Site site = new Site(bed.start(setup), database.rows());
-    ApiKeys.add(site.rows(), ACME, "K\u00f6ln 1", "acme", "gateway");
-    ApiKeys.add(site.rows(), GLOBEX, "globex", "gateway");
+    ApiKeys.add(site.rows(), ACME_KEY, "K\u00f6ln 1", "acme", "gateway");
+    ApiKeys.add(site.rows(), GLOBEX_KEY, "globex", "gateway");
     return new GatewayFixture(site, service);
   }
 }

@@ -30,7 +30,7 @@ final class Installation {
       ServerFolder.delete(home.resolve(pathCreatedByScript));
       run(
           "sh",
-          BuildOutput.servers().resolve(name + "/setup.sh").toString(),
+          BuildOutput.serverSetupFolder().resolve(name + "/setup.sh").toString(),
           home.toString(),
           String.valueOf(Ports.free()));
       Files.writeString(marker, fingerprint);
@@ -40,8 +40,8 @@ final class Installation {
 
   private String fingerprint() throws IOException {
     StringBuilder inputs = new StringBuilder();
-    try (Stream<Path> scripts = Files.list(BuildOutput.servers().resolve(name));
-        Stream<Path> libraries = Files.list(BuildOutput.servers())) {
+    try (Stream<Path> scripts = Files.list(BuildOutput.serverSetupFolder().resolve(name));
+        Stream<Path> libraries = Files.list(BuildOutput.serverSetupFolder())) {
       for (Path script : scripts.sorted().toList()) {
         inputs.append(Files.readString(script));
       }

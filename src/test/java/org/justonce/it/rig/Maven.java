@@ -11,11 +11,12 @@ import java.util.stream.Stream;
 public final class Maven {
 
   /** JVM options that turn off the optimizing compiler, which would take CPU from other tests. */
-  public static final String QUICK_JVM = "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m";
+  public static final String FAST_JVM_OPTIONS =
+      "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m";
 
   /** Selects the serial collector, overriding MAVEN_OPTS, because it needs less CPU than G1. */
   private static final String OPTIONS =
-      QUICK_JVM + " -XX:-UseG1GC -XX:-UseParallelGC -XX:+UseSerialGC -Xmn400m";
+      FAST_JVM_OPTIONS + " -XX:-UseG1GC -XX:-UseParallelGC -XX:+UseSerialGC -Xmn400m";
 
   private Maven() {}
 

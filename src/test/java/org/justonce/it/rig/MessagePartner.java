@@ -47,7 +47,7 @@ public final class MessagePartner implements AutoCloseable {
   }
 
   /** A reply message, whose status is an HTTP status code. */
-  public record Reply(int status, String subject, JsonObject body) {
+  public record Reply(int status, String correlationId, JsonObject body) {
 
     /** The status, followed by the problem code of an error. */
     public String summary() {
@@ -60,7 +60,8 @@ public final class MessagePartner implements AutoCloseable {
     send(queue, messageId, body, replyQueue);
   }
 
-  public void sendForAnother(String otherReplyQueue, String queue, String messageId, String body) {
+  public void sendWithReplyQueue(
+      String otherReplyQueue, String queue, String messageId, String body) {
     send(queue, messageId, body, context.createQueue(otherReplyQueue));
   }
 
@@ -88,14 +89,14 @@ public final class MessagePartner implements AutoCloseable {
   }
 
   /** Sends a request and waits for its reply. */
-  public Reply ask(String queue, String messageId, String body) {
+  public Reply request(String queue, String messageId, String body) {
     send(queue, messageId, body);
     Reply reply = receive();
-    assertThat(reply.subject()).isEqualTo(messageId);
+    assertThat(reply.correlationId()).isEqualTo(messageId);
     return reply;
   }
 
-  public void assertThatNothingMoreCame() {
+  public void assertNoMoreReplies() {
     assertThat(consumer.receive(NO_REPLY_WAIT.toMillis())).isNull();
   }
 

@@ -18,12 +18,12 @@ public record PayLaterOrders(Site site, Api shop) {
     return shop.post(Api.ORDERS, body.formatted(fields)).send().orderId();
   }
 
-  public String overdue() {
+  public String placeOverdueInvoice() {
     return place("\"dueAt\":\"2020-01-01T00:00:00Z\"");
   }
 
   /** Returns the order's id, which is also the providerRef. The hold expires in an hour. */
-  public String held() {
+  public String placeAuthorizedOrder() {
     String order = place("\"capture\":\"manual\"");
     String event =
         """

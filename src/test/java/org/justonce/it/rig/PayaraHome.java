@@ -61,12 +61,12 @@ final class PayaraHome implements ServerHome {
   }
 
   @Override
-  public Path console() {
+  public Path consoleLog() {
     return root.resolve("console.log");
   }
 
   @Override
-  public Path messages() {
+  public Path serverLog() {
     return root.resolve("justonce/logs/server.log");
   }
 
@@ -77,9 +77,9 @@ final class PayaraHome implements ServerHome {
 
   @Override
   public List<String> warningsAndErrors() throws IOException {
-    return Files.readString(messages())
+    return Files.readString(serverLog())
         .lines()
-        .filter(line -> !line.contains(AFTER_A_FAILED_DELIVERY))
+        .filter(line -> !line.contains(FAILED_DELIVERY_WARNING))
         .filter(line -> line.contains("] [WARNING] [") || line.contains("] [SEVERE] ["))
         .toList();
   }

@@ -39,7 +39,7 @@ public final class PayaraMicroHome implements ServerHome {
                     .filter(file -> file.endsWith("commands.asadmin"))
                     .findFirst()
                     .orElseThrow())
-            .replace("%servers%", BuildOutput.servers().toString())
+            .replace("%servers%", BuildOutput.serverSetupFolder().toString())
             .replace("%war%", setup.application().war().toString());
     for (Map.Entry<String, String> setting : setup.settings().entrySet()) {
       commands = commands.replace("%" + setting.getKey() + "%", setting.getValue());
@@ -52,7 +52,7 @@ public final class PayaraMicroHome implements ServerHome {
         List.of(
             "-Duser.timezone=UTC",
             "-jar",
-            BuildOutput.fetched("payara-micro").resolve("payara-micro.jar").toString(),
+            BuildOutput.downloadFolder("payara-micro").resolve("payara-micro.jar").toString(),
             "--nohazelcast",
             "--disablephonehome",
             "--port",
@@ -104,13 +104,13 @@ public final class PayaraMicroHome implements ServerHome {
   }
 
   @Override
-  public Path console() {
+  public Path consoleLog() {
     return root.resolve("console.log");
   }
 
   @Override
-  public Path messages() {
-    return console();
+  public Path serverLog() {
+    return consoleLog();
   }
 
   @Override
@@ -120,7 +120,7 @@ public final class PayaraMicroHome implements ServerHome {
 
   @Override
   public List<String> warningsAndErrors() throws IOException {
-    return Files.readString(messages())
+    return Files.readString(serverLog())
         .lines()
         .filter(line -> line.contains("WARNING") || line.contains("SEVERE"))
         .toList();

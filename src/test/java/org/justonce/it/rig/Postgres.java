@@ -64,7 +64,7 @@ public final class Postgres implements AutoCloseable {
     }
   }
 
-  public Path programs() {
+  public Path binFolder() {
     return Path.of(
         new JdbcRows(server.getPostgresDatabase())
             .run("SELECT setting FROM pg_config WHERE name = 'BINDIR'")

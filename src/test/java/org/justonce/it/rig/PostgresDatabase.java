@@ -51,12 +51,12 @@ public record PostgresDatabase(String host, int port, String name, DataSource da
   }
 
   /** The same database, reached by servers through another port. */
-  public PostgresDatabase through(int otherPort) {
+  public PostgresDatabase viaPort(int otherPort) {
     return new PostgresDatabase(host, otherPort, name, dataSource);
   }
 
   /** The same database, reached by servers through a multi-host list with these ports. */
-  public PostgresDatabase through(List<Integer> ports) {
+  public PostgresDatabase viaPort(List<Integer> ports) {
     int last = ports.size() - 1;
     String others =
         ports.subList(0, last).stream()

@@ -58,7 +58,7 @@ public final class ProviderServer implements AutoCloseable {
       return path.startsWith("/refunds");
     }
 
-    public boolean isAboutPage() {
+    public boolean isCaptureOrCancellation() {
       return path.startsWith("/payments/");
     }
 
@@ -66,8 +66,8 @@ public final class ProviderServer implements AutoCloseable {
       return JsonText.object(body.isEmpty() ? "{}" : body);
     }
 
-    public String subject() {
-      if (isAboutPage()) {
+    public String target() {
+      if (isCaptureOrCancellation()) {
         return path.split("/", -1)[2];
       }
       JsonObject json = json();
@@ -198,12 +198,12 @@ public final class ProviderServer implements AutoCloseable {
     return state(target).requests.size();
   }
 
-  public int waiting(String target) {
+  public int heldRequestCount(String target) {
     return state(target).heldRequests.get();
   }
 
   /** The number of distinct keys, which is also the number of payments or refunds created. */
-  public int keys(String target) {
+  public int distinctKeyCount(String target) {
     return (int) requests(target).stream().map(Request::key).distinct().count();
   }
 
@@ -235,12 +235,12 @@ public final class ProviderServer implements AutoCloseable {
     String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     Request request =
         new Request(exchange.getRequestURI().getPath(), exchange.getRequestHeaders(), body);
-    TargetState state = state(request.subject());
+    TargetState state = state(request.target());
     state.requests.add(request);
     Responder scripted = state.script.poll();
     if (scripted != null) {
       scripted.respond(request, exchange);
-    } else if (!request.isAboutPage() && pendingFailures.tryAcquire()) {
+    } else if (!request.isCaptureOrCancellation() && pendingFailures.tryAcquire()) {
       failures.incrementAndGet();
       send(exchange, 500, "");
     } else {
@@ -249,10 +249,10 @@ public final class ProviderServer implements AutoCloseable {
   }
 
   private static void accept(Request request, HttpExchange exchange) throws IOException {
-    if (request.isAboutPage()) {
+    if (request.isCaptureOrCancellation()) {
       JsonObject result =
           Json.createObjectBuilder(request.json())
-              .add("providerRef", request.subject())
+              .add("providerRef", request.target())
               .add("status", request.json().getInt("amountMinor", 0) == 1 ? "failed" : "done")
               .build();
       send(exchange, 200, result.toString());
@@ -284,7 +284,7 @@ public final class ProviderServer implements AutoCloseable {
       exchange.sendResponseHeaders(201, bytes.length);
       exchange.getResponseBody().write(bytes, 0, bytes.length / 2);
       exchange.getResponseBody().flush();
-      awaitRelease(request.subject(), stallSeconds);
+      awaitRelease(request.target(), stallSeconds);
     }
   }
 

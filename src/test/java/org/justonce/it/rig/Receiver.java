@@ -45,7 +45,7 @@ public final class Receiver implements AutoCloseable {
     }
 
     /** The event's sequence number and type, such as {@code 2 order.paid}. */
-    public String step() {
+    public String eventSummary() {
       return event().getInt("sequence") + " " + event().getString("type");
     }
   }
@@ -82,7 +82,7 @@ public final class Receiver implements AutoCloseable {
     };
   }
 
-  public static Responder silent() {
+  public static Responder neverResponding() {
     return (request, exchange) -> new CountDownLatch(1).await();
   }
 
@@ -90,7 +90,7 @@ public final class Receiver implements AutoCloseable {
     responder = newResponder;
   }
 
-  /** Starts listening, also after {@link #die}. */
+  /** Starts listening, also after {@link #stop}. */
   public synchronized void start() {
     try {
       InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
@@ -107,7 +107,7 @@ public final class Receiver implements AutoCloseable {
   }
 
   /** Drops its connections and refuses new ones. */
-  public synchronized void die() {
+  public synchronized void stop() {
     server.stop(0);
   }
 
@@ -139,17 +139,20 @@ public final class Receiver implements AutoCloseable {
     return List.copyOf(requests);
   }
 
-  /** The {@link Request#step} of each request about the order, including repeated deliveries. */
-  public List<String> steps(String orderId) {
+  /**
+   * The {@link Request#eventSummary} of each request about the order, including repeated
+   * deliveries.
+   */
+  public List<String> eventSummaries(String orderId) {
     return requests.stream()
         .filter(request -> request.orderId().equals(orderId))
-        .map(Request::step)
+        .map(Request::eventSummary)
         .toList();
   }
 
   @Override
   public void close() {
-    die();
+    stop();
     threads.shutdownNow();
   }
 }

@@ -57,7 +57,7 @@ public final class RedisProcess implements AutoCloseable {
     return server(lines).restart();
   }
 
-  public static RedisProcess startWithOwnClock() {
+  public static RedisProcess startWithSettableClock() {
     RedisProcess redis = server();
     redis.clock = Optional.of(SkewedClock.of("redis-" + redis.port));
     return redis.restart();
@@ -110,7 +110,7 @@ public final class RedisProcess implements AutoCloseable {
     }
     nodes.forEach(node -> node.awaitInfo(Jedis::clusterInfo, "cluster_state:ok"));
     RedisProcess replica = nodes.get(primaries);
-    replica.ask(redis -> redis.clusterReplicate(nodes.get(0).ask(Jedis::clusterMyId)));
+    replica.execute(redis -> redis.clusterReplicate(nodes.get(0).execute(Jedis::clusterMyId)));
     replica.awaitInfo(redis -> redis.info("replication"), "master_link_status:up");
     nodes.forEach(node -> node.awaitInfo(Jedis::clusterNodes, "slave"));
     return nodes;
@@ -137,11 +137,11 @@ public final class RedisProcess implements AutoCloseable {
     await(expected + " of " + folder)
         .atMost(TIMEOUT)
         .ignoreExceptionsInstanceOf(JedisException.class)
-        .until(() -> ask(query).contains(expected));
+        .until(() -> execute(query).contains(expected));
   }
 
   /** Runs a command over a new connection. */
-  public <T> T ask(Function<Jedis, T> query) {
+  public <T> T execute(Function<Jedis, T> query) {
     try (Jedis redis = connect()) {
       return query.apply(redis);
     }

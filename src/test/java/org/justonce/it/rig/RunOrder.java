@@ -9,7 +9,7 @@ public final class RunOrder {
   /** The value for the lint, and for tests that start a shared server or fill its class cache. */
   public static final int FIRST = 0;
 
-  public static final int LONG = 1;
+  public static final int LONG_RUNNING = 1;
 
   private RunOrder() {}
 }

@@ -106,7 +106,7 @@ public final class ServerFolder implements ServerHome {
   }
 
   @Override
-  public void dropIn(Path war) {
+  public void hotDeploy(Path war) {
     try {
       Path applications = Files.createDirectories(config().resolve("dropins"));
       Path unfinished = Files.copy(war, root.resolve(war.getFileName()));
@@ -213,7 +213,7 @@ public final class ServerFolder implements ServerHome {
 
   @Override
   public List<String> warningsAndErrors() throws IOException {
-    String log = Files.exists(messages()) ? Files.readString(messages()) : "";
+    String log = Files.exists(serverLog()) ? Files.readString(serverLog()) : "";
     try (Stream<Path> files = Files.exists(failures()) ? Files.list(failures()) : Stream.empty()) {
       return Stream.concat(
               COMPLAINT.matcher(log).results().map(MatchResult::group), files.map(Path::toString))
@@ -238,12 +238,12 @@ public final class ServerFolder implements ServerHome {
   }
 
   @Override
-  public Path console() {
+  public Path consoleLog() {
     return root.resolve("console.log");
   }
 
   @Override
-  public Path messages() {
+  public Path serverLog() {
     return logs().resolve("messages.log");
   }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 /** The folders, logs and start command of one application server. */
 interface ServerHome {
   /** The Artemis client's warning after a failed delivery, which Open Liberty is set to hide. */
-  String AFTER_A_FAILED_DELIVERY = " AMQ212009: ";
+  String FAILED_DELIVERY_WARNING = " AMQ212009: ";
 
   /** The command that runs the server in the foreground, without a wrapper process. */
   List<String> command();
@@ -17,10 +17,10 @@ interface ServerHome {
   Map<String, String> environment();
 
   /** The file with the standard output of all starts of the server. */
-  Path console();
+  Path consoleLog();
 
   /** The log file of the server's last start. */
-  Path messages();
+  Path serverLog();
 
   /** The text in the console output which shows that an application has failed to start. */
   String startFailureText();
@@ -31,7 +31,7 @@ interface ServerHome {
   }
 
   /** Copies the WAR into the running server's auto-deployment folder. */
-  default void dropIn(Path war) {
+  default void hotDeploy(Path war) {
     throw new UnsupportedOperationException("this server takes no application while it runs");
   }
 

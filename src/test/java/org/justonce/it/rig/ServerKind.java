@@ -16,7 +16,7 @@ public enum ServerKind {
   }
 
   /** Creates the server's folders, deleting those that an earlier run left under the same name. */
-  public ServerHome layDown(ServerSetup setup) {
+  public ServerHome createHome(ServerSetup setup) {
     try {
       return switch (this) {
         case LIBERTY -> ServerFolder.create(setup);

@@ -25,7 +25,7 @@ public final class ServerStarts implements TestExecutionListener {
   private final Map<String, Instant> startTimes = new ConcurrentHashMap<>();
 
   /** Counts a server start or restart, and fails the test that exceeds the limit. */
-  public static void count() {
+  public static void recordStart() {
     COSTS.recordStart(Objects.requireNonNullElse(CURRENT_CLASS.get(), "another thread"));
   }
 

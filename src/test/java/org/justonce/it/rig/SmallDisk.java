@@ -14,7 +14,7 @@ import java.util.UUID;
 
 /**
  * A small in-memory file system that a test can fill. It is mounted in its own Linux namespace,
- * which needs no privileges, so only processes started with {@link #command} see it.
+ * which needs no privileges, so only processes started with {@link #commandPrefix} see it.
  */
 public final class SmallDisk implements AutoCloseable {
 
@@ -77,7 +77,7 @@ public final class SmallDisk implements AutoCloseable {
   }
 
   /** The prefix that makes a command run inside the disk's namespace. */
-  public List<String> command() {
+  public List<String> commandPrefix() {
     return List.of(
         "nsenter",
         "--preserve-credentials",

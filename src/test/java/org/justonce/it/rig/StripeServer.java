@@ -16,7 +16,7 @@ import org.justonce.stripe.StripeLedger;
 /** Serves the stand-in for Stripe on a loopback port, with the real clock. */
 public final class StripeServer implements AutoCloseable {
 
-  public static final String SECRET = "whsec_of-the-tests";
+  public static final String WEBHOOK_SECRET = "whsec_of-the-tests";
   private static final String SETTING_PREFIX = "justonce.payment.providers.stripe.";
 
   public final StripeLedger ledger = new StripeLedger(Instant::now);
@@ -33,10 +33,10 @@ public final class StripeServer implements AutoCloseable {
   }
 
   /** Returns the setup with this server as its provider {@code stripe}. */
-  public ServerSetup providerOf(ServerSetup setup, String pollInterval) {
+  public ServerSetup applyTo(ServerSetup setup, String pollInterval) {
     return setup
         .with(SETTING_PREFIX + "api-key", StripeApi.API_KEY)
-        .with(SETTING_PREFIX + "webhook-secrets", SECRET)
+        .with(SETTING_PREFIX + "webhook-secrets", WEBHOOK_SECRET)
         .with(SETTING_PREFIX + "type", "stripe")
         .with(SETTING_PREFIX + "poll-interval", pollInterval)
         .with(SETTING_PREFIX + "url", url());

@@ -21,13 +21,13 @@ public final class Subscriber implements AutoCloseable {
     api = site.as(apiKey);
   }
 
-  public Call create(String url) {
+  public Call endpointRequest(String url) {
     return api.post(ENDPOINTS, "{\"url\":\"" + url + "\"}");
   }
 
   /** Makes an endpoint for all events, and returns its id. */
   public String subscribe(Receiver receiver) {
-    return create(receiver.url()).send().assertStatus(201).json().getString("id");
+    return endpointRequest(receiver.url()).send().assertStatus(201).json().getString("id");
   }
 
   public static Call patch(Api caller, String path, String json) {
@@ -45,7 +45,7 @@ public final class Subscriber implements AutoCloseable {
     return api.get(ENDPOINTS + "/" + endpointId).send().json();
   }
 
-  public void awaitNothingWaits(String endpointId) {
+  public void awaitAllDelivered(String endpointId) {
     await().until(() -> read(endpointId).isNull("oldestWaitingSince"));
   }
 

@@ -54,7 +54,7 @@ public final class TestArchive {
 
   /** The archive as it is shipped. */
   public static Path product() {
-    return BuildOutput.archive();
+    return BuildOutput.productWar();
   }
 
   /** Writes the test archive. */

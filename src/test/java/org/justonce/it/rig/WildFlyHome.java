@@ -23,20 +23,21 @@ public final class WildFlyHome implements ServerHome {
   }
 
   /** Uses WildFly's default configuration, and deploys the application's configuration files. */
-  public static WildFlyHome asShipped(ServerSetup setup) throws IOException {
-    return asShipped(setup, "standalone.xml");
+  public static WildFlyHome withDefaults(ServerSetup setup) throws IOException {
+    return withDefaults(setup, "standalone.xml");
   }
 
-  /** Like {@link #asShipped(ServerSetup)}, with WildFly's built-in broker. */
+  /** Like {@link #withDefaults(ServerSetup)}, with WildFly's built-in broker. */
   public static WildFlyHome withMessaging(ServerSetup setup) throws IOException {
-    WildFlyHome home = asShipped(setup, "standalone-full.xml");
+    WildFlyHome home = withDefaults(setup, "standalone-full.xml");
     Path file = home.root.resolve("configuration/standalone-full.xml");
     Files.writeString(
         file, Files.readString(file).replace("port=\"3528\"", "port=\"" + Ports.free() + "\""));
     return home;
   }
 
-  private static WildFlyHome asShipped(ServerSetup setup, String configuration) throws IOException {
+  private static WildFlyHome withDefaults(ServerSetup setup, String configuration)
+      throws IOException {
     WildFlyHome home = new WildFlyHome(setup, BuildOutput.distribution("wildfly"), configuration);
     home.command.add("-Djboss.http.port=" + setup.httpPort());
     home.command.add("-Djboss.https.port=" + Ports.free());
@@ -81,7 +82,7 @@ public final class WildFlyHome implements ServerHome {
             "-Duser.timezone=UTC",
             "-Dfile.encoding=UTF-8",
             "-Djava.net.preferIPv4Stack=true",
-            "-Dorg.jboss.boot.log.file=" + messages(),
+            "-Dorg.jboss.boot.log.file=" + serverLog(),
             "-Dlogging.configuration=" + root.resolve("configuration/logging.properties").toUri(),
             "-jar",
             home.resolve("jboss-modules.jar").toString(),
@@ -105,12 +106,12 @@ public final class WildFlyHome implements ServerHome {
   }
 
   @Override
-  public Path console() {
+  public Path consoleLog() {
     return root.resolve("console.log");
   }
 
   @Override
-  public Path messages() {
+  public Path serverLog() {
     return root.resolve("log/server.log");
   }
 
@@ -120,7 +121,7 @@ public final class WildFlyHome implements ServerHome {
   }
 
   @Override
-  public void dropIn(Path war) {
+  public void hotDeploy(Path war) {
     try {
       Path stagedWar = Files.copy(war, root.resolve(war.getFileName()));
       Files.move(
@@ -134,9 +135,9 @@ public final class WildFlyHome implements ServerHome {
 
   @Override
   public List<String> warningsAndErrors() throws IOException {
-    return Files.readString(messages())
+    return Files.readString(serverLog())
         .lines()
-        .filter(line -> !line.contains(AFTER_A_FAILED_DELIVERY))
+        .filter(line -> !line.contains(FAILED_DELIVERY_WARNING))
         .filter(line -> line.matches("\\S+ \\S+ (WARN|WARNING|ERROR|SEVERE) .*"))
         .toList();
   }

@@ -36,7 +36,7 @@ public final class ZooKeeper implements AutoCloseable {
                 .formatted(folder, port));
     process =
         new ProcessBuilder(
-                BrokerProcess.java(),
+                BrokerProcess.javaExecutable(),
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 JAR.toString(),

@@ -31,8 +31,10 @@ class MigrateIT {
   private String runJar(int status, Map<String, String> variables, String... arguments)
       throws IOException {
     try (PackagedServer command = new PackagedServer(folder, variables, arguments)) {
-      assertThat(command.awaitExit()).as(Files.readString(command.errors())).isEqualTo(status);
-      return status == 0 ? String.join("\n", command.lines()) : Files.readString(command.errors());
+      assertThat(command.awaitExit()).as(Files.readString(command.stderrFile())).isEqualTo(status);
+      return status == 0
+          ? String.join("\n", command.outputLines())
+          : Files.readString(command.stderrFile());
     }
   }
 
@@ -156,7 +158,7 @@ class MigrateIT {
             .start();
     try {
       await("PgBouncer").until(() -> Files.readString(log).contains("process up"));
-      assertThat(runJar(status, ServerJarIT.environmentFor(database.through(port)), "migrate"))
+      assertThat(runJar(status, ServerJarIT.environmentFor(database.viaPort(port)), "migrate"))
           .contains(expectedOutput);
     } finally {
       pooler.destroyForcibly();

@@ -57,7 +57,7 @@ class OrchestratedJarIT {
         server.awaitReady();
         assertTheConsoleStaysOnHttps(server);
 
-        String shopKey = ServerJarIT.openShop(server);
+        String shopKey = ServerJarIT.createProductAndShopKey(server);
 
         assertThat(server.call(shopKey, "GET", "/metrics", "").statusCode()).isEqualTo(404);
         assertThat(getFromManagementPort(server, "/metrics").body())

@@ -144,7 +144,7 @@ abstract class OtherServerContract extends ProofsOnPostgres {
         EventSubscription.openEmbedded(site.server().setup().brokerUrl(), "shop");
     try (MessagePartner partner = MessagePartner.of(site)) {
       MessagePartner.Reply reply =
-          partner.ask(
+          partner.request(
               "justonce.orders",
               "by-message",
               Api.orderBody(TestArchive.sku(5), 1)

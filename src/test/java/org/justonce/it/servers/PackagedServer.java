@@ -43,19 +43,21 @@ final class PackagedServer implements AutoCloseable {
             .redirectOutput(output.toFile());
     builder.command().addAll(List.of(arguments));
     builder.environment().clear();
-    builder.environment().put("JVM_ARGS", Maven.QUICK_JVM);
+    builder.environment().put("JVM_ARGS", Maven.FAST_JVM_OPTIONS);
     builder.environment().put("JUSTONCE_HTTP_PORT", String.valueOf(port));
     builder.environment().putAll(variables);
     if (arguments.length == 0) {
-      ServerStarts.count();
+      ServerStarts.recordStart();
     } else {
-      builder.redirectErrorStream(false).redirectError(errors().toFile());
+      builder.redirectErrorStream(false).redirectError(stderrFile().toFile());
     }
     launcher = builder.start();
   }
 
-  /** Returns the stderr file of a run with arguments. Otherwise stderr is in {@link #lines}. */
-  Path errors() {
+  /**
+   * Returns the stderr file of a run with arguments. Otherwise stderr is in {@link #outputLines}.
+   */
+  Path stderrFile() {
     return output.resolveSibling(output.getFileName() + ".errors");
   }
 
@@ -66,11 +68,11 @@ final class PackagedServer implements AutoCloseable {
 
   void awaitReady() throws IOException {
     await("the start").atMost(AppServer.START).until(() -> isReady() || !launcher.isAlive());
-    assertThat(isReady()).as("%s", lines()).isTrue();
+    assertThat(isReady()).as("%s", outputLines()).isTrue();
   }
 
   private boolean isReady() throws IOException {
-    return lines().stream().anyMatch(line -> line.startsWith("Justonce is ready"));
+    return outputLines().stream().anyMatch(line -> line.startsWith("Justonce is ready"));
   }
 
   /** Waits until the process exits, and returns its exit status. */
@@ -79,7 +81,7 @@ final class PackagedServer implements AutoCloseable {
     return launcher.exitValue();
   }
 
-  List<String> lines() throws IOException {
+  List<String> outputLines() throws IOException {
     return Files.readAllLines(output, StandardCharsets.ISO_8859_1);
   }
 
@@ -116,7 +118,7 @@ final class PackagedServer implements AutoCloseable {
   }
 
   /** Like {@link #call}, but asserts success and parses the response body. */
-  JsonObject json(String apiKey, String method, String path, String json)
+  JsonObject callForJson(String apiKey, String method, String path, String json)
       throws IOException, InterruptedException {
     HttpResponse<String> response = call(apiKey, method, path, json);
     assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);

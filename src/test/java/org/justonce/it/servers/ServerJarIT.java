@@ -38,36 +38,38 @@ import org.justonce.it.rig.TestBed;
 
 /** Tests the executable {@code justonce-server.jar} from the command line. */
 @OwnServers
-@Order(RunOrder.LONG)
+@Order(RunOrder.LONG_RUNNING)
 @Tag("not-per-server")
 @Tag("landing")
 class ServerJarIT {
 
-  static final String OPERATOR = "first-key-of-an-operator-" + UUID.randomUUID();
+  static final String OPERATOR_KEY = "first-key-of-an-operator-" + UUID.randomUUID();
   private static final String PRODUCT_PATH = "/api/v1/products/tea";
   private static final String FAILURE_PREFIX = "Justonce did not start: ";
 
   @TempDir private Path folder;
 
   /** Creates a product with ten units in stock, and returns the API key of a new shop. */
-  static String openShop(PackagedServer server) throws Exception {
-    server.json(
-        OPERATOR,
+  static String createProductAndShopKey(PackagedServer server) throws Exception {
+    server.callForJson(
+        OPERATOR_KEY,
         "PUT",
         PRODUCT_PATH,
         "{\"name\":\"Tea\",\"currency\":\"EUR\",\"priceMinor\":100}");
-    server.json(
-        OPERATOR,
+    server.callForJson(
+        OPERATOR_KEY,
         "POST",
         PRODUCT_PATH + "/stock-movements",
         "{\"quantity\":10,\"reference\":\"first\"}");
     String keyRequest =
         "{\"client\":\"shop\",\"tenant\":\"acme\",\"roles\":[\"orders\"],\"reason\":\"a test\"}";
-    return server.json(OPERATOR, "POST", Api.ADMIN + "/api-keys", keyRequest).getString("key");
+    return server
+        .callForJson(OPERATOR_KEY, "POST", Api.ADMIN + "/api-keys", keyRequest)
+        .getString("key");
   }
 
   private static JsonObject placeOrder(PackagedServer server, String shopKey) throws Exception {
-    return server.json(shopKey, "POST", Api.ORDERS, Api.orderBody("tea", 1));
+    return server.callForJson(shopKey, "POST", Api.ORDERS, Api.orderBody("tea", 1));
   }
 
   private static void payByMessage(
@@ -92,7 +94,7 @@ class ServerJarIT {
     Map<String, String> variables =
         Map.of(
             "JUSTONCE_BOOTSTRAP_OPS_KEY",
-            OPERATOR,
+            OPERATOR_KEY,
             "JUSTONCE_BROKER_ACCEPTOR",
             brokerUrl,
             "JUSTONCE_BROKER_USER",
@@ -105,11 +107,11 @@ class ServerJarIT {
     EventSubscription events;
     try (PackagedServer server = new PackagedServer(folder, variables)) {
       server.awaitReady();
-      assertThat(server.lines())
+      assertThat(server.outputLines())
           .as("a quiet start")
           .noneMatch(line -> line.matches(".*([0-9]{4}[AI]: |flyway).*"));
       events = EventSubscription.openEmbedded(brokerUrl, "warehouse");
-      shopKey = openShop(server);
+      shopKey = createProductAndShopKey(server);
       placedOrder = placeOrder(server, shopKey);
       payment = Settlement.of(placedOrder.getString("id"));
       payByMessage(server, shopKey, brokerUrl, payment, "APPLIED");
@@ -126,7 +128,8 @@ class ServerJarIT {
     try (PackagedServer server = new PackagedServer(restoreFolder, variables)) {
       server.awaitReady();
       assertThat(placeOrder(server, shopKey)).as("the retry").isEqualTo(placedOrder);
-      assertThat(server.json(shopKey, "GET", PRODUCT_PATH, "").getInt("available")).isEqualTo(9);
+      assertThat(server.callForJson(shopKey, "GET", PRODUCT_PATH, "").getInt("available"))
+          .isEqualTo(9);
       payByMessage(server, shopKey, brokerUrl, payment, "DUPLICATE_DELIVERY");
       List<JsonObject> receivedEvents = new ArrayList<>();
       await().until(() -> receivedEvents.addAll(events.take()) && receivedEvents.size() >= 2);
@@ -140,7 +143,7 @@ class ServerJarIT {
     return new HashMap<>(
         Map.of(
             "JUSTONCE_BOOTSTRAP_OPS_KEY",
-            OPERATOR,
+            OPERATOR_KEY,
             "JUSTONCE_DB_PORT",
             String.valueOf(database.port()),
             "JUSTONCE_DB_NAME",
@@ -157,14 +160,14 @@ class ServerJarIT {
     PostgresDatabase database = bed.postgres().create("server_jar");
     try (PackagedServer server = new PackagedServer(folder, environmentFor(database))) {
       server.awaitReady();
-      String order = placeOrder(server, openShop(server)).getString("id");
+      String order = placeOrder(server, createProductAndShopKey(server)).getString("id");
       assertThat(database.rows().run("SELECT id FROM customer_order")).containsExactly(order);
       assertThat(server.call(Api.OPERATOR, "GET", PRODUCT_PATH, "").statusCode())
           .as("a key of development")
           .isEqualTo(401);
       for (String page :
           List.of("/health/ready", "/metrics", "/openapi", "/openapi/ui/", "/admin/login.xhtml")) {
-        assertThat(server.call(OPERATOR, "GET", page, "").statusCode()).as(page).isEqualTo(200);
+        assertThat(server.call(OPERATOR_KEY, "GET", page, "").statusCode()).as(page).isEqualTo(200);
       }
 
       assertThat(outputOfFailedStart(environmentFor(database), 1))
@@ -192,7 +195,7 @@ class ServerJarIT {
       throws IOException {
     try (PackagedServer server = new PackagedServer(folder, variables)) {
       assertThat(server.awaitExit()).isEqualTo(status);
-      return server.lines();
+      return server.outputLines();
     }
   }
 
@@ -233,7 +236,7 @@ class ServerJarIT {
           .noneMatch(
               name -> name.matches(".*(\\.properties|\\.env|\\.p12|\\.keys|configDropins.*)"));
       assertThat(jar.getInputStream(jar.getEntry("wlp/usr/servers/justonce/apps/justonce.war")))
-          .hasBinaryContent(Files.readAllBytes(BuildOutput.archive()));
+          .hasBinaryContent(Files.readAllBytes(BuildOutput.productWar()));
     }
     assertThat(Files.size(BuildOutput.serverJar()))
         .as("only the features in use")
@@ -244,7 +247,7 @@ class ServerJarIT {
   void theJarPrintsTheProjectVersion() throws IOException {
     try (PackagedServer command = new PackagedServer(folder, Map.of(), "--version")) {
       assertThat(command.awaitExit()).isZero();
-      assertThat(command.lines()).containsExactly("Justonce " + Version.NUMBER);
+      assertThat(command.outputLines()).containsExactly("Justonce " + Version.NUMBER);
     }
   }
 }

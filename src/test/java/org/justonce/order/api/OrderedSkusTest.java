@@ -26,14 +26,14 @@ class OrderedSkusTest {
   void theSkusOfLinesAreFoundAndTheBodyCanBeReadAgain(String json, String skus) {
     ByteArrayInputStream body = stream(json);
 
-    assertThat(OrderedSkus.in(body)).containsExactlyInAnyOrder(skus.split(" ", -1));
+    assertThat(OrderedSkus.readFrom(body)).containsExactlyInAnyOrder(skus.split(" ", -1));
     assertThat(body).hasContent(json);
   }
 
   @Test
   void aMalformedBodyHasNoSkus() {
     assertThat(List.of("", " ", "x", "\0", "[".repeat(100_000), "9".repeat(100_000)))
-        .allSatisfy(json -> assertThat(OrderedSkus.in(stream(json))).isEmpty());
+        .allSatisfy(json -> assertThat(OrderedSkus.readFrom(stream(json))).isEmpty());
   }
 
   private static ByteArrayInputStream stream(String json) {

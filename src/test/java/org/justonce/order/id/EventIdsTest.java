@@ -3,9 +3,9 @@ package org.justonce.order.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.justonce.order.value.EventAudience;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.WebhookEventQueue;
 import org.justonce.platform.Identifiers;
 
 /** Pins the derivation of event ids, because subscribers have stored them for deduplication. */
@@ -25,7 +25,7 @@ class EventIdsTest {
 
   @Test
   void theIdsOfAllEventTypesAreWellFormedAndSortByType() {
-    assertThat(EventAudience.TYPES.stream().map(type -> EventIds.of(ORDER, type)).toList())
+    assertThat(WebhookEventQueue.TYPES.stream().map(type -> EventIds.of(ORDER, type)).toList())
         .allMatch(Identifiers::isWellFormed)
         .isSorted();
   }

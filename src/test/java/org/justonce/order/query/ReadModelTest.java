@@ -16,8 +16,8 @@ import org.justonce.order.OrderView;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
 import org.justonce.order.ownership.TenantTable;
-import org.justonce.order.report.MoneyByDay;
 import org.justonce.order.report.MoneyMovement;
+import org.justonce.order.report.ReconciliationReport;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.OnEachDatabase;
@@ -75,13 +75,14 @@ class ReadModelTest {
       Function<String, List<String>> query =
           ownership ->
               new ListQuery("SELECT id FROM " + table.table())
-                  .and(ownership, tenant.only())
+                  .and(ownership, tenant.singleTenant())
                   .rows(sql, row -> row.getString(1), 9);
       listedIds.addAll(table.page(sql, tenant, query, String::compareTo, 9));
     }
     assertThat(listedIds).hasToString(ids);
     assertThat(
-            new MoneyByDay(entities).ofDay(tenant, LocalDate.of(2019, 3, 10), null, null, null, 9))
+            new ReconciliationReport(entities)
+                .movementsOfDay(tenant, LocalDate.of(2019, 3, 10), null, null, null, 9))
         .extracting(MoneyMovement::id)
         .isEqualTo(listedIds);
   }

@@ -24,7 +24,7 @@ class MoneyCheckPostgresTest {
             entities -> {
               Database sql = new Database(entities);
               sql.execute("SET LOCAL statement_timeout = '" + configuredTimeout + "'");
-              new MoneyByDay(entities).check(LocalDate.EPOCH);
+              new ReconciliationReport(entities).check(LocalDate.EPOCH);
               return sql.read(new SqlQuery<>("SHOW statement_timeout", row -> row.getString(1)));
             });
 

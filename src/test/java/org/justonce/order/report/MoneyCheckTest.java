@@ -55,22 +55,22 @@ class MoneyCheckTest {
           """)
   void theCheckRevealsAManualEdit(
       String editSql, String paymentSums, String refundSums, TestDatabase database) {
-    List<MoneyCheck> checks =
+    List<ReconciliationCheck> checks =
         database.rollBack(
             entities -> {
               INSERTS.forEach(new Database(entities)::execute);
               new Database(entities).execute(editSql);
-              MoneyByDay report = new MoneyByDay(entities);
+              ReconciliationReport report = new ReconciliationReport(entities);
               assertThat(report.check(LocalDate.parse("2019-06-01"))).isEmpty();
-              List<MoneyCheck> byDay =
-                  new MoneyDays(ORDER_DAY, ORDER_DAY.plusDays(1), TenantScope.ALL).check(report);
+              List<ReconciliationCheck> byDay =
+                  new ReportPeriod(ORDER_DAY, ORDER_DAY.plusDays(1), TenantScope.ALL).check(report);
               assertThat(report.checkAllTime()).isEqualTo(byDay);
               return byDay;
             });
 
     assertThat(checks)
         .extracting(
-            check -> check.listed() + " - " + check.withoutOrder() + " - " + check.ofOrders())
+            check -> check.reportSum() + " - " + check.withoutOrder() + " - " + check.ordersSum())
         .containsExactly(paymentSums, refundSums, "0 - 0 - 0");
   }
 }

@@ -31,7 +31,7 @@ public final class GenericAccount {
 
   /** A refund. {@code refundId} and {@code order} come from Justonce; null if staff made it. */
   public record Refund(
-      String id, String ref, long amount, String status, String refundId, String order) {}
+      String id, String paymentRef, long amount, String status, String refundId, String order) {}
 
   public record Event(String id, JsonObject body) {}
 
@@ -56,10 +56,10 @@ public final class GenericAccount {
   public final List<String> captureKeys = new ArrayList<>();
 
   /** The ids of the pages that were captured more than once. */
-  public final List<String> capturedTwice = new ArrayList<>();
+  public final List<String> pagesCapturedTwice = new ArrayList<>();
 
   /** Whether captured money gets another reference than its hold had, as at PayPal. */
-  public boolean renamesMoney;
+  public boolean capturesGetNewReference;
 
   private final GenericPages pages;
   private final Map<String, StoredResponse> responsesByKey = new HashMap<>();
@@ -72,7 +72,7 @@ public final class GenericAccount {
     pages = new GenericPages(this, name);
   }
 
-  public void behave(Supplier<Fault> faultSource) {
+  public void injectFaults(Supplier<Fault> faultSource) {
     faults = faultSource;
   }
 
@@ -84,7 +84,7 @@ public final class GenericAccount {
   }
 
   public Response serve(String method, String path, String key, String body) {
-    catchUp();
+    expireHolds();
     calls.add(method + " " + path);
     if (path.endsWith("/capture")) {
       captureKeys.add(key);
@@ -93,12 +93,12 @@ public final class GenericAccount {
     return switch (fault) {
       case RATE_LIMITED -> new Response(429, "", false);
       case FORBIDDEN -> new Response(403, "", false);
-      case FAILED_BEFORE, FINISHED_LATE -> new Response(503, "", false);
+      case ERROR_BEFORE_EFFECT, FINISHED_LATE -> new Response(503, "", false);
       default -> {
         boolean isKeyed = method.equals("POST") && !path.endsWith("/cancel");
         Response response =
             isKeyed ? executeOnce(path, key, body, fault) : lookUp(path.split("/", -1));
-        yield fault == Fault.LOST || fault == Fault.FAILED_AFTER
+        yield fault == Fault.RESPONSE_LOST || fault == Fault.ERROR_AFTER_EFFECT
             ? new Response(0, "", false)
             : response;
       }
@@ -124,7 +124,7 @@ public final class GenericAccount {
   private Supplier<Response> execute(String path, JsonObject request, Fault fault) {
     if (path.endsWith("/capture")) {
       return pages.capture(
-          path.split("/", -1)[2], request.getInt("amountMinor"), fault == Fault.SLOW);
+          path.split("/", -1)[2], request.getInt("amountMinor"), fault == Fault.STAYS_PENDING);
     }
     Response response = path.equals("/payments") ? pages.open(request) : refund(request, fault);
     return () -> response;
@@ -142,7 +142,7 @@ public final class GenericAccount {
                 name + "-re-" + refunds.size(),
                 ref,
                 request.getInt("amountMinor"),
-                fault == Fault.SLOW ? "pending" : "done",
+                fault == Fault.STAYS_PENDING ? "pending" : "done",
                 request.getString("refundId"),
                 request.getString("orderId", null)));
     return ok(Json.createObjectBuilder(Map.of("id", refund.id(), "status", refund.status())));
@@ -161,7 +161,7 @@ public final class GenericAccount {
     }
     JsonArrayBuilder items = Json.createArrayBuilder();
     refunds.values().stream()
-        .filter(entry -> entry.ref().equals(id))
+        .filter(entry -> entry.paymentRef().equals(id))
         .forEach(
             entry -> items.add(json(entry).add("id", entry.id()).add("status", entry.status())));
     return ok(Json.createObjectBuilder().add("items", items));
@@ -181,7 +181,7 @@ public final class GenericAccount {
 
   /** The ids of the pages whose money is held, or whose capture is pending. */
   public List<String> heldPages() {
-    return pages.held();
+    return pages.heldPageIds();
   }
 
   /** Captures in the provider's dashboard, and returns the payment's reference. */
@@ -194,13 +194,13 @@ public final class GenericAccount {
   }
 
   /** Completes all pending captures successfully, even if their holds would have lapsed. */
-  public void endPendingCaptures() {
-    pages.endPendingCaptures();
+  public void completePendingCaptures() {
+    pages.completePendingCaptures();
   }
 
   /** Expires the authorization holds that are older than 7 days. */
-  public void catchUp() {
-    pages.catchUp();
+  public void expireHolds() {
+    pages.expireHolds();
   }
 
   /** Pays on a hosted page, emits a webhook with the page's id, and returns the reference. */
@@ -214,22 +214,22 @@ public final class GenericAccount {
   }
 
   /** Money arrives without a page, as by bank transfer; returns the reference. */
-  public String report(Payment payment) {
-    return report(payment, Map.of());
+  public String receivePayment(Payment payment) {
+    return receivePayment(payment, Map.of());
   }
 
-  String report(Payment payment, Map<String, String> extraFields) {
+  String receivePayment(Payment payment, Map<String, String> extraFields) {
     payments.add(payment);
     emit(
         "payment.settled",
-        money(payment.ref(), payment.amount())
+        paymentJson(payment.ref(), payment.amount())
             .add("orderId", payment.order())
             .addAll(Json.createObjectBuilder(extraFields)));
     return payment.ref();
   }
 
   /** Reports a payment by a webhook that lacks the amount and the reference. */
-  public void reportUnreadably(String order) {
+  public void emitMalformedPayment(String order) {
     emit("payment.settled", Json.createObjectBuilder().add("orderId", order));
   }
 
@@ -242,7 +242,12 @@ public final class GenericAccount {
     String status = succeeds ? "done" : "failed";
     saveAndEmit(
         new Refund(
-            entry.id(), entry.ref(), entry.amount(), status, entry.refundId(), entry.order()));
+            entry.id(),
+            entry.paymentRef(),
+            entry.amount(),
+            status,
+            entry.refundId(),
+            entry.order()));
   }
 
   private Refund saveAndEmit(Refund refund) {
@@ -254,11 +259,11 @@ public final class GenericAccount {
   }
 
   private static JsonObjectBuilder json(Refund refund) {
-    JsonObjectBuilder json = money(refund.ref(), refund.amount());
+    JsonObjectBuilder json = paymentJson(refund.paymentRef(), refund.amount());
     return refund.refundId() == null ? json : json.add("refundId", refund.refundId());
   }
 
-  static JsonObjectBuilder money(String ref, long amount) {
+  static JsonObjectBuilder paymentJson(String ref, long amount) {
     return Json.createObjectBuilder()
         .add("providerRef", ref)
         .add("amountMinor", amount)

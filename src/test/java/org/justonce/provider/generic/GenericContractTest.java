@@ -23,7 +23,7 @@ class GenericContractTest extends ProviderProtocolContract {
   private static final byte[] SECRET =
       "a-secret-of-the-contract-tests".getBytes(StandardCharsets.UTF_8);
 
-  private final GenericAccount account = new GenericAccount(NAME);
+  private final GenericAccount account = new GenericAccount(PROVIDER_NAME);
 
   @Override
   protected ProviderProtocol protocol(ProviderHttp http) {
@@ -43,7 +43,7 @@ class GenericContractTest extends ProviderProtocolContract {
 
   @Override
   protected OutboundResponse serve(OutboundRequest request) throws IOException {
-    return StandInHttp.outbound(
+    return StandInHttp.toOutboundResponse(
         account.serve(
             request.method(),
             request.uri().getPath(),
@@ -52,7 +52,7 @@ class GenericContractTest extends ProviderProtocolContract {
   }
 
   @Override
-  protected String rejection() {
+  protected String rejectionBody() {
     return "{}";
   }
 
@@ -73,7 +73,8 @@ class GenericContractTest extends ProviderProtocolContract {
     String id = event.getString("id");
     String time = String.valueOf(at.getEpochSecond());
     String body = event.toString();
-    String signature = WebhookSignature.of(SECRET, id, time, body.getBytes(StandardCharsets.UTF_8));
+    String signature =
+        WebhookSignature.compute(SECRET, id, time, body.getBytes(StandardCharsets.UTF_8));
     return new SignedWebhook(
         Map.of("webhook-id", id, "webhook-timestamp", time, "webhook-signature", signature), body);
   }

@@ -63,7 +63,8 @@ class GenericLookupsTest {
         {"status":"%s","providerRef":"tx-1","amountMinor":500,"currency":"EUR"}"""
                 .formatted(status));
 
-    String event = provider.page(ORDER, "a/b c").done().orElseThrow().event().orElseThrow().event();
+    String event =
+        provider.page(ORDER, "a/b c").resultIfDone().orElseThrow().event().orElseThrow().body();
 
     assertThat(event).contains(type, ORDER, status.equals("paid") ? "tx-1" : "a/b c");
     assertThat(calls).containsExactly("GET /payments/a%2Fb%20c");
@@ -90,7 +91,7 @@ class GenericLookupsTest {
   @ParameterizedTest
   @CsvSource({"204, true", "409, true", "404, false", "501, false", "503,"})
   void cancellingIsOptional(int status, Boolean isClosed) {
-    assertThat(stubProvider(status, "").cancel("p-1").done())
+    assertThat(stubProvider(status, "").cancel("p-1").resultIfDone())
         .isEqualTo(Optional.ofNullable(isClosed));
     assertThat(calls).containsExactly("POST /payments/p-1/cancel");
   }
@@ -103,8 +104,9 @@ class GenericLookupsTest {
             """
         {"items":[{"id":"r-1","refundId":"ours","status":"failed","reason":"closed","amountMinor":4,"currency":"EUR"}]}""");
 
-    assertThat(provider.refunds("tx-1").done().orElseThrow().get(0).event())
+    assertThat(provider.refunds("tx-1").resultIfDone().orElseThrow().get(0).body())
         .contains("payment.refund-failed", "r-1", "ours", "closed", "tx-1");
-    assertThat(stubProvider(200, "{\"items\":[]}").refunds("tx-1").done()).contains(List.of());
+    assertThat(stubProvider(200, "{\"items\":[]}").refunds("tx-1").resultIfDone())
+        .contains(List.of());
   }
 }

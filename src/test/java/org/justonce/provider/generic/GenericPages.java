@@ -1,7 +1,7 @@
 package org.justonce.provider.generic;
 
-import static org.justonce.provider.generic.GenericAccount.money;
 import static org.justonce.provider.generic.GenericAccount.ok;
+import static org.justonce.provider.generic.GenericAccount.paymentJson;
 
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
@@ -72,7 +72,8 @@ final class GenericPages {
         page.status.equals("paid") && page.isManualCapture
             ? page.captures.get(0)
             : page.requestedPayment;
-    JsonObjectBuilder json = money(payment.ref(), payment.amount()).add("status", page.status);
+    JsonObjectBuilder json =
+        paymentJson(payment.ref(), payment.amount()).add("status", page.status);
     return ok(page.isHeld() ? json.add("captureBefore", page.captureBefore.toString()) : json);
   }
 
@@ -84,8 +85,8 @@ final class GenericPages {
     return pages.get(id).requestedPayment.order();
   }
 
-  List<String> held() {
-    catchUp();
+  List<String> heldPageIds() {
+    expireHolds();
     return pages.values().stream()
         .filter(page -> page.isHeld() || page.status.equals("processing"))
         .map(page -> page.id)
@@ -140,7 +141,7 @@ final class GenericPages {
         ok(
             pendingCaptures.containsKey(capture)
                 ? Json.createObjectBuilder().add("status", "pending")
-                : money(capture.ref(), amount).add("status", "done"));
+                : paymentJson(capture.ref(), amount).add("status", "done"));
   }
 
   String captureByStaff(String id, long amount) {
@@ -155,12 +156,12 @@ final class GenericPages {
     release(requireHeld(id), "cancelled");
   }
 
-  void endPendingCaptures() {
+  void completePendingCaptures() {
     pendingCaptures.forEach(this::settle);
     pendingCaptures.clear();
   }
 
-  void catchUp() {
+  void expireHolds() {
     Instant now = StoredInstant.now();
     pages.values().stream()
         .filter(page -> page.isHeld() && !page.captureBefore.isAfter(now))
@@ -168,7 +169,7 @@ final class GenericPages {
   }
 
   private Page requireHeld(String id) {
-    catchUp();
+    expireHolds();
     if (!pages.get(id).isHeld()) {
       throw new IllegalStateException(id + " is not held");
     }
@@ -177,12 +178,12 @@ final class GenericPages {
 
   /** Each capture after the first gets a new payment reference. */
   private Payment addCapture(Page page, long amount) {
-    boolean hasNewReference = account.renamesMoney || !page.captures.isEmpty();
+    boolean hasNewReference = account.capturesGetNewReference || !page.captures.isEmpty();
     String ref =
         page.requestedPayment.ref() + (hasNewReference ? "-capture-" + page.captures.size() : "");
     Payment capture = new Payment(ref, page.requestedPayment.order(), amount);
     if (!page.captures.isEmpty()) {
-      account.capturedTwice.add(page.id);
+      account.pagesCapturedTwice.add(page.id);
     }
     page.captures.add(capture);
     page.isNamedInWebhooks |= hasNewReference;
@@ -194,7 +195,7 @@ final class GenericPages {
     if (page.captures.isEmpty() || page.captures.get(0).equals(payment)) {
       page.status = "paid";
     }
-    return account.report(
+    return account.receivePayment(
         payment, page.isNamedInWebhooks ? Map.of("paymentId", page.id) : Map.of());
   }
 
@@ -204,7 +205,7 @@ final class GenericPages {
   }
 
   private static JsonObjectBuilder holdJson(Page page) {
-    return money(page.requestedPayment.ref(), page.requestedPayment.amount())
+    return paymentJson(page.requestedPayment.ref(), page.requestedPayment.amount())
         .add("orderId", page.requestedPayment.order())
         .add("paymentId", page.id)
         .add("captureBefore", page.captureBefore.toString());

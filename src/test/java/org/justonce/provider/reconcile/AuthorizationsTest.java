@@ -28,22 +28,22 @@ import org.justonce.stripe.StripeApi.Fault;
  * Tests card authorization holds at Stripe, and at generic providers with status lookups ("asked")
  * and without ("plain"). {@link CaptureFailuresTest} has further failure cases.
  */
-class AuthorizationsTest extends HeldOrderContract {
+class AuthorizationsTest extends HeldOrderFixture {
 
   @Test
   void aCaptureRequiresAHoldAndCannotExceedIt() {
     authorize("plain");
     assertThat(outcome(shop.capture(order, null))).isEqualTo("capture-conflict");
-    assertThat(outcome(shop.capture(shop.place(false), null))).isEqualTo("capture-conflict");
-    shop.deliverAll();
+    assertThat(outcome(shop.capture(shop.placeOrder(false), null))).isEqualTo("capture-conflict");
+    shop.deliverWebhooks();
 
     assertThat(outcome(shop.capture(order, 1301L))).isEqualTo("capture-too-high");
-    assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
+    assertThat(orderSummary()).isEqualTo("INVENTORY_RESERVED HELD 0");
   }
 
   @Test
   void ofConcurrentCapturesAndACancellationOneWins() {
-    hold("asked");
+    placeHeldOrder("asked");
     AtomicLong amounts = new AtomicLong(100);
     try (Rivals threads = new Rivals()) {
       assertThat(
@@ -62,15 +62,15 @@ class AuthorizationsTest extends HeldOrderContract {
   @CsvSource({"stripe,40,amount_too_small", "asked,300,failed", "plain,300,failed"})
   void aHoldCanBeCapturedAgainAfterARejectedCapture(
       String providerName, long amount, String reason) {
-    hold(providerName);
-    shop.generic.values().forEach(generic -> generic.rejectedAmounts.add(300));
+    placeHeldOrder(providerName);
+    shop.genericAccounts.values().forEach(generic -> generic.rejectedAmounts.add(300));
     shop.capture(order, amount);
-    work();
-    assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
+    runJobs();
+    assertThat(orderSummary()).isEqualTo("INVENTORY_RESERVED HELD 0");
     assertThat(authorization().getString("reason")).isEqualTo(reason);
 
     shop.capture(order, null);
-    work();
+    runJobs();
 
     assertThat(events()).containsExactly("authorized", "capture-failed", "paid");
     assertThat(capturedAmounts()).containsExactly(1300L);
@@ -79,26 +79,26 @@ class AuthorizationsTest extends HeldOrderContract {
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked"})
   void afterACancellationInTheDashboardTheCustomerCanPayAgain(String providerName) {
-    hold(providerName);
+    placeHeldOrder(providerName);
     cancelByStaff();
-    shop.passMinutes(4);
-    assertThat(state()).isEqualTo("INVENTORY_RESERVED RELEASED 0");
+    shop.advanceMinutes(4);
+    assertThat(orderSummary()).isEqualTo("INVENTORY_RESERVED RELEASED 0");
 
     authorizeAgain();
-    shop.deliverAll();
+    shop.deliverWebhooks();
 
-    assertThat(authorization().getString("providerRef")).isEqualTo(ref);
+    assertThat(authorization().getString("providerRef")).isEqualTo(paymentRef);
     assertThat(events()).containsExactly("authorized", "authorization-ended", "authorized");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked"})
   void aCaptureOfAHoldThatHasJustEndedFails(String providerName) {
-    hold(providerName);
+    placeHeldOrder(providerName);
     cancelByStaff();
 
     shop.capture(order, null);
-    work();
+    runJobs();
 
     assertThat(events()).containsExactly("authorized", "capture-failed", "authorization-ended");
   }
@@ -107,96 +107,96 @@ class AuthorizationsTest extends HeldOrderContract {
   @ValueSource(booleans = {true, false})
   void aSecondHoldIsReleasedUnlessTheFirstHasEnded(boolean hasEnded) {
     shop.reset(List.of("asked", "plain"));
-    order = shop.placeManual();
-    String firstPage = shop.open(order, "asked").orElseThrow();
-    page = shop.open(order, "plain").orElseThrow();
-    account = shop.generic.get("plain");
-    shop.generic.get("asked").pay(firstPage);
-    account.pay(page);
-    shop.deliverAll();
+    order = shop.placeManualCaptureOrder();
+    String firstPage = shop.openPaymentPage(order, "asked").orElseThrow();
+    pageId = shop.openPaymentPage(order, "plain").orElseThrow();
+    genericAccount = shop.genericAccounts.get("plain");
+    shop.genericAccounts.get("asked").pay(firstPage);
+    genericAccount.pay(pageId);
+    shop.deliverWebhooks();
     if (hasEnded) {
-      shop.generic.get("asked").cancelByStaff(firstPage);
+      shop.genericAccounts.get("asked").cancelByStaff(firstPage);
     }
 
-    shop.pass(2, Duration.ofSeconds(5));
+    shop.advanceTime(2, Duration.ofSeconds(5));
 
     assertThat(isHeldAtProvider()).isEqualTo(hasEnded);
-    assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
+    assertThat(orderSummary()).isEqualTo("INVENTORY_RESERVED HELD 0");
     assertThat(authorization().getString("provider")).isEqualTo(hasEnded ? "plain" : "asked");
   }
 
   @ParameterizedTest
   @CsvSource({"1300,PAID RELEASED 1300", "900,INVENTORY_RESERVED HELD 0"})
   void anotherPaymentReleasesTheHoldOnlyIfItPaysTheTotal(long amount, String state) {
-    hold("plain");
+    placeHeldOrder("plain");
 
-    account.report(new GenericAccount.Payment("transfer", order, amount));
-    shop.deliverAll();
-    work();
+    genericAccount.receivePayment(new GenericAccount.Payment("transfer", order, amount));
+    shop.deliverWebhooks();
+    runJobs();
 
-    assertThat(state()).isEqualTo(state);
+    assertThat(orderSummary()).isEqualTo(state);
   }
 
   @Test
   void aHoldCannotBeMarkedPaidButACaptureWithAnUnknownOutcomeCan() {
-    hold("plain");
-    PaymentFact payment = new PaymentFact("plain", ref, order, 1300, "EUR");
+    placeHeldOrder("plain");
+    PaymentFact payment = new PaymentFact("plain", paymentRef, order, 1300, "EUR");
     assertThat(
             Stream.of(Arrival.byApi(), Arrival.byOperator("ann"))
-                .map(arrival -> shop.books.orders.markPaid(TenantScope.ALL, payment, arrival)))
+                .map(arrival -> shop.services.orders.markPaid(TenantScope.ALL, payment, arrival)))
         .hasOnlyElementsOfType(PaymentResult.Refused.class);
-    failCaptures(Fault.LOST, Fault.LOST);
+    failCaptures(Fault.RESPONSE_LOST, Fault.RESPONSE_LOST);
     shop.capture(order, null);
-    work();
+    runJobs();
 
-    shop.books.orders.markPaid(TenantScope.ALL, payment, Arrival.byOperator("ann"));
+    shop.services.orders.markPaid(TenantScope.ALL, payment, Arrival.byOperator("ann"));
 
-    assertThat(state()).isEqualTo("PAID CAPTURED 1300");
+    assertThat(orderSummary()).isEqualTo("PAID CAPTURED 1300");
   }
 
   @ParameterizedTest
-  @CsvSource({"plain,LOST,CAPTURED", "asked,FAILED_BEFORE,RELEASED"})
+  @CsvSource({"plain,RESPONSE_LOST,CAPTURED", "asked,ERROR_BEFORE_EFFECT,RELEASED"})
   void anOperatorsCancellationDoesNotLoseACaptureThatWasSent(
       String providerName, Fault fault, String finalStatus) {
-    hold(providerName);
+    placeHeldOrder(providerName);
     failCaptures(fault);
     shop.capture(order, null);
-    work();
+    runJobs();
 
-    shop.books.orders.cancel(TenantScope.ALL, order, Arrival.byOperator("ann"));
-    shop.passMinutes(2);
+    shop.services.orders.cancel(TenantScope.ALL, order, Arrival.byOperator("ann"));
+    shop.advanceMinutes(2);
 
-    assertThat(state()).isEqualTo("CANCELLED " + finalStatus + " 0");
-    assertThat(shop.books.strings("SELECT status FROM payment WHERE status = 'UNAPPLIED'"))
+    assertThat(orderSummary()).isEqualTo("CANCELLED " + finalStatus + " 0");
+    assertThat(shop.services.queryStrings("SELECT status FROM payment WHERE status = 'UNAPPLIED'"))
         .hasSameSizeAs(capturedAmounts());
   }
 
   @Test
   void aCustomerMayPayAgainOnThePageOfAHoldThatHasEnded() {
-    hold("plain");
+    placeHeldOrder("plain");
     cancelByStaff();
-    shop.deliverAll();
+    shop.deliverWebhooks();
     String event =
         "{'type':'payment.authorized','data':{'orderId':'%s','providerRef':'again','paymentId':'%s','amountMinor':1300,'currency':'EUR'}}";
 
     shop.deliver(
         "plain",
-        new GenericAccount.Event("again", TestedOrders.json(event.formatted(order, page))));
+        new GenericAccount.Event("again", TestedOrders.json(event.formatted(order, pageId))));
 
-    assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
+    assertThat(orderSummary()).isEqualTo("INVENTORY_RESERVED HELD 0");
   }
 
   @Test
   void aFailingReleaseIsAbandonedSomeDaysAfterTheHoldExpires() {
-    hold("asked");
-    account.behave(() -> Fault.FAILED_BEFORE);
+    placeHeldOrder("asked");
+    genericAccount.injectFaults(() -> Fault.ERROR_BEFORE_EFFECT);
     shop.cancel(order);
 
-    shop.pass(9, Duration.ofDays(1));
-    assertThat(state()).isEqualTo("CANCELLED RELEASING 0");
-    shop.pass(2, Duration.ofDays(1));
+    shop.advanceTime(9, Duration.ofDays(1));
+    assertThat(orderSummary()).isEqualTo("CANCELLED RELEASING 0");
+    shop.advanceTime(2, Duration.ofDays(1));
 
-    assertThat(state()).isEqualTo("CANCELLED RELEASED 0");
+    assertThat(orderSummary()).isEqualTo("CANCELLED RELEASED 0");
   }
 
   /** Half is captured, and refunded a day later. Both are reported only after the refund. */
@@ -204,34 +204,35 @@ class AuthorizationsTest extends HeldOrderContract {
   @CsvSource({"true,true", "true,false", "false,true", "false,false"})
   void stripesTimestampsDistinguishARefundFromAReleaseOfTheSameAmount(
       boolean isOldVersion, boolean isLookedUp) {
-    hold("stripe");
-    shop.stripe.holds.makeRefundObjects(isOldVersion);
+    placeHeldOrder("stripe");
+    shop.stripe.holds.reportReleasesAsRefunds(isOldVersion);
     shop.clock.advance(Duration.ofHours(1));
     captureByStaff(650);
     shop.clock.advance(Duration.ofDays(1));
-    String refund = shop.stripe.refund(ref, 650, "succeeded", Map.of());
+    String refund = shop.stripe.refund(paymentRef, 650, "succeeded", Map.of());
     List<JsonObject> events = new ArrayList<>(shop.stripe.takeWebhooks());
     Collections.reverse(events);
 
     if (isLookedUp) {
-      shop.operator.reconcileOrder(order);
+      shop.inquiries.reconcileOrder(order);
     }
     events.forEach(shop::deliver);
 
-    assertThat(shop.books.strings("SELECT back_ref FROM money_back")).containsExactly(refund);
-    assertThat(shop.books.order(order).getInt("refundedMinor")).isEqualTo(650);
+    assertThat(shop.services.queryStrings("SELECT back_ref FROM money_back"))
+        .containsExactly(refund);
+    assertThat(shop.services.orderJson(order).getInt("refundedMinor")).isEqualTo(650);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"asked", "plain"})
   void aCaptureMayHaveAnotherReferenceThanItsHold(String providerName) {
-    hold(providerName);
-    account.renamesMoney = true;
+    placeHeldOrder(providerName);
+    genericAccount.capturesGetNewReference = true;
 
     captureByStaff(900);
-    shop.deliverAll();
+    shop.deliverWebhooks();
 
-    assertThat(state()).isEqualTo("PAID CAPTURED 900");
+    assertThat(orderSummary()).isEqualTo("PAID CAPTURED 900");
   }
 
   /** Before API version 2025-03-31, Stripe reports the uncaptured amount as a refund. */
@@ -240,7 +241,7 @@ class AuthorizationsTest extends HeldOrderContract {
   void stripesEventsGiveTheSameResultInAnyOrder(int captured) {
     for (int seed = 0; seed < 12; seed++) {
       authorize("stripe");
-      shop.stripe.holds.makeRefundObjects(true);
+      shop.stripe.holds.reportReleasesAsRefunds(true);
       if (captured == 0) {
         cancelByStaff();
       } else {
@@ -250,12 +251,12 @@ class AuthorizationsTest extends HeldOrderContract {
       Collections.shuffle(events, new Random(seed));
 
       events.forEach(shop::deliver);
-      shop.operator.reconcileOrder(order);
+      shop.inquiries.reconcileOrder(order);
 
       String finalStatus =
           captured == 0 ? "INVENTORY_RESERVED (RELEASED|none) 0" : "PAID CAPTURED " + captured;
-      assertThat(state()).as("seed %d", seed).matches(finalStatus);
-      assertThat(shop.books.strings("SELECT back_ref FROM money_back"))
+      assertThat(orderSummary()).as("seed %d", seed).matches(finalStatus);
+      assertThat(shop.services.queryStrings("SELECT back_ref FROM money_back"))
           .as("seed %d", seed)
           .isEmpty();
     }
@@ -264,63 +265,63 @@ class AuthorizationsTest extends HeldOrderContract {
   @ParameterizedTest
   @ValueSource(strings = {"/v1/events", "/v1/refunds"})
   void theTimeOfACaptureIsNotGuessedWhileStripeForbidsReadingIt(String path) {
-    hold("stripe");
-    shop.stripe.holds.makeRefundObjects(true);
+    placeHeldOrder("stripe");
+    shop.stripe.holds.reportReleasesAsRefunds(true);
     captureByStaff(900);
     shop.clock.advance(Duration.ofHours(1));
-    shop.api.behave(call -> call.contains(path) ? Fault.FORBIDDEN : Fault.NONE);
-    shop.operator.reconcileOrder(order);
+    shop.stripeApi.injectFaults(call -> call.contains(path) ? Fault.FORBIDDEN : Fault.NONE);
+    shop.inquiries.reconcileOrder(order);
 
-    shop.deliverAll();
+    shop.deliverWebhooks();
 
-    assertThat(state()).isEqualTo("PAID CAPTURED 900");
-    assertThat(shop.books.strings("SELECT back_ref FROM money_back")).isEmpty();
+    assertThat(orderSummary()).isEqualTo("PAID CAPTURED 900");
+    assertThat(shop.services.queryStrings("SELECT back_ref FROM money_back")).isEmpty();
   }
 
   @Test
   void aLaterRefundThatEqualsTheUncapturedAmountIsBooked() {
-    hold("stripe");
+    placeHeldOrder("stripe");
     shop.capture(order, 900L);
-    shop.passMinutes(2);
+    shop.advanceMinutes(2);
 
-    shop.stripe.refund(ref, 400, "succeeded", Map.of());
-    shop.deliverAll();
+    shop.stripe.refund(paymentRef, 400, "succeeded", Map.of());
+    shop.deliverWebhooks();
 
-    assertThat(shop.books.order(order).getInt("refundedMinor")).isEqualTo(400);
+    assertThat(shop.services.orderJson(order).getInt("refundedMinor")).isEqualTo(400);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
   void aCaptureThatIsRepeatedAfterARestoreTakesNoMore(String providerName) {
-    hold(providerName);
-    shop.dump();
+    placeHeldOrder(providerName);
+    shop.backUpDatabase();
     shop.capture(order, 600L);
-    work();
-    shop.restore();
+    runJobs();
+    shop.restoreDatabase();
 
     shop.capture(order, 600L);
-    work();
+    runJobs();
 
     assertThat(capturedAmounts()).containsExactly(600L);
-    assertThat(state()).isEqualTo("PAID CAPTURED 600");
+    assertThat(orderSummary()).isEqualTo("PAID CAPTURED 600");
   }
 
   @Test
   void aHoldDoesNotChangeAnOrderWithoutManualCapture() {
     shop.reset(List.of("plain"));
-    order = shop.place(false);
-    JsonObject before = shop.books.order(order);
+    order = shop.placeOrder(false);
+    JsonObject before = shop.services.orderJson(order);
     String event =
         "{'type':'payment.authorized','data':{'orderId':'%s','providerRef':'own','amountMinor':1300,'currency':'EUR'}}";
 
     shop.deliver(
         "plain", new GenericAccount.Event("evt", TestedOrders.json(event.formatted(order))));
-    work();
+    runJobs();
 
-    assertThat(shop.books.order(order))
+    assertThat(shop.services.orderJson(order))
         .isEqualTo(before)
         .doesNotContainKeys("capture", "authorization", "dueAt", "overdue");
-    assertThat(shop.generic.get("plain").calls).isEmpty();
-    assertThat(shop.kept()).containsExactly("unknown-subject");
+    assertThat(shop.genericAccounts.get("plain").calls).isEmpty();
+    assertThat(shop.providerEventReasons()).containsExactly("unknown-subject");
   }
 }

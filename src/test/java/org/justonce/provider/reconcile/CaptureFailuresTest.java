@@ -20,66 +20,67 @@ import org.justonce.stripe.StripeApi.Fault;
  * Tests capture failures that other payment systems have had, at Stripe and at generic providers
  * with status lookups ("asked") and without ("plain").
  */
-class CaptureFailuresTest extends HeldOrderContract {
+class CaptureFailuresTest extends HeldOrderFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"asked", "plain"})
   void aCaptureThatFailsIsKeptAndRetriedUnderItsKey(String providerName) {
-    hold(providerName);
-    List<String> keys = watchKeys();
-    failCaptures(Fault.FAILED_BEFORE, Fault.RATE_LIMITED, Fault.LOST, Fault.LOST);
+    placeHeldOrder(providerName);
+    List<String> keys = recordCaptureKeys();
+    failCaptures(
+        Fault.ERROR_BEFORE_EFFECT, Fault.RATE_LIMITED, Fault.RESPONSE_LOST, Fault.RESPONSE_LOST);
     shop.capture(order, 600L);
 
-    shop.passMinutes(5);
+    shop.advanceMinutes(5);
 
     assertThat(keys).hasSizeGreaterThan(2).containsOnly(keys.get(0));
     assertThat(capturedAmounts()).containsExactly(600L);
-    assertThat(state()).isEqualTo("PAID CAPTURED 600");
+    assertThat(orderSummary()).isEqualTo("PAID CAPTURED 600");
   }
 
   @Test
   void aReplayedErrorIsRetriedUnderANewKeyOnlyAfterALookupShowsTheHold() {
-    hold("stripe");
-    List<String> keys = watchKeys();
-    shop.api.behave(call -> Fault.FAILED_BEFORE);
+    placeHeldOrder("stripe");
+    List<String> keys = recordCaptureKeys();
+    shop.stripeApi.injectFaults(call -> Fault.ERROR_BEFORE_EFFECT);
     shop.capture(order, null);
-    shop.passMinutes(3);
+    shop.advanceMinutes(3);
     assertThat(keys).hasSize(3).containsOnly(keys.get(0));
 
-    shop.api.behave(call -> Fault.NONE);
-    shop.passMinutes(2);
+    shop.stripeApi.injectFaults(call -> Fault.NONE);
+    shop.advanceMinutes(2);
 
     assertThat(Set.copyOf(keys)).hasSize(2);
-    assertThat(state()).isEqualTo("PAID CAPTURED 1300");
+    assertThat(orderSummary()).isEqualTo("PAID CAPTURED 1300");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
   void anErrorAfterTheCaptureStillPaysTheOrderOnce(String providerName) {
-    hold(providerName);
-    failCaptures(Fault.FAILED_AFTER, Fault.FAILED_AFTER);
+    placeHeldOrder(providerName);
+    failCaptures(Fault.ERROR_AFTER_EFFECT, Fault.ERROR_AFTER_EFFECT);
     shop.capture(order, 600L);
 
-    shop.passMinutes(3);
+    shop.advanceMinutes(3);
 
     assertThat(capturedAmounts()).containsExactly(600L);
-    assertThat(state()).isEqualTo("PAID CAPTURED 600");
+    assertThat(orderSummary()).isEqualTo("PAID CAPTURED 600");
     assertThat(events()).containsExactly("authorized", "paid");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
   void whileACaptureIsUnknownNoSecondOneBeginsAndTheShopCannotCancel(String providerName) {
-    hold(providerName);
+    placeHeldOrder(providerName);
     failCaptures(Fault.FINISHED_LATE);
     assertThat(outcome(shop.capture(order, 600L))).isEqualTo("done");
-    work();
+    runJobs();
 
     assertThat(outcome(shop.capture(order, 600L))).isEqualTo("repeated");
     assertThat(outcome(shop.capture(order, 700L))).isEqualTo("capture-conflict");
     assertThat(outcome(shop.capture(order, null))).isEqualTo("capture-conflict");
     assertThat(outcome(shop.cancel(order))).isEqualTo("order-state-conflict");
-    shop.passMinutes(15);
+    shop.advanceMinutes(15);
 
     assertThat(capturedAmounts()).containsExactly(600L);
     assertThat(outcome(shop.capture(order, 600L))).isEqualTo("repeated");
@@ -88,60 +89,60 @@ class CaptureFailuresTest extends HeldOrderContract {
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
   void responseAndWebhookCountOnce(String providerName) {
-    hold(providerName);
-    shop.stripe.holds.turnSessionsPaid(true);
+    placeHeldOrder(providerName);
+    shop.stripe.holds.markSessionsPaidOnCapture(true);
     shop.capture(order, 900L);
-    work();
-    assertThat(state()).isEqualTo("PAID CAPTURED 900");
+    runJobs();
+    assertThat(orderSummary()).isEqualTo("PAID CAPTURED 900");
 
-    shop.deliverAll();
-    shop.passMinutes(20);
+    shop.deliverWebhooks();
+    shop.advanceMinutes(20);
 
-    assertThat(shop.books.strings("SELECT status FROM payment")).containsExactly("APPLIED");
+    assertThat(shop.services.queryStrings("SELECT status FROM payment")).containsExactly("APPLIED");
     assertThat(events()).containsExactly("authorized", "paid");
-    assertThat(shop.kept()).isEmpty();
+    assertThat(shop.providerEventReasons()).isEmpty();
   }
 
   @Test
   void aConfirmationCountsAfterTheRetriesHaveStopped() {
-    hold("plain");
-    failCaptures(Fault.SLOW);
+    placeHeldOrder("plain");
+    failCaptures(Fault.STAYS_PENDING);
     shop.capture(order, 600L);
-    shop.pass(60, Duration.ofHours(1));
-    assertThat(state()).isEqualTo("INVENTORY_RESERVED CAPTURING 0");
-    assertThat(shop.items.stuck("plain", 9))
+    shop.advanceTime(60, Duration.ofHours(1));
+    assertThat(orderSummary()).isEqualTo("INVENTORY_RESERVED CAPTURING 0");
+    assertThat(shop.workItems.stuckItems("plain", 9))
         .singleElement()
         .extracting(WorkItem::failure)
         .asString()
         .contains("forgotten the key");
 
-    account.endPendingCaptures();
-    shop.deliverAll();
+    genericAccount.completePendingCaptures();
+    shop.deliverWebhooks();
 
     assertThat(capturedAmounts()).containsExactly(600L);
-    assertThat(state()).isEqualTo("PAID CAPTURED 600");
+    assertThat(orderSummary()).isEqualTo("PAID CAPTURED 600");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
   void aLapseIsNoticedWithoutAWebhookAndNothingCanBeCapturedThen(String providerName) {
-    hold(providerName);
-    shop.pass(5, Duration.ofDays(1));
+    placeHeldOrder(providerName);
+    shop.advanceTime(5, Duration.ofDays(1));
     assertThat(expiringHoldCount()).isZero();
-    shop.pass(1, Duration.ofHours(25));
+    shop.advanceTime(1, Duration.ofHours(25));
     assertThat(expiringHoldCount()).isOne();
 
     shop.clock.advance(Duration.ofDays(1));
     assertThat(outcome(shop.capture(order, null))).isEqualTo("capture-conflict");
-    shop.passMinutes(2);
+    shop.advanceMinutes(2);
 
-    assertThat(state()).isEqualTo("EXPIRED LAPSED 0");
+    assertThat(orderSummary()).isEqualTo("EXPIRED LAPSED 0");
     assertThat(events()).containsExactly("authorized", "authorization-ended", "expired");
     assertThat(expiringHoldCount()).isZero();
   }
 
   private long expiringHoldCount() {
-    Transactions container = shop.books.transactions;
+    Transactions container = shop.services.transactions;
     return container.commit(() -> new Backlogs(container.database).lapsingAuthorizations().count());
   }
 
@@ -150,16 +151,16 @@ class CaptureFailuresTest extends HeldOrderContract {
   void anOrderWithAHoldDoesNotExpireEvenIfTheWebhookWasLost(String providerName) {
     authorize(providerName);
 
-    shop.pass(3, Duration.ofDays(1));
+    shop.advanceTime(3, Duration.ofDays(1));
 
-    assertThat(state()).isEqualTo("INVENTORY_RESERVED HELD 0");
+    assertThat(orderSummary()).isEqualTo("INVENTORY_RESERVED HELD 0");
     assertThat(isHeldAtProvider()).isTrue();
     assertThat(Instant.parse(authorization().getString("captureBefore")))
         .isBetween(
             StoredInstant.now().plus(Duration.ofHours(95)),
             StoredInstant.now().plus(Duration.ofHours(97)));
-    assertThat(shop.books.order(order).getBoolean("paymentProcessing")).isFalse();
-    assertThat(shop.open(order, providerName)).isEmpty();
+    assertThat(shop.services.orderJson(order).getBoolean("paymentProcessing")).isFalse();
+    assertThat(shop.openPaymentPage(order, providerName)).isEmpty();
   }
 
   @ParameterizedTest
@@ -175,26 +176,27 @@ class CaptureFailuresTest extends HeldOrderContract {
       String providerName, boolean isHoldReported) {
     authorize(providerName);
     if (isHoldReported) {
-      shop.deliverAll();
+      shop.deliverWebhooks();
     }
 
     shop.cancel(order);
-    assertThat(state()).isEqualTo(isHoldReported ? "CANCELLED RELEASING 0" : "CANCELLED none 0");
-    shop.deliverAll();
-    shop.pass(2, Duration.ofSeconds(5));
+    assertThat(orderSummary())
+        .isEqualTo(isHoldReported ? "CANCELLED RELEASING 0" : "CANCELLED none 0");
+    shop.deliverWebhooks();
+    shop.advanceTime(2, Duration.ofSeconds(5));
 
     assertThat(isHeldAtProvider()).isFalse();
-    assertThat(shop.books.strings("SELECT status FROM payment_authorization"))
+    assertThat(shop.services.queryStrings("SELECT status FROM payment_authorization"))
         .containsExactly("RELEASED");
     assertThat(events().contains("authorization-ended")).isEqualTo(isHoldReported);
   }
 
   @Test
   void aRefundBeforeTheCaptureIsRejectedAndLeavesTheHold() {
-    hold("stripe");
+    placeHeldOrder("stripe");
 
     assertThat(shop.refund(order, 100, "R-1", null)).isInstanceOf(RefundResult.Refused.class);
-    work();
+    runJobs();
 
     assertThat(isHeldAtProvider()).isTrue();
   }
@@ -204,16 +206,16 @@ class CaptureFailuresTest extends HeldOrderContract {
   void aPartialCaptureInTheDashboardPaysTheOrder(String providerName, boolean isHoldReported) {
     authorize(providerName);
     if (isHoldReported) {
-      shop.deliverAll();
-      work();
+      shop.deliverWebhooks();
+      runJobs();
     }
-    shop.stripe.holds.turnSessionsPaid(true);
+    shop.stripe.holds.markSessionsPaidOnCapture(true);
 
     captureByStaff(900);
-    shop.passMinutes(4);
+    shop.advanceMinutes(4);
 
-    assertThat(state()).isEqualTo("PAID CAPTURED 900");
-    assertThat(shop.books.strings("SELECT status FROM payment")).containsExactly("APPLIED");
+    assertThat(orderSummary()).isEqualTo("PAID CAPTURED 900");
+    assertThat(shop.services.queryStrings("SELECT status FROM payment")).containsExactly("APPLIED");
     assertThat(outcome(shop.capture(order, 900L))).isEqualTo("repeated");
     assertThat(outcome(shop.capture(order, null))).isEqualTo("capture-conflict");
   }
@@ -221,14 +223,14 @@ class CaptureFailuresTest extends HeldOrderContract {
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
   void refundsAreLimitedByWhatWasCaptured(String providerName) {
-    hold(providerName);
+    placeHeldOrder(providerName);
     shop.capture(order, 900L);
-    work();
+    runJobs();
 
     assertThat(shop.refund(order, 901, "R-1", null)).isInstanceOf(RefundResult.Refused.class);
     assertThat(shop.refund(order, 900, "R-2", null)).isInstanceOf(RefundResult.Accepted.class);
-    work();
+    runJobs();
 
-    assertThat(shop.books.order(order).getInt("refundedMinor")).isEqualTo(900);
+    assertThat(shop.services.orderJson(order).getInt("refundedMinor")).isEqualTo(900);
   }
 }

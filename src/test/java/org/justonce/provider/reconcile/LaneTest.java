@@ -45,10 +45,10 @@ class LaneTest {
 
         @Override
         public void attempt(WorkItem item) {
-          if (item.subject().equals("hangs")) {
+          if (item.targetId().equals("hangs")) {
             responses.acquireUninterruptibly();
           }
-          completedIds.add(item.subject());
+          completedIds.add(item.targetId());
         }
       };
 

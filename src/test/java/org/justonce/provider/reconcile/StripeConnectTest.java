@@ -34,7 +34,12 @@ class StripeConnectTest extends ShopFixture {
     shop.reset();
     StripeLedger connected = new StripeLedger(StoredInstant::now);
     ledgers = Map.of(PLATFORM, shop.stripe, ACCOUNT, connected);
-    apis = Map.of(PLATFORM, shop.api, ACCOUNT, shop.api.connect(CONNECTED_ACCOUNT_ID, connected));
+    apis =
+        Map.of(
+            PLATFORM,
+            shop.stripeApi,
+            ACCOUNT,
+            shop.stripeApi.addConnectedAccount(CONNECTED_ACCOUNT_ID, connected));
   }
 
   private void restartWithAccountAutodetection() {
@@ -54,7 +59,7 @@ class StripeConnectTest extends ShopFixture {
 
   private String openSessionOn(String account, String order) {
     restartWithPaymentsOn(account);
-    String session = shop.open(order).orElseThrow();
+    String session = shop.openPaymentPage(order).orElseThrow();
     assertThat(accountOf(session)).isEqualTo(account);
     return session;
   }
@@ -64,7 +69,7 @@ class StripeConnectTest extends ShopFixture {
   }
 
   private String accountOfANewPayment() {
-    return accountOf(shop.open(shop.place()).orElseThrow());
+    return accountOf(shop.openPaymentPage(shop.placeOrder()).orElseThrow());
   }
 
   private void deliverAll() {
@@ -72,7 +77,7 @@ class StripeConnectTest extends ShopFixture {
   }
 
   private int amount(String order, String field) {
-    return shop.books.order(order).getInt(field);
+    return shop.services.orderJson(order).getInt(field);
   }
 
   @Test
@@ -84,59 +89,60 @@ class StripeConnectTest extends ShopFixture {
   @ParameterizedTest
   @CsvSource({"platform,true", "platform,false", "account,true", "account,false"})
   void newPaymentsUseTheAccountOfTheLastPayment(String account, boolean hasExpired) {
-    String earlierSession = openSessionOn(otherThan(account), shop.place());
+    String earlierSession = openSessionOn(otherThan(account), shop.placeOrder());
     ledgers.get(otherThan(account)).pay(earlierSession);
     deliverAll();
-    openSessionOn(account, shop.place());
+    openSessionOn(account, shop.placeOrder());
     if (hasExpired) {
-      shop.pass(3, Duration.ofHours(1));
-      assertThat(shop.books.strings("SELECT provider_payment_id FROM payment_request"))
+      shop.advanceTime(3, Duration.ofHours(1));
+      assertThat(shop.services.queryStrings("SELECT provider_payment_id FROM payment_request"))
           .isSubsetOf(earlierSession);
     }
     restartWithAccountAutodetection();
 
     assertThat(accountOfANewPayment()).isEqualTo(account);
-    int before = shop.api.calls().size();
+    int before = shop.stripeApi.calls().size();
     assertThat(accountOfANewPayment()).isEqualTo(account);
-    assertThat(shop.api.calls().stream().skip(before)).noneMatch(call -> call.startsWith("GET"));
+    assertThat(shop.stripeApi.calls().stream().skip(before))
+        .noneMatch(call -> call.startsWith("GET"));
   }
 
   @Test
   void aNodeThatStartedWithoutPaymentsUsesTheAccountThatAnotherNodeUsed() {
-    openSessionOn(PLATFORM, shop.place());
-    shop.dump();
+    openSessionOn(PLATFORM, shop.placeOrder());
+    shop.backUpDatabase();
     shop.clock.database.execute("DELETE FROM payment_request");
     restartWithAccountAutodetection();
-    shop.passMinutes(3);
-    shop.restore();
+    shop.advanceMinutes(3);
+    shop.restoreDatabase();
 
     assertThat(accountOfANewPayment()).isEqualTo(PLATFORM);
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"LOST", "FAILED_BEFORE", "RATE_LIMITED"})
+  @EnumSource(names = {"RESPONSE_LOST", "ERROR_BEFORE_EFFECT", "RATE_LIMITED"})
   void nothingOpensWhileStripeDoesNotSayWhereTheLastPaymentIs(Fault fault) {
-    openSessionOn(PLATFORM, shop.place());
+    openSessionOn(PLATFORM, shop.placeOrder());
     restartWithAccountAutodetection();
-    String order = shop.place();
-    shop.api.behave(call -> call.startsWith("GET") ? fault : Fault.NONE);
-    assertThatThrownBy(() -> shop.open(order)).isInstanceOf(ProblemException.class);
+    String order = shop.placeOrder();
+    shop.stripeApi.injectFaults(call -> call.startsWith("GET") ? fault : Fault.NONE);
+    assertThatThrownBy(() -> shop.openPaymentPage(order)).isInstanceOf(ProblemException.class);
     assertThat(apis.get(ACCOUNT).calls()).isEmpty();
 
-    shop.api.behave(call -> Fault.NONE);
-    assertThat(accountOf(shop.open(order).orElseThrow())).isEqualTo(PLATFORM);
+    shop.stripeApi.injectFaults(call -> Fault.NONE);
+    assertThat(accountOf(shop.openPaymentPage(order).orElseThrow())).isEqualTo(PLATFORM);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {PLATFORM, ACCOUNT})
   void aRetryAfterAnUpgradeGetsThePageWhoseResponseWasLost(String account) {
-    openSessionOn(account, shop.place());
-    String order = shop.place();
-    apis.get(account).failNext(Fault.LOST);
-    assertThatThrownBy(() -> shop.open(order)).isInstanceOf(ProblemException.class);
+    openSessionOn(account, shop.placeOrder());
+    String order = shop.placeOrder();
+    apis.get(account).failNext(Fault.RESPONSE_LOST);
+    assertThatThrownBy(() -> shop.openPaymentPage(order)).isInstanceOf(ProblemException.class);
     restartWithAccountAutodetection();
 
-    String session = shop.open(order).orElseThrow();
+    String session = shop.openPaymentPage(order).orElseThrow();
 
     assertThat(ledgers.get(account).all("checkout.session", "client_reference_id", order))
         .extracting(page -> page.getString("id"))
@@ -146,24 +152,24 @@ class StripeConnectTest extends ShopFixture {
   @ParameterizedTest
   @ValueSource(strings = {PLATFORM, ACCOUNT})
   void eventsArePolledWhereTheLastPaymentIs(String account) {
-    String order = shop.place();
+    String order = shop.placeOrder();
     ledgers.get(account).pay(openSessionOn(account, order));
     restartWithAccountAutodetection();
-    shop.passMinutes(4);
+    shop.advanceMinutes(4);
 
-    assertThat(amount(order, "paidMinor")).isEqualTo(TestedShop.TOTAL);
+    assertThat(amount(order, "paidMinor")).isEqualTo(TestedShop.ORDER_TOTAL);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {PLATFORM, ACCOUNT})
   void aKeyWithoutPermissionsOnTheOtherAccountKeepsWorking(String account) {
-    apis.get(otherThan(account)).behave(call -> Fault.FORBIDDEN);
-    String order = shop.place();
+    apis.get(otherThan(account)).injectFaults(call -> Fault.FORBIDDEN);
+    String order = shop.placeOrder();
     ledgers.get(account).pay(openSessionOn(account, order));
     deliverAll();
     restartWithAccountAutodetection();
     shop.refund(order, 400, null, null);
-    shop.work();
+    shop.runJobs();
 
     assertThat(amount(order, "refundedMinor")).isEqualTo(400);
     assertThat(accountOfANewPayment()).isEqualTo(account);
@@ -171,25 +177,26 @@ class StripeConnectTest extends ShopFixture {
 
   @Test
   void theLogSaysWhenARestrictedKeyDecidesTheAccount() throws ClassNotFoundException {
-    openSessionOn(PLATFORM, shop.place());
-    apis.get(PLATFORM).behave(call -> Fault.FORBIDDEN);
+    openSessionOn(PLATFORM, shop.placeOrder());
+    apis.get(PLATFORM).injectFaults(call -> Fault.FORBIDDEN);
     try (LoggedLines log =
         new LoggedLines(Class.forName("org.justonce.provider.stripe.StripeAccounts"))) {
       restartWithAccountAutodetection();
 
       assertThat(accountOfANewPayment()).isEqualTo(ACCOUNT);
-      assertThat(log.all()).anyMatch(line -> line.contains("may not read the platform's payments"));
+      assertThat(log.messages())
+          .anyMatch(line -> line.contains("may not read the platform's payments"));
     }
   }
 
   @Test
   void aRefundDoesNotFailWhileTheAccountOfItsPaymentIsForbidden() {
-    String order = shop.place();
+    String order = shop.placeOrder();
     ledgers.get(ACCOUNT).pay(openSessionOn(ACCOUNT, order));
     deliverAll();
-    apis.get(ACCOUNT).behave(call -> Fault.FORBIDDEN);
+    apis.get(ACCOUNT).injectFaults(call -> Fault.FORBIDDEN);
     shop.refund(order, 400, null, null);
-    shop.passMinutes(2);
+    shop.advanceMinutes(2);
 
     assertThat(shop.refunds(order).get(0).getString("status")).isEqualTo("PENDING");
   }
@@ -197,13 +204,13 @@ class StripeConnectTest extends ShopFixture {
   @ParameterizedTest
   @ValueSource(strings = {PLATFORM, ACCOUNT})
   void aPaymentOnTheOtherAccountIsFoundWithoutWebhooksAndRefundedOnce(String account) {
-    String order = shop.place();
+    String order = shop.placeOrder();
     String intent = ledgers.get(account).pay(openSessionOn(account, order));
     restartWithPaymentsOn(otherThan(account));
-    shop.pass(4, Duration.ofMinutes(10));
-    apis.get(account).failNext(Fault.LOST);
+    shop.advanceTime(4, Duration.ofMinutes(10));
+    apis.get(account).failNext(Fault.RESPONSE_LOST);
     shop.refund(order, 400, null, null);
-    shop.passMinutes(3);
+    shop.advanceMinutes(3);
 
     assertThat(amount(order, "refundedMinor")).isEqualTo(400);
     assertThat(ledgers.get(account).refunds(intent)).hasSize(1);
@@ -213,9 +220,9 @@ class StripeConnectTest extends ShopFixture {
   @ValueSource(strings = {PLATFORM, ACCOUNT})
   void holdsAndPagesOnTheOtherAccountAreCapturedAndCancelled(String account) {
     StripeLedger ledger = ledgers.get(account);
-    String shippedOrder = shop.placeManual();
-    String cancelledOrder = shop.placeManual();
-    String unpaidOrder = shop.place();
+    String shippedOrder = shop.placeManualCaptureOrder();
+    String cancelledOrder = shop.placeManualCaptureOrder();
+    String unpaidOrder = shop.placeOrder();
     ledger.pay(openSessionOn(account, shippedOrder));
     String releasedIntent = ledger.pay(openSessionOn(account, cancelledOrder));
     String page = openSessionOn(account, unpaidOrder);
@@ -224,7 +231,7 @@ class StripeConnectTest extends ShopFixture {
     shop.capture(shippedOrder, 900L);
     shop.cancel(cancelledOrder);
     shop.cancel(unpaidOrder);
-    shop.passMinutes(2);
+    shop.advanceMinutes(2);
 
     assertThat(amount(shippedOrder, "paidMinor")).isEqualTo(900);
     assertThat(ledger.holds.isHeld(releasedIntent)).isFalse();
@@ -235,15 +242,15 @@ class StripeConnectTest extends ShopFixture {
   @ValueSource(strings = {PLATFORM, ACCOUNT})
   void theUncapturedPartOfAHoldOnTheOtherAccountIsNoRefund(String account) {
     StripeLedger ledger = ledgers.get(account);
-    ledger.holds.makeRefundObjects(true);
-    String order = shop.placeManual();
+    ledger.holds.reportReleasesAsRefunds(true);
+    String order = shop.placeManualCaptureOrder();
     String intent = ledger.pay(openSessionOn(account, order));
     deliverAll();
     restartWithPaymentsOn(otherThan(account));
     shop.clock.advance(Duration.ofHours(1));
     ledger.holds.capture(intent, 900);
     shop.clock.advance(Duration.ofHours(1));
-    shop.operator.reconcileOrder(order);
+    shop.inquiries.reconcileOrder(order);
     deliverAll();
 
     assertThat(amount(order, "paidMinor")).isEqualTo(900);

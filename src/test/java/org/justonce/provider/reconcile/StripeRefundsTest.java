@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.admin.approval.DualControl;
-import org.justonce.admin.approval.TestedGate;
+import org.justonce.admin.approval.TestedApprovalServices;
 import org.justonce.order.RefundResult;
 import org.justonce.order.ResolutionResult;
 import org.justonce.order.value.Decision;
@@ -33,7 +33,7 @@ import org.justonce.security.TestedCaller;
 import org.justonce.stripe.StripeApi.Fault;
 
 /** Tests Stripe refunds and disputes when webhooks or calls fail or the database is restored. */
-class StripeRefundsTest extends StripeShopContract {
+class StripeRefundsTest extends StripeShopFixture {
 
   private static final Decision DECISION = new Decision("operator", "the customer has called");
 
@@ -48,23 +48,26 @@ class StripeRefundsTest extends StripeShopContract {
   private RefundResult decideAsOperator(boolean isRefunded) {
     ApiClient operator = new ApiClient("operator", null, Set.of(Roles.OPS), "operator", "test");
     DualControl dualControl =
-        TestedGate.of(shop.books, shop.providers, shop.operator, null, null).money();
-    return TestedCaller.as(
+        TestedApprovalServices.of(shop.services, shop.providers, shop.inquiries, null, null)
+            .dualControl();
+    return TestedCaller.runAs(
             operator,
-            () -> dualControl.endRefund(firstRefund().getString("id"), isRefunded, null, DECISION))
+            () ->
+                dualControl.resolveRefund(
+                    firstRefund().getString("id"), isRefunded, null, DECISION))
         .result()
         .orElseThrow();
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"LOST", "FAILED_AFTER", "FINISHED_LATE", "RATE_LIMITED"})
+  @EnumSource(names = {"RESPONSE_LOST", "ERROR_AFTER_EFFECT", "FINISHED_LATE", "RATE_LIMITED"})
   void aRefundWhoseOutcomeIsUnknownIsMadeOnce(Fault fault) {
     String intent = pay();
-    shop.api.failNext(fault);
+    shop.stripeApi.failNext(fault);
     shop.refund(order, 400, null, null);
-    shop.pass(6, Duration.ofMinutes(3));
+    shop.advanceTime(6, Duration.ofMinutes(3));
 
-    assertThat(stripe.refunded(intent, "succeeded")).isEqualTo(400);
+    assertThat(stripe.refundedAmount(intent, "succeeded")).isEqualTo(400);
     assertThat(order().getInt("refundedMinor")).isEqualTo(400);
     assertThat(firstRefund().getString("status")).isEqualTo("DONE");
   }
@@ -72,12 +75,12 @@ class StripeRefundsTest extends StripeShopContract {
   @Test
   void whenStripeMayHaveForgottenTheKeyAnOperatorDecides() {
     String intent = pay();
-    shop.api.failNext(Fault.FAILED_BEFORE);
+    shop.stripeApi.failNext(Fault.ERROR_BEFORE_EFFECT);
     shop.refund(order, 400, null, null);
-    shop.pass(3, Duration.ofHours(11));
+    shop.advanceTime(3, Duration.ofHours(11));
     assertThat(markFailed()).isInstanceOf(RefundResult.Refused.class);
 
-    shop.pass(1, Duration.ofHours(3));
+    shop.advanceTime(1, Duration.ofHours(3));
     assertThat(stripe.refunds(intent)).isEmpty();
     assertThat(firstRefund().getBoolean("needsOperator")).isTrue();
     assertThat(markFailed()).isInstanceOf(RefundResult.Accepted.class);
@@ -88,22 +91,24 @@ class StripeRefundsTest extends StripeShopContract {
     pay();
     shop.refund(order, 400, null, null);
     shop.clock.database.execute("UPDATE refund SET key_number = 1");
-    shop.passMinutes(2);
+    shop.advanceMinutes(2);
 
-    assertThat(shop.api.calls()).contains("GET /v1/refunds").doesNotContain("POST /v1/refunds");
+    assertThat(shop.stripeApi.calls())
+        .contains("GET /v1/refunds")
+        .doesNotContain("POST /v1/refunds");
   }
 
   @Test
   void twoRefundsUnderOneIdBothCountAndRaiseAnAlert() {
     String intent = pay();
     shop.refund(order, 400, null, null);
-    shop.work();
-    shop.deliverAll();
+    shop.runJobs();
+    shop.deliverWebhooks();
     stripe.refund(intent, 400, "succeeded", Map.of("refundId", firstRefund().getString("id")));
-    shop.deliverAll();
+    shop.deliverWebhooks();
 
     assertThat(order().getInt("refundedMinor")).isEqualTo(800);
-    assertThat(shop.kept()).containsExactly("refund-doubled");
+    assertThat(shop.providerEventReasons()).containsExactly("refund-doubled");
   }
 
   @ParameterizedTest
@@ -111,13 +116,13 @@ class StripeRefundsTest extends StripeShopContract {
   void aRequestThatIsRepeatedAfterARestoreFindsItsRefund(
       int amount, String reference, String key, int polls) {
     String intent = pay();
-    shop.dump();
+    shop.backUpDatabase();
     shop.refund(order, amount, reference, key);
-    shop.pass(2, Duration.ofDays(2));
-    shop.restore();
-    shop.passMinutes(polls);
+    shop.advanceTime(2, Duration.ofDays(2));
+    shop.restoreDatabase();
+    shop.advanceMinutes(polls);
     shop.refund(order, amount, reference, key);
-    shop.work();
+    shop.runJobs();
 
     assertThat(stripe.refunds(intent)).hasSize(1);
     assertThat(firstRefund().getString("status")).isEqualTo("DONE");
@@ -129,13 +134,13 @@ class StripeRefundsTest extends StripeShopContract {
   void aRefundOfTheSameAmountWithANewIdAfterARestoreWaitsForAnOperator(
       String key, String newKey, String newReference) {
     String intent = pay();
-    shop.dump();
+    shop.backUpDatabase();
     shop.refund(order, 400, null, key);
-    shop.work();
-    shop.restore();
+    shop.runJobs();
+    shop.restoreDatabase();
 
     shop.refund(order, 400, newReference, newKey);
-    shop.work();
+    shop.runJobs();
 
     assertThat(stripe.refunds(intent)).hasSize(1);
     assertThat(firstRefund().getBoolean("needsOperator")).isTrue();
@@ -146,12 +151,12 @@ class StripeRefundsTest extends StripeShopContract {
   @Test
   void anOperatorCannotFailARefundThatStripeIsWorkingOnOrSaysNothingAbout() {
     pay();
-    shop.api.failNext(Fault.SLOW);
+    shop.stripeApi.failNext(Fault.STAYS_PENDING);
     shop.refund(order, 400, null, null);
-    shop.work();
+    shop.runJobs();
 
     assertThat(markFailed()).isInstanceOf(RefundResult.Refused.class);
-    shop.api.behave(call -> Fault.LOST);
+    shop.stripeApi.injectFaults(call -> Fault.RESPONSE_LOST);
     assertThatThrownBy(this::markFailed).isInstanceOf(ProblemException.class);
     assertThat(firstRefund().getString("status")).isEqualTo("PENDING");
   }
@@ -159,12 +164,13 @@ class StripeRefundsTest extends StripeShopContract {
   @Test
   void aPendingRefundIsLookedUpWithoutEventsAndRecordsItsFailureCode() {
     pay();
-    shop.api.behave(call -> call.endsWith("events") ? Fault.FORBIDDEN : Fault.SLOW);
-    shop.pass(1, Duration.ofMinutes(17));
+    shop.stripeApi.injectFaults(
+        call -> call.endsWith("events") ? Fault.FORBIDDEN : Fault.STAYS_PENDING);
+    shop.advanceTime(1, Duration.ofMinutes(17));
     shop.refund(order, 400, null, null);
-    shop.work();
+    shop.runJobs();
     stripe.endRefund(firstRefund().getString("refundRef"), false);
-    shop.passMinutes(3);
+    shop.advanceMinutes(3);
 
     assertThat(firstRefund().getString("failure")).isEqualTo("expired_or_canceled_card");
   }
@@ -172,12 +178,12 @@ class StripeRefundsTest extends StripeShopContract {
   @Test
   void aPendingRefundOfTheDashboardCountsAgainstTheLimitUntilItFails() {
     String pendingRefund = stripe.refund(pay(), 1000, "pending", Map.of());
-    shop.deliverAll();
+    shop.deliverWebhooks();
     assertThat(shop.refund(order, 301, null, null)).isInstanceOf(RefundResult.Refused.class);
     assertThat(order().getInt("refundedMinor")).isZero();
 
     stripe.endRefund(pendingRefund, false);
-    shop.deliverAll();
+    shop.deliverWebhooks();
     assertThat(shop.refund(order, 1300, null, null)).isInstanceOf(RefundResult.Accepted.class);
   }
 
@@ -187,24 +193,24 @@ class StripeRefundsTest extends StripeShopContract {
       int reinstatedMinor, boolean isReversed) {
     String intent = pay();
     stripe.refund(intent, 400, "succeeded", Map.of());
-    String dispute = stripe.dispute(intent);
-    stripe.decide(dispute, 0);
+    String dispute = stripe.openDispute(intent);
+    stripe.closeDispute(dispute, 0);
     shop.clock.advance(Duration.ofDays(1));
-    stripe.decide(dispute, reinstatedMinor);
+    stripe.closeDispute(dispute, reinstatedMinor);
     List<JsonObject> events = new ArrayList<>(stripe.takeWebhooks());
     if (isReversed) {
       Collections.reverse(events);
     }
     events.forEach(shop::deliver);
 
-    assertThat(order().getInt("disputedMinor")).isEqualTo(TestedShop.TOTAL - reinstatedMinor);
+    assertThat(order().getInt("disputedMinor")).isEqualTo(TestedShop.ORDER_TOTAL - reinstatedMinor);
   }
 
   @ParameterizedTest
   @CsvSource({"true, 1300", "false, 0"})
   void aPreventedDisputeCostsWhatWasWithdrawn(boolean withdraws, int disputedMinor) {
-    stripe.prevent(stripe.dispute(pay()), withdraws);
-    shop.deliverAll();
+    stripe.closeDisputeAsPrevented(stripe.openDispute(pay()), withdraws);
+    shop.deliverWebhooks();
     assertThat(order().getInt("disputedMinor")).isEqualTo(disputedMinor);
   }
 
@@ -213,80 +219,93 @@ class StripeRefundsTest extends StripeShopContract {
   void aConnectedAccountIsNamedInEveryCallAndThePlatformsEarlierPaymentsAreStillRefunded(
       boolean isConnected) {
     shop.reset(List.of("stripe"), Map.of("stripe.account", "acct_shop"));
-    shop.api.belongTo("acct_shop");
-    order = shop.place();
-    String intent = shop.stripe.pay(shop.open(order).orElseThrow());
-    shop.passMinutes(4);
-    assertThat(shop.kept()).as("found by polling").containsExactly("webhook-missed");
-    shop.api.belongTo(isConnected ? "acct_shop" : null);
+    shop.stripeApi.requireAccountHeader("acct_shop");
+    order = shop.placeOrder();
+    String intent = shop.stripe.pay(shop.openPaymentPage(order).orElseThrow());
+    shop.advanceMinutes(4);
+    assertThat(shop.providerEventReasons())
+        .as("found by polling")
+        .containsExactly("webhook-missed");
+    shop.stripeApi.requireAccountHeader(isConnected ? "acct_shop" : null);
     shop.refund(order, 400, null, null);
-    shop.work();
-    assertThat(shop.stripe.refunded(intent, "succeeded")).isEqualTo(400);
+    shop.runJobs();
+    assertThat(shop.stripe.refundedAmount(intent, "succeeded")).isEqualTo(400);
   }
 
   @Test
   void aRefundOfAnUnappliedPaymentThatFailedBeforeARestoreDoesNotFailTheNext() {
     shop.cancel(order);
     String intent = pay();
-    String payment = shop.books.strings("SELECT id FROM payment").get(0);
-    shop.dump();
-    shop.books.unapplied.refund(payment, DECISION);
-    shop.work();
+    String payment = shop.services.queryStrings("SELECT id FROM payment").get(0);
+    shop.backUpDatabase();
+    shop.services.unappliedPayments.refund(payment, DECISION);
+    shop.runJobs();
     stripe.endRefund(stripe.refunds(intent).get(0).getString("id"), false);
-    shop.restore();
-    shop.deliverAll();
-    shop.books.unapplied.refund(payment, DECISION);
-    shop.work();
-    assertThat(stripe.refunded(intent, "succeeded")).isEqualTo(TestedShop.TOTAL);
+    shop.restoreDatabase();
+    shop.deliverWebhooks();
+    shop.services.unappliedPayments.refund(payment, DECISION);
+    shop.runJobs();
+    assertThat(stripe.refundedAmount(intent, "succeeded")).isEqualTo(TestedShop.ORDER_TOTAL);
   }
 
   @Test
   void anUnappliedPaymentIsRefundedOnceAndPaysNoOrderMeanwhile() {
     shop.cancel(order);
     String intent = pay();
-    String payment = shop.books.strings("SELECT id FROM payment").get(0);
+    String payment = shop.services.queryStrings("SELECT id FROM payment").get(0);
     try (Rivals operators = new Rivals()) {
       assertThat(
               operators.race(
                   4,
-                  () -> shop.books.unapplied.refund(payment, DECISION).getClass().getSimpleName()))
+                  () ->
+                      shop.services
+                          .unappliedPayments
+                          .refund(payment, DECISION)
+                          .getClass()
+                          .getSimpleName()))
           .containsExactlyInAnyOrder("Accepted", "Repeated", "Repeated", "Repeated");
     }
-    assertThat(shop.books.resolutions.apply(payment, shop.place(), null, true, DECISION))
+    assertThat(shop.services.resolutions.apply(payment, shop.placeOrder(), null, true, DECISION))
         .isInstanceOf(ResolutionResult.Refused.class);
-    shop.work();
+    shop.runJobs();
 
-    assertThat(stripe.refunded(intent, "succeeded")).isEqualTo(TestedShop.TOTAL);
-    assertThat(shop.books.strings("SELECT status FROM payment")).containsExactly("REFUNDED");
-    assertThat(shop.books.unapplied.refund(payment, DECISION))
+    assertThat(stripe.refundedAmount(intent, "succeeded")).isEqualTo(TestedShop.ORDER_TOTAL);
+    assertThat(shop.services.queryStrings("SELECT status FROM payment"))
+        .containsExactly("REFUNDED");
+    assertThat(shop.services.unappliedPayments.refund(payment, DECISION))
         .isInstanceOf(RefundResult.Repeated.class);
   }
 
   @Test
   void refundsOfDifferentOrdersAreBookedAtOnceWithoutADeadlock() {
-    List<String> orders = Stream.generate(shop::place).limit(8).toList();
-    orders.forEach(orderId -> stripe.pay(shop.open(orderId).orElseThrow()));
-    shop.deliverAll();
+    List<String> orders = Stream.generate(shop::placeOrder).limit(8).toList();
+    orders.forEach(orderId -> stripe.pay(shop.openPaymentPage(orderId).orElseThrow()));
+    shop.deliverWebhooks();
 
     try (Rivals threads = new Rivals()) {
       for (int round = 0; round < 5; round++) {
         orders.forEach(orderId -> shop.refund(orderId, 100, null, null));
         Queue<RefundRequest> pendingRefunds =
             new ConcurrentLinkedQueue<>(
-                shop.books.strings("SELECT id FROM refund WHERE status = 'PENDING'").stream()
-                    .flatMap(id -> shop.books.refundOutcomes.pending(id).stream())
+                shop
+                    .services
+                    .queryStrings("SELECT id FROM refund WHERE status = 'PENDING'")
+                    .stream()
+                    .flatMap(id -> shop.services.refundOutcomes.findPending(id).stream())
                     .toList());
         threads.race(
             8,
             () -> {
               RefundRequest request = pendingRefunds.remove();
-              shop.books.refundOutcomes.recordResponse(
+              shop.services.refundOutcomes.recordResponse(
                   request, "re_" + request.id(), RefundStatus.DONE, null);
               return request;
             });
       }
     }
 
-    assertThat(shop.books.strings("SELECT status FROM refund")).hasSize(40).containsOnly("DONE");
+    assertThat(shop.services.queryStrings("SELECT status FROM refund"))
+        .hasSize(40)
+        .containsOnly("DONE");
   }
 }

@@ -22,19 +22,19 @@ import org.justonce.order.RefundResult;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.value.Arrival;
-import org.justonce.order.value.AskRefund;
 import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.Transactions;
 import org.justonce.platform.VirtualClock;
-import org.justonce.provider.Callback;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderEventCounts;
 import org.justonce.provider.ProviderEventStore;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.StandInHttp;
+import org.justonce.provider.WebhookResult;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 import org.justonce.provider.checkout.PaymentRequestService;
 import org.justonce.provider.checkout.PaymentRequestState;
@@ -53,7 +53,7 @@ import org.justonce.stripe.StripeLedger;
 /** The real services and the providers' stand-ins under a virtual clock, without a server. */
 public final class TestedShop implements AutoCloseable {
 
-  public static final int TOTAL = 1300;
+  public static final int ORDER_TOTAL = 1300;
 
   private static final String STRIPE = "stripe";
   private static final String SECRET = "whsec_of-the-tests";
@@ -83,17 +83,17 @@ public final class TestedShop implements AutoCloseable {
           "daily_stake");
 
   public final VirtualClock clock;
-  public final TestedOrders books;
+  public final TestedOrders services;
   public final PaymentProviders providers = new PaymentProviders();
   public final ProviderAccountStore accounts;
-  final WorkItemStore items;
+  final WorkItemStore workItems;
   final Reconciliation reconciliation;
-  public final OperatorInquiries operator;
+  public final OperatorInquiries inquiries;
   public StripeLedger stripe;
-  public StripeApi api;
+  public StripeApi stripeApi;
 
   /** The stand-ins of the generic providers, by provider name. */
-  public final Map<String, GenericAccount> generic = new TreeMap<>();
+  public final Map<String, GenericAccount> genericAccounts = new TreeMap<>();
 
   private BiConsumer<OutboundRequest, StripeApi.Response> callListener;
 
@@ -103,30 +103,30 @@ public final class TestedShop implements AutoCloseable {
 
   public TestedShop(DataSource emptyDatabase) {
     clock = new VirtualClock(emptyDatabase);
-    books = new TestedOrders(clock.database);
-    Transactions container = books.transactions;
+    services = new TestedOrders(clock.database);
+    Transactions container = services.transactions;
     PaymentRequestStore store =
         new PaymentRequestStore(container.entityManager, container.database);
     PaymentRequests attempts =
-        container.managed(PaymentRequests.class, new PaymentRequests(store, books.orders));
+        container.proxyOf(PaymentRequests.class, new PaymentRequests(store, services.orders));
     CheckoutSessionStore pages =
-        container.managed(
+        container.proxyOf(
             CheckoutSessionStore.class,
-            new CheckoutSessionStore(store, books.orders, container.database));
+            new CheckoutSessionStore(store, services.orders, container.database));
     ProviderEventCounts noOpCounts =
         new ProviderEventCounts() {
           @Override
           public void count(String provider, ProviderEventStore.Reason reason, String type) {}
         };
     accounts =
-        container.managed(ProviderAccountStore.class, new ProviderAccountStore(container.database));
+        container.proxyOf(ProviderAccountStore.class, new ProviderAccountStore(container.database));
     deliveries =
-        container.managed(
+        container.proxyOf(
             PaymentDeliveries.class,
             new PaymentDeliveries(
                 TestedMessaging.inbox(container),
-                books.orders,
-                books.unapplied,
+                services.orders,
+                services.unappliedPayments,
                 pages,
                 new SharedAccounts(
                     providers,
@@ -134,34 +134,35 @@ public final class TestedShop implements AutoCloseable {
                     new AuthorizationStore(container.entityManager, container.database),
                     container.database),
                 providers,
-                books.reversals,
+                services.reversals,
                 attempts,
-                new AuthorizationEvents(books.authorizations, pages, providers),
+                new AuthorizationEvents(services.authorizations, pages, providers),
                 new ProviderEventStore(container.entityManager, container.database, noOpCounts)));
     ProviderChecks checks = new ProviderChecks(deliveries, pages);
-    AuthorizationSender authorizationSender = new AuthorizationSender(books.captures, deliveries);
+    AuthorizationSender authorizationSender =
+        new AuthorizationSender(services.captures, deliveries);
     requests = new PaymentRequestService(attempts, accounts);
-    items = container.managed(WorkItemStore.class, new WorkItemStore(container.database));
+    workItems = container.proxyOf(WorkItemStore.class, new WorkItemStore(container.database));
     reconciliation =
         new Reconciliation(
             providers,
             accounts,
-            container.managed(DueWork.class, new DueWork(items, accounts, container.database)),
-            items,
+            container.proxyOf(DueWork.class, new DueWork(workItems, accounts, container.database)),
+            workItems,
             checks,
             deliveries,
-            new RefundSender(checks, books.refundOutcomes),
+            new RefundSender(checks, services.refundOutcomes),
             authorizationSender);
-    operator =
+    inquiries =
         new OperatorInquiries(
             providers,
             checks,
             pages,
-            books.paymentQueries,
-            books.refundOutcomes,
+            services.paymentQueries,
+            services.refundOutcomes,
             authorizationSender,
             reconciliation);
-    sku = books.product(Integer.MAX_VALUE / 2);
+    sku = services.createProduct(Integer.MAX_VALUE / 2);
     TABLES.forEach(
         table ->
             clock.database.execute(
@@ -186,11 +187,11 @@ public final class TestedShop implements AutoCloseable {
     clock.reset();
     deleteAllRows();
     stripe = new StripeLedger(StoredInstant::now);
-    api = new StripeApi(stripe);
-    generic.clear();
+    stripeApi = new StripeApi(stripe);
+    genericAccounts.clear();
     callListener = (request, response) -> {};
     restart(names, extraSettings);
-    work();
+    runJobs();
   }
 
   /** Reloads the settings, and keeps the database and the providers' accounts. */
@@ -204,7 +205,7 @@ public final class TestedShop implements AutoCloseable {
         settings.put(SETTING_PREFIX + name + ".webhook-secrets", SECRET);
       } else {
         settings.put(SETTING_PREFIX + name + ".lookups", String.valueOf(!name.equals("plain")));
-        generic.computeIfAbsent(name, GenericAccount::new);
+        genericAccounts.computeIfAbsent(name, GenericAccount::new);
       }
     }
     extraSettings.forEach((name, value) -> settings.put(SETTING_PREFIX + name, value));
@@ -219,21 +220,21 @@ public final class TestedShop implements AutoCloseable {
   private StripeApi.Response serve(String provider, OutboundRequest request) {
     Map<String, String> headers = request.headers();
     StripeApi.Response response =
-        generic.containsKey(provider)
-            ? generic
+        genericAccounts.containsKey(provider)
+            ? genericAccounts
                 .get(provider)
                 .serve(
                     request.method(),
                     request.uri().getPath(),
                     headers.get("Idempotency-Key"),
                     request.body())
-            : api.serve(request.method(), request.uri(), headers::get, request.body());
+            : stripeApi.serve(request.method(), request.uri(), headers::get, request.body());
     callListener.accept(request, response);
     return response;
   }
 
   /** Passes each provider call to the listener, until the next reset. */
-  public void watch(BiConsumer<OutboundRequest, StripeApi.Response> listener) {
+  public void onProviderCall(BiConsumer<OutboundRequest, StripeApi.Response> listener) {
     callListener = listener;
   }
 
@@ -243,40 +244,40 @@ public final class TestedShop implements AutoCloseable {
     }
   }
 
-  public void dump() {
+  public void backUpDatabase() {
     for (String table : TABLES) {
       clock.database.execute("DELETE FROM dump_" + table);
       clock.database.execute("INSERT INTO dump_%1$s SELECT * FROM %1$s".formatted(table));
     }
   }
 
-  public void restore() {
+  public void restoreDatabase() {
     deleteAllRows();
     TABLES.forEach(
         table ->
             clock.database.execute("INSERT INTO %1$s SELECT * FROM dump_%1$s".formatted(table)));
   }
 
-  /** The id of a new order of {@link #TOTAL} that takes partial payments. */
-  String place() {
-    return place(true);
+  /** The id of a new order of {@link #ORDER_TOTAL} that takes partial payments. */
+  String placeOrder() {
+    return placeOrder(true);
   }
 
-  public String place(boolean partialPayments) {
-    return books.place(sku, TOTAL / 100, partialPayments);
+  public String placeOrder(boolean partialPayments) {
+    return services.placeOrder(sku, ORDER_TOTAL / 100, partialPayments);
   }
 
-  /** The id of a new order of {@link #TOTAL} that is captured manually. */
-  public String placeManual() {
-    return books.place(
+  /** The id of a new order of {@link #ORDER_TOTAL} that is captured manually. */
+  public String placeManualCaptureOrder() {
+    return services.placeOrder(
         TENANT,
         "{'currency':'EUR','capture':'manual','lines':[{'sku':'%s','quantity':13}]}"
             .formatted(sku));
   }
 
-  /** The id of a new invoice of {@link #TOTAL} that takes partial payments. */
+  /** The id of a new invoice of {@link #ORDER_TOTAL} that takes partial payments. */
   public String placeInvoice(Duration dueIn) {
-    return books.place(
+    return services.placeOrder(
         TENANT,
         "{'currency':'EUR','partialPayments':true,'dueAt':'%s','lines':[{'name':'Advice','quantity':1,'unitPriceMinor':1300}]}"
             .formatted(StoredInstant.now().plus(dueIn)));
@@ -284,20 +285,20 @@ public final class TestedShop implements AutoCloseable {
 
   /** Requests a capture, of the full hold when the amount is null. */
   public ChangeResult capture(String order, Long amountMinor) {
-    return books.captures.capture(
+    return services.captures.capture(
         TenantScope.of(TENANT), order, new CapturePayment(amountMinor), Arrival.byApi());
   }
 
   public ChangeResult cancel(String order) {
-    return books.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi());
+    return services.orders.cancel(TenantScope.of(TENANT), order, Arrival.byApi());
   }
 
   /** Opens a payment page at Stripe, and returns its id; empty if the request is rejected. */
-  Optional<String> open(String order) {
-    return open(order, STRIPE);
+  Optional<String> openPaymentPage(String order) {
+    return openPaymentPage(order, STRIPE);
   }
 
-  public Optional<String> open(String order, String provider) {
+  public Optional<String> openPaymentPage(String order, String provider) {
     return requests.open(
                 TENANT,
                 order,
@@ -309,16 +310,16 @@ public final class TestedShop implements AutoCloseable {
   }
 
   public RefundResult refund(String order, long amountMinor, String reference, String key) {
-    return books.refunds.request(
+    return services.refunds.request(
         TenantScope.of(TENANT),
         order,
-        new AskRefund(amountMinor, null, reference, List.of(), null, key),
+        new RefundOrder(amountMinor, null, reference, List.of(), null, key),
         Arrival.byApi());
   }
 
   /** The order's refunds as the API lists them. */
   List<JsonObject> refunds(String order) {
-    return books.refunds.ofOrder(TenantScope.of(TENANT), order).orElseThrow().stream()
+    return services.refunds.ofOrder(TenantScope.of(TENANT), order).orElseThrow().stream()
         .map(refund -> refund.view().json())
         .toList();
   }
@@ -330,7 +331,7 @@ public final class TestedShop implements AutoCloseable {
   public void deliver(String provider, GenericAccount.Event event) {
     deliveries.receiveWebhook(
         provider,
-        new Callback.Verified(event.id(), event.body().toString(), true).toDelivery(provider));
+        new WebhookResult.Verified(event.id(), event.body().toString(), true).toDelivery(provider));
   }
 
   /** Signs a Stripe event, and delivers it as a webhook. */
@@ -340,7 +341,7 @@ public final class TestedShop implements AutoCloseable {
           Webhook.Signature.generateSignatureHeader(
               event.toString(), SECRET, Instant.now().getEpochSecond());
       if (providers.callback(provider, name -> List.of(signature), event.toString().getBytes(UTF_8))
-          instanceof Callback.Verified verified) {
+          instanceof WebhookResult.Verified verified) {
         deliveries.receiveWebhook(provider, verified.toDelivery(provider));
       }
     } catch (GeneralSecurityException e) {
@@ -348,47 +349,50 @@ public final class TestedShop implements AutoCloseable {
     }
   }
 
-  public void deliverAll() {
+  public void deliverWebhooks() {
     stripe.takeWebhooks().forEach(this::deliver);
-    generic.forEach(
+    genericAccounts.forEach(
         (name, account) -> account.takeWebhooks().forEach(event -> deliver(name, event)));
   }
 
   /** Runs each background job once. Expiry runs before the lookups, which is the worst case. */
-  void work() {
-    api.catchUp();
-    generic.values().forEach(GenericAccount::catchUp);
-    books
+  void runJobs() {
+    stripeApi.processDueWork();
+    genericAccounts.values().forEach(GenericAccount::expireHolds);
+    services
         .queries
-        .pastDue(null, 100)
-        .forEach(order -> books.deadlines.announceOverdue(order.orderId()));
-    books.queries.pastExpiry(null, 100).forEach(order -> books.orders.expire(order.orderId()));
-    providers.all().forEach(provider -> work(provider.name()));
-    work(DueWork.MANUAL);
+        .findPastDue(null, 100)
+        .forEach(order -> services.deadlines.announceOverdue(order.orderId()));
+    services
+        .queries
+        .findPastExpiry(null, 100)
+        .forEach(order -> services.orders.expire(order.orderId()));
+    providers.all().forEach(provider -> runJobs(provider.name()));
+    runJobs(DueWork.MANUAL_LANE);
   }
 
   /** Processes the due items of a lane (one provider's work queue) on the calling thread. */
-  private void work(String lane) {
+  private void runJobs(String lane) {
     for (long due = reconciliation.enqueueDue(lane).due(); due > 0; due--) {
       reconciliation.claim(lane, true).ifPresent(reconciliation::attempt);
     }
   }
 
   /** Lets time pass, with a run of the background jobs after each step. */
-  public void pass(int steps, Duration stepLength) {
+  public void advanceTime(int steps, Duration stepLength) {
     for (int i = 0; i < steps; i++) {
       clock.advance(stepLength);
-      work();
+      runJobs();
     }
   }
 
-  void passMinutes(int minutes) {
-    pass(minutes, Duration.ofMinutes(1));
+  void advanceMinutes(int minutes) {
+    advanceTime(minutes, Duration.ofMinutes(1));
   }
 
   /** The reason codes of the provider events that were stored for an operator to review. */
-  List<String> kept() {
-    return books.strings("SELECT reason FROM provider_event");
+  List<String> providerEventReasons() {
+    return services.queryStrings("SELECT reason FROM provider_event");
   }
 
   @Override

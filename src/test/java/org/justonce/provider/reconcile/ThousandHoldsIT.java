@@ -15,7 +15,7 @@ import org.justonce.stripe.StripeApi.Fault;
 /** Captures 1,000 holds while webhooks are lost and each successful capture returns an error. */
 @OnPostgres
 @Tag("proof")
-class ThousandHoldsIT extends HeldOrderContract {
+class ThousandHoldsIT extends HeldOrderFixture {
 
   /** The number of holds to capture. An additional 10 % are cancelled. */
   private static final int CAPTURES = 1000;
@@ -26,41 +26,41 @@ class ThousandHoldsIT extends HeldOrderContract {
     authorize(providerName);
     List<String> orders = new ArrayList<>(List.of(order));
     while (orders.size() < CAPTURES + CAPTURES / 10) {
-      order = shop.placeManual();
+      order = shop.placeManualCaptureOrder();
       authorizeAgain();
       orders.add(order);
     }
     for (int run = 0;
         run < 100 && countOrders("authorization_status = 'HELD'") < orders.size();
         run++) {
-      shop.pass(1, Duration.ofSeconds(15));
+      shop.advanceTime(1, Duration.ofSeconds(15));
     }
-    failCaptures(Collections.nCopies(2 * CAPTURES, Fault.FAILED_AFTER).toArray(Fault[]::new));
+    failCaptures(Collections.nCopies(2 * CAPTURES, Fault.ERROR_AFTER_EFFECT).toArray(Fault[]::new));
 
     orders
         .subList(0, CAPTURES)
         .forEach(id -> assertThat(outcome(shop.capture(id, 600L))).isEqualTo("done"));
     orders.subList(CAPTURES, orders.size()).forEach(shop::cancel);
-    shop.passMinutes(2);
+    shop.advanceMinutes(2);
 
     assertThat(capturedAmounts()).hasSize(CAPTURES).containsOnly(600L);
     assertThat(
             countOrders(
                 "status = 'PAID' AND authorization_status = 'CAPTURED' AND paid_minor = 600"))
         .isEqualTo(CAPTURES);
-    assertThat(shop.books.strings("SELECT status FROM payment"))
+    assertThat(shop.services.queryStrings("SELECT status FROM payment"))
         .hasSize(CAPTURES)
         .containsOnly("APPLIED");
     assertThat(countOrders("status = 'CANCELLED' AND authorization_status = 'RELEASED'"))
         .isEqualTo(CAPTURES / 10);
     assertThat(
-            account == null
+            genericAccount == null
                 ? shop.stripe.all("payment_intent", "status", "requires_capture").size()
-                : account.heldPages().size())
+                : genericAccount.heldPages().size())
         .isZero();
   }
 
   private int countOrders(String condition) {
-    return shop.books.strings("SELECT id FROM customer_order WHERE " + condition).size();
+    return shop.services.queryStrings("SELECT id FROM customer_order WHERE " + condition).size();
   }
 }

@@ -25,13 +25,13 @@ class WorkItemsTest extends ShopFixture {
   @BeforeEach
   void checkOut() {
     shop.reset(List.of(PROVIDER));
-    provider = shop.generic.get(PROVIDER);
-    order = shop.place();
-    page = shop.open(order, PROVIDER).orElseThrow();
+    provider = shop.genericAccounts.get(PROVIDER);
+    order = shop.placeOrder();
+    page = shop.openPaymentPage(order, PROVIDER).orElseThrow();
   }
 
   private String orderStatus() {
-    return shop.books.order(order).getString("status");
+    return shop.services.orderJson(order).getString("status");
   }
 
   private long lookupCount(String id) {
@@ -42,95 +42,97 @@ class WorkItemsTest extends ShopFixture {
   void aLookupThatAlwaysFailsDelaysNoOtherAndIsShownAsStuck() {
     provider.lookupOverrides.put(page, new Response(404, "", false));
     String stuckOrder = order;
-    order = shop.place();
-    provider.pay(shop.open(order, PROVIDER).orElseThrow());
-    shop.pass(1, Duration.ofMinutes(3));
+    order = shop.placeOrder();
+    provider.pay(shop.openPaymentPage(order, PROVIDER).orElseThrow());
+    shop.advanceTime(1, Duration.ofMinutes(3));
     assertThat(orderStatus()).isEqualTo("PAID");
-    assertThat(shop.items.backlog(PROVIDER).stuck()).isZero();
+    assertThat(shop.workItems.backlog(PROVIDER).stuck()).isZero();
 
-    shop.passMinutes(6);
-    assertThat(shop.items.backlog(PROVIDER).stuck()).isOne();
-    assertThat(shop.items.stuck(PROVIDER, 10))
+    shop.advanceMinutes(6);
+    assertThat(shop.workItems.backlog(PROVIDER).stuck()).isOne();
+    assertThat(shop.workItems.stuckItems(PROVIDER, 10))
         .singleElement()
-        .returns(stuckOrder, WorkItem::subject)
+        .returns(stuckOrder, WorkItem::targetId)
         .matches(item -> item.failure().contains("404"));
-    assertThat(shop.accounts.of(PROVIDER).failure()).isNull();
+    assertThat(shop.accounts.findOrCreate(PROVIDER).failure()).isNull();
   }
 
   @Test
   void theBackoffOfAnItemGrowsUntilAnOperatorEndsIt() {
     provider.lookupOverrides.put(page, new Response(404, "", false));
     shop.clock.advance(Duration.ofMinutes(3));
-    shop.pass(16, Duration.ofSeconds(5));
+    shop.advanceTime(16, Duration.ofSeconds(5));
     long attempts = lookupCount(page);
     assertThat(attempts).isBetween(4L, 7L);
-    shop.operator.checkNow(PROVIDER);
-    shop.work();
+    shop.inquiries.checkNow(PROVIDER);
+    shop.runJobs();
     assertThat(lookupCount(page)).isEqualTo(attempts + 1);
   }
 
   @Test
   void thePageOfAnEndedOrderIsGivenUpAfterThreeDaysOfFailure() {
     provider.lookupOverrides.put(page, new Response(404, "", false));
-    shop.pass(3, Duration.ofDays(1));
-    assertThat(shop.items.backlog(PROVIDER).stuck()).isOne();
-    shop.pass(1, Duration.ofDays(2));
-    assertThat(shop.items.backlog(PROVIDER).stuck()).isZero();
+    shop.advanceTime(3, Duration.ofDays(1));
+    assertThat(shop.workItems.backlog(PROVIDER).stuck()).isOne();
+    shop.advanceTime(1, Duration.ofDays(2));
+    assertThat(shop.workItems.backlog(PROVIDER).stuck()).isZero();
   }
 
   @Test
   void aPageIsStillPolledAfterDaysOfForbiddenLookups() {
     provider.pay(page);
-    provider.behave(() -> Fault.FORBIDDEN);
-    shop.pass(3, Duration.ofDays(2));
-    assertThat(shop.items.stuck(PROVIDER, 10).get(0).failure())
+    provider.injectFaults(() -> Fault.FORBIDDEN);
+    shop.advanceTime(3, Duration.ofDays(2));
+    assertThat(shop.workItems.stuckItems(PROVIDER, 10).get(0).failure())
         .contains("may not read payment pages");
-    provider.behave(() -> Fault.NONE);
-    shop.passMinutes(2);
-    assertThat(shop.books.strings("SELECT amount_minor FROM payment")).containsExactly("1300");
+    provider.injectFaults(() -> Fault.NONE);
+    shop.advanceMinutes(2);
+    assertThat(shop.services.queryStrings("SELECT amount_minor FROM payment"))
+        .containsExactly("1300");
   }
 
   @Test
   void aProviderThatIsDownCountsAsFailingUntilALookupWorks() {
-    provider.behave(() -> Fault.FAILED_BEFORE);
-    shop.passMinutes(7);
-    assertThat(shop.accounts.of(PROVIDER).failingFor()).isGreaterThan(Duration.ofMinutes(3));
-    provider.behave(() -> Fault.NONE);
-    shop.passMinutes(2);
-    assertThat(shop.accounts.of(PROVIDER).failure()).isNull();
+    provider.injectFaults(() -> Fault.ERROR_BEFORE_EFFECT);
+    shop.advanceMinutes(7);
+    assertThat(shop.accounts.findOrCreate(PROVIDER).failingFor())
+        .isGreaterThan(Duration.ofMinutes(3));
+    provider.injectFaults(() -> Fault.NONE);
+    shop.advanceMinutes(2);
+    assertThat(shop.accounts.findOrCreate(PROVIDER).failure()).isNull();
   }
 
   @Test
   void aProviderWithoutLookupsWorksAgainAfterARateLimit() {
     shop.reset(List.of("plain"));
-    GenericAccount account = shop.generic.get("plain");
-    order = shop.place();
-    account.pay(shop.open(order, "plain").orElseThrow());
-    shop.deliverAll();
+    GenericAccount account = shop.genericAccounts.get("plain");
+    order = shop.placeOrder();
+    account.pay(shop.openPaymentPage(order, "plain").orElseThrow());
+    shop.deliverWebhooks();
     shop.refund(order, 400, null, null);
-    account.behave(() -> account.calls.size() == 2 ? Fault.RATE_LIMITED : Fault.NONE);
-    shop.work();
-    assertThat(shop.accounts.of("plain").failure()).contains("429");
-    shop.passMinutes(1);
-    assertThat(shop.accounts.of("plain").failure()).isNull();
+    account.injectFaults(() -> account.calls.size() == 2 ? Fault.RATE_LIMITED : Fault.NONE);
+    shop.runJobs();
+    assertThat(shop.accounts.findOrCreate("plain").failure()).contains("429");
+    shop.advanceMinutes(1);
+    assertThat(shop.accounts.findOrCreate("plain").failure()).isNull();
   }
 
   @Test
   void aPageWhoseWebhookHasComeCostsNoLookup() {
     provider.pay(page);
-    shop.deliverAll();
-    shop.pass(2, Duration.ofMinutes(20));
+    shop.deliverWebhooks();
+    shop.advanceTime(2, Duration.ofMinutes(20));
     assertThat(orderStatus()).isEqualTo("PAID");
     assertThat(provider.calls).containsExactly("POST /payments");
   }
 
   @Test
   void aPageIsStillPolledAfterAnotherPaymentOfTheSameAmount() {
-    provider.report(new GenericAccount.Payment("transfer", order, TestedShop.TOTAL));
-    shop.deliverAll();
+    provider.receivePayment(new GenericAccount.Payment("transfer", order, TestedShop.ORDER_TOTAL));
+    shop.deliverWebhooks();
     provider.pay(page);
-    shop.work();
-    assertThat(shop.books.strings("SELECT status FROM payment"))
+    shop.runJobs();
+    assertThat(shop.services.queryStrings("SELECT status FROM payment"))
         .containsExactlyInAnyOrder("APPLIED", "UNAPPLIED");
   }
 
@@ -139,19 +141,19 @@ class WorkItemsTest extends ShopFixture {
     shop.clock.advance(Duration.ofMinutes(3));
     shop.reconciliation.enqueueDue(PROVIDER);
     shop.clock.advance(Duration.ofMinutes(10));
-    assertThat(shop.items.backlog(PROVIDER).oldestWait()).isGreaterThan(Duration.ofMinutes(9));
-    shop.work();
-    assertThat(shop.items.backlog(PROVIDER))
+    assertThat(shop.workItems.backlog(PROVIDER).oldestWait()).isGreaterThan(Duration.ofMinutes(9));
+    shop.runJobs();
+    assertThat(shop.workItems.backlog(PROVIDER))
         .isEqualTo(new WorkItemStore.Backlog(0, Duration.ZERO, 0, null));
   }
 
   @Test
   void nodesThatWorkAtOnceClaimEachItemOnce() {
-    Stream.generate(shop::place).limit(6).forEach(id -> shop.open(id, PROVIDER));
+    Stream.generate(shop::placeOrder).limit(6).forEach(id -> shop.openPaymentPage(id, PROVIDER));
     shop.clock.advance(Duration.ofMinutes(3));
     try (Rivals nodes = new Rivals()) {
       nodes.race(4, () -> shop.reconciliation.enqueueDue(PROVIDER));
-      assertThat(nodes.race(8, () -> shop.items.claim(PROVIDER, true).map(WorkItem::subject)))
+      assertThat(nodes.race(8, () -> shop.workItems.claim(PROVIDER, true).map(WorkItem::targetId)))
           .doesNotContain(Optional.empty())
           .doesNotHaveDuplicates();
     }
@@ -159,7 +161,7 @@ class WorkItemsTest extends ShopFixture {
 
   private String payAndRefundWithoutARefundWebhook() {
     String ref = provider.pay(page);
-    shop.deliverAll();
+    shop.deliverWebhooks();
     provider.refundByStaff(ref, 400);
     return ref;
   }
@@ -167,25 +169,25 @@ class WorkItemsTest extends ShopFixture {
   @Test
   void aRefundWaitsForTheLookupOfEarlierRefundsEvenAfterA403() {
     payAndRefundWithoutARefundWebhook();
-    shop.refund(order, TestedShop.TOTAL, null, null);
-    provider.behave(() -> provider.calls.size() == 2 ? Fault.FORBIDDEN : Fault.NONE);
-    shop.passMinutes(2);
+    shop.refund(order, TestedShop.ORDER_TOTAL, null, null);
+    provider.injectFaults(() -> provider.calls.size() == 2 ? Fault.FORBIDDEN : Fault.NONE);
+    shop.advanceMinutes(2);
     assertThat(provider.refunds).hasSize(1);
     assertThat(shop.refunds(order).get(0).getString("failure")).isEqualTo("refund-too-high");
-    assertThat(shop.books.events(order)).endsWith("order.refunded", "order.refund-failed");
+    assertThat(shop.services.eventTypes(order)).endsWith("order.refunded", "order.refund-failed");
   }
 
   @Test
   void aSentRefundIsLeftToAnOperatorWhenTheRefundableAmountDrops() {
     String ref = provider.pay(page);
-    shop.deliverAll();
-    shop.refund(order, TestedShop.TOTAL, null, null);
-    provider.behave(
-        () -> provider.calls.contains("POST /refunds") ? Fault.FAILED_BEFORE : Fault.NONE);
-    shop.work();
-    provider.behave(() -> Fault.NONE);
+    shop.deliverWebhooks();
+    shop.refund(order, TestedShop.ORDER_TOTAL, null, null);
+    provider.injectFaults(
+        () -> provider.calls.contains("POST /refunds") ? Fault.ERROR_BEFORE_EFFECT : Fault.NONE);
+    shop.runJobs();
+    provider.injectFaults(() -> Fault.NONE);
     provider.refundByStaff(ref, 400);
-    shop.passMinutes(1);
+    shop.advanceMinutes(1);
     assertThat(provider.refunds).hasSize(1);
     assertThat(shop.refunds(order).get(0).getBoolean("needsOperator")).isTrue();
   }

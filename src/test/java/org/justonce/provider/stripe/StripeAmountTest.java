@@ -25,7 +25,7 @@ class StripeAmountTest {
     "9223372036854775807, USD, 9223372036854775807",
   })
   void amountsAreTranslatedBothWays(long minor, String currency, long stripeAmount) {
-    assertThat(StripeAmount.of(minor, currency)).isEqualTo(stripeAmount);
+    assertThat(StripeAmount.fromMinor(minor, currency)).isEqualTo(stripeAmount);
     assertThat(StripeAmount.toMinor(stripeAmount, currency).toString()).isEqualTo("" + minor);
   }
 
@@ -33,7 +33,7 @@ class StripeAmountTest {
   @CsvSource({"5124, KWD, 2, 5.124", "150, MGA, 0, 1.50"})
   void anAmountThatStripeCannotRepresentIsRejectedWithTheReason(
       long minor, String currency, int digits, String amountInMessage) {
-    assertThatThrownBy(() -> StripeAmount.of(minor, currency))
+    assertThatThrownBy(() -> StripeAmount.fromMinor(minor, currency))
         .isInstanceOfSatisfying(
             RejectedByProviderException.class,
             rejection ->

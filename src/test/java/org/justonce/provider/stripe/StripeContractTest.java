@@ -38,12 +38,12 @@ class StripeContractTest extends ProviderProtocolContract {
 
   @Override
   protected OutboundResponse serve(OutboundRequest request) throws IOException {
-    return StandInHttp.outbound(
+    return StandInHttp.toOutboundResponse(
         api.serve(request.method(), request.uri(), request.headers()::get, request.body()));
   }
 
   @Override
-  protected String rejection() {
+  protected String rejectionBody() {
     return "{\"error\":{\"type\":\"invalid_request_error\"}}";
   }
 

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.provider.Callback;
 import org.justonce.provider.ProviderEventStore;
 import org.justonce.provider.ProviderSettings;
+import org.justonce.provider.WebhookResult;
 
 /** Tests how the Stripe adapter verifies and translates webhooks, and validates its settings. */
 class StripeProtocolTest {
@@ -55,18 +55,18 @@ class StripeProtocolTest {
     }
   }
 
-  private Callback read(String body, String... signatures) {
+  private WebhookResult read(String body, String... signatures) {
     return stripe.readWebhook(
         "stripe",
         name -> name.equals("Stripe-Signature") ? List.of(signatures) : List.of(),
         body.getBytes(StandardCharsets.UTF_8));
   }
 
-  private Callback deliver(String type, String object) {
+  private WebhookResult deliver(String type, String object) {
     return deliver(type, 1, object);
   }
 
-  private Callback deliver(String type, int pendingWebhooks, String object) {
+  private WebhookResult deliver(String type, int pendingWebhooks, String object) {
     String body = EVENT.formatted(type, pendingWebhooks, object);
     return read(body, sign(body, SECRET, Instant.now()));
   }
@@ -75,27 +75,28 @@ class StripeProtocolTest {
   void aSignatureByAnyConfiguredSecretIsAccepted() {
     String body = EVENT.formatted("payment_intent.succeeded", 1, "{}");
     assertThat(read(body, sign(body, OLD_SECRET, Instant.now())))
-        .isInstanceOf(Callback.Verified.class);
-    assertThat(read(body, sign(body, SECRET, Instant.now()))).isInstanceOf(Callback.Verified.class);
+        .isInstanceOf(WebhookResult.Verified.class);
+    assertThat(read(body, sign(body, SECRET, Instant.now())))
+        .isInstanceOf(WebhookResult.Verified.class);
   }
 
   @Test
   void aRejectedWebhookHasItsReason() {
     String body = EVENT.formatted("payment_intent.succeeded", 1, "{}");
-    assertThat(read(body)).as("nobody has signed it").isEqualTo(new Callback.Rejected(null));
+    assertThat(read(body)).as("nobody has signed it").isEqualTo(new WebhookResult.Rejected(null));
     assertThat(read(body, sign(body, "whsec_other", Instant.now())))
-        .isEqualTo(new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
+        .isEqualTo(new WebhookResult.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
     assertThat(read(body + " ", sign(body, SECRET, Instant.now())))
-        .isEqualTo(new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
+        .isEqualTo(new WebhookResult.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
     assertThat(read(body, sign(body, SECRET, Instant.now().minusSeconds(600))))
-        .isEqualTo(new Callback.Rejected(ProviderEventStore.Reason.WRONG_TIME));
+        .isEqualTo(new WebhookResult.Rejected(ProviderEventStore.Reason.WRONG_TIME));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "t", "t=", "t=x,v1=y", "t=1,v1", "v1=00", "t=99999999999999999999"})
   void aMalformedSignatureIsRejected(String signature) {
     assertThat(read("{}", signature))
-        .isEqualTo(new Callback.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
+        .isEqualTo(new WebhookResult.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
   }
 
   @ParameterizedTest
@@ -120,7 +121,8 @@ class StripeProtocolTest {
           charge.dispute.closed | {"id":"dp_1","status":"lost","payment_intent":"pi_1","amount":5,"currency":"eur"} | {"type":"payment.dispute-lost","data":{"providerRef":"pi_1","currency":"EUR","amountMinor":5,"disputeRef":"dp_1"}}
           """)
   void eventsAreTranslated(String type, String object, String expected) {
-    assertThat(deliver(type, object)).isEqualTo(new Callback.Verified("evt_1", expected, true));
+    assertThat(deliver(type, object))
+        .isEqualTo(new WebhookResult.Verified("evt_1", expected, true));
     assertThat(deliver(type, 2, object)).as("once more").isEqualTo(deliver(type, object));
   }
 
@@ -134,7 +136,7 @@ class StripeProtocolTest {
           checkout.session.expired | {"id":"cs_1","metadata":{}}
           """)
   void redundantAndForeignEventsAreIgnored(String type, String object) {
-    assertThat(deliver(type, object)).isEqualTo(new Callback.Ignored());
+    assertThat(deliver(type, object)).isEqualTo(new WebhookResult.Ignored());
   }
 
   /** The event keeps its type, so that an operator can find it. */
@@ -142,15 +144,15 @@ class StripeProtocolTest {
   void anUnknownEventIsPassedOnWithoutItsDeliveryCount() {
     assertThat(deliver("payout.failed", 3, "{\"id\":\"po_1\"}"))
         .isEqualTo(
-            new Callback.Verified(
+            new WebhookResult.Verified(
                 "evt_1",
                 "{\"id\":\"evt_1\",\"type\":\"payout.failed\",\"data\":{\"object\":{\"id\":\"po_1\"}}}",
                 true));
     assertThat(deliver("charge.dispute.closed", "{\"status\":\"new\"}"))
-        .isInstanceOf(Callback.Verified.class);
+        .isInstanceOf(WebhookResult.Verified.class);
     for (String malformed : List.of("{}", "no JSON", "{\"type\":1,\"id\":\"\"}")) {
       assertThat(read(malformed, sign(malformed, SECRET, Instant.now())))
-          .isInstanceOf(Callback.Verified.class);
+          .isInstanceOf(WebhookResult.Verified.class);
     }
   }
 

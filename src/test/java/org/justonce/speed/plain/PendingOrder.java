@@ -88,14 +88,15 @@ record PendingOrder(PlainOrder order, int remainingStock) {
         .toString();
   }
 
-  Write stockUpdate() {
-    return Write.of("UPDATE product SET available = ? WHERE sku = ?", remainingStock, order.sku());
+  SqlWrite stockUpdate() {
+    return SqlWrite.of(
+        "UPDATE product SET available = ? WHERE sku = ?", remainingStock, order.sku());
   }
 
   /** Returns the INSERT statements of the order and its line. */
-  List<Write> inserts(Object tenant) {
+  List<SqlWrite> inserts(Object tenant) {
     return List.of(
-        Write.of(
+        SqlWrite.of(
             """
             INSERT INTO customer_order
               (id, tenant, status, currency, total_minor, last_sequence, version, created_at,
@@ -109,7 +110,7 @@ record PendingOrder(PlainOrder order, int remainingStock) {
             order.totalMinor(),
             order.createdAt(),
             order.expiresAt()),
-        Write.of(
+        SqlWrite.of(
             """
             INSERT INTO order_line (order_id, line_number, sku, quantity, unit_price_minor)
             VALUES (?, 1, ?, ?, ?)""",

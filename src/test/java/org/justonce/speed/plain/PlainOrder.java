@@ -48,7 +48,7 @@ record PlainOrder(
         .build();
   }
 
-  JsonObject event() {
+  JsonObject eventPayload() {
     return JSON.createObjectBuilder()
         .add("orderId", id)
         .add("status", status)

@@ -34,11 +34,11 @@ public class PlainOrders {
   @Resource(lookup = "jdbc/justonce")
   private DataSource database;
 
-  @Inject private BareKeys keyedOrders;
+  @Inject private BaselineKeyedOrders keyedOrders;
 
   /**
-   * Returns 201 with the order, or 409 if the stock is insufficient. {@link BareKeys} handles
-   * requests with an idempotency key.
+   * Returns 201 with the order, or 409 if the stock is insufficient. {@link BaselineKeyedOrders}
+   * handles requests with an idempotency key.
    */
   @POST
   @Transactional(rollbackOn = SQLException.class)
@@ -59,11 +59,11 @@ public class PlainOrders {
       return Response.status(Response.Status.CONFLICT).build();
     }
     pending.get().stockUpdate().execute(connection);
-    for (Write write : pending.get().inserts(tenant)) {
+    for (SqlWrite write : pending.get().inserts(tenant)) {
       write.execute(connection);
     }
     PlainOrder order = pending.get().order();
-    Write.of(
+    SqlWrite.of(
             """
           INSERT INTO outbox
             (id, stream, sequence, type, payload, created_at, sent_at, claimed_by, claimed_until,
@@ -71,7 +71,7 @@ public class PlainOrders {
           VALUES (?, ?, 1, 'order.placed', ?, ?, ?, NULL, NULL, NULL, NULL)""",
             PendingOrder.nextId(),
             order.id(),
-            order.event().toString(),
+            order.eventPayload().toString(),
             order.createdAt(),
             order.createdAt())
         .execute(connection);

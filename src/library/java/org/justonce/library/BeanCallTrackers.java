@@ -1,0 +1,55 @@
+package org.justonce.library;
+
+import jakarta.annotation.Resource;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.persistence.EntityManager;
+import jakarta.transaction.Status;
+import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import org.justonce.platform.LayersUnit;
+
+/** Keeps the {@link BeanCallTracker} of each idempotent request in its JTA transaction. */
+@ApplicationScoped
+class BeanCallTrackers {
+
+  @Resource private TransactionSynchronizationRegistry transactions;
+
+  @Inject private HostApplication host;
+
+  @Inject @LayersUnit private EntityManager entityManager;
+  @Inject private Compatibility compatibility;
+
+  /**
+   * Starts to track the operation of a request that has an idempotency key.
+   *
+   * @return empty if no transaction is active, or the application has chosen the behaviour of 1.0.0
+   */
+  Optional<BeanCallTracker> begin(Method operation, boolean keyRequired) {
+    if (compatibility.isVersion100()
+        || transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
+      return Optional.empty();
+    }
+    UninterceptedBeans unintercepted = host.uninterceptedBeans();
+    ContextPerBean context =
+        new ContextPerBean(operation, entityManager, unintercepted, keyRequired, compatibility);
+    if (!host.isTransactional(operation)) {
+      context.watchQueries();
+    }
+    BeanCallTracker tracker = new BeanCallTracker(transactions, operation, context, unintercepted);
+    transactions.putResource(BeanCallTracker.class, tracker);
+    return Optional.of(tracker);
+  }
+
+  /** Returns the tracker of the calling thread's transaction, if any. */
+  Optional<BeanCallTracker> current() {
+    try {
+      return transactions.getTransactionKey() == null
+          ? Optional.empty()
+          : Optional.ofNullable((BeanCallTracker) transactions.getResource(BeanCallTracker.class));
+    } catch (IllegalStateException ended) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,199 @@
+package org.justonce.admin.approval;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.util.Optional;
+import org.justonce.admin.AuditLog;
+import org.justonce.order.ChangeResult;
+import org.justonce.order.PaymentResult;
+import org.justonce.order.RefundResult;
+import org.justonce.order.ResolutionResult;
+import org.justonce.order.value.MoneyAtRisk;
+import org.justonce.platform.ProblemException;
+import org.justonce.security.ApiClient;
+import org.justonce.security.ApprovalThresholds;
+import org.justonce.security.AuditAction;
+import org.justonce.security.AuditedMoney;
+import org.justonce.security.AuditedMoney.Outcome;
+import org.justonce.security.CurrentCaller;
+
+/**
+ * The only place that executes operators' money commands. It computes the stake (the amount at
+ * risk) under a lock, requires approval above the limits, and writes the audit entry.
+ *
+ * <p>Transaction: required; the command and its audit entry commit together.
+ */
+@ApplicationScoped
+@Transactional
+class ApprovalGate {
+
+  private ApprovalThresholds thresholds;
+  private DailyLimitStore dailyTotals;
+  private ApprovalStore approvals;
+  private AuditLog audit;
+
+  /** For the container. */
+  ApprovalGate() {}
+
+  @Inject
+  ApprovalGate(
+      ApprovalThresholds thresholds,
+      DailyLimitStore dailyTotals,
+      ApprovalStore approvals,
+      AuditLog audit) {
+    this.thresholds = thresholds;
+    this.dailyTotals = dailyTotals;
+    this.approvals = approvals;
+    this.audit = audit;
+  }
+
+  /** Executes the current operator's action, or stores it for a second person's approval. */
+  <T> ResultOrApproval<T> submit(MoneyAction<T> action) {
+    return submit(action, false);
+  }
+
+  /** Submits an action. With {@code requestsApproval}, it awaits approval even below the limits. */
+  <T> ResultOrApproval<T> submit(MoneyAction<T> action, boolean requestsApproval) {
+    ApiClient caller = CurrentCaller.get();
+    Optional<MoneyAtRisk> stake = action.stake().get();
+    if (stake.filter(known -> requestsApproval || needsSecondPerson(caller, known)).isPresent()) {
+      return ResultOrApproval.waitingFor(
+          approvals.findWaiting(action.request().targetId()).stream()
+              .filter(earlier -> earlier.isRepeatedBy(action.request(), caller))
+              .filter(earlier -> earlier.stake().amountMinor() >= stake.get().atRiskMinor())
+              .findFirst()
+              .orElseGet(() -> requestApproval(action.request(), stake.get(), caller)));
+    }
+    T result = execute(action, stake);
+    if (tookEffect(result) && thresholds.hasDailyLimits()) {
+      dailyTotals.add(caller, stake.orElseThrow());
+    }
+    return ResultOrApproval.done(result);
+  }
+
+  /** A payment whose amount could not be parsed counts as above every threshold. */
+  private boolean needsSecondPerson(ApiClient caller, MoneyAtRisk stake) {
+    if (!stake.isAmountKnown()) {
+      return thresholds.isEnabled();
+    }
+    long minor = stake.atRiskMinor();
+    return minor > 0
+        && (thresholds.isExceeded(minor, stake.earlierMinor(), stake.currency())
+            || (thresholds.hasDailyLimits()
+                && thresholds.isOverDailyLimit(
+                    minor, dailyTotals.lockAndSum(caller, stake.currency()), stake.currency())));
+  }
+
+  /** Returns the largest amount, in minor units, that the operator can move without approval. */
+  long approvalFreeMinor(MoneyAtRisk stake) {
+    long dailyTotal =
+        thresholds.hasDailyLimits() ? dailyTotals.sum(CurrentCaller.get(), stake.currency()) : 0;
+    return thresholds.maxMinorWithoutApproval(stake.earlierMinor(), dailyTotal, stake.currency());
+  }
+
+  private Approval requestApproval(MoneyRequest request, MoneyAtRisk stake, ApiClient caller) {
+    if (caller.isBootstrap()) {
+      throw new ProblemException(
+          ApprovalProblem.SECOND_PERSON_REQUIRED,
+          "The bootstrap key has made the keys of others. Use a key of your own.");
+    }
+    Approval added =
+        approvals.add(
+            request,
+            new Approval.Stake(
+                stake.orderId(), stake.tenant(), stake.atRiskMinor(), stake.currency()),
+            caller);
+    auditApproval(added, AuditAction.APPROVAL_REQUESTED, request.reason(), Outcome.WAITING);
+    return added;
+  }
+
+  /**
+   * Executes an approved action, unless its stake has grown beyond the approved amount.
+   *
+   * @return the reason why the action was not executed; empty on success
+   */
+  Optional<String> executeApproved(Approval approval, MoneyAction<?> action) {
+    Optional<MoneyAtRisk> stake = action.stake().get();
+    Optional<String> failure =
+        stake.filter(current -> current.atRiskMinor() > approval.stake().amountMinor()).isPresent()
+            ? Optional.of("More money is at stake than when it was requested.")
+            : failureOf(execute(action, stake));
+    auditApproval(
+        approval,
+        AuditAction.APPROVAL_GRANTED,
+        "Requested by "
+            + approval.requestedBy()
+            + failure.map(why -> ". Not carried out: " + why).orElse(""),
+        failure.isEmpty() ? Outcome.DONE : Outcome.FAILED);
+    return failure;
+  }
+
+  /** Writes the audit entry for the current operator's rejection of a request. */
+  void auditRejection(Approval approval, String reason) {
+    auditApproval(approval, AuditAction.APPROVAL_REJECTED, reason, Outcome.REJECTED);
+  }
+
+  private <T> T execute(MoneyAction<T> action, Optional<MoneyAtRisk> stake) {
+    T result = action.execution().get();
+    if (tookEffect(result)) {
+      MoneyRequest request = action.request();
+      MoneyAtRisk moved =
+          stake.orElseThrow(() -> new IllegalStateException(request.kind() + " has no stake"));
+      audit.recordMoneyDecision(
+          action.operator(),
+          request.kind().auditAction(),
+          request.targetId(),
+          request.reason(),
+          auditedAmount(
+              moved.orderId(), moved.amountMinor(), moved.currency(), request.auditOutcome()));
+    }
+    return result;
+  }
+
+  private void auditApproval(
+      Approval approval, AuditAction action, String reason, Outcome outcome) {
+    Approval.Stake stake = approval.stake();
+    audit.recordMoneyDecision(
+        CurrentCaller.get().name(),
+        action,
+        approval.id(),
+        reason,
+        auditedAmount(stake.orderId(), stake.amountMinor(), stake.currency(), outcome));
+  }
+
+  private static AuditedMoney auditedAmount(
+      String orderId, long minor, String currency, Outcome outcome) {
+    return currency.equals(MoneyAtRisk.UNKNOWN_CURRENCY)
+        ? new AuditedMoney(orderId, null, null, outcome)
+        : new AuditedMoney(orderId, minor, currency, outcome);
+  }
+
+  /** An unknown result type counts as a change. */
+  private static boolean tookEffect(Object result) {
+    return failureOf(result).isEmpty()
+        && !(result instanceof RefundResult.Repeated)
+        && !(result instanceof PaymentResult.AlreadyPaid)
+        && !(result instanceof ChangeResult.Changed changed && changed.isRepeat())
+        && !(result instanceof ResolutionResult.Resolved resolved && resolved.alreadyResolved());
+  }
+
+  private static Optional<String> failureOf(Object result) {
+    if (result instanceof RefundResult.Refused rejected) {
+      return Optional.of(rejected.refusal().detail());
+    }
+    if (result instanceof PaymentResult.Refused rejected) {
+      return Optional.of(rejected.refusal().detail());
+    }
+    if (result instanceof ChangeResult.Refused rejected) {
+      return Optional.of(rejected.refusal().detail());
+    }
+    if (result instanceof ResolutionResult.Refused rejected) {
+      return Optional.of(rejected.refusal().detail());
+    }
+    return result instanceof ResolutionResult.Invalid
+        ? Optional.of(
+            "Reference, amount and currency must be given exactly if the payment is unreadable.")
+        : Optional.empty();
+  }
+}

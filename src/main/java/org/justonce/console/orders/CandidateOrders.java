@@ -1,0 +1,75 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.stream.Stream;
+import org.justonce.order.PaymentView;
+import org.justonce.order.query.OrderList;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.platform.StoredText;
+
+/** Suggests orders to which an unapplied payment can be applied. */
+@ApplicationScoped
+public class CandidateOrders {
+
+  /** The number of suggestions for which the payment page has buttons. */
+  static final int MAX_CANDIDATES = 5;
+
+  /** The maximum number of orders to read for one order reference. */
+  static final int MAX_MATCHES = 1000;
+
+  @Inject private OrderList orders;
+
+  /**
+   * A suggested order, which is awaiting payment.
+   *
+   * @param isNamed whether the payment contains the order's id or reference
+   * @param differenceMinor the payment minus the amount due; 0 for an allowed partial payment
+   */
+  public record Candidate(
+      OrderList.Row order, boolean isNamed, long dueMinor, long differenceMinor) {}
+
+  /**
+   * Returns the proposed order, the orders that the payment refers to, and then the newest orders
+   * that await its amount.
+   *
+   * @param payment a payment whose amount and currency are known
+   * @param proposedOrderId the id of the order from whose page the operator came; may be null
+   */
+  List<Candidate> findFor(PaymentView payment, String proposedOrderId) {
+    long amount = payment.amountMinor();
+    String currency = payment.currency();
+    List<OrderList.Row> matches = findByIdOrReference(payment.claimedOrderId());
+    return Stream.of(
+            findByIdOrReference(proposedOrderId),
+            matches,
+            orders.withAmountDue(amount, currency, MAX_CANDIDATES))
+        .flatMap(List::stream)
+        .distinct()
+        .filter(order -> order.status() == OrderStatus.INVENTORY_RESERVED)
+        .filter(order -> order.currency().equals(currency))
+        .limit(MAX_CANDIDATES)
+        .map(order -> candidate(order, matches.contains(order), amount))
+        .toList();
+  }
+
+  private List<OrderList.Row> findByIdOrReference(String text) {
+    List<OrderList.Row> matches =
+        text == null || !StoredText.FORM.matcher(text).matches()
+            ? List.of()
+            : orders.findByIdOrReference(text, MAX_MATCHES);
+    return isOfOneTenant(matches) ? matches : List.of();
+  }
+
+  /** Each tenant chooses its own order references, so a match across tenants is ambiguous. */
+  static boolean isOfOneTenant(List<OrderList.Row> matches) {
+    return matches.stream().map(OrderList.Row::tenant).distinct().count() <= 1;
+  }
+
+  private static Candidate candidate(OrderList.Row order, boolean isNamed, long amount) {
+    long due = order.amountMinor() - order.paidMinor();
+    return new Candidate(
+        order, isNamed, due, order.partialPayments() && amount < due ? 0 : amount - due);
+  }
+}

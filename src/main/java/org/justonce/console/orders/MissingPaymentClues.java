@@ -1,0 +1,219 @@
+package org.justonce.console.orders;
+
+import jakarta.ejb.EJB;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.justonce.admin.ConsumedQueues;
+import org.justonce.admin.EventOrderId;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.TimeRange;
+import org.justonce.console.messages.DeadLettersPage;
+import org.justonce.console.page.Amounts;
+import org.justonce.console.page.PageUrls;
+import org.justonce.inquiry.Backlogs;
+import org.justonce.messaging.DeadLetters;
+import org.justonce.messaging.OutboxRelay;
+import org.justonce.order.Payment;
+import org.justonce.order.PaymentView;
+import org.justonce.order.query.PaymentList;
+import org.justonce.platform.ProblemException;
+import org.justonce.security.CurrentCaller;
+import org.justonce.security.Roles;
+
+/** The section of the order page that suggests where a missing payment may be. */
+@Named("missingMoney")
+@RequestScoped
+public class MissingPaymentClues {
+
+  private static final int MAX_CLUES_PER_KIND = 3;
+
+  @EJB private OutboxRelay relay;
+  @Inject private OrderPage orderPage;
+  @Inject private PaymentList payments;
+  @Inject private Backlogs backlogs;
+  @Inject private DeadLetters letters;
+
+  private List<Clue> clues;
+
+  /** A hint for the operator, with the text and URL of a link to the page that resolves it. */
+  public record Clue(String sentence, String link, String address) {}
+
+  /** Returns the hints, most certain first. The list is empty until the order is loaded. */
+  public List<Clue> getClues() {
+    if (clues == null && orderPage.getOrder() != null) {
+      boolean isOps = CurrentCaller.get().isAtLeast(Roles.OPS);
+      Stream<Clue> otherClues =
+          orderPage.isPaid()
+              ? Stream.empty()
+              : Stream.of(
+                      paymentsWithReference(),
+                      isOps
+                          ? Stream.concat(deadLetters(), ignoredProviderEvents())
+                          : Stream.<Clue>empty(),
+                      paymentsOfSameAmount())
+                  .flatMap(found -> found);
+      clues = Stream.concat(unappliedPayments(), otherClues).toList();
+      if (isOps && clues.isEmpty() && orderPage.isAwaitingPayment()) {
+        clues = Stream.concat(rejectedWebhooks(), failedMessages()).toList();
+      }
+    }
+    return clues == null ? List.of() : clues;
+  }
+
+  private Stream<Clue> unappliedPayments() {
+    return orderPage.getPayments().stream()
+        .filter(payment -> payment.status() == Payment.Status.UNAPPLIED)
+        .map(
+            payment ->
+                new Clue(
+                    "%s arrived for this order, but was not applied: %s."
+                        .formatted(
+                            payment.amountMinor() == null
+                                ? "A payment"
+                                : Amounts.format(payment.amountMinor(), payment.currency()),
+                            unappliedReason(payment)),
+                    "Open the payment",
+                    PageUrls.of("payment", "id", payment.id())));
+  }
+
+  private String unappliedReason(PaymentView payment) {
+    String reason = payment.reason();
+    if (reason.equals("amount-mismatch")
+        && orderPage.isAwaitingPayment()
+        && payment.currency().equals(orderPage.currencyOfOrder())) {
+      long excessMinor = payment.amountMinor() - orderPage.getOrder().dueMinor();
+      return excessMinor == 0
+          ? "another amount was due then"
+          : "it is %s %s than is due"
+              .formatted(
+                  Amounts.format(Math.abs(excessMinor), orderPage.currencyOfOrder()),
+                  excessMinor > 0 ? "more" : "less");
+    }
+    return Timeline.describeReason(reason);
+  }
+
+  /** Finds unapplied payments that contain the order's reference instead of its id. */
+  private Stream<Clue> paymentsWithReference() {
+    String reference = orderPage.getOrder().reference();
+    if (reference == null) {
+      return Stream.empty();
+    }
+    TimeRange sincePlaced = new TimeRange(placedAt(), null);
+    PaymentList.Filter filter =
+        new PaymentList.Filter(
+            Payment.Status.UNAPPLIED, null, null, reference, null, sincePlaced, false);
+    return payments.page(filter, new Paging(Sort.NEWEST, null, MAX_CLUES_PER_KIND)).stream()
+        .filter(payment -> reference.equals(payment.order()))
+        .map(
+            payment ->
+                paymentClue(
+                    "%s arrived with this order's reference instead of its id, and is unapplied."
+                        .formatted(Amounts.format(payment.amountMinor(), payment.currency())),
+                    payment));
+  }
+
+  private Clue paymentClue(String sentence, PaymentView payment) {
+    return new Clue(
+        sentence,
+        "Check this payment",
+        PageUrls.of("payment", "id", payment.id())
+            + "&"
+            + PageUrls.parameter("for", orderPage.getId()));
+  }
+
+  private Stream<Clue> deadLetters() {
+    Clue brokerUnavailable =
+        new Clue(
+            "The broker is unavailable. A payment result may be waiting there, and is processed when it is back.",
+            "See what needs attention",
+            "index.xhtml");
+    if (!relay.reachesBroker().orElse(true)) {
+      return Stream.of(brokerUnavailable);
+    }
+    try {
+      return letters
+          .list(ConsumedQueues.named(null), null, null, DeadLettersPage.MAX_SEARCHED)
+          .stream()
+          .filter(
+              letter ->
+                  EventOrderId.extract(letter.message().text())
+                      .equals(Optional.of(orderPage.getId())))
+          .limit(MAX_CLUES_PER_KIND)
+          .map(
+              letter ->
+                  new Clue(
+                      "A payment result for this order failed and is a dead letter.",
+                      "Open the dead letter",
+                      DeadLettersPage.detailUrlOf(letter)));
+    } catch (ProblemException e) {
+      return Stream.of(brokerUnavailable);
+    }
+  }
+
+  private Stream<Clue> ignoredProviderEvents() {
+    return backlogs
+        .ignoredEventIdsOfOrder(orderPage.getId(), placedAt(), MAX_CLUES_PER_KIND)
+        .stream()
+        .map(
+            id ->
+                new Clue(
+                    "A provider event about this order was ignored.",
+                    "Read the event",
+                    PageUrls.of("provider-event", "id", id)));
+  }
+
+  /** Finds unapplied payments of the amount due that refer to an unknown order. */
+  private Stream<Clue> paymentsOfSameAmount() {
+    long dueMinor = orderPage.getOrder().dueMinor();
+    return payments
+        .findWithUnknownOrder(
+            dueMinor,
+            orderPage.currencyOfOrder(),
+            new TimeRange(placedAt(), null),
+            MAX_CLUES_PER_KIND)
+        .stream()
+        .filter(payment -> !orderPage.getId().equals(payment.order()))
+        .filter(payment -> !Objects.equals(payment.order(), orderPage.getOrder().reference()))
+        .map(
+            payment ->
+                paymentClue(
+                    "%s, which is what is due, arrived with the reference %s and is unapplied. It names the unknown order “%s”."
+                        .formatted(
+                            Amounts.format(dueMinor, payment.currency()),
+                            payment.storedRef(),
+                            payment.order()),
+                    payment));
+  }
+
+  private Stream<Clue> rejectedWebhooks() {
+    return backlogs.rejectedWebhooks(placedAt()).count() > 0
+        ? Stream.of(
+            new Clue(
+                "Since it was placed, inbound webhooks were rejected for their signature. Its payment may be among them.",
+                "See the rejected inbound webhooks",
+                "provider-events.xhtml"))
+        : Stream.empty();
+  }
+
+  /** Also covers messages that are being retried, and dead letters beyond the search limit. */
+  private Stream<Clue> failedMessages() {
+    return backlogs.failedPayments(placedAt()).count() > 0
+        ? Stream.of(
+            new Clue(
+                "Since it was placed, payment results or inbound webhooks have failed. Its payment may be among them.",
+                "See the failed messages",
+                "message-failures.xhtml"))
+        : Stream.empty();
+  }
+
+  private Instant placedAt() {
+    return orderPage.getOrder().createdAt();
+  }
+}

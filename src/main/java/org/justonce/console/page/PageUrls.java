@@ -1,0 +1,129 @@
+package org.justonce.console.page;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.context.FacesContext;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.servlet.http.HttpServletRequest;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds relative URLs of console pages, including variations of the current page's URL. */
+@Named("address")
+@RequestScoped
+public class PageUrls {
+
+  @Inject private PageTrail trail;
+
+  /** The EL form of {@link #of}: the URL of a page, named without extension, with a parameter. */
+  public String to(String page, String name, Object value) {
+    return of(page, name, value);
+  }
+
+  /** Adds a tenant filter to a URL that already has a query string. */
+  public String withTenant(String url, String tenant) {
+    return url + "&" + parameter("tenant", tenant);
+  }
+
+  public static String of(String page, String name, Object value) {
+    return page + ".xhtml?" + parameter(name, value);
+  }
+
+  public static String parameter(String name, Object value) {
+    return name + "=" + URLEncoder.encode(String.valueOf(value), StandardCharsets.UTF_8);
+  }
+
+  /** Returns the file name of the current page, such as {@code orders.xhtml}. */
+  public String getPage() {
+    String view = FacesContext.getCurrentInstance().getViewRoot().getViewId();
+    return view.substring(view.lastIndexOf('/') + 1);
+  }
+
+  /** Returns the current URL with its parameters. */
+  public String getCurrentUrl() {
+    return join(parametersExcept(Set.of()));
+  }
+
+  /** Whether the current URL has filter parameters. */
+  public boolean isFiltered() {
+    return parametersExcept(Set.of("after", "sort", "id", "queue")).findAny().isPresent();
+  }
+
+  /** Returns the URL of the list page after a cursor; a null or empty cursor gives page one. */
+  public String afterCursor(String cursor) {
+    return join(
+        Stream.concat(
+            parametersExcept(Set.of("after")),
+            Stream.of(parameter("after", Objects.toString(cursor, "")))));
+  }
+
+  /** Returns the URL of the next list page, and remembers the way back for {@link #getPrevious}. */
+  public String next(String cursor) {
+    trail.add(current(), afterCursor(cursor));
+    return afterCursor(cursor);
+  }
+
+  /** Returns the URL of the previous list page, or null if it is unknown. */
+  public String getPrevious() {
+    return trail.before(current());
+  }
+
+  private String current() {
+    return afterCursor(ConsolePage.request().getParameter("after"));
+  }
+
+  /** Returns the URL that exports the whole filtered list as {@code csv} or {@code xlsx}. */
+  public String exportUrl(String format) {
+    return join(
+        Stream.concat(
+            parametersExcept(Set.of("after", "sort", "format")),
+            Stream.of(parameter("format", format))));
+  }
+
+  public String withDateRange(LocalDate from, LocalDate to) {
+    return join(
+        Stream.concat(
+            parametersExceptTime(), Stream.of(parameter("from", from), parameter("to", to))));
+  }
+
+  /** Returns the current URL with the last 24 hours as its time range. */
+  public String getLastHours() {
+    return join(Stream.concat(parametersExceptTime(), Stream.of(parameter("hours", 24))));
+  }
+
+  /** Whether this form was submitted. The marker parameter depends on the Faces implementation. */
+  public boolean isFormSubmitted(String form) {
+    HttpServletRequest request = ConsolePage.request();
+    return ConsolePage.isPostback()
+        && (request.getParameter(form + "_SUBMIT") != null || request.getParameter(form) != null);
+  }
+
+  /** Whether the list row with this name was selected in the submitted form. */
+  public boolean isRowSelected(String name) {
+    return ConsolePage.selectedRows().contains(name);
+  }
+
+  private static Stream<String> parametersExceptTime() {
+    return parametersExcept(Set.of("after", "from", "to", "hours"));
+  }
+
+  /** Returns the current query's {@code name=value} pairs, except empty and excluded ones. */
+  private static Stream<String> parametersExcept(Set<String> excludedNames) {
+    return Stream.of(Objects.toString(ConsolePage.request().getQueryString(), "").split("&", -1))
+        .filter(
+            pair ->
+                pair.contains("=")
+                    && pair.indexOf('=') < pair.length() - 1
+                    && !excludedNames.contains(pair.substring(0, pair.indexOf('='))));
+  }
+
+  private String join(Stream<String> pairs) {
+    String query = pairs.filter(pair -> !pair.equals("after=")).collect(Collectors.joining("&"));
+    return query.isEmpty() ? getPage() : getPage() + "?" + query;
+  }
+}

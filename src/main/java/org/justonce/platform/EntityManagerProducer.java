@@ -1,0 +1,21 @@
+package org.justonce.platform;
+
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Produces;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.PersistenceContext;
+
+/** Produces the entity manager of the only persistence unit, or of the one in {@code web.xml}. */
+@Dependent
+class EntityManagerProducer {
+
+  @PersistenceContext(name = "justonce/EntityManager")
+  private EntityManager entityManager;
+
+  /** Returns null if Open Liberty has found no persistence unit. */
+  @Produces
+  @LayersUnit
+  EntityManager entityManager() {
+    return entityManager;
+  }
+}

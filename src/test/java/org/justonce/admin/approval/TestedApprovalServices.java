@@ -1,0 +1,61 @@
+package org.justonce.admin.approval;
+
+import java.util.Optional;
+import org.justonce.admin.TestedAudit;
+import org.justonce.inquiry.Ownership;
+import org.justonce.order.TestedOrders;
+import org.justonce.platform.Transactions;
+import org.justonce.provider.PaymentProviders;
+import org.justonce.provider.reconcile.OperatorInquiries;
+import org.justonce.security.ApprovalThresholds;
+
+/** The approval services, wired to a test database without an application server. */
+public record TestedApprovalServices(
+    DualControl dualControl, Approvals approvals, ApprovalStore store) {
+
+  /** Wires the services. Threshold and daily limit are values such as {@code 5 EUR}, or null. */
+  public static TestedApprovalServices of(
+      TestedOrders shop,
+      PaymentProviders providers,
+      OperatorInquiries inquiries,
+      String threshold,
+      String dailyLimit) {
+    Transactions transactions = shop.transactions;
+    ApprovalStore store =
+        transactions.proxyOf(ApprovalStore.class, new ApprovalStore(transactions.database));
+    ApprovalGate gate =
+        transactions.proxyOf(
+            ApprovalGate.class,
+            new ApprovalGate(
+                new ApprovalThresholds(
+                    Optional.ofNullable(threshold), Optional.ofNullable(dailyLimit)),
+                new DailyLimitStore(transactions.database),
+                store,
+                TestedAudit.on(transactions)));
+    MoneyActions actions =
+        new MoneyActions(
+            shop.stakes,
+            shop.orders,
+            shop.captures,
+            shop.refunds,
+            shop.refundOutcomes,
+            shop.unappliedPayments,
+            shop.resolutions,
+            shop.splits);
+    DualControl dualControl =
+        transactions.proxyOf(
+            DualControl.class,
+            new DualControl(
+                gate,
+                shop.stakes,
+                actions,
+                shop.paymentQueries,
+                providers,
+                inquiries,
+                new Ownership(transactions.database)));
+    return new TestedApprovalServices(
+        dualControl,
+        transactions.proxyOf(Approvals.class, new Approvals(store, actions, gate)),
+        store);
+  }
+}

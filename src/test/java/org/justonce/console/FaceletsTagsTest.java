@@ -1,0 +1,44 @@
+package org.justonce.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that console pages use the shared Facelets tags, and that a sample page shows each. */
+class FaceletsTagsTest {
+
+  private static final Path WEBAPP = Path.of("src/main/webapp");
+
+  @Test
+  void theSamplePageUsesEveryTag() throws IOException {
+    List<String> tags =
+        Pattern.compile("<tag-name>(\\w+)")
+            .matcher(Files.readString(WEBAPP.resolve("WEB-INF/console/parts.taglib.xml")))
+            .results()
+            .map(found -> "<j:" + found.group(1))
+            .toList();
+
+    assertThat(tags).isNotEmpty();
+    assertThat(Path.of("src/test/resources/console/parts.xhtml")).content(UTF_8).contains(tags);
+  }
+
+  @Test
+  void noPageUsesARawTableFormOrInlineStyle() throws IOException {
+    try (Stream<Path> pages = Files.list(WEBAPP.resolve("admin"))) {
+      assertThat(pages)
+          .isNotEmpty()
+          .allSatisfy(
+              page ->
+                  assertThat(page)
+                      .content(UTF_8)
+                      .doesNotContain("<p:dataTable", "<table", "<form", " style="));
+    }
+  }
+}

@@ -1,0 +1,348 @@
+package org.justonce.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ApiKeys;
+import org.justonce.it.rig.PaymentQueue;
+import org.justonce.it.rig.Settlement;
+import org.justonce.it.rig.Site;
+import org.justonce.it.rig.TestArchive;
+import org.justonce.it.rig.TestBed;
+import org.openqa.selenium.Keys;
+
+/**
+ * Browser tests of common operator tasks. They also count the clicks that a task takes from the
+ * overview page; typing and pasting do not count.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("landing")
+class ConsoleOperatorTasksIT {
+
+  private final Site site;
+  @AutoClose private final Browser browser;
+  private final ConsoleFixtures fixtures;
+  private String id;
+
+  ConsoleOperatorTasksIT(TestBed bed) {
+    this.site = bed.onPostgres();
+    this.fixtures = new ConsoleFixtures(site);
+    this.browser = new Browser(site.server().uri("/admin/"));
+    browser.open("login.xhtml");
+    logIn();
+    browser.awaitText("Needs attention");
+  }
+
+  private void logIn() {
+    browser.type("API key", Api.OPERATOR);
+    browser.press("Log in");
+  }
+
+  @BeforeEach
+  void reset() {
+    id = UUID.randomUUID().toString();
+    browser.setWidth(1280);
+  }
+
+  private void startAtOverview() {
+    browser.open("index.xhtml");
+    browser.takeClickCount();
+  }
+
+  private void assertClicks(int clicks) {
+    assertThat(browser.takeClickCount()).as("clicks").isEqualTo(clicks);
+  }
+
+  @Test
+  void aMissingPaymentIsFoundAndAppliedOnAPhone() {
+    long amount = ConsoleFixtures.rareAmount();
+    String order = fixtures.placeOrder("W-" + id, amount);
+    fixtures.reportPayment("tx-" + id, "mistyped-" + id, amount);
+    browser.setWidth(360);
+    startAtOverview();
+    browser.screenshot("night-1-overview");
+
+    browser.search("W-" + id + " ");
+    browser.awaitText("which is what is due, arrived with the reference tx-" + id);
+    browser.screenshot("night-2-order");
+    browser.follow("Check this payment");
+    browser.awaitText("it names an unknown order");
+    browser.type("Reason", "the customer has sent the receipt");
+    browser.screenshot("night-3-payment");
+    browser.press("Apply to this order");
+    browser.awaitConfirmation();
+    browser.assertAccessible();
+    browser.screenshot("night-4-question");
+    browser.awaitConfirmation().click();
+    browser.awaitText("The order is paid.");
+
+    assertThat(browser.takeClickCount() + 1).as("clicks").isEqualTo(3);
+    assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
+  }
+
+  @Test
+  void anEmailSearchExplainsAnUnpaidOrderAndLeadsToARefundInFiveClicks() {
+    String email = id.substring(0, 8) + "@example.org";
+    String body =
+        """
+        {"currency":"EUR","reference":"%s","metadata":{"email":"%s"},"lines":[{"name":"Tea","quantity":2,"unitPriceMinor":1290}]}""";
+    String prefix = "W-" + id.substring(0, 8);
+    String paid =
+        site.acme().post(Api.ORDERS, body.formatted(prefix + "-1", email)).send().orderId();
+    String unpaid =
+        site.acme().post(Api.ORDERS, body.formatted(prefix + "-2", email)).send().orderId();
+    fixtures.reportPayment(prefix + "-full", paid, 2580);
+    fixtures.reportPayment(prefix + "-short", unpaid, 2500);
+    startAtOverview();
+
+    browser.search(email);
+    browser.awaitText("All matching orders");
+    browser.assertAccessible();
+    browser.follow(prefix + "-2");
+    browser.awaitText(
+        "€25.00 arrived for this order, but was not applied: it is €0.80 less than is due.");
+    browser.follow(prefix + "-1");
+    browser.awaitText("Payment of €25.80 received");
+    assertThat(browser.fieldValue("Amount")).isEqualTo("25.80");
+    browser.type("Reason", "one pack was torn");
+    for (String invalidAmount : List.of("1.000", "25.81", "ten")) {
+      browser.type("Amount", invalidAmount + Keys.ENTER);
+      assertThat(browser.hasElement("[id='refund:refundAmount']:invalid"))
+          .as(invalidAmount)
+          .isTrue();
+    }
+    browser.type("Amount", "12,9");
+    browser.assertAccessible();
+    assertThat(browser.openConfirmation("Refund"))
+        .isEqualTo(
+            "Refund €12.90 of order " + prefix + "-1 to the customer. This cannot be undone.");
+    browser.awaitConfirmation().click();
+    browser.awaitText("Refund of €12.90 requested.");
+
+    assertThat(browser.takeClickCount() + 1).as("clicks").isEqualTo(5);
+    assertThat(site.rows().run("SELECT amount_minor FROM refund WHERE order_id = ?", paid))
+        .containsExactly("1290");
+    assertThat(browser.fieldValue("Amount")).isEqualTo("12.90");
+  }
+
+  @Test
+  void aPaymentIsAppliedWithTheKeyboardAlone() {
+    long amount = ConsoleFixtures.rareAmount();
+    String order = fixtures.placeOrder("W-" + id, amount);
+    fixtures.reportPayment("tx-" + id, order, amount - 50);
+    startAtOverview();
+
+    browser.pressKeys("/", "tx-" + id, Keys.ENTER);
+    browser.awaitText("The order counts as paid with €0.50 less than is due.");
+    browser.tabTo("Reason");
+    browser.pressKeys("the bank has kept a fee", Keys.ENTER);
+    browser.awaitConfirmation();
+    browser.tabTo("Apply to this order");
+    browser.pressKeys(Keys.ENTER);
+    browser.awaitText("The order is paid.");
+
+    assertClicks(0);
+    assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
+  }
+
+  @Test
+  void theOverviewLeadsToAnUnappliedPaymentAndItsOrder() {
+    long amount = ConsoleFixtures.rareAmount();
+    String order = fixtures.placeOrder("W-" + id, amount);
+    fixtures.reportPayment("tx-" + id, "W-" + id, amount);
+    startAtOverview();
+
+    assertThat(browser.text())
+        .containsSubsequence(
+            "Payments",
+            "Needs attention",
+            "unapplied payment",
+            "Apply the money to an order",
+            "Orders placed",
+            "This hour");
+    browser.followLinkContaining("unapplied payment");
+    browser.follow("tx-" + id);
+    browser.awaitText("The payment names it.");
+    assertThat(browser.attribute("nav [aria-current=true]", "href")).isEqualTo("payments.xhtml");
+    browser.type("Reason", "it names the shop's number");
+    browser.pressAndConfirm("Apply to this order");
+    browser.awaitText("The order is paid.");
+
+    assertClicks(4);
+    assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
+  }
+
+  @Test
+  void theIdempotencyKeyPageExplainsA409() {
+    site.acme().order(TestArchive.sku(0), 1).key(id).send();
+    site.acme().order(TestArchive.sku(0), 2).key(id).send();
+    String rejectionCountSql = "SELECT COUNT(*) FROM key_refusal WHERE idempotency_key = ?";
+    await().until(() -> site.rows().count(rejectionCountSql, id) == 1);
+    startAtOverview();
+
+    browser.search(id);
+    browser.awaitText("Its body or query was not that of the first request");
+
+    assertClicks(0);
+    browser.assertAccessibleAndResponsive("record-refused");
+  }
+
+  @Test
+  void aPartialIdOpensTheOrderAndTheFullIdCanBeCopied() {
+    String order = site.acme().newOrder();
+    startAtOverview();
+
+    browser.search("…" + order.substring(19).toUpperCase(Locale.ROOT));
+    browser.awaitText("Order placed");
+    browser.awaitText("matches only a part of an id");
+    assertClicks(0);
+
+    assertThat(browser.text())
+        .containsPattern("Order placed\n\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d UTC");
+    browser.tabTo("Copy " + order);
+    browser.awaitAppearance("[data-says=Copied]", () -> browser.pressKeys(Keys.ENTER));
+    browser.type("Search", Keys.chord(Keys.CONTROL, "v"));
+    assertThat(browser.fieldValue("Search")).isEqualTo(order);
+  }
+
+  @Test
+  void theOrdersOfTheLastDayAreListedAndSorted() {
+    site.acme().newOrder();
+    startAtOverview();
+
+    browser.follow("Orders");
+    browser.follow("Last 24 hours");
+    await().until(() -> browser.url().endsWith("hours=24"));
+    browser.awaitText("just now");
+    assertClicks(2);
+
+    browser.press("Total");
+    await().until(() -> browser.hasElement("th.by-amount[aria-sort=descending]"));
+    assertThat(browser.url()).contains("hours=24", "sort=LARGEST");
+    browser.follow("Yesterday");
+    await().until(() -> browser.url().contains("from="));
+    assertThat(browser.url()).contains("sort=LARGEST").doesNotContain("hours");
+    browser.open("search.xhtml?q=sku-00");
+    assertThat(browser.text()).containsSubsequence("sku-009", "sku-005");
+    browser.press("Id");
+    assertThat(browser.text()).containsSubsequence("sku-005", "sku-009");
+  }
+
+  @Test
+  void aFormThatOutlivesItsSessionComesBackWithItsEntries() {
+    String order = site.acme().newOrder();
+    browser.open("order.xhtml?id=" + order);
+    browser.type("Provider", Settlement.PROVIDER);
+    browser.type("Payment reference", id);
+    browser.type("Reason", "told by telephone");
+    browser.deleteCookies();
+
+    browser.pressAndConfirm("Mark as paid");
+    browser.awaitText("Your session ended. Nothing was changed.");
+    logIn();
+    browser.awaitText("Your entries are back.");
+
+    assertThat(browser.fieldValue("Payment reference")).isEqualTo(id);
+    assertThat(site.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
+    browser.pressAndConfirm("Mark as paid");
+    browser.awaitText("The order is paid.");
+    assertThat(browser.text()).doesNotContain("Your entries are back.");
+  }
+
+  @Test
+  void aKeyIsReplacedTheOldOneRevokedAndBothAreInTheAuditLog() {
+    String oldKey = UUID.randomUUID().toString();
+    ApiKeys.add(site.rows(), oldKey, "shop-" + id, "acme", "orders");
+    startAtOverview();
+
+    browser.search("shop-" + id);
+    browser.type("Reason for replacing", "it is old");
+    browser.pressAndConfirm("Replace key");
+    browser.awaitText("The old key works until ");
+    String newKey = browser.firstMatch("jo_[A-Za-z0-9_-]{43}");
+    browser.follow("Open the old key");
+    browser.awaitStatusBadge("Replaced");
+    browser.type("Reason for revoking", "replaced " + id);
+    browser.pressAndConfirm("Revoke key");
+    browser.awaitText("The key is revoked");
+    assertClicks(6);
+    assertThat(site.as(oldKey).get(Api.ORDERS).send().status()).isEqualTo(401);
+    assertThat(site.as(newKey).get(Api.ORDERS).send().status()).isEqualTo(200);
+
+    startAtOverview();
+    browser.follow("Audit log");
+    browser.awaitText("replaced " + id);
+    browser.follow("API key revoked");
+    browser.awaitStatusBadge("Disabled");
+    assertClicks(2);
+  }
+
+  @Test
+  void severalDeadLettersAreDiscardedTogether() {
+    List<String> messages = List.of("a-" + id, "b-" + id);
+    try (PaymentQueue queue = site.queue()) {
+      messages.forEach(message -> queue.send(message, "no JSON"));
+      await("the dead letters").until(() -> queue.deadMessages().containsAll(messages));
+      startAtOverview();
+
+      browser.followLinkContaining("dead letters of payment-results");
+      browser.awaitText("Messages that could not be processed");
+      while (!browser.text().contains(messages.get(0))) {
+        browser.follow("Next page");
+      }
+      browser.takeClickCount();
+      messages.forEach(message -> browser.tick("Select " + message));
+      browser.type("Reason", "they are no payments");
+      browser.assertAccessibleAndResponsive("dead-letters-ticked");
+      browser.pressAndConfirm("Discard");
+      browser.awaitText("Messages discarded: 2.");
+
+      assertClicks(messages.size() + 2);
+      assertThat(queue.deadMessages()).doesNotContainAnyElementsOf(messages);
+    }
+  }
+
+  @Test
+  void lastMonthsExportIsThreeClicksAway() {
+    await("a month that does not end during the test")
+        .atMost(Duration.ofMinutes(3))
+        .until(
+            () ->
+                YearMonth.now(ZoneOffset.UTC)
+                    .equals(YearMonth.from(OffsetDateTime.now(ZoneOffset.UTC).plusMinutes(2))));
+    YearMonth lastMonth = YearMonth.now(ZoneOffset.UTC).minusMonths(1);
+    startAtOverview();
+
+    browser.follow("Daily totals");
+    browser.follow("Last month");
+    browser.awaitText(lastMonth.atDay(1) + " to " + lastMonth.atEndOfMonth());
+
+    assertClicks(2);
+    assertThat(browser.attribute("dd.tools a", "href"))
+        .isEqualTo(
+            "money.xhtml?from=%s&to=%s&movements=true&format=xlsx"
+                .formatted(lastMonth.atDay(1), lastMonth.atEndOfMonth()));
+  }
+
+  @Test
+  void anUpdateOfTheOverviewDoesNotSwallowAClick() {
+    startAtOverview();
+
+    browser.followLinkDuringRefresh("node.xhtml");
+
+    browser.awaitText("Other nodes have figures of their own");
+  }
+}

@@ -1,0 +1,143 @@
+package org.justonce.it.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.example.stock.Mishaps.Mishap;
+import org.justonce.it.rig.Answer;
+import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.Call;
+import org.justonce.it.rig.Rows;
+
+/**
+ * A test client for one deployment of the stock-keeping example application.
+ *
+ * @param root the deployment's context root
+ */
+record StockClient(AppServer server, Rows rows, String root) {
+
+  /** The item rows of one test, which share a shelf name and start as "first" and "taken". */
+  record Shelf(StockClient stock, String name, String firstItemId) {
+
+    /** Returns a POST for this shelf, for example to resource "items" and operation "/new". */
+    Call post(String resource, String operation, String body) {
+      return stock.post(
+          "/%s/%s%s?first=%s".formatted(resource, name, operation, firstItemId), body);
+    }
+
+    /** Returns a POST that runs the script via "/listener", "/inbox" or, for "", plain REST. */
+    Call postEffect(String channel, String script, Mishap fault) {
+      return stock.post(
+          "/effects/%s%s?first=%s&mishap=%s".formatted(name, channel, firstItemId, fault), script);
+    }
+
+    /** Returns a POST to the operation that reads a form from the servlet request. */
+    Call postForm() {
+      return post("items", "/form", "name=tea")
+          .key(name)
+          .replacing("Content-Type", "application/x-www-form-urlencoded");
+    }
+
+    /** Returns one line for each item, with its name, version and secret. */
+    List<String> items() {
+      return stock.rows.run(
+          "SELECT concat_ws(' ', name, version, secret) FROM item WHERE shelf = ? ORDER BY name",
+          name);
+    }
+
+    /** Returns the number of items added since the shelf was created. */
+    int addedItemCount() {
+      return items().size() - INITIAL_ITEMS.size();
+    }
+
+    /** The name of the item that has this id. */
+    String nameOf(String id) {
+      return stock
+          .rows
+          .run("SELECT name FROM item WHERE shelf = ? AND id = ?::bigint", name, id)
+          .toString();
+    }
+  }
+
+  /** The items of a new shelf. */
+  static final List<String> INITIAL_ITEMS = List.of("first 1 secret", "taken 1 secret");
+
+  Shelf newShelf() {
+    String name = UUID.randomUUID().toString();
+    List<String> ids =
+        rows.run(
+            """
+            INSERT INTO item (shelf, name, version, secret)
+            VALUES (?, 'first', 1, 'secret'), (?, 'taken', 1, 'secret') RETURNING id""",
+            name,
+            name);
+    return new Shelf(this, name, ids.get(0));
+  }
+
+  Call post(String path, String body) {
+    return call("POST", path, body).header("Content-Type", "text/plain");
+  }
+
+  /** Returns the response body, or an empty string if the server does not respond. */
+  String get(String path) {
+    try {
+      return call("GET", path, "").send().text();
+    } catch (UncheckedIOException e) {
+      return "";
+    }
+  }
+
+  private Call call(String method, String path, String body) {
+    return new Call(
+        server.http(),
+        server.uri(root + "/api" + path),
+        method,
+        HttpRequest.BodyPublishers.ofString(body));
+  }
+
+  /** Sends a request, and asserts a non-retryable rejection and a log message. */
+  void assertRejected(Call call, String summary, String logMessage) {
+    int before = server.log().length();
+
+    Answer response = call.send();
+
+    assertThat(response.summary()).as(response.text()).isEqualTo(summary);
+    assertThat(response.json().getBoolean("retryable")).isFalse();
+    await().untilAsserted(() -> assertThat(server.log().substring(before)).contains(logMessage));
+  }
+
+  /** Asserts that 32 identical concurrent requests add one row, and that a retry is replayed. */
+  void assertIdempotent(String resource) {
+    Shelf shelf = newShelf();
+    List<CompletableFuture<Answer>> responses =
+        Stream.generate(() -> shelf.post(resource, "/new", "").key(shelf.name()))
+            .limit(32)
+            .map(Call::sendAsync)
+            .toList();
+
+    assertThat(responses.stream().map(CompletableFuture::join).map(Answer::summary))
+        .contains("200")
+        .isSubsetOf("200", "409 idempotency-request-in-progress");
+    assertThat(shelf.addedItemCount()).isEqualTo(1);
+    assertThat(shelf.post(resource, "/new", "").key(shelf.name()).send().isReplay()).isTrue();
+  }
+
+  /** Sends 32 identical messages, and asserts that they add one row and one event. */
+  void assertDeduplicated() {
+    Shelf shelf = newShelf();
+    int before = Integer.parseInt(get("/mail"));
+
+    String event = post("/mail/" + shelf.name() + "?copies=32", "").send().text();
+
+    assertThat(event).contains("item.stocked");
+    await().until(() -> get("/mail").equals(String.valueOf(before + 32)));
+    assertThat(shelf.addedItemCount()).isEqualTo(1);
+    assertThat(rows.events(shelf.name(), "item.stocked")).isEqualTo(1);
+  }
+}

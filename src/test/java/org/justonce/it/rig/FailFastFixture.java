@@ -1,0 +1,49 @@
+package org.justonce.it.rig;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Closes the fail-fast switch of the shared database during a test, which stops orders.
+ *
+ * <p>Each node polls the switch, so both closing and opening wait for all nodes. Otherwise a slow
+ * node could see the closed switch only after the next test has begun.
+ */
+public final class FailFastFixture {
+
+  private FailFastFixture() {}
+
+  /** Runs the check while all shared nodes are closed, and returns when all are open again. */
+  public static void whileClosed(TestBed bed, Runnable check) {
+    set(bed, "closed");
+    try {
+      awaitClosed(bed);
+      check.run();
+    } finally {
+      set(bed, "automatic");
+      awaitOpen(bed);
+    }
+  }
+
+  public static void awaitClosed(TestBed bed) {
+    awaitAll(bed, 1);
+  }
+
+  public static void awaitOpen(TestBed bed) {
+    awaitAll(bed, 0);
+  }
+
+  private static void awaitAll(TestBed bed, int closed) {
+    for (Site node : bed.startedNodes()) {
+      await()
+          .until(() -> Metrics.of(node).value("justonce_fail_fast_closed{cause=manual}") == closed);
+    }
+  }
+
+  private static void set(TestBed bed, String mode) {
+    byte[] setting = "{\"mode\":\"%s\",\"reason\":\"a test\"}".formatted(mode).getBytes(UTF_8);
+    Call call = bed.onPostgres().as(Api.OPERATOR).call("PUT", Api.ADMIN + "/fail-fast", setting);
+    assertThat(call.header("Content-Type", "application/json").send().status()).isEqualTo(200);
+  }
+}

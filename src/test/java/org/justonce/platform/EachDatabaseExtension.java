@@ -1,0 +1,78 @@
+package org.justonce.platform;
+
+import static org.junit.platform.commons.support.AnnotationSupport.findAnnotatedMethods;
+import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterClassTemplateInvocationCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeClassTemplateInvocationCallback;
+import org.junit.jupiter.api.extension.ClassTemplateInvocationContext;
+import org.junit.jupiter.api.extension.ClassTemplateInvocationContextProvider;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** The JUnit extension that repeats a class annotated with {@link OnEachDatabase}. */
+class EachDatabaseExtension
+    implements ClassTemplateInvocationContextProvider,
+        BeforeClassTemplateInvocationCallback,
+        AfterClassTemplateInvocationCallback,
+        AfterEachCallback {
+
+  private record Run(String kind) implements ClassTemplateInvocationContext {
+
+    @Override
+    public String getDisplayName(int index) {
+      return kind;
+    }
+
+    @Override
+    public void prepareInvocation(ExtensionContext context) {
+      DatabaseParameter.select(context, kind);
+    }
+  }
+
+  @Override
+  public boolean supportsClassTemplate(ExtensionContext context) {
+    return true;
+  }
+
+  @Override
+  public Stream<ClassTemplateInvocationContext> provideClassTemplateInvocationContexts(
+      ExtensionContext context) {
+    return DatabaseParameter.fixedKind(context)
+        .map(Stream::of)
+        .orElseGet(() -> Stream.of("derby", "postgresql"))
+        .map(Run::new);
+  }
+
+  @Override
+  public void beforeClassTemplateInvocation(ExtensionContext context) {
+    invoke(OnEachDatabase.BeforeDatabase.class, context);
+  }
+
+  @Override
+  public void afterClassTemplateInvocation(ExtensionContext context) {
+    nameDatabaseInFailure(context);
+    invoke(OnEachDatabase.AfterDatabase.class, context);
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) {
+    nameDatabaseInFailure(context);
+  }
+
+  /** Surefire reports only the number of a run, so the stack trace must name the database. */
+  private static void nameDatabaseInFailure(ExtensionContext context) {
+    String note = "failed on " + DatabaseParameter.kind(context);
+    context.getExecutionException().ifPresent(e -> e.addSuppressed(new AssertionError(note)));
+  }
+
+  private static void invoke(Class<? extends Annotation> annotation, ExtensionContext context) {
+    for (Method method :
+        findAnnotatedMethods(context.getRequiredTestClass(), annotation, TOP_DOWN)) {
+      context.getExecutableInvoker().invoke(method, context.getRequiredTestInstance());
+    }
+  }
+}

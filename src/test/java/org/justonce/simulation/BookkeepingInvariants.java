@@ -1,0 +1,160 @@
+package org.justonce.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.justonce.provider.generic.GenericAccount.Refund;
+import org.justonce.simulation.ProviderLedgers.ReceivedPayment;
+import org.justonce.stripe.StripeLedger;
+
+/**
+ * Checks that each acknowledged payment is booked once, and that the database agrees with the
+ * providers' ledgers.
+ */
+record BookkeepingInvariants(SimulationState world) {
+
+  /** Selects the orders whose sums differ from their rows, and the payments from providers. */
+  private static final String MISMATCHES_AND_PAYMENTS_SQL =
+      """
+      SELECT concat_ws(' ', 'order', o.id) FROM customer_order o
+      WHERE COALESCE(o.paid_minor, CASE o.status WHEN 'PAID' THEN o.total_minor ELSE 0 END)
+          <> (SELECT COALESCE(SUM(amount_minor), 0) FROM payment WHERE order_id = o.id)
+        OR (o.refunded_minor, o.disputed_minor) <> (
+          SELECT COALESCE(SUM(amount_minor) FILTER (WHERE state = 'DONE'), 0),
+            COALESCE(SUM(amount_minor) FILTER (WHERE state IN ('OPEN', 'LOST')), 0)
+          FROM money_back WHERE order_id = o.id)
+      UNION ALL
+      SELECT concat_ws(' ', split_part(provider_ref, '#', 1), amount_minor,
+        CASE WHEN reason IS DISTINCT FROM 'other-application'
+          AND (reason NOT IN ('order-expired', 'order-cancelled') OR claimed_order_id NOT LIKE 'WEB%' OR reason IS NULL)
+          THEN claimed_order_id END)
+      FROM payment WHERE door = 'CALLBACK' AND provider_ref IS NOT NULL""";
+
+  /** Checks the invariants that hold after each step, and returns the booked payments. */
+  List<ReceivedPayment> check() {
+    List<ReceivedPayment> booked = new ArrayList<>();
+    for (String row : world.queryStrings(MISMATCHES_AND_PAYMENTS_SQL)) {
+      String[] cells = row.split(" ", -1);
+      assertThat(cells[0]).as("once: the sums of %s", row).isNotEqualTo("order");
+      booked.add(
+          new ReceivedPayment(
+              cells[0], cells.length > 2 ? cells[2] : null, Long.parseLong(cells[1])));
+    }
+    List<ReceivedPayment> providerPayments = world.ledgers.payments();
+    if (Set.copyOf(booked).size() < booked.size()
+        || !providerPayments.containsAll(booked)
+        || !booked.containsAll(world.knownFacts.acknowledgedPayments)) {
+      assertThat(booked.stream().filter(entry -> !providerPayments.contains(entry)))
+          .as("once: payments that are booked otherwise than they came")
+          .isEmpty();
+      assertThat(booked).as("once: copies of a payment").doesNotHaveDuplicates();
+      assertThat(booked)
+          .as("once: acknowledged money")
+          .containsAll(world.knownFacts.acknowledgedPayments);
+    }
+    assertThat(
+            world.ledgers.refunds().stream()
+                .filter(entry -> entry.refundId() != null)
+                .map(entry -> entry.refundId() + " of " + entry.paymentRef()))
+        .as("once: our refunds at the providers")
+        .doesNotHaveDuplicates();
+    return booked;
+  }
+
+  /** Checks the invariants that hold once all lookups and webhooks have been processed. */
+  void checkAtTheEnd() {
+    assertThat(check())
+        .as("end: payments")
+        .containsExactlyInAnyOrderElementsOf(world.ledgers.payments());
+    List<Refund> refunds = world.ledgers.refunds();
+    assertThat(
+            selectRows("back_ref, amount_minor", "money_back WHERE state = 'DONE'").stream()
+                .filter(row -> !isConfirmedOnlyByOperator(row.split(" ", -1)[0], refunds))
+                .filter(row -> !isReleasedHoldOfLostOrder(row.split(" ", -1)[0])))
+        .as("end: refunds")
+        .containsExactlyInAnyOrderElementsOf(
+            refunds.stream()
+                .filter(entry -> entry.status().equals("done"))
+                .map(entry -> entry.id() + " " + entry.amount())
+                .toList());
+    assertThat(
+            selectRows(
+                "b.back_ref",
+                """
+                money_back b JOIN payment p ON p.provider_ref = b.provider_ref
+                WHERE b.order_id IS DISTINCT FROM p.order_id OR b.provider <> p.provider"""))
+        .as("end: refunds and disputes that are not with their payment")
+        .isEmpty();
+    selectRows("id, status, split_part(provider_ref, '#', 1)", "refund")
+        .forEach(row -> checkRefund(row.split(" ", -1), refunds));
+    checkStripe();
+  }
+
+  /** If a restore lost the order, its released hold is recorded as a refund for an operator. */
+  private boolean isReleasedHoldOfLostOrder(String refund) {
+    StripeLedger stripe = world.shop.stripe;
+    if (!stripe.holds.isRelease(refund)) {
+      return false;
+    }
+    JsonObject intent = stripe.get(stripe.get(refund).getString("payment_intent"));
+    return world
+        .queryStrings(
+            "SELECT id FROM customer_order WHERE id = ?",
+            intent.getJsonObject("metadata").getString("orderId"))
+        .isEmpty();
+  }
+
+  private boolean isConfirmedOnlyByOperator(String refundRef, List<Refund> refunds) {
+    return world.knownFacts.manualRefundOutcomes.containsKey(refundRef)
+        || refunds.stream()
+            .anyMatch(
+                entry ->
+                    entry.id().equals(refundRef)
+                        && entry.status().equals("pending")
+                        && world.knownFacts.manualRefundOutcomes.containsKey(entry.refundId()));
+  }
+
+  private void checkRefund(String[] row, List<Refund> refunds) {
+    Set<String> providerStatuses =
+        refunds.stream()
+            .filter(entry -> row[0].equals(entry.refundId()) && row[2].equals(entry.paymentRef()))
+            .map(entry -> entry.status().toUpperCase(Locale.ROOT))
+            .collect(Collectors.toSet());
+    if (!world.knownFacts.manualRefundOutcomes.containsKey(row[0])) {
+      assertThat(row[1])
+          .as("end: refund %s, which is %s at its provider", row[0], providerStatuses)
+          .isIn(providerStatuses.isEmpty() ? Set.of("PENDING", "FAILED") : providerStatuses);
+    }
+  }
+
+  private void checkStripe() {
+    StripeLedger stripe = world.shop.stripe;
+    assertThat(
+            selectRows(
+                "provider_ref, SUM(amount_minor)",
+                "money_back WHERE state IN ('OPEN', 'LOST') GROUP BY provider_ref"))
+        .as("end: disputed money")
+        .containsExactlyInAnyOrderElementsOf(
+            stripe.all("payment_intent").stream()
+                .map(intent -> intent.getString("id"))
+                .filter(intent -> stripe.disputedAmount(intent) > 0)
+                .map(intent -> intent + " " + stripe.disputedAmount(intent))
+                .toList());
+    for (KnownFacts.PaymentLink link : world.knownFacts.links) {
+      if (link.provider().startsWith("stripe") && stripe.isOpen(link.page())) {
+        assertThat(world.shop.services.orderJson(link.order()).getInt("dueMinor"))
+            .as("end: due of the order whose page %s is open", link.page())
+            .isPositive();
+      }
+    }
+  }
+
+  private List<String> selectRows(String columns, String from) {
+    return world.queryStrings("SELECT concat_ws(' ', " + columns + ") FROM " + from);
+  }
+}

@@ -1,0 +1,158 @@
+package org.justonce.simulation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.justonce.admin.MarkOrderPaid;
+import org.justonce.admin.ResolvePayment;
+import org.justonce.admin.approval.DualControl;
+import org.justonce.order.ChangeResult;
+import org.justonce.order.PaymentResult;
+import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentShare;
+import org.justonce.order.value.ResolutionAction;
+import org.justonce.provider.reconcile.TestedShop;
+import org.justonce.security.ApiClient;
+
+/** The simulated operators' actions on unpaid orders: mark paid, cancel, capture and split. */
+final class UnpaidOrderActions {
+
+  private final SimulationState world;
+  private final Operators operators;
+  private final DualControl dualControl;
+  private int nextReference;
+
+  UnpaidOrderActions(SimulationState world, Operators operators) {
+    this.world = world;
+    this.operators = operators;
+    this.dualControl = operators.gate.dualControl();
+  }
+
+  private static boolean isChanged(Optional<ChangeResult> result) {
+    return result.orElse(null) instanceof ChangeResult.Changed changed && !changed.isRepeat();
+  }
+
+  void markPaid() {
+    ApiClient operator = world.pick(Operators.FINANCE_USERS);
+    long amount = world.pick(List.of(300, 400, 500, 500, 500, 700, 1300));
+    boolean acceptsDifference = world.chanceOneIn(4);
+    world
+        .pickOrder("INVENTORY_RESERVED")
+        .ifPresent(
+            order -> {
+              PaymentFact fact =
+                  new PaymentFact("bank", "booked-" + nextReference++, order, amount, "EUR");
+              Supplier<Long> credit =
+                  () -> acceptsDifference ? Math.max(amount, operators.dueMinor(order)) : amount;
+              long creditBefore = credit.get();
+              operators
+                  .runCommand(
+                      operator,
+                      "books %d for %s%s"
+                          .formatted(
+                              amount, order, acceptsDifference ? " with any difference" : ""),
+                      credit,
+                      () ->
+                          dualControl.markPaid(
+                              new MarkOrderPaid(
+                                  fact, acceptsDifference, Operators.decisionBy(operator))))
+                  .filter(PaymentResult.Applied.class::isInstance)
+                  .ifPresent(
+                      done ->
+                          operators.fourEyes.recordSoloDecision(
+                              operator, "into " + order, creditBefore, null));
+            });
+  }
+
+  void cancel() {
+    ApiClient operator = world.pick(Operators.FINANCE_USERS);
+    world
+        .pickOrder("INVENTORY_RESERVED")
+        .ifPresent(
+            order -> {
+              long due = operators.dueMinor(order);
+              if (isChanged(
+                  operators.runCommand(
+                      operator,
+                      "cancels " + order,
+                      () -> operators.dueMinor(order),
+                      () -> dualControl.cancel(order, Operators.decisionBy(operator))))) {
+                operators.fourEyes.recordSoloDecision(operator, "into " + order, due, null);
+              }
+            });
+  }
+
+  /** Captures a hold. Each attempt counts separately, because a failed capture waives nothing. */
+  void capture() {
+    ApiClient operator = world.pick(Operators.FINANCE_USERS);
+    long amount = world.pick(HoldActions.CAPTURE_AMOUNTS);
+    long waivedMinor = TestedShop.ORDER_TOTAL - amount;
+    world
+        .pickHeldOrder()
+        .ifPresent(
+            order -> {
+              if (isChanged(
+                  operators.runCommand(
+                      operator,
+                      "captures " + amount + " of " + order,
+                      () -> waivedMinor,
+                      () ->
+                          dualControl.capture(
+                              order,
+                              new CapturePayment(amount),
+                              Operators.decisionBy(operator))))) {
+                operators.fourEyes.recordSoloDecision(
+                    operator, "off capture " + nextReference++, waivedMinor, null);
+              }
+            });
+  }
+
+  void split() {
+    ApiClient operator = world.pick(Operators.FINANCE_USERS);
+    List<PaymentShare> shares =
+        Stream.of(world.pickOrder("INVENTORY_RESERVED"), world.pickOrder("INVENTORY_RESERVED"))
+            .flatMap(Optional::stream)
+            .distinct()
+            .map(
+                order ->
+                    new PaymentShare(
+                        order, world.pick(List.of(150, 200, 350)), world.chanceOneIn(4)))
+            .toList();
+    Optional<String> payment =
+        world.pickIfAny(
+            world.queryStrings(
+                "SELECT id FROM payment WHERE status = 'UNAPPLIED' ORDER BY provider_ref, recorded_at"));
+    if (shares.isEmpty() || payment.isEmpty()) {
+      return;
+    }
+    Map<String, Long> creditsByOrder = creditsByOrder(shares);
+    ResolvePayment command =
+        new ResolvePayment(
+            ResolutionAction.SPLIT, null, null, false, shares, Operators.decisionBy(operator));
+    if (Operators.isResolved(
+        operators.runCommand(
+            operator,
+            "splits a payment into " + shares,
+            () -> creditsByOrder(shares).values().stream().mapToLong(Long::longValue).sum(),
+            () -> dualControl.resolve(payment.get(), command)))) {
+      creditsByOrder.forEach(
+          (order, credit) ->
+              operators.fourEyes.recordSoloDecision(operator, "into " + order, credit, null));
+    }
+  }
+
+  private Map<String, Long> creditsByOrder(List<PaymentShare> shares) {
+    return shares.stream()
+        .collect(
+            Collectors.toMap(
+                PaymentShare::orderId,
+                share ->
+                    Math.max(
+                        share.amountMinor(),
+                        share.acceptDifference() ? operators.dueMinor(share.orderId()) : 0)));
+  }
+}
