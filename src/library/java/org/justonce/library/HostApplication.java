@@ -67,7 +67,7 @@ public class HostApplication implements Extension {
               method ->
                   !Modifier.isFinal(method.getJavaMember().getModifiers())
                       && AnnotatedOperations.isProtected(type, method.getJavaMember()))
-          .forEach(method -> method.add(GuardedOperation.Literal.INSTANCE));
+          .forEach(method -> method.add(AnswersFailures.Literal.INSTANCE));
     }
   }
 

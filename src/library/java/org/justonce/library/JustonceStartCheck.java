@@ -59,7 +59,7 @@ public class JustonceStartCheck {
   @PostConstruct
   void check() {
     // An unknown version stops the start, instead of failing each request.
-    Compatibility.isVersion100Configured();
+    Compatibility.isVersion100Configured(); // Throws if the setting has an unknown value.
     if (enabled) {
       tryBuildReport().ifPresent(StartReport::requireNothingMissing);
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * exceptions of unprotected operations. Runs outside the operation's transaction interceptor.
  */
 @Interceptor
-@GuardedOperation
+@AnswersFailures
 @Priority(Interceptor.Priority.PLATFORM_BEFORE + 1)
 class OperationInterceptor implements Serializable {
 

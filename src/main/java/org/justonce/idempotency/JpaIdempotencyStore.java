@@ -185,7 +185,7 @@ class JpaIdempotencyStore implements IdempotencyStore {
     entityManager.flush();
     List<SqlChange> writes = postponed.map(PostponedChanges::take).orElse(List.of());
     boolean held =
-        ownUnit && writes.isEmpty()
+        (ownUnit && writes.isEmpty())
             ? update(record, claim)
             : RecordRows.update(database, record, claim, writes);
     if (held) {

@@ -10,7 +10,7 @@ import java.io.Serializable;
 
 /** Reports each bean call from inside its transaction, so that separate commits are detected. */
 @Interceptor
-@TransactionBoundary
+@EndsTransactions
 @Priority(Interceptor.Priority.LIBRARY_BEFORE)
 class CommitInterceptor implements Serializable {
 

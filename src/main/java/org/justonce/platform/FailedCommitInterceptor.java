@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * can corrupt.
  */
 @Interceptor
-@TransactionBoundary
+@EndsTransactions
 @Priority(Interceptor.Priority.PLATFORM_BEFORE)
 class FailedCommitInterceptor implements Serializable {
 

@@ -25,7 +25,7 @@ public class TransactionalBeans implements Extension {
     // A binding on the class would keep a bean with a final method from being deployed.
     if (isClassTransactional
         && event.getAnnotatedType().getMethods().stream().noneMatch(TransactionalBeans::isFinal)) {
-      type.add(TransactionBoundary.Literal.INSTANCE);
+      type.add(EndsTransactions.Literal.INSTANCE);
       return;
     }
     type.filterMethods(
@@ -35,7 +35,7 @@ public class TransactionalBeans implements Extension {
                         && !method.isStatic()
                         && !isFinal(method)
                     : method.isAnnotationPresent(Transactional.class))
-        .forEach(method -> method.add(TransactionBoundary.Literal.INSTANCE));
+        .forEach(method -> method.add(EndsTransactions.Literal.INSTANCE));
   }
 
   /** Open Liberty wraps failed commits itself, so the interceptor would only slow each call. */

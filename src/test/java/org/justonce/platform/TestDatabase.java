@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -179,7 +180,7 @@ public final class TestDatabase implements AutoCloseable {
         ResultSet tables =
             connection.getMetaData().getTables(null, null, "%", new String[] {"TABLE"})) {
       while (tables.next()) {
-        names.add(tables.getString("TABLE_NAME").toLowerCase());
+        names.add(tables.getString("TABLE_NAME").toLowerCase(Locale.ROOT));
       }
     }
     return names;

@@ -1,4 +1,4 @@
-package org.justonce.library;
+package org.justonce.platform;
 
 import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.interceptor.InterceptorBinding;
@@ -7,14 +7,19 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Binds {@link OperationInterceptor} to idempotent methods; added at deployment. */
+/**
+ * The interceptor binding of beans and methods that may run in another transaction than their
+ * caller. {@link TransactionalBeans} adds it at deployment; it is never written in source code.
+ */
 @InterceptorBinding
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
-@interface GuardedOperation {
+@interface EndsTransactions {
 
-  final class Literal extends AnnotationLiteral<GuardedOperation> implements GuardedOperation {
+  final class Literal extends AnnotationLiteral<EndsTransactions> implements EndsTransactions {
+
     static final Literal INSTANCE = new Literal();
+
     private static final long serialVersionUID = 1L;
   }
 }

@@ -1,4 +1,4 @@
-package org.justonce.platform;
+package org.justonce.library;
 
 import jakarta.enterprise.util.AnnotationLiteral;
 import jakarta.interceptor.InterceptorBinding;
@@ -7,20 +7,14 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * The interceptor binding of beans and methods that may run in another transaction than their
- * caller. {@link TransactionalBeans} adds it at deployment; it is never written in source code.
- */
+/** Binds {@link OperationInterceptor} to idempotent methods; added at deployment. */
 @InterceptorBinding
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
-@interface TransactionBoundary {
+@interface AnswersFailures {
 
-  final class Literal extends AnnotationLiteral<TransactionBoundary>
-      implements TransactionBoundary {
-
+  final class Literal extends AnnotationLiteral<AnswersFailures> implements AnswersFailures {
     static final Literal INSTANCE = new Literal();
-
     private static final long serialVersionUID = 1L;
   }
 }
