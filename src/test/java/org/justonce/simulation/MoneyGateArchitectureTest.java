@@ -64,7 +64,7 @@ class MoneyGateArchitectureTest {
   @Test
   void onlyTheGateCarriesAnActionOut() {
     assertThat(operatorCodeAccesses(productClasses))
-        .filteredOn(call -> call.getTarget().getFullName().endsWith(ACTION_TYPE + ".work()"))
+        .filteredOn(call -> call.getTarget().getFullName().endsWith(ACTION_TYPE + ".execution()"))
         .extracting(call -> call.getOriginOwner().getSimpleName())
         .containsExactly("ApprovalGate");
   }

@@ -28,7 +28,7 @@ final class MoneyMethods {
           "AuthorizationService.hasActiveHold",
           "AuthorizationService.acceptsHolds",
           "CaptureService.activeHolds",
-          "DualControl.preview",
+          "DualControl.limitsFor",
           "OrderService.lockDue",
           "OrderStore.find",
           "OrderStore.findCommitted",
