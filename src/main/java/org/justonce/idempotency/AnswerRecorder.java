@@ -26,11 +26,12 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StandaloneMode;
 
 /**
- * The way out of a protected operation: the whole answer is written into memory, recorded and
- * committed, and only then sent. This is the last response filter and the outermost writer
- * interceptor, so the record has all that the application does to a response. An answer without a
- * body ends in the response filter already. Of an answer that shows secrets, {@link ShownOnce},
- * another body is recorded than is sent.
+ * Completes the record that {@link IdempotencyFilter} has claimed: buffers the response, stores it,
+ * commits, and only then sends it. If the commit's outcome is unknown, the caller gets a 503, and
+ * finds out by retrying.
+ *
+ * <p>This is the last response filter and the outermost writer interceptor, so it stores the
+ * application's final response, except for secrets that are {@link ShownOnce}.
  */
 @Idempotent
 @Provider
@@ -109,7 +110,7 @@ public class AnswerRecorder implements ContainerResponseFilter, WriterIntercepto
     other.get().sendInPlaceOf(new byte[0], context, storedHeaders.names());
   }
 
-  /** Whatever the entity throws now, with whatever status: it is a failure, and no refusal. */
+  /** An exception while writing the body becomes a 500, so it is never stored as a rejection. */
   private BoundedBuffer write(WriterInterceptorContext context) throws IOException {
     BoundedBuffer buffer = new BoundedBuffer(maxResponseBytes);
     try {

@@ -46,7 +46,7 @@ public class IdempotentReceiver {
   private static final String LOG_OF_THE_ADAPTER =
       "org.apache.activemq.artemis.ra.ActiveMQRALogger";
 
-  /** In one delivery, each but the last ended by a lost connection or a lock. */
+  /** How often one delivery runs an effect that loses its connection or times out on a lock. */
   private static final int TRIES_OF_AN_EFFECT = 3;
 
   @Inject private Inbox inbox;
@@ -182,7 +182,7 @@ public class IdempotentReceiver {
     }
   }
 
-  /** Earlier failures are forgotten in a round trip of the effect, if it takes the statement. */
+  /** Runs the effect, and deletes the message's failure rows in one of the effect's round trips. */
   private void apply(Delivery delivery, Consumer<Delivery> effect) {
     if (postponed.expect()) {
       postponed.postpone(
@@ -282,7 +282,7 @@ public class IdempotentReceiver {
     }
   }
 
-  /** One that cannot be read at all shares its name with the others of the kind. */
+  /** Identifies a message for its failure row. All unreadable messages share one identity. */
   static MessageIdentity identity(Message message) {
     try {
       return MessageIdentity.of(message);
