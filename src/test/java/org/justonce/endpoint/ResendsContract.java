@@ -50,9 +50,9 @@ abstract class ResendsContract {
     return id;
   }
 
-  /** Inserts a published event. Its time and the time in its id are in seconds after the start. */
+  /** Inserts a published event, and returns its id. Both times count from {@code start}. */
   private String insertEvent(
-      String order, int sequence, String type, int second, int idSecond, String body) {
+      String order, int sequence, String type, int createdSecond, int idSecond, String body) {
     String id =
         Identifiers.before(start.plusSeconds(idSecond)).substring(0, 24)
             + UUID.randomUUID().toString().substring(24);
@@ -65,19 +65,19 @@ abstract class ResendsContract {
                 sequence,
                 type,
                 body,
-                Timestamps.of(start.plusSeconds(second))));
+                Timestamps.of(start.plusSeconds(createdSecond))));
     return id;
   }
 
-  private Resend requestResend(EventChoice choice) {
+  private Resend requestResend(EventChoice selection) {
     return webhook.commit(
         db ->
             new Resends(db, RETENTION)
-                .resendToEndpoint(TenantScope.of(webhook.tenant), webhook.endpointId, choice));
+                .resendToEndpoint(TenantScope.of(webhook.tenant), webhook.endpointId, selection));
   }
 
-  /** Processes one page twice, as happens when a node resumes after its claim has expired. */
-  private boolean processPage() {
+  /** Enqueues a batch of events twice, as after an expired claim. False if no resend is due. */
+  private boolean tryEnqueueNextBatch() {
     Optional<Resend> claimed = webhook.commit(db -> new Resends(db, RETENTION).claim());
     claimed.ifPresent(
         resend -> {
@@ -104,8 +104,8 @@ abstract class ResendsContract {
     insertEvent(insertOrder("another"), 1, "order.placed", 2, 2, "another tenant");
     insertEvent(insertOrder(webhook.tenant), 1, "order.placed", 10, 10, "too late");
     requestResend(new EventChoice(null, start, start.plusSeconds(10)));
-    assertThat(processPage()).isTrue();
-    assertThat(processPage()).isFalse();
+    assertThat(tryEnqueueNextBatch()).isTrue();
+    assertThat(tryEnqueueNextBatch()).isFalse();
     assertThat(bodies(webhook.claim())).containsExactly("wanted");
   }
 
@@ -119,12 +119,12 @@ abstract class ResendsContract {
         .forEach(i -> insertEvent(busyOrder, i, "order.paid", i, i, "busy"));
     insertEvent(insertOrder(webhook.tenant), 1, "order.placed", 500, 500, "last");
     requestResend(new EventChoice(null, start, null));
-    assertThat(processPage()).isTrue();
+    assertThat(tryEnqueueNextBatch()).isTrue();
     assertThat(bodies(webhook.claim())).doesNotContain("second", "last");
     assertThat(database.number("SELECT COUNT(*) FROM event_resend WHERE place = ''"))
         .as("a node of 1.0.0, which goes by ids, would skip none")
         .isOne();
-    assertThat(processPage()).isTrue();
+    assertThat(tryEnqueueNextBatch()).isTrue();
     Resend done =
         webhook.commit(db -> new EndpointQueries(db).resends(webhook.endpointId, null, 1)).get(0);
     assertThat(done.events()).isEqualTo(PastEvents.PAGE_SIZE + 3);
@@ -136,7 +136,7 @@ abstract class ResendsContract {
     insertEvent(
         insertOrder(webhook.tenant), 2, "order.paid", 0, -30 * 86_400, "an invoice of last month");
     requestResend(new EventChoice(null, start, null));
-    assertThat(processPage()).isTrue();
+    assertThat(tryEnqueueNextBatch()).isTrue();
     assertThat(bodies(webhook.claim())).containsExactly("an invoice of last month");
   }
 
@@ -163,7 +163,7 @@ abstract class ResendsContract {
     int justNow = (int) Duration.between(start, webhook.commit(Timestamps::now)).toSeconds() + 2;
     insertEvent(insertOrder(webhook.tenant), 1, "order.placed", justNow, justNow, "newest");
     requestResend(new EventChoice(null, start, null));
-    assertThat(processPage()).isTrue();
+    assertThat(tryEnqueueNextBatch()).isTrue();
     assertThat(bodies(webhook.claim())).containsExactly("newest");
   }
 

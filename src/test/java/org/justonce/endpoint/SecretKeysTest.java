@@ -29,8 +29,8 @@ class SecretKeysTest {
     SecretCipher.configure(keys);
     return webhook.commit(
         database -> {
-          EndpointMaintenance upkeep = new EndpointMaintenance(database);
-          upkeep.findIdsToReencrypt().forEach(upkeep::reencrypt);
+          EndpointMaintenance maintenance = new EndpointMaintenance(database);
+          maintenance.findIdsToReencrypt().forEach(maintenance::reencrypt);
           return database
               .read(
                   new SqlQuery<>(

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** Tests the signing secrets of outbound webhooks. An old secret stays valid for an overlap. */
+/** Tests webhook signing secrets. After a rotation, old ones stay valid for an overlap period. */
 class SecretsTest {
 
   private static final Instant NOW = Instant.ofEpochSecond(1_614_265_330);

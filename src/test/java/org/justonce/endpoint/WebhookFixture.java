@@ -115,14 +115,14 @@ final class WebhookFixture {
   /** Simulates elapsed time by moving this endpoint's stored timestamps back. */
   void advanceTime(Duration time) {
     for (String column : List.of("due_at", "waiting_since", "ended_at")) {
-      shift("webhook_delivery", "endpoint_id", "event_id", column, time);
+      moveTimestampsBack("webhook_delivery", "endpoint_id", "event_id", column, time);
     }
     for (String column : List.of("failing_since", "paused_until", "off_since")) {
-      shift("webhook_endpoint", "id", "id", column, time);
+      moveTimestampsBack("webhook_endpoint", "id", "id", column, time);
     }
   }
 
-  private void shift(
+  private void moveTimestampsBack(
       String table, String ownerColumn, String idColumn, String column, Duration time) {
     SqlQuery<Object[]> shiftedTimes =
         new SqlQuery<>(
@@ -142,7 +142,7 @@ final class WebhookFixture {
                 db.read(shiftedTimes, endpointId)));
   }
 
-  /** Runs the periodic maintenance for this endpoint. */
+  /** Gives up this endpoint's overdue deliveries, as the periodic maintenance does. */
   void runMaintenance() {
     Duration giveUpAfter = DeliveryRulesTest.DEFAULT_RULES.giveUpAfter();
     boolean hasMore =

@@ -61,8 +61,8 @@ abstract class GatewayStoreContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"v1:first", "c1:content v1:other", "c1:headers c1:content v1:other"})
-  void aRetryMatchesByAnyValueOfItsFingerprint(String first) {
-    KeyClaim earlier = claim(key, new Fingerprint(List.of(first.split(" ", -1))));
+  void aRetryMatchesARecordWithAnyFingerprintFormat(String storedHashes) {
+    KeyClaim earlier = claim(key, new Fingerprint(List.of(storedHashes.split(" ", -1))));
     KeyClaim retry = claim(key, new Fingerprint(List.of("c1:headers", "c1:content", "v1:first")));
     store().claim(earlier);
     assertThat(store().claim(retry)).isEqualTo(RUNNING);

@@ -55,20 +55,20 @@ class RedisOperationsIT {
         "user default on >" + RedisProcess.PASSWORD + " ~* +@all -config"
       })
   void disablingThePersistenceCheckStillReportsFailures(String configCommandBan) {
-    StoreHealth strict = watch(Map.of());
-    StoreHealth lenient = watch(Map.of("justonce.gateway.redis.check-persistence", "false"));
+    StoreHealth strict = healthWith(Map.of());
+    StoreHealth lenient = healthWith(Map.of("justonce.gateway.redis.check-persistence", "false"));
     try (RedisProcess redis = RedisProcess.start("appendonly no", configCommandBan);
         RedisStore store = open(redis.url("redis"))) {
       assertThat(store.claim(claim(key, REQUEST))).isEqualTo(CLAIMED);
-      assertThat(state(strict, store)).isEqualTo("degraded");
-      assertThat(state(lenient, store)).isEmpty();
+      assertThat(checkHealth(strict, store)).isEqualTo("degraded");
+      assertThat(checkHealth(lenient, store)).isEmpty();
 
       redis.kill();
-      assertThat(state(strict, store)).isEqualTo("degraded, failing");
-      assertThat(state(lenient, store)).isEqualTo("degraded, failing");
+      assertThat(checkHealth(strict, store)).isEqualTo("degraded, failing");
+      assertThat(checkHealth(lenient, store)).isEqualTo("degraded, failing");
 
       redis.restart();
-      assertThat(state(lenient, store)).isEmpty();
+      assertThat(checkHealth(lenient, store)).isEmpty();
     }
   }
 
@@ -84,19 +84,19 @@ class RedisOperationsIT {
                 Optional.empty())) {
       assertThatThrownBy(() -> store.claim(claim(key, REQUEST)))
           .isInstanceOf(StoreDownException.class);
-      assertThat(state(new StoreHealth(false), store)).isEqualTo("degraded, failing");
+      assertThat(checkHealth(new StoreHealth(false), store)).isEqualTo("degraded, failing");
     }
   }
 
-  private static StoreHealth watch(Map<String, String> settings) {
+  private static StoreHealth healthWith(Map<String, String> settings) {
     return new StoreHealth(
         GatewaySettings.read(settings.keySet(), name -> Optional.ofNullable(settings.get(name)))
             .checksPersistence());
   }
 
-  private static String state(StoreHealth watch, RedisStore store) {
-    watch.check(store);
-    return (watch.isDegraded() ? "degraded" : "") + (watch.isFailing() ? ", failing" : "");
+  private static String checkHealth(StoreHealth health, RedisStore store) {
+    health.check(store);
+    return (health.isDegraded() ? "degraded" : "") + (health.isFailing() ? ", failing" : "");
   }
 
   @Test
@@ -115,7 +115,7 @@ class RedisOperationsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"INFO", "HMGET", "EVAL"})
-  void aForbiddenCommandIsNamed(String command) {
+  void theErrorNamesACommandThatRedisForbids(String command) {
     try (RedisProcess redis = RedisProcess.start("user gateway on >secret ~* +@all -" + command);
         RedisStore store = open("redis://gateway:secret@127.0.0.1:" + redis.port())) {
       assertThatThrownBy(() -> store.claim(claim(key, REQUEST)))

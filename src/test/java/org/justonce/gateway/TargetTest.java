@@ -20,7 +20,7 @@ class TargetTest {
     "/gateway/shop/\u00c3\u00a4#, a b, '', /%C3%A4%23?a%20b",
     "/gateway/shop/\u20ac, , '', /%E2%82%AC"
   })
-  void pathAndQueryAreForwardedUnchanged(String path, String query, String base, String expected) {
+  void onlyUnsafeCharactersAreEncoded(String path, String query, String base, String expected) {
     assertThat(RequestTarget.parse(path, query).orElseThrow().resolveAgainst(base))
         .isEqualTo(expected);
   }

@@ -2,7 +2,7 @@ package org.justonce.idempotency;
 
 import org.junit.jupiter.api.Nested;
 
-/** Groups all idempotency store tests, for databases that the library supports but not the WAR. */
+/** Groups the idempotency store tests, to run them on databases that only the library supports. */
 @SuppressWarnings("ClassCanBeStatic") // JUnit runs inner classes only
 abstract class KeysContracts {
 

@@ -25,7 +25,7 @@ import org.justonce.order.value.PlaceOrder;
 import org.justonce.order.value.RefundOrder;
 import org.justonce.platform.CommonProblem;
 
-/** Tests that repeating an order's reference cannot deadlock with calls that restock its units. */
+/** Tests that placing a duplicate order cannot deadlock with calls that restock the original. */
 @InContainer
 class RepeatedOrderIT {
 

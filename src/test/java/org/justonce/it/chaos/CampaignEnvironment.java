@@ -17,7 +17,7 @@ import org.justonce.it.rig.TcpProxy;
  * @param nodes the application servers
  * @param backendFaults the faults that can be injected into the database, the broker and the
  *     provider
- * @param proxies breakable connections besides the nodes' own; JMS senders use the first
+ * @param proxies TCP proxies for network faults; JMS senders reach the broker through the first
  * @param brokerUrl the broker's URL
  * @param rows access to the current primary database
  * @param subscription a subscription to all events

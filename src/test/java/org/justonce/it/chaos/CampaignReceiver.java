@@ -116,10 +116,10 @@ final class CampaignReceiver implements AutoCloseable {
 
   private void accept(Receiver.Request request, HttpExchange exchange) throws IOException {
     synchronized (this) {
-      List<String> steps =
+      List<String> orderEvents =
           acceptedEvents.computeIfAbsent(request.orderId(), any -> new ArrayList<>());
-      if (!steps.contains(request.eventSummary())) {
-        steps.add(request.eventSummary());
+      if (!orderEvents.contains(request.eventSummary())) {
+        orderEvents.add(request.eventSummary());
       }
     }
     exchange.sendResponseHeaders(204, -1);

@@ -42,7 +42,7 @@ final class CampaignSender {
     this.random = random;
   }
 
-  /** Retries until the response is final, past the library's deadline. A null node means random. */
+  /** Retries until the response is final. With a null node, each attempt picks a random one. */
   CampaignBooks.Decided sendUntilFinal(CampaignBooks.Request request, CampaignNode fixedNode)
       throws InterruptedException {
     auditRecords.requests.put(request.key(), request);
@@ -61,8 +61,8 @@ final class CampaignSender {
 
   /**
    * Sends a new request with a short deadline, and drops it if the library reports "not done". One
-   * request in four bypasses the proxy, because only then does a stopped server refuse the
-   * connection.
+   * request in four bypasses the node's TCP proxy, because only then does a stopped server refuse
+   * the connection.
    *
    * @return empty if the request was dropped; the audit checks that it had no effect
    */

@@ -29,7 +29,7 @@ final class CampaignSteps {
   private static final long SCARCE_STOCK = 200;
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(5);
 
-  /** The clients make at least this many deliveries, since fewer would rarely reveal a bug. */
+  /** The clients send at least this many payment messages; fewer would rarely reveal a bug. */
   private static final int MIN_DELIVERIES = 40;
 
   private final CampaignEnvironment environment;
@@ -38,7 +38,7 @@ final class CampaignSteps {
   private final Optional<Protection> disabledProtection;
   private final CampaignBooks records;
 
-  /** The webhook receiver; empty for the last release (no webhooks) or a disabled protection. */
+  /** Empty when testing the last release, or a build with a duplicate protection removed. */
   private final Optional<CampaignReceiver> receiver;
 
   CampaignSteps(

@@ -110,7 +110,7 @@ class FailOverIT {
 
   /**
    * Makes the node reconnect until it reaches the former primary, which lacks the order. A write
-   * that this server confirmed meanwhile would show up in the audit as lost.
+   * that the former primary confirmed meanwhile would show up in the audit as lost.
    */
   private static void assertNoStaleRead(Site site, String order, PatroniMember newPrimary) {
     Call read = site.acme().get(Api.ORDERS + "/" + order);

@@ -36,9 +36,9 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.platform.Rivals;
 
 /**
- * Tests a rolling upgrade of a large database. A new node migrates {@code -Dupgrade.orders=} paid
- * orders, while an old node serves clients that never retry. The old node runs the WAR {@code
- * -Dupgrade.from=}, or else this build.
+ * Tests a rolling upgrade: a new node migrates a large database while an old node serves clients
+ * that never retry. {@code -Dupgrade.orders} sets the number of orders, and {@code -Dupgrade.from}
+ * the old node's WAR (by default, this build).
  */
 @OwnServers
 @Order(RunOrder.LONG_RUNNING)

@@ -16,8 +16,8 @@ import org.justonce.it.rig.ServerFolder;
 
 /**
  * The operating system account that runs the programs of a {@link PatroniCluster}. PostgreSQL does
- * not run as root, so root runs them as {@code postgres}. They use a temporary folder, because that
- * user may have no access to the project's folder.
+ * not run as root, so under root they run as {@code postgres}. They use a temporary folder, because
+ * that user may have no access to the project's folder.
  */
 final class PatroniAccount implements AutoCloseable {
 

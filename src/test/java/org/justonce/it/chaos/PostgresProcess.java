@@ -77,7 +77,7 @@ final class PostgresProcess implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     Process initdb =
-        run(
+        launch(
             "initdb",
             "--auth=trust",
             "--username=postgres",
@@ -91,7 +91,7 @@ final class PostgresProcess implements AutoCloseable {
     }
   }
 
-  private Process run(String program, String... arguments) {
+  private Process launch(String program, String... arguments) {
     List<String> command = new ArrayList<>(disk.map(SmallDisk::commandPrefix).orElse(List.of()));
     if (disk.isPresent() || isRoot()) {
       // PostgreSQL refuses to run as root. In a user namespace without mappings, nobody is root.
@@ -166,7 +166,7 @@ final class PostgresProcess implements AutoCloseable {
   private boolean tryStart() {
     if (process == null || !process.isAlive()) {
       process =
-          run(
+          launch(
               "postgres",
               "-D",
               data.toString(),

@@ -223,7 +223,7 @@ class SpecialConfigurationIT {
     assertThat(site.webhooks().deliver(id + "-2", otherBody).send().text()).contains("\"APPLIED\"");
   }
 
-  /** Orders expire after half an hour, so by the node's clock they would be overdue at once. */
+  /** The database runs an hour ahead, so an order dated by the node would expire at once. */
   @Test
   void orderTimesComeFromTheDatabaseClock() {
     advanceDatabaseClock();

@@ -92,8 +92,8 @@ class DocumentedCommandsIT {
     }
   }
 
-  private static boolean isBlankBetween(String text, int end, int begin) {
-    return text.substring(end, begin).isBlank();
+  private static boolean isBlankBetween(String text, int end, int nextStart) {
+    return text.substring(end, nextStart).isBlank();
   }
 
   private static List<String> stableParts(String output) {

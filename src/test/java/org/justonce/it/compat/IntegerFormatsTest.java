@@ -39,7 +39,7 @@ class IntegerFormatsTest {
       return type instanceof List<?> types ? types.contains("integer") : "integer".equals(type);
     }
 
-    boolean isSmall() {
+    boolean fitsInt32() {
       boolean isBoundedParameter =
           path.contains("/parameters/") && keywords.get("maximum") instanceof Integer;
       return isBoundedParameter || INT32_PATH.matcher(path).matches();
@@ -66,7 +66,7 @@ class IntegerFormatsTest {
   @ValueSource(strings = {"openapi.yaml", "asyncapi.yaml"})
   void everyOtherIntegerIsInt64OrKnownToBeSmall(String document) throws IOException {
     assertThat(nodes(document))
-        .filteredOn(node -> node.isInteger() && !node.isInt64() && !node.isSmall())
+        .filteredOn(node -> node.isInteger() && !node.isInt64() && !node.fitsInt32())
         .extracting(Node::path)
         .isEmpty();
   }
@@ -91,7 +91,7 @@ class IntegerFormatsTest {
     }
   }
 
-  /** Follows a {@code $ref}, and reduces a nullable schema to its non-null alternative. */
+  /** Follows a {@code $ref}, and reduces a {@code oneOf} to its first non-null alternative. */
   private static Map<?, ?> resolve(Map<?, ?> document, Map<?, ?> object) {
     if (object.get("oneOf") instanceof List<?> choices) {
       return choices.stream()

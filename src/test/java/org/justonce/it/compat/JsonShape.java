@@ -176,9 +176,9 @@ record JsonShape(
         alwaysRequired);
   }
 
-  private Map<String, JsonShape> mergeFields(JsonShape other, BinaryOperator<JsonShape> common) {
+  private Map<String, JsonShape> mergeFields(JsonShape other, BinaryOperator<JsonShape> merger) {
     Map<String, JsonShape> all = new TreeMap<>(fields);
-    other.fields.forEach((name, field) -> all.merge(name, field, common));
+    other.fields.forEach((name, field) -> all.merge(name, field, merger));
     return all;
   }
 

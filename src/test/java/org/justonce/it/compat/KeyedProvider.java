@@ -26,7 +26,7 @@ final class KeyedProvider implements AutoCloseable {
 
   private final Set<String> refundIds = ConcurrentHashMap.newKeySet();
   private final ProviderServer server = new ProviderServer(0, this::respond);
-  private volatile boolean failsHolds;
+  private volatile boolean failsHoldCalls;
   private volatile boolean dropsResponses;
   private volatile String lastUnansweredPaymentId;
 
@@ -45,7 +45,7 @@ final class KeyedProvider implements AutoCloseable {
 
   /** From now on, captures and releases get 503. */
   void failCapturesAndReleases() {
-    failsHolds = true;
+    failsHoldCalls = true;
   }
 
   Optional<String> lastUnansweredPaymentId() {
@@ -87,7 +87,7 @@ final class KeyedProvider implements AutoCloseable {
     String id = request.createdId();
     if (request.isCaptureOrCancellation()) {
       String result = request.path().endsWith("/capture") ? captureResult(request) : "{}";
-      send(exchange, failsHolds ? 503 : 200, failsHolds ? "{}" : NamedOrders.json(result));
+      send(exchange, failsHoldCalls ? 503 : 200, failsHoldCalls ? "{}" : NamedOrders.json(result));
     } else if (request.isRefund()) {
       refundIds.add(id);
       if (!dropsResponses) {

@@ -49,12 +49,12 @@ record NamedOrders(AppServer server) {
     return getAdminJson("/orders/" + id(reference));
   }
 
-  /** The path of a shop's operation on the order. */
+  /** Returns the API path of an operation on the order, such as {@code refunds}. */
   String path(String reference, String operation) {
     return Api.ORDERS + "/" + id(reference) + "/" + operation;
   }
 
-  /** Returns order status, hold status, paid and refunded sum: {@code PAID CAPTURED +900 -100}. */
+  /** Returns order and authorization status, paid and refunded: {@code PAID CAPTURED +900 -100}. */
   String state(String reference) {
     JsonObject order = order(reference);
     String hold =

@@ -61,7 +61,7 @@ final class OpenApiReader {
               if (status.startsWith("2") || status.startsWith("3")) {
                 readResponse(location + PublishedApi.RESPONSE_MARKER + status, response);
               } else {
-                readProblems(status, response);
+                readErrorResponse(status, response);
               }
             });
   }
@@ -89,7 +89,7 @@ final class OpenApiReader {
     readContent(location, response);
   }
 
-  private void readProblems(String status, JsonObject response) {
+  private void readErrorResponse(String status, JsonObject response) {
     readResponse(PublishedApi.PROBLEM_PREFIX, response);
     childObjects(response, "content").values().stream()
         .flatMap(media -> childObjects(media, "examples").keySet().stream())

@@ -63,12 +63,12 @@ record PublishedApi(Map<String, Guarantee> guarantees) {
 
   /** Parses the format of {@link #lines}. */
   static PublishedApi parse(List<String> lines) {
-    Map<String, Guarantee> promises = new TreeMap<>();
+    Map<String, Guarantee> guarantees = new TreeMap<>();
     for (String line : lines) {
       String[] parts = line.split(SEPARATOR, 2);
-      promises.put(parts[0], Guarantee.parse(parts.length == 1 ? "" : parts[1]));
+      guarantees.put(parts[0], Guarantee.parse(parts.length == 1 ? "" : parts[1]));
     }
-    return new PublishedApi(promises);
+    return new PublishedApi(guarantees);
   }
 
   /** Returns one line for each guarantee, sorted by location. */

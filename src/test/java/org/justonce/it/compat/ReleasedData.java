@@ -162,15 +162,15 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
         .replaceAll(time -> Instant.parse(time.group()).plus(offset).toString());
   }
 
-  /** Returns the updates that shift the hold deadlines in the orders' JSON column. */
-  private static List<String> holdDeadlineUpdates(Rows rows, Duration offset) {
+  /** Returns the updates that shift the capture deadlines in the orders' JSON column. */
+  private static List<String> captureDeadlineUpdates(Rows rows, Duration offset) {
     return rows
         .run("SELECT authorization_json FROM customer_order WHERE authorization_json IS NOT NULL")
         .stream()
         .map(
-            hold ->
+            authorization ->
                 "UPDATE customer_order SET authorization_json = '%s' WHERE authorization_json = '%s'"
-                    .formatted(shiftTimes(hold, offset), hold))
+                    .formatted(shiftTimes(authorization, offset), authorization))
         .toList();
   }
 
@@ -195,7 +195,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
                       columns.getString("COLUMN_NAME"),
                       offset.toSeconds()));
         } else if (columns.getString("COLUMN_NAME").equalsIgnoreCase("authorization_json")) {
-          changes.addAll(holdDeadlineUpdates(new JdbcRows(dataSource), offset));
+          changes.addAll(captureDeadlineUpdates(new JdbcRows(dataSource), offset));
         }
       }
       return changes;

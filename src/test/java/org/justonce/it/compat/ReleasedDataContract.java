@@ -188,7 +188,8 @@ abstract class ReleasedDataContract {
         .until(
             () ->
                 Stream.of("", "&order=OLDEST")
-                    .flatMap(end -> items("/outbox-events?limit=200" + end).stream())
+                    .flatMap(
+                        sortParameter -> items("/outbox-events?limit=200" + sortParameter).stream())
                     .map(event -> event.getString("state"))
                     .allMatch(List.of("SENT", "PARKED")::contains));
     Map<String, List<String>> eventsByOrder =

@@ -57,7 +57,7 @@ class ReleasedDataWriter {
   private final KeyedProvider provider;
   private final JsonObjectBuilder recordedValues = Json.createObjectBuilder();
   private final JsonArrayBuilder replays = Json.createArrayBuilder();
-  private final Map<String, String> orders = new LinkedHashMap<>();
+  private final Map<String, String> orderIdsByName = new LinkedHashMap<>();
   private final List<String> pathsToRecord = new ArrayList<>();
   private AppServer server;
   private String shopApiKey;
@@ -139,7 +139,7 @@ class ReleasedDataWriter {
   }
 
   private String orderId(String name) {
-    return orders.get(name);
+    return orderIdsByName.get(name);
   }
 
   private Api operator() {
@@ -160,7 +160,7 @@ class ReleasedDataWriter {
 
   private void placeOrder(String name) {
     Answer placed = postAndRecord(shopApiKey, "place-" + name, Api.ORDERS, Api.orderBody(SKU, 1));
-    orders.put(name, placed.orderId());
+    orderIdsByName.put(name, placed.orderId());
   }
 
   private String orderPath(String name, String suffix) {
@@ -364,7 +364,7 @@ class ReleasedDataWriter {
     pathsToRecord.forEach(
         path -> recordedReads.add(recordResponse(RecordedRequest.get(Api.OPERATOR, path))));
     JsonObjectBuilder namedOrders = Json.createObjectBuilder();
-    orders.forEach(namedOrders::add);
+    orderIdsByName.forEach(namedOrders::add);
     recordedValues
         .add("orders", namedOrders)
         .add("answers", replays)
@@ -385,12 +385,12 @@ class ReleasedDataWriter {
   private JsonObjectBuilder expectedEvents() {
     Map<String, JsonArrayBuilder> eventsByOrder = new LinkedHashMap<>();
     List<JsonObject> all =
-        orders.values().stream()
+        orderIdsByName.values().stream()
             .flatMap(order -> items("/outbox-events?order=OLDEST&stream=" + order).stream())
             .toList();
     for (JsonObject event : all) {
       eventsByOrder
-          .computeIfAbsent(event.getString("stream"), eventsPath -> Json.createArrayBuilder())
+          .computeIfAbsent(event.getString("stream"), orderId -> Json.createArrayBuilder())
           .add(event.getInt("sequence") + " " + event.getString("type"));
     }
     eventsByOrder.get(orderId("awaited")).add("2 order.paid");

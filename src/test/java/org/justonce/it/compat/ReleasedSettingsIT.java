@@ -104,13 +104,12 @@ class ReleasedSettingsIT {
   @MethodSource("releases")
   void theStripeAccountSettingKeepsItsMeaning(String release) {
     RecordedResults recorded = RecordedResults.of(release, "stripe-account");
-    StripeAccountProbe program =
-        new StripeAccountProbe(site, stripeByRelease.get(release), release);
+    StripeAccountProbe probe = new StripeAccountProbe(site, stripeByRelease.get(release), release);
     if (!isRecording) {
-      program.storeAnEarlierPayment(
+      probe.storeAnEarlierPayment(
           recorded.expected().get(StripeAccountProbe.PAYMENT_ACCOUNT_RESULT));
     }
-    assertMatchesRecording(recorded, program.run());
+    assertMatchesRecording(recorded, probe.run());
     if (!isRecording) {
       assertThat(site.server().log())
           .contains("set justonce.payment.providers.stripe-" + release + ".open-on");

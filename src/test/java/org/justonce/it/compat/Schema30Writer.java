@@ -61,9 +61,9 @@ final class Schema30Writer {
 
   void write() {
     stockAProduct();
-    refund();
+    createRefunds();
     createDisputes();
-    subscribe();
+    createWebhookEndpoint();
     bookThroughGateway();
   }
 
@@ -110,13 +110,13 @@ final class Schema30Writer {
     return Api.ORDERS + "/" + order + "/refunds";
   }
 
-  private void refund() {
-    recordOrder(refund("refunded", REFUND_WITH_RETURN));
-    refund("refundPending", "{\"amountMinor\":300,\"reason\":\"slow\"}");
+  private void createRefunds() {
+    recordOrder(placeAndRefundOrder("refunded", REFUND_WITH_RETURN));
+    placeAndRefundOrder("refundPending", "{\"amountMinor\":300,\"reason\":\"slow\"}");
     orderForUnansweredRefund = placePaidOrder("refundUnanswered");
   }
 
-  private String refund(String name, String body) {
+  private String placeAndRefundOrder(String name, String body) {
     String order = placePaidOrder(name);
     recorder.send(shop.apiKey(), name, refundsPath(order), body);
     await("the provider's response")
@@ -161,7 +161,7 @@ final class Schema30Writer {
   }
 
   /** Creates an endpoint and disables it after one order, so that later events stay pending. */
-  private void subscribe() {
+  private void createWebhookEndpoint() {
     try (Receiver receiver = new Receiver()) {
       JsonObject endpoint =
           shop.post(Subscriber.ENDPOINTS, "{\"url\":\"" + receiver.url() + "\"}").send().json();

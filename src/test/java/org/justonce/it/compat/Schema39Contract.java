@@ -30,7 +30,7 @@ abstract class Schema39Contract extends Schema30Contract {
     this(bed, data, name, beforeStart, bed.keep(new Receiver()));
   }
 
-  /** Changes the endpoint's URL by SQL, because the API would require its header again. */
+  /** Sets the webhook URL by SQL, because the API would require the secret header to be resent. */
   private Schema39Contract(
       TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart, Receiver receiver) {
     super(
@@ -91,7 +91,7 @@ abstract class Schema39Contract extends Schema30Contract {
   }
 
   @Test
-  void anEndpointGetsItsEncryptedHeader() {
+  void aWebhookCarriesTheHeaderThatWasStoredEncrypted() {
     new Api(server, Api.GLOBEX)
         .post(recordedValues.getString("endpointWithHeader") + "/test")
         .send();

@@ -89,8 +89,8 @@ final class Schema39Writer {
     pathsToRecord.add(productPath);
     pay(placeInvoice("invoicePartPaid"), "invoice-part", 4000);
     decideApprovals();
-    leaveApprovalsWaiting();
-    subscribeWithAHeader();
+    leaveAnApprovalWaiting();
+    createEndpointWithHeader();
   }
 
   private String placeInvoice(String name) {
@@ -145,7 +145,7 @@ final class Schema39Writer {
             Api.ADMIN + "/audit?target=" + approvedPath.substring(APPROVALS.length())));
   }
 
-  private void leaveApprovalsWaiting() {
+  private void leaveAnApprovalWaiting() {
     requestApproval(
         "waitingApproval",
         placeInvoice("invoiceUnpaid"),
@@ -162,7 +162,7 @@ final class Schema39Writer {
     recordedValues.add("keyMadeByRequester", colleague.getString("key"));
   }
 
-  private void subscribeWithAHeader() {
+  private void createEndpointWithHeader() {
     Api globex = new Api(server, Api.GLOBEX);
     JsonObject endpoint =
         globex

@@ -110,7 +110,7 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   }
 
   @Test
-  void aPendingRefundOfAShareEndsByItsWebhook() {
+  void aPendingRefundOfAShareIsCompletedByItsWebhook() {
     JsonObject refund =
         orders.adminItems("/orders/" + orders.id("shareRefundPending") + "/refunds").get(0);
     orders.sendPaymentWebhook(
@@ -183,7 +183,7 @@ abstract class Schema55Contract extends Schema55HoldsContract {
   }
 
   @Test
-  void decisionsBeforeTheUpgradeCountTowardsTheDailyLimit() {
+  void cancellationsBeforeTheUpgradeCountTowardsTheClerksDailyLimit() {
     assertThat(cancelAsClerk("aboveTheDailyLimit")).isEqualTo("202");
     assertThat(cancelAsClerk("withinTheDailyLimit")).isEqualTo("200");
   }

@@ -41,7 +41,7 @@ final class Schema55Writer {
   /** The API key of a user who may move only 6.00 EUR more today without an approval. */
   static final String CLERK_KEY = "key-of-the-clerk";
 
-  /** The providers whose totals do not change until a test acts. */
+  /** The payment providers with no pending work, so that the upgrade leaves their totals alone. */
   static final Set<String> IDLE_PROVIDERS =
       Set.of(BANK_PROVIDER, CARD_PROVIDER, "stripe", "globex-bank");
 
@@ -105,7 +105,7 @@ final class Schema55Writer {
 
   void write() {
     new Schema55TransfersWriter(this, orders, recordedValues).write();
-    useUpADailyLimit();
+    nearlyExhaustClerksDailyLimit();
     writeOrdersWithMetadata();
     orderByMessage();
   }
@@ -117,7 +117,7 @@ final class Schema55Writer {
     return response;
   }
 
-  /** Places an order in euros. Each of the extra fields ends with a comma. */
+  /** Places an order, and returns its id. Each extra JSON field must end with a comma. */
   String place(String name, long totalMinor, String fields) {
     orderReferences.add(name);
     return send(
@@ -145,7 +145,7 @@ final class Schema55Writer {
     pathsToRecord.add(path);
   }
 
-  private void useUpADailyLimit() {
+  private void nearlyExhaustClerksDailyLimit() {
     for (int i = 0; i < 6; i++) {
       Answer cancellation =
           postAdminAction(

@@ -128,7 +128,7 @@ record SettingsProbe(Site site) {
     return page.contains(order) ? "found" : "not found";
   }
 
-  /** One person marks an order of each amount as paid. */
+  /** Marks an order of each amount as paid, all as one user, and describes the responses. */
   private String markPaid(int... amountsMinor) {
     Api financeUser = clientWithRole("finance");
     return IntStream.of(amountsMinor)

@@ -10,7 +10,7 @@ record UpgradeStubs(KeyedProvider provider, KeyedProvider cardProvider, BackendS
 
   static final String BOOKINGS_PATH = "/gateway/hotel/bookings";
 
-  /** The card provider's stub also serves the two provider names below. */
+  /** The {@code cardProvider} stub serves this provider name and the two below. */
   static final String CARD_PROVIDER = "card-pay";
 
   static final String FLAKY_PROVIDER = "flaky-pay";

@@ -277,7 +277,7 @@ final class Browser implements AutoCloseable {
     return !driver.findElements(By.cssSelector(selector)).isEmpty();
   }
 
-  /** Clicks a link of the menu while an update of the page is under way. */
+  /** Clicks a menu link while the page's auto-refresh request is in flight. */
   void followLinkDuringRefresh(String page) {
     awaitTrue("!!PrimeFaces.getWidgetById('live:poll')");
     driver.executeScript(

@@ -12,7 +12,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/** Tests the console's daily totals and their CSV exports. */
+/** Tests the console's daily totals of payments and other money movements, and their export. */
 @Tag("proof")
 class ConsoleDailyTotalsIT {
 

@@ -21,8 +21,8 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 
 /**
- * Tests that the console explains problems with keys, payments and messages, and offers only
- * actions that can succeed.
+ * Tests that the console explains problems with idempotency keys, payments and messages, and offers
+ * only actions that can succeed.
  */
 abstract class ConsoleDiagnosticsContract {
 

@@ -263,7 +263,7 @@ class ConsoleOperatorTasksIT {
   }
 
   @Test
-  void aKeyIsReplacedTheOldOneRevokedAndBothAreInTheAuditLog() {
+  void anApiKeyIsReplacedAndItsRevocationIsInTheAuditLog() {
     String oldKey = UUID.randomUUID().toString();
     ApiKeys.add(site.rows(), oldKey, "shop-" + id, "acme", "orders");
     startAtOverview();

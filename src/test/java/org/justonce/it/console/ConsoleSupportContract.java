@@ -104,7 +104,7 @@ abstract class ConsoleSupportContract {
   }
 
   @Test
-  void anAmountFindsOrdersOfAnyAgeInEachCurrencyThatHasIt() {
+  void aSearchByAmountFindsOrdersOfAnyAgeAndCurrency() {
     long amountMajor = ConsoleFixtures.rareAmount();
     String oldOrder = orderRequest(shop, "W-old", "EUR", amountMajor * 100).send().orderId();
     site.rows()

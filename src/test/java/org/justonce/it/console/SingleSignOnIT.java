@@ -158,7 +158,7 @@ class SingleSignOnIT {
   }
 
   @Test
-  void aTenantWithAGroupAndNoApiKeyOrdersByMessage() {
+  void aTenantKnownOnlyFromAGroupMappingCanOrderByJms() {
     String order =
         """
         {"tenant":"initech","reference":"1","currency":"EUR","lines":[{"name":"Consulting","quantity":1,"unitPriceMinor":100}]}""";

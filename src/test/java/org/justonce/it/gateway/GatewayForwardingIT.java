@@ -206,7 +206,7 @@ class GatewayForwardingIT {
   }
 
   @Test
-  void aPreflightNeedsNoLoginAndCarriesNothingElse() {
+  void aCorsPreflightIsForwardedWithoutLoginBodyOrMethodOverride() {
     Answer response =
         site.as(null)
             .call("OPTIONS", "/gateway/shop/" + id, "{}".getBytes(UTF_8))

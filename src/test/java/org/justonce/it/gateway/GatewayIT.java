@@ -25,9 +25,9 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
 /**
- * Tests the gateway and its database store with a stub booking service that ignores idempotency
- * keys. The header {@code X-Do} tells the stub how to respond. {@link GatewayFixture} defines the
- * routes.
+ * Tests the gateway with a stub booking service that ignores idempotency keys and responds as the
+ * header {@code X-Do} says. Routes: "shop" has the defaults, "once" delivers at most once, "hasty"
+ * times out quickly, "narrow" admits one request at a time, and "gone" is unreachable.
  */
 @Tag("landing")
 class GatewayIT {
@@ -161,7 +161,7 @@ class GatewayIT {
     "500, false",
     "502, false"
   })
-  void aServiceStatusIsRelayedAndStoredByTheRulesOfTheApi(int status, boolean isStored) {
+  void everyStatusIsRelayedButOnlyAFinalOneIsStored(int status, boolean isStored) {
     Answer first = keyedBooking("shop").header("X-Do", "status " + status).send();
     assertThat(first.status()).isEqualTo(status);
     assertThat(first.body()).hasSize(status == 204 ? 0 : 4);

@@ -102,7 +102,7 @@ class GatewayKillsIT {
   @Test
   void noGuestIsBookedTwiceWithTheDatabaseStore() {
     startGateways("kills_database", setup -> setup);
-    killInTurn();
+    killEachGatewayAndCheckBookings();
   }
 
   @Test
@@ -115,7 +115,7 @@ class GatewayKillsIT {
                 setup
                     .with("justonce.gateway.store", "redis")
                     .with("justonce.gateway.redis.url", redis.url("redis")));
-    killInTurn();
+    killEachGatewayAndCheckBookings();
     assertThat(rows.count("SELECT COUNT(*) FROM idempotency_record")).isZero();
 
     Api api = new Api(gateways.get(0), API_KEY);
@@ -152,7 +152,7 @@ class GatewayKillsIT {
     return database.rows();
   }
 
-  private void killInTurn() {
+  private void killEachGatewayAndCheckBookings() {
     killUnderTraffic(1);
     gateways.get(1).restart();
     killUnderTraffic(0);

@@ -20,7 +20,7 @@ import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/** Tests how the gateway recognizes a retry, and how it responds when the effect is unknown. */
+/** Tests how the gateway handles retries. The routes "once" and "tuned" deliver at most once. */
 @Tag("landing")
 class GatewayRetriesIT {
 

@@ -139,7 +139,7 @@ final class CostCrawler {
     return values.stream().filter(value -> !value.equals("-")).map(value -> name + "=" + value);
   }
 
-  /** The costs of each request, by statement. */
+  /** Sends all requests, and returns their costs by request description and SQL statement id. */
   Map<String, Map<String, Cost>> run() {
     costs.clear();
     for (Request request : requests) {
@@ -153,9 +153,7 @@ final class CostCrawler {
     return new LinkedHashMap<>(costs);
   }
 
-  /**
-   * Describes the requests that were not measured, because they failed or the script lacks them.
-   */
+  /** Describes the failed requests, and the operations and filters that the script lacks. */
   Set<String> failures() {
     return failures;
   }
@@ -165,13 +163,13 @@ final class CostCrawler {
     if (response.status() != 200 || !request.method().equals("GET")) {
       return;
     }
-    boolean isPage = request.address().startsWith(CONSOLE_PATH);
+    boolean isConsole = request.address().startsWith(CONSOLE_PATH);
     for (String filter : filters.computeIfAbsent(request, page -> filtersOf(response.text()))) {
       if (!request.address().contains(filter.substring(0, filter.indexOf('=') + 1))) {
         measure(apiKey, request.withParameter(filter), "", mustSucceed);
       }
     }
-    groups(NEXT_CURSOR, isPage ? response.text() : response.header("Link").orElse("")).stream()
+    groups(NEXT_CURSOR, isConsole ? response.text() : response.header("Link").orElse("")).stream()
         .findFirst()
         .ifPresent(next -> measure(apiKey, request, next, mustSucceed));
   }

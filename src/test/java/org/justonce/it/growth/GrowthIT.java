@@ -42,8 +42,8 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
 /**
- * Checks that no request, page or job costs more in an old shop with many orders than in a young
- * shop. The cost is the number of pages that PostgreSQL reads. All figures are written to {@code
+ * Checks that no request or job costs more in an old shop with many orders than in a young shop.
+ * The cost is the number of database pages that PostgreSQL reads. All figures are written to {@code
  * target/growth.txt}.
  */
 @Tag("proof")
@@ -58,7 +58,7 @@ class GrowthIT {
   /** Longer than any retention, so that the young shop's purged tables are full already. */
   private static final int YOUNG_AGE_DAYS = 100;
 
-  /** A cost may double and grow by this much more, for deeper indexes and very small tables. */
+  /** Pages per call may double plus this many, to allow for deeper indexes and tiny tables. */
   private static final int PAGE_TOLERANCE = 100;
 
   private static final int CALL_TOLERANCE = 200;
@@ -75,7 +75,7 @@ class GrowthIT {
       Pattern.compile("GET /api/v1/admin/money/check( .*)?");
 
   /**
-   * The statement that lists a day's movements. The planner may choose a hash join in a small shop
+   * The statement that lists a day's payments. The planner may choose a hash join in a small shop
    * and index lookups in a large one, so the limit depends on the size of a day instead.
    */
   private static final Pattern DAY_STATEMENT =
@@ -94,7 +94,7 @@ class GrowthIT {
 
   private static final String JOBS_LABEL = "all periodic jobs";
 
-  /** Matches a substring search, which scans only the newest rows of the captured table. */
+  /** Matches a substring search, which scans only a table's newest rows. Group 1 is the table. */
   private static final Pattern PARTIAL_SEARCH = Pattern.compile(".*? FROM (\\w+) .*\\) newest .*");
 
   private final Postgres postgres;
@@ -143,7 +143,7 @@ class GrowthIT {
   /** Runs first, because the other tests add rows that a shop of this size would not have. */
   @Test
   @Order(1)
-  void eachRequestPageAndJobReadsAsMuchInAnOldShopAsInAYoungOne() throws IOException {
+  void noRequestOrJobReadsMuchMoreInAnOldShopThanInAYoungOne() throws IOException {
     Map<String, Map<String, Cost>> youngCosts = measureAll();
     List<String> smallTables =
         rows.run(

@@ -55,7 +55,7 @@ class OverloadIT {
     pendingResponses.add(callers.submit(() -> call.send()));
   }
 
-  private void awaitShed(int count) {
+  private void awaitRejections(int count) {
     await(count + " are shed")
         .until(() -> pendingResponses.stream().filter(Future::isDone).count() == count);
   }
@@ -86,7 +86,7 @@ class OverloadIT {
               .formatted(TestArchive.sku(0), TestArchive.sku(1)));
 
       IntStream.range(0, 5).forEach(i -> sendAsync(orderCall(site.acme(), 0)));
-      awaitShed(1);
+      awaitRejections(1);
       Call shedCall = flood(() -> orderCall(site.acme(), 0));
       assertThat(shedCall.send().text()).contains("overloaded", "of your requests", "reuse");
       assertThat(orderCall(site.acme(), 2).send().status()).as("another product").isEqualTo(201);
@@ -94,7 +94,7 @@ class OverloadIT {
       sendAsync(orderCall(site.acme(), 1));
       await().until(() -> site.waitingForLocks() == 3);
       Future<Answer> otherTenant = callers.submit(() -> orderCall(site.globex(), 2).send());
-      awaitShed(2);
+      awaitRejections(2);
       lockHolder.rollback();
       assertThat(otherTenant.get().status()).isEqualTo(201);
       assertThat(pendingResponses)
@@ -117,7 +117,7 @@ class OverloadIT {
       statement.execute("LOCK TABLE order_history");
       IntStream.range(0, 14)
           .forEach(i -> pendingResponses.add(callers.submit(() -> console.open(page))));
-      awaitShed(1);
+      awaitRejections(1);
       assertThat(console.open(page).text()).contains("The server is overloaded");
       lockHolder.rollback();
       assertThat(pendingResponses).map(response -> response.get().status()).containsOnly(200, 503);
@@ -144,7 +144,7 @@ class OverloadIT {
   private void assertExcessReadsAreShed(Site site, String order) {
     Supplier<Call> read = () -> site.acme().get("/api/v1/orders/" + order + "/history");
     IntStream.range(0, 60).forEach(i -> sendAsync(read.get()));
-    awaitShed(47);
+    awaitRejections(47);
     flood(read);
 
     assertThat(site.globex().get("/api/v1/orders").send().status()).isEqualTo(200);

@@ -25,7 +25,7 @@ record BankClient(AppServer server, Rows rows) {
         label VARCHAR(64), partner VARCHAR(64));
       CREATE TABLE booking (id VARCHAR(36) PRIMARY KEY, customer VARCHAR(64), text VARCHAR(64))""";
 
-  /** The cases that enable a JAX-RS filter, each named "endpoint action filter". */
+  /** The cases with a JAX-RS filter. A name's three words are endpoint, action and filter. */
   static final List<String> FILTER_CASES =
       List.of(
           "transactional BOOK login",
@@ -38,7 +38,7 @@ record BankClient(AppServer server, Rows rows) {
           "transactional BOOK gzip",
           "transactional BOOK prefix");
 
-  /** Runs each case on empty tables, and returns the results by case name. */
+  /** Empties the tables, runs all cases, and returns the results by case name. */
   Map<String, String> runAllCases() {
     clearTables();
     Map<String, String> results = new TreeMap<>();
