@@ -50,20 +50,20 @@ final class Call {
       request = RepeatableRequest.of(original, keyHeader, key, timeLeft());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return outcomeAfter(Attempt.ofUnsentRequest(e));
+      return recordAttempt(Attempt.ofUnsentRequest(e));
     } catch (ExecutionException e) {
-      return outcomeAfter(Attempt.ofUnsentRequest(e.getCause()));
+      return recordAttempt(Attempt.ofUnsentRequest(e.getCause()));
     } catch (TimeoutException e) {
-      return outcomeAfter(Attempt.ofUnsentRequest(e));
+      return recordAttempt(Attempt.ofUnsentRequest(e));
     }
     if (!hasTimeLeft()) {
-      return outcomeAfter(
+      return recordAttempt(
           Attempt.ofUnsentRequest(new TimeoutException("Reading the body took all the time")));
     }
     Duration timeout = original.timeout().orElse(schedule.attemptTimeout());
     while (true) {
       Attempt lastAttempt = send(request, RetrySchedule.shorter(timeout, timeLeft()));
-      Outcome outcome = outcomeAfter(lastAttempt);
+      Outcome outcome = recordAttempt(lastAttempt);
       if (!lastAttempt.verdict().shouldRetry() || !awaitRetry(outcome, onRetry)) {
         return outcome;
       }
@@ -106,7 +106,7 @@ final class Call {
     return hasTimeLeft() && !Thread.currentThread().isInterrupted();
   }
 
-  private Outcome outcomeAfter(Attempt lastAttempt) {
+  private Outcome recordAttempt(Attempt lastAttempt) {
     Evidence evidence = lastAttempt.verdict().evidence();
     upstreamMayHaveActed |= evidence == Evidence.POSSIBLE_UPSTREAM_EFFECT;
     mayHaveTakenEffect =

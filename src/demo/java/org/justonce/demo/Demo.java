@@ -25,9 +25,9 @@ public final class Demo {
       try (Broker broker = new Broker(addresses);
           CardProvider cardProvider = CardProvider.start(addresses)) {
         Report report = new Report(out);
-        ExpectedTotals books = new ExpectedTotals(api, cardProvider);
-        new Scenario(api, broker, cardProvider, books, report).run();
-        return report.printSummary(books.compareWithActual()) ? EXIT_OK : EXIT_MISMATCH;
+        ExpectedTotals expectedTotals = new ExpectedTotals(api, cardProvider);
+        new Scenario(api, broker, cardProvider, expectedTotals, report).run();
+        return report.printSummary(expectedTotals.compareWithActual()) ? EXIT_OK : EXIT_MISMATCH;
       }
     } catch (DemoException e) {
       out.println("The demo stopped. " + e.getMessage());

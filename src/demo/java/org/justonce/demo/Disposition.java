@@ -1,6 +1,9 @@
 package org.justonce.demo;
 
-/** Whether a request or message took effect, or which layer stopped it as a duplicate. */
+/**
+ * Whether a request or message took effect, or which layer stopped it as a duplicate: API (by
+ * idempotency key), DOMAIN (by business reference) or MESSAGE (by message id).
+ */
 enum Disposition {
   EFFECT("took effect"),
   API("API"),

@@ -75,7 +75,7 @@ final class ExpectedTotals {
     refundedMinor += amountMinor;
   }
 
-  /** The number of units is negative for a return. */
+  /** Adds to the expected units sold. The number is negative for a return. */
   void expectSold(int units) {
     soldUnits += units;
   }

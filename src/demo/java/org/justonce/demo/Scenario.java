@@ -27,21 +27,22 @@ final class Scenario {
   private final Api api;
   private final Broker broker;
   private final CardProvider cardProvider;
-  private final ExpectedTotals books;
+  private final ExpectedTotals totals;
   private final Report report;
   private final List<String> cardOrderIds = new ArrayList<>();
 
-  Scenario(Api api, Broker broker, CardProvider cardProvider, ExpectedTotals books, Report report) {
+  Scenario(
+      Api api, Broker broker, CardProvider cardProvider, ExpectedTotals totals, Report report) {
     this.api = api;
     this.broker = broker;
     this.cardProvider = cardProvider;
-    this.books = books;
+    this.totals = totals;
     this.report = report;
   }
 
   void run() {
     int firstNumber = 10_390 + 10 * restock();
-    books.recordInitialStock();
+    totals.recordInitialStock();
     report.printHeader();
     retriedOrderAndRepeatedWebhook("W-" + (firstNumber + 1));
     doubleClickAndTwoChannels("W-" + (firstNumber + 2));
@@ -83,9 +84,9 @@ final class Scenario {
         Stream.generate(() -> api.post("orders", key, body)).limit(3).toList();
     report.printStep(
         reference, "order, retried twice with its key", dispositions(responses), EFFECT, API, API);
-    books.expectOrder(reference);
+    totals.expectOrder(reference);
 
-    String paymentId = openCardPayment(responses.get(0).id());
+    String paymentId = startCardPayment(responses.get(0).id());
     report.printStep(
         reference,
         "card payment, webhook delivered twice",
@@ -94,9 +95,9 @@ final class Scenario {
             cardProvider.payAndDeliverWebhook(paymentId)),
         EFFECT,
         MESSAGE);
-    books.expectCardPayment(
+    totals.expectCardPayment(
         paymentId, 2 * YIRGACHEFFE.priceMinor + GRINDER.priceMinor + POSTAGE_MINOR);
-    books.expectSold(3);
+    totals.expectSold(3);
   }
 
   private void doubleClickAndTwoChannels(String reference) {
@@ -113,11 +114,11 @@ final class Scenario {
         EFFECT,
         API,
         DOMAIN);
-    books.expectOrder(reference);
+    totals.expectOrder(reference);
 
     String orderId = responses.get(0).id();
     long totalMinor = ESPRESSO.priceMinor + KETTLE.priceMinor + POSTAGE_MINOR;
-    String paymentId = openCardPayment(orderId);
+    String paymentId = startCardPayment(orderId);
     Disposition byWebhook = cardProvider.payAndDeliverWebhook(paymentId);
     Response byShop =
         api.post(
@@ -131,8 +132,8 @@ final class Scenario {
         List.of(byWebhook, byShop.disposition()),
         EFFECT,
         DOMAIN);
-    books.expectCardPayment(paymentId, totalMinor);
-    books.expectSold(2);
+    totals.expectCardPayment(paymentId, totalMinor);
+    totals.expectSold(2);
 
     returnTheKettle(reference, orderId);
   }
@@ -148,8 +149,8 @@ final class Scenario {
         List.of(api.post(path, key, body), api.post(path, key, body), api.post(path, body));
     report.printStep(
         reference, "refund, retried, then a new key", dispositions(responses), EFFECT, API, DOMAIN);
-    books.expectRefund(KETTLE.priceMinor);
-    books.expectSold(-1);
+    totals.expectRefund(KETTLE.priceMinor);
+    totals.expectSold(-1);
     Wait.until(
         "the end of the refund",
         () ->
@@ -174,7 +175,7 @@ final class Scenario {
         List.of(firstReply.disposition(), resendResult),
         EFFECT,
         MESSAGE);
-    books.expectOrder(reference);
+    totals.expectOrder(reference);
 
     long totalMinor = 12 * ESPRESSO.priceMinor;
     report.printStep(
@@ -184,8 +185,8 @@ final class Scenario {
         EFFECT,
         MESSAGE,
         DOMAIN);
-    books.expectTransfer(totalMinor);
-    books.expectSold(12);
+    totals.expectTransfer(totalMinor);
+    totals.expectSold(12);
   }
 
   /** An underpayment is stored once as an unapplied payment, despite the duplicate. */
@@ -198,7 +199,7 @@ final class Scenario {
              "lines":[{"name":"Barista training, half day","quantity":2,"unitPriceMinor":14000}]}"""
                 .formatted(reference));
     report.printStep(reference, "invoice of 280.00", List.of(invoice.disposition()), EFFECT);
-    books.expectOrder(reference);
+    totals.expectOrder(reference);
 
     String id = newId();
     long paidMinor = 26_500;
@@ -208,7 +209,7 @@ final class Scenario {
         reportTransfer(invoice.id(), reference, paidMinor, id, id),
         EFFECT,
         MESSAGE);
-    books.expectUnapplied(paidMinor);
+    totals.expectUnapplied(paidMinor);
   }
 
   private static String webOrder(String reference, String email, String... lines) {
@@ -219,7 +220,7 @@ final class Scenario {
   }
 
   /** Returns the provider's id of the payment. */
-  private String openCardPayment(String orderId) {
+  private String startCardPayment(String orderId) {
     cardOrderIds.add(orderId);
     return api.post(
             "orders/" + orderId + "/payment-requests",
@@ -239,12 +240,12 @@ final class Scenario {
     for (int i = 0; i < messageIds.length; i++) {
       int sent = i + 1;
       broker.reportPayment(messageIds[i], body);
-      Wait.until("a payment result of " + reference, () -> queuedPayments(orderId).size() >= sent);
+      Wait.until("a payment result of " + reference, () -> jmsHistory(orderId).size() >= sent);
     }
-    return queuedPayments(orderId).stream().map(Scenario::disposition).toList();
+    return jmsHistory(orderId).stream().map(Scenario::disposition).toList();
   }
 
-  private List<JsonObject> queuedPayments(String orderId) {
+  private List<JsonObject> jmsHistory(String orderId) {
     return api.list("admin/orders/" + orderId + "/history").stream()
         .filter(entry -> entry.getString("door", "").equals("QUEUE"))
         .toList();

@@ -50,7 +50,7 @@ final class DataFolderCheck {
     }
   }
 
-  /** A start or a restore by another user can leave unwritable files behind. */
+  /** Finds an unwritable file, which a start or a restore by another user can leave behind. */
   private static Optional<Path> firstUnwritablePath(Path root, Predicate<Path> isWritable)
       throws IOException {
     for (Path entry : WRITTEN_ENTRIES.stream().map(root::resolve).filter(Files::exists).toList()) {
@@ -88,7 +88,7 @@ final class DataFolderCheck {
     return errors;
   }
 
-  /** A forgotten variable would open an empty database, in which every idempotency key is new. */
+  /** Detects an accidental change of database kind, which would lose all idempotency keys. */
   private static Optional<String> changedDatabaseError(Settings settings) throws IOException {
     String kind = settings.databaseKind();
     return DataFolder.readIfPresent(DataFolder.databaseKindFile(settings.dataFolder()))

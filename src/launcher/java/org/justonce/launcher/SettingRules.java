@@ -32,7 +32,7 @@ final class SettingRules {
     return errors;
   }
 
-  /** An environment file with Windows line ends adds an invisible character to each value. */
+  /** Returns the value's error, if any. Windows line ends leave a carriage return in a value. */
   private static Optional<String> validate(Rule rule, String variable, String value) {
     return value.endsWith("\r")
         ? Optional.of(variable + " ends with a carriage return, but must have a Unix line end")

@@ -36,8 +36,8 @@ final class StartLog {
   /**
    * Parses the next line.
    *
-   * @return whether to print the line; stack traces and lines after a failure are only in the log
-   *     file
+   * @return whether to print the line; informational messages, stack traces and lines after a
+   *     failure are only in the log file
    */
   boolean parseLine(String line) {
     applicationStarted |= line.contains("CWWKZ0001I");

@@ -79,11 +79,11 @@ final class AnnotatedOperations {
         .anyMatch(one -> ENDPOINT_TYPE_PREFIX.matcher(one.getName()).lookingAt());
   }
 
-  private static void failOrWarn(String fault, boolean takesRequests) {
+  private static void failOrWarn(String message, boolean takesRequests) {
     if (takesRequests && !Compatibility.isVersion100Configured()) {
-      throw new SetupException("Justonce cannot start. " + fault + Compatibility.V1_0_HINT);
+      throw new SetupException("Justonce cannot start. " + message + Compatibility.V1_0_HINT);
     }
-    Warnings.logOnce(fault);
+    Warnings.logOnce(message);
   }
 
   private static String misplacedMessage(String name) {

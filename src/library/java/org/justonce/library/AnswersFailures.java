@@ -7,7 +7,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Binds {@link OperationInterceptor} to idempotent methods; added at deployment. */
+/**
+ * Binds {@link OperationInterceptor}, which turns an idempotent method's exceptions into error
+ * responses. The library adds this annotation at deployment.
+ */
 @InterceptorBinding
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})

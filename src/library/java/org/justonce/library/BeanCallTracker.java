@@ -15,7 +15,7 @@ import org.justonce.idempotency.HostRequest;
 /**
  * Tracks the calls of transactional beans in the transaction that claimed an idempotency key, and
  * decides from their exceptions whether that transaction commits. {@link ContextPerBean} handles
- * their entities.
+ * their entities. The "operation" is the idempotent resource method that calls the beans.
  */
 final class BeanCallTracker {
 
@@ -82,7 +82,7 @@ final class BeanCallTracker {
     try {
       return beanCall.proceed();
     } catch (Exception e) {
-      // For an unchecked exception without a declaration, the container itself marks the rollback.
+      // An unchecked exception qualifies: if it requires a rollback, the container marks that.
       if (e instanceof RuntimeException
           || TransactionBoundaries.isInDontRollbackOn(beanCall, e)
           || TransactionBoundaries.isApplicationExceptionWithoutRollback(e)) {

@@ -22,7 +22,7 @@ class BeanCallTrackers {
   @Inject private Compatibility compatibility;
 
   /**
-   * Starts to track the operation of a request that has an idempotency key.
+   * Starts to track the bean calls of a resource method, for a request with an idempotency key.
    *
    * @return empty if no transaction is active, or the application has chosen the behaviour of 1.0.0
    */

@@ -31,7 +31,7 @@ record Caller(SecurityContext security, String name, String keyScope) {
     }
   }
 
-  /** Whether the later snapshot of the request has another principal or tenant. */
+  /** Whether the key scope changed under one name, or both name and security context changed. */
   boolean wasReplacedBy(Caller later) {
     return Objects.equals(name, later.name)
         ? !Objects.equals(keyScope, later.keyScope)

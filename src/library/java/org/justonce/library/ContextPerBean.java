@@ -12,9 +12,9 @@ import java.util.Optional;
  * the transaction in which the idempotency key is claimed. The context is flushed and cleared when
  * such a bean returns, as its commit would do without a key.
  *
- * <p>An operation is an idempotent resource method. A transactional one needs nothing more. The
- * rest of this class serves applications written for earlier releases, whose operations have no
- * transaction:
+ * <p>An operation is an idempotent resource method. A transactional operation needs only that
+ * flush. The rest of this class serves applications written for earlier releases, whose operations
+ * have no transaction:
  *
  * <ul>
  *   <li>An operation that writes outside its beans relies on the key's transaction, as version

@@ -70,7 +70,7 @@ final class DetachedEntities {
     recordMerges(copy -> true);
   }
 
-  /** Records which changes to detached entities the operation has merged by itself. */
+  /** Records the changes that the operation (the idempotent resource method) merged by itself. */
   void recordMergesByOperation() {
     recordMerges(copy -> !copy.unmerged);
   }

@@ -58,8 +58,8 @@ public class JustonceStartCheck {
 
   @PostConstruct
   void check() {
-    // An unknown version stops the start, instead of failing each request.
-    Compatibility.isVersion100Configured(); // Throws if the setting has an unknown value.
+    // Throws for an unknown compatibility version, so that the start fails and not each request.
+    Compatibility.isVersion100Configured();
     if (enabled) {
       tryBuildReport().ifPresent(StartReport::requireNothingMissing);
     }

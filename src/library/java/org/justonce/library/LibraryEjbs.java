@@ -26,8 +26,8 @@ final class LibraryEjbs {
 
   /**
    * Records a bean that is not a working EJB. In a WAR with {@code metadata-complete}, WildFly
-   * creates enterprise beans but ignores their other annotations, so they have no view and do not
-   * start.
+   * creates enterprise beans but ignores their other annotations, so they have no view (a type to
+   * inject them by) and do not start.
    */
   void inspect(Bean<?> bean, boolean isEnterpriseBean) {
     Class<?> type = bean.getBeanClass();

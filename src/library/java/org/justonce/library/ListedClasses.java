@@ -12,10 +12,7 @@ import java.util.stream.Stream;
 import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.platform.Log;
 
-/**
- * Finds the providers that an {@link Application} lacks because it keeps the server from loading
- * {@link LibraryFeature}.
- */
+/** Finds the providers that an {@link Application} without service loading fails to list. */
 final class ListedClasses {
 
   static final String LOAD_SERVICES = "jakarta.ws.rs.loadServices";
@@ -66,7 +63,7 @@ final class ListedClasses {
         || listedClasses.contains(IdempotencyFilter.class);
   }
 
-  /** Reads from a new instance of the application; empty unless it overrides the method. */
+  /** Applies the reader to a new application instance; empty unless it overrides the method. */
   private static <T> Optional<T> inspect(
       Class<?> application, String method, Function<Application, T> reader) {
     try {

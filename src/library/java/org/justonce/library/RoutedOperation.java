@@ -178,7 +178,7 @@ class RoutedOperation {
             t -> t instanceof NotSupportedException || t instanceof InvalidTransactionException);
   }
 
-  /** Ignores temporary database failures, because a retry may succeed. */
+  /** Whether the operation caught a bean's rollback exception, temporary database errors aside. */
   private boolean hasCaughtRollbackCause(BeanCallTracker calls) {
     return calls
         .rollbackCause()

@@ -16,7 +16,7 @@ import jakarta.transaction.Transactional;
 class SuccessObservers {
 
   @Resource private TransactionSynchronizationRegistry transactions;
-  @Inject private BeanCallTrackers keyedTransactions;
+  @Inject private BeanCallTrackers trackers;
   @Inject private RoutedOperation routedOperation;
   @Inject private WithoutTransaction withoutTransaction;
 
@@ -28,7 +28,7 @@ class SuccessObservers {
     int status = transactions.getTransactionStatus();
     if (status == Status.STATUS_COMMITTED && hasKey()) {
       withoutTransaction.run(notification);
-    } else if (status == Status.STATUS_COMMITTED || keyedTransactions.current().isEmpty()) {
+    } else if (status == Status.STATUS_COMMITTED || trackers.current().isEmpty()) {
       notification.run();
     }
   }

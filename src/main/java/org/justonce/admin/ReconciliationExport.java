@@ -89,8 +89,8 @@ public class ReconciliationExport {
         language,
         table -> {
           List<String> titles = new ArrayList<>(List.of("day", "provider", "currency"));
-          for (ReportColumn figure : ReportColumn.values()) {
-            titles.add(figure.jsonName());
+          for (ReportColumn column : ReportColumn.values()) {
+            titles.add(column.jsonName());
           }
           titles.add("unreadable");
           table.write(format == TableFormat.XLSX ? xlsxDayTitles() : titles);
@@ -105,8 +105,8 @@ public class ReconciliationExport {
     cells.add(entry.day());
     cells.add(entry.provider());
     cells.add(entry.currency());
-    for (ReportColumn figure : ReportColumn.values()) {
-      cells.add(amount(entry.sum(figure), entry.currency()));
+    for (ReportColumn column : ReportColumn.values()) {
+      cells.add(amount(entry.sum(column), entry.currency()));
     }
     cells.add(entry.unreadable());
     return cells;

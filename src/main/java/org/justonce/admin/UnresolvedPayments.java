@@ -55,7 +55,7 @@ public class UnresolvedPayments {
     return totals;
   }
 
-  /** When each refund needing an operator was requested, oldest first. Transaction: required. */
+  /** Request times of the oldest 1000 refunds that need an operator. Transaction: required. */
   @Transactional
   public List<Instant> unresolvedRefundTimes() {
     database.connect();

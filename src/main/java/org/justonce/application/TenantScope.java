@@ -2,7 +2,7 @@ package org.justonce.application;
 
 import java.util.Optional;
 
-/** The tenants whose rows a call may see: a single tenant, or all tenants if that is empty. */
+/** The tenants whose rows a call may see: {@code singleTenant}, or all tenants if it is empty. */
 public record TenantScope(Optional<String> singleTenant) {
 
   /** The scope of operators, providers and background jobs. */

@@ -117,8 +117,8 @@ final class ArtemisPair {
         call(field(call(target, "getSessionFactory"), "connection"), "getRemoteAddress");
     for (Object factory : factories()) {
       Object locator = call(factory, "getServerLocator");
-      for (Object sessions : ((Collection<?>) field(locator, "factories")).toArray()) {
-        Object connection = sessions == null ? null : field(sessions, "connection");
+      for (Object sessionFactory : ((Collection<?>) field(locator, "factories")).toArray()) {
+        Object connection = sessionFactory == null ? null : field(sessionFactory, "connection");
         if (connection != null
             && !Objects.equals(targetAddress, call(connection, "getRemoteAddress"))) {
           call(call(connection, "getTransportConnection"), "forceClose");

@@ -21,7 +21,7 @@ import org.justonce.platform.StoredInstant;
 @ApplicationScoped
 public class BrokerTerms {
 
-  /** A replica lags before it takes over, and a node may send before it records the new term. */
+  /** How long before a term a resend starts: replicas lag, and nodes record a new term late. */
   private static final Duration RESEND_MARGIN = Duration.ofMinutes(5);
 
   private final Database database;

@@ -38,7 +38,7 @@ public class DestinationWatch {
 
   private static final int MAX_BACKOFF_DOUBLINGS = 8;
 
-  @Inject private QueuePoller pulledQueues;
+  @Inject private QueuePoller queuePoller;
   @Inject @Any private Instance<QueueReader> readers;
   @Inject private ConsumerActivity activity;
   @Inject private Figures gauges;
@@ -114,7 +114,7 @@ public class DestinationWatch {
   }
 
   private void checkConsumers(WatchedQueue queue) {
-    OptionalInt pollers = pulledQueues.consumerCount(queue.state().queue());
+    OptionalInt pollers = queuePoller.consumerCount(queue.state().queue());
     try {
       if (pollers.isPresent()) {
         queue.checkPollers(pollers.getAsInt());
@@ -133,7 +133,7 @@ public class DestinationWatch {
       return;
     }
     BrokerQueries broker = BrokerQueries.ofApplication();
-    boolean gotPolicies = checkPolicies(broker);
+    boolean gotPolicies = tryRefreshLossyDestinations(broker);
     boolean gotDeadLetters =
         queues().stream().allMatch(state -> unreadableLetters.tryRefresh(state.queue(), broker));
     // Back off, because a broker that forbids management queries may log each one.
@@ -142,7 +142,7 @@ public class DestinationWatch {
     nextQueryAt = Instant.now().plus(QUERY_INTERVAL.multipliedBy((1L << failedQueries) - 1));
   }
 
-  private boolean checkPolicies(BrokerQueries broker) {
+  private boolean tryRefreshLossyDestinations(BrokerQueries broker) {
     Destinations names = Destinations.configured();
     Set<String> all = new TreeSet<>(Set.of("answers.any"));
     names.topic().ifPresent(all::add);

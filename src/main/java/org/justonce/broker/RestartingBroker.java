@@ -49,13 +49,13 @@ final class RestartingBroker {
     }
     require(broker.stop(), "The embedded broker has failed and does not end");
     require(usableSpace() >= MIN_FREE_BYTES, "No room for the embedded broker: its disk is full");
-    startIfBackoffElapsed();
+    startNewBroker();
     require(broker.isRunning(), "The embedded broker has not started");
     LOG.warn("The embedded broker had stopped by itself. A new one has taken over its messages");
   }
 
-  /** The backoff doubles with each consecutive start. */
-  private void startIfBackoffElapsed() {
+  /** Throws during the backoff, which doubles with each start up to {@link #MAX_BACKOFF}. */
+  private void startNewBroker() {
     long sinceLastStart = System.nanoTime() - startedAtNanos;
     if (sinceLastStart > MAX_BACKOFF.multipliedBy(2).toNanos()) {
       backoff = Duration.ZERO;

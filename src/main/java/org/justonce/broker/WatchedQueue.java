@@ -22,7 +22,7 @@ final class WatchedQueue {
   /** How long consumers may be missing, as during a failover, before that is reported. */
   private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
 
-  /** A server activates its listeners last, on a busy machine long after the watch has begun. */
+  /** How long listeners may be missing after startup, since the server activates them last. */
   private static final Duration STARTUP_GRACE = Duration.ofMinutes(1);
 
   private final ConsumedQueue queue;

@@ -81,10 +81,7 @@ public class Catalogue {
         Boolean.FALSE.equals(command.trackStock()) ? 0 : 1);
   }
 
-  /**
-   * Takes a product off sale. It stays in the product list, and existing orders are not affected.
-   * Transaction: required.
-   */
+  /** Takes a product off sale, but keeps it listed and its orders valid. Transaction: required. */
   public ProductResult withdraw(String sku) {
     database.connect();
     StockLevel levelBefore = level(sku);

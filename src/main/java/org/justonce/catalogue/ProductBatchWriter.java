@@ -18,7 +18,7 @@ import org.justonce.platform.Database;
 @ApplicationScoped
 public class ProductBatchWriter {
 
-  /** Avoids ON CONFLICT, which not every database has, and so may lose to a concurrent insert. */
+  /** Avoids ON CONFLICT, which not every database has, so a concurrent insert makes it fail. */
   private static final String INSERT_IF_ABSENT =
       """
       INSERT INTO product (sku, name, currency, price_minor, available, opening)

@@ -17,12 +17,12 @@ import org.justonce.security.ConsoleAnswer;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** Decides which roles may use each console page and form. The default role is {@code ops}. */
+/** Decides which roles may use each console page and form. Unlisted ones need {@code ops}. */
 @Named("access")
 @ApplicationScoped
 public class Access {
   /** The pages that every operator may open. */
-  private static final Set<String> LIST_PAGES =
+  private static final Set<String> VIEWER_PAGES =
       Set.of(
           "index",
           "search",
@@ -100,7 +100,7 @@ public class Access {
 
   static boolean mayOpen(ApiClient caller, String page) {
     return caller.isAtLeast(
-        LIST_PAGES.contains(pageName(page)) || DETAIL_PAGES.containsKey(pageName(page))
+        VIEWER_PAGES.contains(pageName(page)) || DETAIL_PAGES.containsKey(pageName(page))
             ? Roles.VIEWER
             : Roles.OPS);
   }

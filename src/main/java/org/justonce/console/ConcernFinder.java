@@ -65,10 +65,10 @@ class ConcernFinder {
   List<Concern> find() {
     List<Concern> allConcerns = new ArrayList<>();
     failFastConcern().ifPresent(allConcerns::add);
-    delayedEvents().ifPresent(allConcerns::add);
+    delayedEventsConcern().ifPresent(allConcerns::add);
     allConcerns.addAll(queues.concerns());
     deadLetters.queues().stream().map(ConcernFinder::deadLetterConcern).forEach(allConcerns::add);
-    slowRequests().ifPresent(allConcerns::add);
+    stuckRequestsConcern().ifPresent(allConcerns::add);
     try {
       recoveries.list().stream()
           .filter(Recovery::isOpen)
@@ -122,7 +122,7 @@ class ConcernFinder {
             true));
   }
 
-  private Optional<Concern> delayedEvents() {
+  private Optional<Concern> delayedEventsConcern() {
     long unsentCount = (long) gauges.now("justonce_outbox_waiting");
     Duration oldestAge =
         Duration.ofSeconds((long) gauges.now("justonce_outbox_oldest_waiting_seconds"));
@@ -156,18 +156,18 @@ class ConcernFinder {
   }
 
   /** Reads this node's memory, because the record of an uncommitted request cannot be queried. */
-  private Optional<Concern> slowRequests() {
-    List<RunningKey> slowKeys =
+  private Optional<Concern> stuckRequestsConcern() {
+    List<RunningKey> stuckKeys =
         records.running().stream()
             .filter(key -> !key.leased() && key.elapsed().compareTo(Backlogs.STUCK_KEY_AGE) > 0)
             .toList();
-    return slowKeys.stream()
+    return stuckKeys.stream()
         .findFirst()
         .map(
             longest ->
                 new Concern(
-                    Concern.countWithNoun(slowKeys.size(), "stuck request") + " on this node",
-                    slowKeys.size(),
+                    Concern.countWithNoun(stuckKeys.size(), "stuck request") + " on this node",
+                    stuckKeys.size(),
                     StoredInstant.now().minus(longest.elapsed()),
                     "Look for locks in the database. Their retries get 409 until they end.",
                     "node.xhtml",

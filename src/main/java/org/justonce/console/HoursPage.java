@@ -17,14 +17,14 @@ import org.justonce.console.page.PageParameters;
 import org.justonce.inquiry.HourlyStatistic;
 import org.justonce.inquiry.HourlyStatisticsStore;
 
-/** The console page that charts a day's hourly figures against the previous day and week. */
+/** The console page that charts a day's hourly statistics against the previous day and week. */
 @Named("hours")
 @RequestScoped
 public class HoursPage {
 
   private static final int DAYS_PER_WEEK = 7;
 
-  @Inject private HourlyStatisticsStore figures;
+  @Inject private HourlyStatisticsStore store;
 
   private final Map<HourlyStatistic, Chart> charts = new EnumMap<>(HourlyStatistic.class);
   private LocalDate day = BusinessTime.today();
@@ -75,6 +75,6 @@ public class HoursPage {
   private Chart.Line series(String name, HourlyStatistic figure, int daysBack) {
     return new Chart.Line(
         name,
-        figures.ofDay(figure, day.minusDays(daysBack)).stream().map(Long::doubleValue).toList());
+        store.ofDay(figure, day.minusDays(daysBack)).stream().map(Long::doubleValue).toList());
   }
 }

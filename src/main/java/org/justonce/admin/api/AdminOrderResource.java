@@ -135,7 +135,7 @@ public class AdminOrderResource {
     if (order.isEmpty()) {
       return Refusals.orderNotFound(id);
     }
-    boolean isEnded =
+    boolean endedNow =
         audit.runAndRecord(
             AuditAction.PAYMENT_ATTEMPT_ENDED,
             order.get().id(),
@@ -144,7 +144,7 @@ public class AdminOrderResource {
                 attempts.end(
                     order.get().id(), provider, command.attempt(), Arrival.byOperator(decision)),
             ended -> ended);
-    return Response.ok(JSON.createObjectBuilder().add("ended", isEnded).build()).build();
+    return Response.ok(JSON.createObjectBuilder().add("ended", endedNow).build()).build();
   }
 
   /** Responds 201 if paid now, 200 for a repeat, 202 if approval is needed; 404, 409, 422. */

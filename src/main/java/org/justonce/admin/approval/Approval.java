@@ -45,7 +45,10 @@ public record Approval(
         || caller.name().equalsIgnoreCase(requestedBy);
   }
 
-  /** A refund without a reference or key is a repeat only if person and reason also match. */
+  /**
+   * Whether the other request has the same kind and details. A refund without a reference or
+   * idempotency key must also have the same requester and reason.
+   */
   boolean isRepeatedBy(MoneyRequest other, ApiClient caller) {
     return request.kind() == other.kind()
         && request.details().toString().equals(other.details().toString())

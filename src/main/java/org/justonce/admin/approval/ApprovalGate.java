@@ -169,7 +169,7 @@ class ApprovalGate {
         : new AuditedMoney(orderId, minor, currency, outcome);
   }
 
-  /** An unknown result type counts as a change. */
+  /** Whether the result is neither a rejection nor a repeat. Unknown result types give true. */
   private static boolean tookEffect(Object result) {
     return failureOf(result).isEmpty()
         && !(result instanceof RefundResult.Repeated)

@@ -61,8 +61,8 @@ class DailyLimitStore {
   }
 
   /** Adds an amount to the person's total. Call {@link #lockAndSum} first. */
-  void add(ApiClient caller, MoneyAtRisk stake) {
-    if (stake.atRiskMinor() == 0) {
+  void add(ApiClient caller, MoneyAtRisk risk) {
+    if (risk.atRiskMinor() == 0) {
       return;
     }
     String id = Identifiers.next();
@@ -72,8 +72,8 @@ class DailyLimitStore {
               .formatted(database.now()),
           person,
           id,
-          stake.currency(),
-          stake.atRiskMinor());
+          risk.currency(),
+          risk.atRiskMinor());
     }
   }
 }

@@ -35,7 +35,7 @@ import org.justonce.security.CurrentCaller;
 public class DualControl {
 
   private ApprovalGate gate;
-  private RiskCalculator stakes;
+  private RiskCalculator riskCalculator;
   private MoneyActions actions;
   private PaymentQueries payments;
   private PaymentProviders providers;
@@ -48,14 +48,14 @@ public class DualControl {
   @Inject
   DualControl(
       ApprovalGate gate,
-      RiskCalculator stakes,
+      RiskCalculator riskCalculator,
       MoneyActions actions,
       PaymentQueries payments,
       PaymentProviders providers,
       OperatorInquiries inquiries,
       Ownership ownership) {
     this.gate = gate;
-    this.stakes = stakes;
+    this.riskCalculator = riskCalculator;
     this.actions = actions;
     this.payments = payments;
     this.providers = providers;
@@ -74,9 +74,9 @@ public class DualControl {
   /** Returns the current operator's limits for an order. Transaction: required; takes no lock. */
   @Transactional
   public Optional<AmountLimits> limitsFor(String orderId) {
-    return stakes
+    return riskCalculator
         .estimateMaximum(orderId)
-        .map(stake -> new AmountLimits(stake.atRiskMinor(), gate.approvalFreeMinor(stake)));
+        .map(risk -> new AmountLimits(risk.atRiskMinor(), gate.approvalFreeMinor(risk)));
   }
 
   /** Submits {@link RefundService#request} for an order of any tenant. Transaction: required. */

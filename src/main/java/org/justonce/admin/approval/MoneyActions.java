@@ -32,7 +32,7 @@ import org.justonce.order.value.ResolutionAction;
 @ApplicationScoped
 class MoneyActions {
 
-  private RiskCalculator stakes;
+  private RiskCalculator risks;
   private OrderService orders;
   private CaptureService captures;
   private RefundService refunds;
@@ -46,7 +46,7 @@ class MoneyActions {
 
   @Inject
   MoneyActions(
-      RiskCalculator stakes,
+      RiskCalculator risks,
       OrderService orders,
       CaptureService captures,
       RefundService refunds,
@@ -54,7 +54,7 @@ class MoneyActions {
       UnappliedPayments unappliedPayments,
       PaymentResolutionService resolutions,
       PaymentSplitService splits) {
-    this.stakes = stakes;
+    this.risks = risks;
     this.orders = orders;
     this.captures = captures;
     this.refunds = refunds;
@@ -98,7 +98,7 @@ class MoneyActions {
     return new MoneyAction<>(
         MoneyRequest.of(orderId, command),
         operator,
-        () -> stakes.ofRefund(orderId, command, operator),
+        () -> risks.ofRefund(orderId, command, operator),
         () -> refunds.request(TenantScope.ALL, orderId, command, arrival));
   }
 
@@ -106,7 +106,7 @@ class MoneyActions {
     return new MoneyAction<>(
         MoneyRequest.of(command),
         command.decision().operator(),
-        () -> stakes.ofPayment(command.fact(), command.acceptDifference()),
+        () -> risks.ofPayment(command.fact(), command.acceptDifference()),
         () ->
             orders.markPaid(
                 TenantScope.ALL,
@@ -123,7 +123,7 @@ class MoneyActions {
             JsonValue.EMPTY_JSON_OBJECT,
             decision.note()),
         decision.operator(),
-        () -> stakes.ofUnappliedRefund(paymentId),
+        () -> risks.ofUnappliedRefund(paymentId),
         () -> unappliedPayments.refund(paymentId, decision));
   }
 
@@ -135,10 +135,10 @@ class MoneyActions {
         () ->
             switch (command.action()) {
               case APPLY ->
-                  stakes.ofApplyingPayment(
+                  risks.ofApplyingPayment(
                       paymentId, command.orderId(), command.found(), command.acceptDifference());
-              case SPLIT -> stakes.ofSplit(paymentId, command.shares());
-              case REFUND, DISMISS -> stakes.ofResolvingPayment(paymentId, command.action());
+              case SPLIT -> risks.ofSplit(paymentId, command.shares());
+              case REFUND, DISMISS -> risks.ofResolvingPayment(paymentId, command.action());
             },
         () ->
             switch (command.action()) {
@@ -166,7 +166,7 @@ class MoneyActions {
     return new MoneyAction<>(
         MoneyRequest.ofRefundOutcome(refundId, succeeded, refundRef, decision),
         decision.operator(),
-        () -> stakes.ofResolvingRefund(refundId),
+        () -> risks.ofResolvingRefund(refundId),
         () ->
             succeeded || Objects.equals(refundRef, providerRefundRef(refundId))
                 ? refundOutcomes.resolveManually(refundId, succeeded, refundRef, decision)
@@ -186,7 +186,7 @@ class MoneyActions {
         new MoneyRequest(
             MoneyRequest.Kind.CANCEL_ORDER, orderId, JsonValue.EMPTY_JSON_OBJECT, decision.note()),
         decision.operator(),
-        () -> stakes.ofCancellation(orderId),
+        () -> risks.ofCancellation(orderId),
         () -> orders.cancel(TenantScope.ALL, orderId, Arrival.byOperator(decision)));
   }
 
@@ -194,7 +194,7 @@ class MoneyActions {
     return new MoneyAction<>(
         MoneyRequest.of(orderId, command, decision),
         decision.operator(),
-        () -> stakes.ofCapture(orderId, command),
+        () -> risks.ofCapture(orderId, command),
         () -> captures.capture(TenantScope.ALL, orderId, command, Arrival.byOperator(decision)));
   }
 }

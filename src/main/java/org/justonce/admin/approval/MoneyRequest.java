@@ -194,7 +194,10 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
     return kind != Kind.REFUND || !details.isNull("reference") || !details.isNull(KEY_FIELD);
   }
 
-  /** The approval id is the default idempotency key, so that a restore cannot double the refund. */
+  /**
+   * Rebuilds the refund command. Its idempotency key defaults to the approval id, so that approving
+   * again after a database restore does not refund twice.
+   */
   RefundOrder toRefund(String approvalId) {
     return RefundOrder.read(
             new RequestDocument(

@@ -20,7 +20,7 @@ public final class HostSyntax {
 
   private static final Pattern IPV6_HOST = Pattern.compile(IPV6 + "(:[0-9]*)?");
 
-  /** Without a host in the request, the name is the server's own address, without brackets. */
+  /** Brackets are optional: without a Host header, the server name is its own bare address. */
   private static final Pattern IPV6_SERVER =
       Pattern.compile(IPV6 + "|[0-9A-Fa-f:.]+(%[A-Za-z0-9]+)?");
 

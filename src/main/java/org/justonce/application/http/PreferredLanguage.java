@@ -8,10 +8,7 @@ public final class PreferredLanguage {
 
   private PreferredLanguage() {}
 
-  /**
-   * Returns the top-ranked language of an {@code Accept-Language} header, or English if the header
-   * is null or malformed.
-   */
+  /** Returns the top language of an {@code Accept-Language} header; English if null or invalid. */
   public static Locale of(String header) {
     try {
       List<Locale.LanguageRange> ranges =

@@ -13,10 +13,7 @@ public final class Nfc {
     return text == null ? null : Normalizer.normalize(text, Normalizer.Form.NFC);
   }
 
-  /**
-   * The NFC and NFD forms of the text, for searching columns in which earlier releases stored
-   * strings without normalizing them.
-   */
+  /** The text's NFC and NFD forms, for finding values that earlier releases did not normalize. */
   public static List<String> storedForms(String text) {
     String composed = Normalizer.normalize(text, Normalizer.Form.NFC);
     String decomposed = Normalizer.normalize(text, Normalizer.Form.NFD);

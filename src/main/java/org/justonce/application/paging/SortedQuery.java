@@ -48,7 +48,7 @@ public final class SortedQuery {
     return this;
   }
 
-  /** Adds an IN condition with each stored Unicode form of the string, unless that is null. */
+  /** Adds an IN condition with the NFC and NFD Unicode forms of the text, unless it is null. */
   public SortedQuery andText(String condition, String text) {
     return and(condition, Optional.ofNullable(text).map(Nfc::storedForms));
   }

@@ -51,7 +51,7 @@ public class DeadLetterActions extends ReasonForm {
         });
   }
 
-  /** Discards the dead letter that the page has shown. */
+  /** Discards the dead letter that the page shows. */
   public String discard() {
     return runOnQueue(
         queue ->

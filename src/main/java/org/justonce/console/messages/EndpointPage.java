@@ -19,9 +19,7 @@ import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointQueries;
 import org.justonce.platform.ProblemException;
 
-/**
- * The console page that shows a webhook endpoint and its deliveries, and enables or disables it.
- */
+/** The console page that shows, enables or disables a webhook endpoint, with its deliveries. */
 @Named("endpoint")
 @RequestScoped
 public class EndpointPage extends PagedList<Delivery> {

@@ -27,7 +27,7 @@ public class InboxPage extends ListPage<TakenMessage> {
         filter("received"), QueryParameter.cursor(after, MessageCursor::decode), limit);
   }
 
-  /** Reads the URL's filter. The prefix "failed" selects "failedAfter" and "failedBefore". */
+  /** Reads the filter from the URL, whose time parameters are the prefix + "After" or "Before". */
   static MessageFilter filter(String timePrefix) {
     TimeRange span = PageParameters.timeRange(timePrefix);
     return new MessageFilter(
