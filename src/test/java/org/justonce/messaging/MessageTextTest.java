@@ -20,7 +20,7 @@ import org.justonce.platform.StrictJson;
 class MessageTextTest {
   private static final String TEXT = "{\"reference\":\"Müller é\"}";
 
-  private static Message bytes(String text, String charset, String property, String value)
+  private static Message bytesMessage(String text, String charset, String property, String value)
       throws JMSException {
     ClientMessageImpl core =
         new ClientMessageImpl(
@@ -56,13 +56,13 @@ class MessageTextTest {
       """)
   void bytesAreReadAsTheyAreDeclaredUnlessTheyAreClearlyUtf8(
       String charset, String property, String value) throws JMSException {
-    assertThat(MessageText.read(bytes(TEXT, charset, property, value))).isEqualTo(TEXT);
+    assertThat(MessageText.read(bytesMessage(TEXT, charset, property, value))).isEqualTo(TEXT);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
   void aByteOrderMarkOverridesTheDeclaredCharset(String charset) throws Exception {
-    String read = MessageText.read(bytes("\ufeff" + TEXT, charset, "charset", "ISO-8859-1"));
+    String read = MessageText.read(bytesMessage("\ufeff" + TEXT, charset, "charset", "ISO-8859-1"));
     assertThat(StrictJson.object(read).toString()).isEqualTo(TEXT);
   }
 
@@ -77,7 +77,7 @@ class MessageTextTest {
   })
   void bytesWithAMissingOrWrongCharsetAreRejected(
       String charset, String property, String value, String reason) {
-    assertThatThrownBy(() -> MessageText.read(bytes(TEXT, charset, property, value)))
+    assertThatThrownBy(() -> MessageText.read(bytesMessage(TEXT, charset, property, value)))
         .isInstanceOf(UnusableMessageException.class)
         .hasMessageContaining(reason);
   }

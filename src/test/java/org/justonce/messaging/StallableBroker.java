@@ -23,7 +23,7 @@ import org.apache.activemq.artemis.core.server.JournalType;
 import org.apache.activemq.artemis.core.server.impl.ActiveMQServerImpl;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 
-/** A persistent broker in this JVM whose disk can stall, with a topic. */
+/** An embedded Artemis broker with one topic, whose disk writes a test can stall. */
 final class StallableBroker {
 
   static final EventTopic TOPIC = new EventTopic("events", "_AMQ_DUPL_ID");
@@ -79,7 +79,7 @@ final class StallableBroker {
     }
   }
 
-  /** Drains the subscription without a selector, up to an end marker that this method sends. */
+  /** Sends an end marker, and returns the bodies that the unfiltered subscription has before it. */
   List<String> receiveAll() {
     try (JMSContext jms = longTimeoutFactory().createContext()) {
       jms.createProducer().send(jms.createTopic(TOPIC.name()), "end");

@@ -57,7 +57,7 @@ class StalledDiskTest {
 
   /** Earlier releases send without a transaction. Artemis then knows the id before it writes. */
   @Test
-  void aDuplicateOfAPlainSendCountsOnlyWhenTheJournalHasIt() throws Exception {
+  void aDuplicateOfANonTransactedSendIsConfirmedOnlyOnceOnDisk() throws Exception {
     broker.stallJournal();
     try (JMSContext jms = broker.longTimeoutFactory().createContext()) {
       CompletableFuture<JMSProducer> nonTransactedSend =
@@ -98,7 +98,7 @@ class StalledDiskTest {
   }
 
   @Test
-  void aMessageWhosePageIsNotWrittenIsNotConfirmed() throws Exception {
+  void aMessageIsNotConfirmedWhilePagingToDiskStalls() throws Exception {
     CompletableFuture<Void> resumePaging = new CompletableFuture<>();
     broker.startPaging().execute(resumePaging::join);
     try {

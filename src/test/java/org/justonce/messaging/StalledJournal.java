@@ -14,7 +14,7 @@ public final class StalledJournal {
   /** Stalls the journal, and returns once it is blocked. */
   public void begin(ActiveMQServer broker) {
     Object buffer = bufferOf(broker);
-    Thread holder = new Thread(() -> hold(buffer));
+    Thread holder = new Thread(() -> lockUntilStallEnds(buffer));
     holder.setDaemon(true);
     holder.start();
     stallStarted.join();
@@ -30,7 +30,7 @@ public final class StalledJournal {
     }
   }
 
-  private void hold(Object buffer) {
+  private void lockUntilStallEnds(Object buffer) {
     synchronized (buffer) {
       stallStarted.complete(null);
       stallEnded.join();

@@ -33,7 +33,7 @@ import org.justonce.platform.Rivals;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
-/** Tests orders that reserve no stock: lines without a product, and untracked products. */
+/** Tests invoices, which reserve no stock: their lines have no product, or an untracked one. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class InvoicesTest {

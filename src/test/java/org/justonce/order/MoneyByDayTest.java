@@ -129,7 +129,7 @@ class MoneyByDayTest {
     return database.commit((EntityManager em) -> query.apply(new ReconciliationReport(em)));
   }
 
-  /** The report's rows, such as {@code 2026-03-02 arrived 100 applied 100}, without zero sums. */
+  /** The report's rows, such as {@code 2026-03-02 received 100 applied 100}, without zero sums. */
   private List<String> reportRows() {
     return read(MARCH::dailyTotals).stream()
         .filter(item -> item.provider().equals(provider))
@@ -140,8 +140,8 @@ class MoneyByDayTest {
   private static String text(DailyTotals item) {
     return item.day()
         + Stream.of(ReportColumn.values())
-            .filter(figure -> item.sum(figure).signum() != 0)
-            .map(figure -> " " + figure.name().toLowerCase(Locale.ROOT) + " " + item.sum(figure))
+            .filter(column -> item.sum(column).signum() != 0)
+            .map(column -> " " + column.name().toLowerCase(Locale.ROOT) + " " + item.sum(column))
             .collect(Collectors.joining())
         + (item.unreadable() == 0 ? "" : " unreadable " + item.unreadable());
   }
@@ -194,7 +194,7 @@ class MoneyByDayTest {
   }
 
   @Test
-  void anUnreadablePaymentIsCountedUntilItIsBookedOrDismissed() {
+  void aPaymentCountsAsUnreadableUntilItIsRebookedOrDismissed() {
     String event = addPayment(MONDAY, "UNAPPLIED", null, null);
     String duplicateEvent = addPayment(MONDAY + " 13:00:00", "UNAPPLIED", null, null);
     addPayment(MONDAY, "DISMISSED", null, null);
@@ -211,7 +211,7 @@ class MoneyByDayTest {
   }
 
   @Test
-  void aPaymentThatWasReadableBeforeCountsOnItsOwnDay() {
+  void aLaterUnreadableDuplicateDoesNotChangeThePaymentsDay() {
     String readable = addPayment(MONDAY, "APPLIED", "tx-1", 70L);
     markRebookedAs(addPayment(TUESDAY, "UNAPPLIED", null, null), readable);
     assertThat(reportRows()).containsExactly("2026-03-02 received 70 applied 70");

@@ -131,7 +131,7 @@ class OrderServiceTest {
   }
 
   @Test
-  void anOrderTakesAReferenceOnceWhicheverProviderReportsIt() {
+  void anOrderRejectsTheSamePaymentReferenceFromASecondProvider() {
     order = shop.placeOrder(sku, 2, true);
     pay(Door.API, order, "a", 50);
 
@@ -146,7 +146,7 @@ class OrderServiceTest {
 
   @ParameterizedTest
   @CsvSource({"API, 0", "OPERATOR, 0", "CALLBACK, 1", "QUEUE, 1"})
-  void aWrongAmountIsStoredOnceAsUnappliedIfAProviderReportsIt(Door channel, int unappliedCount) {
+  void aWrongAmountIsKeptAsUnappliedOnlyIfAProviderReportsIt(Door channel, int unappliedCount) {
     assertThat(pay(channel, order, "a", 199)).isEqualTo("amount-mismatch");
     pay(channel, order, "a", 199);
 

@@ -253,7 +253,7 @@ class PersonalDataTest {
   }
 
   @Test
-  void aPaymentThatNamesAReferenceOfSeveralTenantsBelongsToNone() {
+  void erasureSkipsAPaymentWhoseOrderReferenceSeveralTenantsUse() {
     String reference = "W-" + UUID.randomUUID();
     String order = place(TestedOrders.TENANT, reference, "email", email);
     place("globex", reference, "note", "theirs");

@@ -225,7 +225,7 @@ class RefundServiceTest {
   }
 
   @Test
-  void aRefundThatGetsTheProvidersIdOfAnotherWaitsForAnOperator() {
+  void aRefundWithADuplicateProviderRefundIdWaitsForAnOperator() {
     shop.refundOutcomes.recordResponse(pendingRefund(30), "re" + orderId, RefundStatus.DONE, null);
     RefundRequest second = pendingRefund(30);
     shop.refundOutcomes.recordResponse(second, "re" + orderId, RefundStatus.DONE, null);
@@ -270,7 +270,7 @@ class RefundServiceTest {
     assertThat(outcome(requestRefund(200, null))).isEqualTo(outcome);
   }
 
-  private void sellForGiftCardAndCard() {
+  private void placeOrderPaidByGiftCardAndCard() {
     orderId = shop.placeOrder(sku, 2, true);
     shop.orders.markPaid(
         SCOPE, new PaymentFact("gift", orderId, orderId, 50, "EUR"), Arrival.byApi());
@@ -291,7 +291,7 @@ class RefundServiceTest {
 
   @Test
   void aRefundIsSplitOverThePaymentsOnce() {
-    sellForGiftCardAndCard();
+    placeOrderPaidByGiftCardAndCard();
 
     assertThat(outcome(requestRefund(201, "R-1"))).isEqualTo("refund-too-high");
     assertThat(outcome(requestRefund(180, "R-1", new PlaceOrder.Line(sku, 1))))
@@ -304,7 +304,7 @@ class RefundServiceTest {
 
   @Test
   void aRefundTakesOnlyFromThePaymentThatItNames() {
-    sellForGiftCardAndCard();
+    placeOrderPaidByGiftCardAndCard();
     String cardPaymentId =
         shop.orderJson(orderId).getJsonArray("payments").getJsonObject(1).getString("id");
     BiFunction<Integer, String, String> refund =
@@ -361,7 +361,7 @@ class RefundServiceTest {
     "DISPUTE_LOST, 10, USD, refund-too-high",
     "INQUIRY, 200, EUR, Accepted"
   })
-  void aDisputeOfAnyAmountOrCurrencyIsNotedAndHoldsRefundsButAnInquiryDoesNot(
+  void disputesAndInquiriesAddAnOrderNoteButOnlyDisputesBlockRefunds(
       Change change, long amountMinor, String currency, String outcome) {
     assertThat(
             reportReversal(

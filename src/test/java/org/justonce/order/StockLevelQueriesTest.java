@@ -23,7 +23,7 @@ import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
 
-/** Tests the stock levels of products that have no recorded opening stock. */
+/** Tests stock levels, and the count of the opening stock from which units sold are derived. */
 @OnEachDatabase
 class StockLevelQueriesTest {
 

@@ -132,7 +132,7 @@ class EffectCheckTest {
   }
 
   @Test
-  void onlyAConnectionLostDuringCommitLeavesTheOutcomeUnknown() {
+  void aLostConnectionLeavesTheOutcomeUnknownOnlyDuringCommit() {
     Throwable commitFailure = new HeuristicMixedException("commit failed");
     commitFailure.initCause(new SQLException("the connection is gone", "08006"));
     assertThat(

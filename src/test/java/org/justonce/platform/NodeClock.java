@@ -9,7 +9,7 @@ import java.time.Instant;
  */
 final class NodeClock {
 
-  /** The application ignores a difference of up to a second. */
+  /** Large enough to take effect: the application ignores clock differences of up to a second. */
   static final Duration SKEW = Duration.ofSeconds(2);
 
   private static volatile Duration skew = Duration.ZERO;

@@ -29,7 +29,7 @@ public final class VirtualClock implements AutoCloseable {
             "VALUES (0)");
   }
 
-  /** Advances both clocks. The application ignores a difference of less than two seconds. */
+  /** Advances both clocks. The application's clock moves only once the total reaches 2 seconds. */
   public void advance(Duration time) {
     setOffset(aheadSeconds.get() + time.toSeconds());
   }

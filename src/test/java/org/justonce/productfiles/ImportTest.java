@@ -173,7 +173,7 @@ class ImportTest {
           sku,Price, / @,20,24 | B1:C1 | priceColumn=Price@C | 2400 50
           sku,price / ~@,21 | | | hidden-row 2100 50
           """)
-  void aMergedValueAppliesToEachProductButMergedStockIsRejected(
+  void mergedAndHiddenCellsAreImportedOnlyIfUnambiguous(
       String rows, String mergedRanges, String option, String outcome) throws IOException {
     assertThat(applyImport(upload(Xlsx.grid(rows.replace("@", sku), mergedRanges).bytes(), option)))
         .isEqualTo(outcome);
@@ -338,7 +338,7 @@ class ImportTest {
   }
 
   @Test
-  void aCorrectedCountReplacesTheOneBefore() throws IOException {
+  void theLatestUploadedStockCountWins() throws IOException {
     ProductImport first = upload("sku,stock / @,80", null);
     ProductImport superseded = upload("sku,stock / @,10", null);
     ProductImport corrected = upload("sku,stock / @,70", null);
@@ -364,7 +364,7 @@ class ImportTest {
   }
 
   @Test
-  void aBuiltInFormatOfMoneyIsInDollars() throws IOException {
+  void excelsBuiltInCurrencyFormatCountsAsDollars() throws IOException {
     Xlsx workbook =
         Xlsx.of("<row>" + Xlsx.textCell(sku) + "<c s='0'><v>21</v></c></row>")
             .withPart(

@@ -26,7 +26,7 @@ import org.justonce.order.value.RefundStatus;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
 
-/** The tests that every {@link ProviderProtocol} must pass. A subclass supplies a stand-in. */
+/** The tests that every {@link ProviderProtocol} must pass. A subclass fakes the provider. */
 public abstract class ProviderProtocolContract {
 
   protected static final String PROVIDER_NAME = "tested";
@@ -40,7 +40,7 @@ public abstract class ProviderProtocolContract {
   private final CheckoutRequest checkout = checkoutRequest("key-1");
 
   /** A response that replaces the stand-in's; status 0 simulates a broken connection. */
-  private Optional<OutboundResponse> fault = Optional.empty();
+  private Optional<OutboundResponse> responseOverride = Optional.empty();
 
   private PaymentProvider provider;
 
@@ -61,7 +61,7 @@ public abstract class ProviderProtocolContract {
     return true;
   }
 
-  /** Pays on a hosted page as the customer would, and returns the payment's reference. */
+  /** Pays on the provider's hosted checkout page, and returns the payment's reference. */
   protected abstract String pay(String pageId);
 
   /** Completes pending refunds, and returns the stand-in's events since the last call. */
@@ -71,7 +71,7 @@ public abstract class ProviderProtocolContract {
   protected abstract SignedWebhook sign(JsonObject event, Instant at)
       throws GeneralSecurityException;
 
-  /** Whether refund reports include our refund id. An adapter should use this where possible. */
+  /** Whether refund reports include our refund id. Only some providers return it. */
   protected boolean echoesRefundId() {
     return true;
   }
@@ -84,7 +84,7 @@ public abstract class ProviderProtocolContract {
               @Override
               public OutboundResponse send(
                   ProviderSettings to, OutboundRequest request, int maxBytes) throws IOException {
-                OutboundResponse response = fault.orElse(serve(request));
+                OutboundResponse response = responseOverride.orElse(serve(request));
                 if (response.statusCode() == 0) {
                   throw new IOException("connection reset");
                 }
@@ -103,11 +103,11 @@ public abstract class ProviderProtocolContract {
   }
 
   @Test
-  void oneKeyOpensOnePageAlsoWhenAResponseIsLost() {
+  void oneIdempotencyKeyOpensOneCheckoutPageEvenIfAResponseIsLost() {
     ProviderPayment first = resultOf(provider.open(checkout));
     overrideResponse(0, "");
     assertThat(provider.open(checkout)).isInstanceOf(ProviderOutcome.Unknown.class);
-    fault = Optional.empty();
+    responseOverride = Optional.empty();
 
     assertThat(resultOf(provider.open(checkout))).isEqualTo(first);
     assertThat(resultOf(provider.open(checkoutRequest("key-2"))).id()).isNotEqualTo(first.id());
@@ -139,7 +139,7 @@ public abstract class ProviderProtocolContract {
   void aWebhookReportsThePaymentWithItsOrderAndAmount() throws GeneralSecurityException {
     String paymentRef = pay(openPaymentPage());
 
-    assertThat(deliverAll()).containsOnly(settledEvent(paymentRef));
+    assertThat(readNewWebhooks()).containsOnly(settledEvent(paymentRef));
   }
 
   @Test
@@ -194,7 +194,7 @@ public abstract class ProviderProtocolContract {
   }
 
   @Test
-  void aPageHasEndedIfItCouldBeCancelled() {
+  void aCheckoutPageEndsOnlyIfItsCancellationSucceeds() {
     String page = openPaymentPage();
     if (!provider.canBeAsked()) {
       assertThat(provider.cancel(page)).isInstanceOf(ProviderOutcome.NotDone.class);
@@ -209,14 +209,14 @@ public abstract class ProviderProtocolContract {
   @Test
   void aRefundIsMadeOnceAndReportedUnderOurId() throws GeneralSecurityException {
     String paymentRef = pay(openPaymentPage());
-    deliverAll();
+    readNewWebhooks();
     RefundRequest request = refundRequest("r-1", paymentRef);
 
     ProviderRefund result = resultOf(provider.refund(request));
     assertThat(result.status()).isNotEqualTo(RefundStatus.FAILED);
     assertThat(resultOf(provider.refund(request)).id()).isEqualTo(result.id());
 
-    List<PaymentEvent> reported = deliverAll();
+    List<PaymentEvent> reported = readNewWebhooks();
     assertThat(reported)
         .extracting(event -> ((PaymentEvent.GivenBack) event).fact().change())
         .contains(PaymentReversalFact.Change.REFUNDED)
@@ -251,7 +251,7 @@ public abstract class ProviderProtocolContract {
   }
 
   private void overrideResponse(int status, String body) {
-    fault =
+    responseOverride =
         Optional.of(new OutboundResponse(status, Map.of(), body.getBytes(StandardCharsets.UTF_8)));
   }
 
@@ -278,7 +278,7 @@ public abstract class ProviderProtocolContract {
         new PaymentFact(PROVIDER_NAME, paymentRef, ORDER, AMOUNT_MINOR, "EUR"));
   }
 
-  private List<PaymentEvent> deliverAll() throws GeneralSecurityException {
+  private List<PaymentEvent> readNewWebhooks() throws GeneralSecurityException {
     List<PaymentEvent> events = new ArrayList<>();
     for (JsonObject event : takeEvents()) {
       if (readWebhook(sign(event, Instant.now())) instanceof WebhookResult.Verified verified) {

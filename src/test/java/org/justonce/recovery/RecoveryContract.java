@@ -16,9 +16,9 @@ import org.justonce.platform.Rivals;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
-/** Tests that nodes detect a database restore, and then suspend the expiry of older orders. */
+/** Tests that nodes record a database restore as a "recovery", and stop expiring older orders. */
 abstract class RecoveryContract {
-  private static final Duration EXPIRY_HOLD = Duration.ofHours(1);
+  private static final Duration EXPIRY_PAUSE = Duration.ofHours(1);
 
   TestDatabase database;
   private TestedOrders shop;
@@ -35,7 +35,7 @@ abstract class RecoveryContract {
   }
 
   RecoveryDetector newDetector() {
-    return new RecoveryDetector(database.dataSource(), EXPIRY_HOLD);
+    return new RecoveryDetector(database.dataSource(), EXPIRY_PAUSE);
   }
 
   private Recovery simulateRestore() throws SQLException {
@@ -112,10 +112,11 @@ abstract class RecoveryContract {
   }
 
   @Test
-  void expiryResumesAfterTheHoldAndTheRecoveryStaysUnchecked() throws Exception {
+  void expiryResumesAfterThePauseEvenIfNoOperatorCheckedTheRecovery() throws Exception {
     String olderOrder = overdueOrder(-1);
     Recovery recovery = simulateRestore();
-    assertThat(Duration.between(recovery.noticedAt(), recovery.holdUntil())).isEqualTo(EXPIRY_HOLD);
+    assertThat(Duration.between(recovery.noticedAt(), recovery.holdUntil()))
+        .isEqualTo(EXPIRY_PAUSE);
     database.execute("UPDATE recovery SET hold_until = '2020-01-01 00:00:00'");
     assertThat(expirableOrderIds()).contains(olderOrder);
     assertThat(newDetector().check(true)).isOne();

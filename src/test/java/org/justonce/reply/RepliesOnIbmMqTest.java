@@ -69,7 +69,7 @@ class RepliesOnIbmMqTest {
         "queue://QM1/answers%2Eglobex",
         "queue://QM1/SYSTEM.ADMIN.COMMAND.QUEUE"
       })
-  void aPartnerReachesNoOtherQueueHoweverItIsSpelt(String uri) {
+  void aReplyQueueThatIsNotTheSendersIsRejectedInAnySpelling(String uri) {
     assertThatThrownBy(() -> addressOfPartner(uri)).isInstanceOf(UnusableMessageException.class);
   }
 

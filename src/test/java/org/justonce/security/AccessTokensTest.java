@@ -84,7 +84,7 @@ class AccessTokensTest {
   }
 
   @Test
-  void aWrongTokenIsRejected() throws JOSEException {
+  void anInvalidTokenIsRejected() throws JOSEException {
     SignedJWT hmacToken =
         new SignedJWT(
             new JWSHeader.Builder(JWSAlgorithm.HS256).keyID("first").build(), claims().build());

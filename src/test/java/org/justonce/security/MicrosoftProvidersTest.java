@@ -91,7 +91,7 @@ class MicrosoftProvidersTest {
     }
 
     @Test
-    void theIssuerForAllTenantsIsNotDiscovered() throws ParseException {
+    void discoveryRejectsTheMultiTenantIssuer() throws ParseException {
       idp.publishDiscovery("/common/v2.0", "{'issuer':'~/{tenantid}/v2.0'}");
 
       assertThatThrownBy(idp::discover)
@@ -101,7 +101,7 @@ class MicrosoftProvidersTest {
 
     /** Entra ID omits groups if there are too many, and an omitted group may limit the tenant. */
     @Test
-    void groupOverageIsNamedAlsoWhenAnotherClaimGivesARole() throws Exception {
+    void groupOverageIsRejectedUnlessTheGroupsClaimIsUnused() throws Exception {
       String role = "{'roles':['Refunds']}";
 
       assertRejected(() -> idp.logIn(ID_TOKEN, GROUP_OVERAGE), "overage", "ann@example.com");

@@ -89,7 +89,7 @@ class PersonTest {
   }
 
   @Test
-  void aTokenWithoutOneValueInTheNamedClaimIsRejected() {
+  void aTokenWithoutASingleUsablePersonClaimIsRejected() {
     settings.put("person-claim", "upn");
 
     assertThat(

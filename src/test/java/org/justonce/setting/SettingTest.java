@@ -34,7 +34,7 @@ class SettingTest {
 
   @ParameterizedTest
   @EnumSource
-  void eachSettingIsFoundByItsVariableAndHasAValidDefault(Setting setting) {
+  void eachSettingIsFoundByItsEnvironmentVariableAndHasAValidDefault(Setting setting) {
     String variable =
         setting.key().replace("<name>", "my-bank").toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
 
@@ -69,7 +69,7 @@ class SettingTest {
     "WEBHOOK_MAX_CONCURRENT, 8, ''",
     "TIME_ZONE, Europe/Berlin, Berlin"
   })
-  void aValueBeyondItsLimitIsRejectedByName(
+  void anInvalidValueIsRejectedWithTheSettingsName(
       Setting setting, String validValue, String invalidValue) {
     assertThat(setting.read(key -> Optional.of(" " + validValue))).isEqualTo(validValue);
     assertThatThrownBy(() -> setting.read(key -> Optional.of(invalidValue)))

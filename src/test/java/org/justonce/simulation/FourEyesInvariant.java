@@ -23,6 +23,7 @@ record FourEyesInvariant(SimulationState world, long dailyLimit) {
 
   static final long THRESHOLD = 500;
 
+  /** Records a decision made without approval, and asserts the threshold and the daily limit. */
   void recordSoloDecision(ApiClient operator, String thresholdScope, long amount, String refundId) {
     Instant now = StoredInstant.now();
     world.knownFacts.soloDecisions.add(

@@ -117,7 +117,7 @@ final class HoldActions {
         .isEmpty();
   }
 
-  /** The orders whose hold cannot be ended, because calls about their page always fail. */
+  /** The orders whose hold cannot be ended, because calls about their checkout page fail. */
   private List<String> ordersWithBrokenPages() {
     return world.shop.genericAccounts.entrySet().stream()
         .flatMap(

@@ -13,9 +13,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.justonce.order.UnappliedPayments;
 import org.justonce.order.value.Decision;
 
-/**
- * Checks that code for operators moves money only through ApprovalGate, which enforces approvals.
- */
+/** Checks that operators' commands move money only through ApprovalGate. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MoneyGateArchitectureTest {
 
@@ -55,14 +53,14 @@ class MoneyGateArchitectureTest {
   }
 
   @Test
-  void moneyMovesOnlyInsideAnAction() {
+  void operatorCodeMovesMoneyOnlyInsideAMoneyAction() {
     assertThat(callsBypassingTheGate(productClasses))
         .as("make it a MoneyAction, or declare the method harmless in MoneyMethods")
         .isEmpty();
   }
 
   @Test
-  void onlyTheGateCarriesAnActionOut() {
+  void onlyTheApprovalGateRunsAMoneyAction() {
     assertThat(operatorCodeAccesses(productClasses))
         .filteredOn(call -> call.getTarget().getFullName().endsWith(ACTION_TYPE + ".execution()"))
         .extracting(call -> call.getOriginOwner().getSimpleName())

@@ -43,7 +43,7 @@ final class Operators {
   final TestedApprovalServices gate;
   final FourEyesInvariant fourEyes;
 
-  /** By approval request id: the amount that an approval now would move without evidence. */
+  /** By approval request id: computes the current amount that the approver must have been shown. */
   private final Map<String, Supplier<Long>> amountsAtRisk = new HashMap<>();
 
   private int nextReference;
@@ -236,7 +236,7 @@ final class Operators {
           }
           return Math.max(0, credit - (isReported ? Math.max(0, amount - refundedMinor) : 0));
         };
-    long before = unreportedCredit.get();
+    long creditBefore = unreportedCredit.get();
     ResolvePayment command =
         new ResolvePayment(
             ResolutionAction.APPLY,
@@ -252,7 +252,7 @@ final class Operators {
                 .formatted(ref, amount, order, acceptsDifference ? " with any difference" : ""),
             unreportedCredit,
             () -> gate.dualControl().resolve(payment.getString("id"), command)))) {
-      fourEyes.recordSoloDecision(operator, "into " + order, before, null);
+      fourEyes.recordSoloDecision(operator, "into " + order, creditBefore, null);
     }
   }
 

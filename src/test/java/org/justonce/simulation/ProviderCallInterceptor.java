@@ -46,10 +46,10 @@ final class ProviderCallInterceptor {
     for (GenericAccount account : world.shop.genericAccounts.values()) {
       account.rejectedAmounts.addAll(List.of(202, 300));
     }
-    world.shop.onProviderCall(this::checkRefundCall);
+    world.shop.onProviderCall(this::checkAndRecordRefundCall);
   }
 
-  /** While random faults are suspended, only permanently broken providers and pages fail. */
+  /** While random faults are suspended, calls still fail at the provider named "dead". */
   void suspendFaults(boolean suspended) {
     faultsSuspended = suspended;
   }
@@ -75,7 +75,7 @@ final class ProviderCallInterceptor {
     return world.chanceOneIn(movesMoney ? 2 : 8) ? world.pick(FAULTS) : Fault.NONE;
   }
 
-  private void checkRefundCall(OutboundRequest request, Response response) {
+  private void checkAndRecordRefundCall(OutboundRequest request, Response response) {
     String path = request.uri().getPath();
     if (!path.endsWith("/refunds")) {
       return;

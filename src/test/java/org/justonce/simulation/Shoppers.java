@@ -87,6 +87,7 @@ final class Shoppers {
     if (!world.knownFacts.links.contains(link)) {
       world.knownFacts.links.add(link);
       world.log("the shop opens " + link);
+      // The provider named "odd" permanently fails the status lookups of some payment pages.
       if (link.provider().equals("odd") && world.chanceOneIn(2)) {
         world.log("  its lookups fail for good");
         world

@@ -71,7 +71,7 @@ final class Simulation {
               new Action(5, run -> run.operators.resolveAPayment()),
               new Action(3, run -> run.operators.approveOrRejectRequest()),
               new Action(1, run -> run.operators.reconcileRandomOrder()),
-              new Action(2, Simulation::dumpOrRestore),
+              new Action(2, Simulation::backUpOrRestore),
               new Action(11, Simulation::waitAWhile))
           .flatMap(action -> Stream.generate(action::work).limit(action.weight()))
           .toList();
@@ -209,7 +209,7 @@ final class Simulation {
   }
 
   /** After a restore, providers resend their webhooks and the shop repeats its refund requests. */
-  private void dumpOrRestore() {
+  private void backUpOrRestore() {
     if (factsAtBackup == null) {
       world.log("the database is dumped");
       world.shop.backUpDatabase();

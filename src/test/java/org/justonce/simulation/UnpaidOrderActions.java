@@ -86,11 +86,11 @@ final class UnpaidOrderActions {
             });
   }
 
-  /** Captures a hold. Each attempt counts separately, because a failed capture waives nothing. */
+  /** Captures a card hold. The approval threshold applies to each attempt's uncaptured amount. */
   void capture() {
     ApiClient operator = world.pick(Operators.FINANCE_USERS);
     long amount = world.pick(HoldActions.CAPTURE_AMOUNTS);
-    long waivedMinor = TestedShop.ORDER_TOTAL - amount;
+    long uncapturedMinor = TestedShop.ORDER_TOTAL - amount;
     world
         .pickHeldOrder()
         .ifPresent(
@@ -99,14 +99,14 @@ final class UnpaidOrderActions {
                   operators.runCommand(
                       operator,
                       "captures " + amount + " of " + order,
-                      () -> waivedMinor,
+                      () -> uncapturedMinor,
                       () ->
                           dualControl.capture(
                               order,
                               new CapturePayment(amount),
                               Operators.decisionBy(operator))))) {
                 operators.fourEyes.recordSoloDecision(
-                    operator, "off capture " + nextReference++, waivedMinor, null);
+                    operator, "off capture " + nextReference++, uncapturedMinor, null);
               }
             });
   }

@@ -17,7 +17,7 @@ final class Webhooks {
     this.lossRate = world.random.nextInt(3) / 2.0;
   }
 
-  /** Never drops a webhook of the provider without lookups, since nothing could recover it. */
+  /** Drops no webhook of the provider named "plain", which has no lookups to recover a lost one. */
   void deliverSome() {
     for (JsonObject event : world.shop.stripe.takeWebhooks()) {
       world.providers.stream()
@@ -46,7 +46,7 @@ final class Webhooks {
         (name, account) -> account.events.forEach(event -> deliver(name, event)));
   }
 
-  /** If two providers share an account, only a delivery to the payment's own provider counts. */
+  /** Delivers a Stripe event. A payment counts as acknowledged only at its own provider. */
   private void deliver(String provider, JsonObject event) {
     JsonObject stripeObject = event.getJsonObject("data").getJsonObject("object");
     String type = event.getString("type");

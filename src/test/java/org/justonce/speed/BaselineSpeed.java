@@ -29,7 +29,7 @@ class BaselineSpeed {
   private static final String READ = "read";
 
   private static final String PAYMENT = "payment result";
-  private static final String EARLIER = ", before";
+  private static final String EARLIER_BUILD = ", before";
 
   private final SpeedSettings settings = SpeedSettings.given();
 
@@ -69,8 +69,9 @@ class BaselineSpeed {
       if (earlierBuild.isPresent()) {
         earlierBuild.get().verifyStoredOrders();
         List.of(KEYED_ORDER, READ, REPLAY)
-            .forEach(name -> System.out.print(results.throughput(name, name + EARLIER).line()));
-        System.out.print(results.throughput(PAYMENT, PAYMENT + EARLIER).atLeast(1.30));
+            .forEach(
+                name -> System.out.print(results.throughput(name, name + EARLIER_BUILD).line()));
+        System.out.print(results.throughput(PAYMENT, PAYMENT + EARLIER_BUILD).atLeast(1.30));
       }
     }
   }
@@ -87,10 +88,10 @@ class BaselineSpeed {
     // warm up again, because payments make the JIT recompile code that orders also use
     earlier.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ);
     justonce.warmUp(Kind.FIRST, Kind.UNKEYED, Kind.REPLAY, Kind.READ);
-    scenarios.put(REPLAY + EARLIER, () -> earlier.measure(Kind.REPLAY));
-    scenarios.put(READ + EARLIER, () -> earlier.measure(Kind.READ));
-    scenarios.put(KEYED_ORDER + EARLIER, () -> earlier.measure(Kind.FIRST));
-    scenarios.put(PAYMENT + EARLIER, earlier::measurePayments);
+    scenarios.put(REPLAY + EARLIER_BUILD, () -> earlier.measure(Kind.REPLAY));
+    scenarios.put(READ + EARLIER_BUILD, () -> earlier.measure(Kind.READ));
+    scenarios.put(KEYED_ORDER + EARLIER_BUILD, () -> earlier.measure(Kind.FIRST));
+    scenarios.put(PAYMENT + EARLIER_BUILD, earlier::measurePayments);
     scenarios.put(PAYMENT, justonce::measurePayments);
   }
 

@@ -29,6 +29,7 @@ final class BenchmarkTarget {
     ServerJvm.untilCompiled(site.server(), () -> measurePayments().requests());
   }
 
+  /** Measures requests of one kind, including the time until their events are sent. */
   Slice measure(Kind requestKind) {
     Duration serverCpuBefore = ServerJvm.busy(site.server());
     DatabaseCpuTime databaseCpuBefore = DatabaseCpuTime.of(site.rows());

@@ -19,10 +19,7 @@ record DatabaseCpuTime(Map<Long, Duration> byProcess) {
     return new DatabaseCpuTime(cpuTimes);
   }
 
-  /**
-   * Returns the CPU time used since the earlier snapshot. Processes that have exited in between,
-   * such as vacuum workers, are not counted.
-   */
+  /** Returns the CPU time used since the earlier snapshot by the processes that still run. */
   Duration since(DatabaseCpuTime before) {
     return byProcess.keySet().stream()
         .map(pid -> byProcess.get(pid).minus(before.byProcess.getOrDefault(pid, Duration.ZERO)))

@@ -73,7 +73,7 @@ class DatabaseOnlySpeed {
 
   /**
    * Replaces the UPDATE that stores the response with an INSERT. That UPDATE ends the statement,
-   * and its last parameter is the claim's owner.
+   * and its last parameter is the owner token of the idempotency record.
    */
   private static SentStatement withResponseInsert(SentStatement statement) {
     int ownerIndex = statement.values().size();

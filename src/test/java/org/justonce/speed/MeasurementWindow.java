@@ -35,10 +35,7 @@ final class MeasurementWindow {
     return isOpened && nowNs - openedAtNs >= length.toNanos();
   }
 
-  /**
-   * Records a response, and returns false if it came before the window opened. A response after the
-   * end still counts.
-   */
+  /** Counts a response, even after the window's end. Returns false if it preceded the opening. */
   boolean recordResponse(long nowNs) {
     if (!isOpened || nowNs - openedAtNs < 0) {
       return false;

@@ -19,7 +19,7 @@ class MeasurementWindowTest {
   }
 
   @Test
-  void lastsItsLengthFromTheLastArrival() {
+  void theDurationStartsWhenTheLastClientIsReady() {
     window.markClientReady(0);
     window.markClientReady(1_000);
 

@@ -185,7 +185,7 @@ class CsvReadingTest {
   }
 
   @Test
-  void theMessageNamesTheMissingColumnAndThoseThatWereFound() {
+  void theMessageNamesTheMissingColumnAndTheColumnsFound() {
     assertThat(read("Price list\nsku;Prise;name\nA;1;x\n").problemMessages)
         .singleElement()
         .asString()

@@ -58,7 +58,7 @@ class XlsxReadingTest {
 
   @ParameterizedTest
   @MethodSource("cells")
-  void aCellIsReadAsDisplayed(String cell, String text) {
+  void eachCellTypeAndFormatIsConvertedToText(String cell, String text) {
     assertThat(read(cell + "<c r='B2'><v>1</v></c>").rowsAndProblems)
         .containsExactly("2 " + text + "|1|");
   }

@@ -24,6 +24,7 @@ final class StripeForms {
     return form;
   }
 
+  /** For the prefix "metadata[", maps {@code metadata[a]=1} to the entry {@code a=1}. */
   static Map<String, String> nestedFields(Map<String, String> form, String prefix) {
     return form.keySet().stream()
         .filter(name -> name.startsWith(prefix))

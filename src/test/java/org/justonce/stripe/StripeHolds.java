@@ -111,7 +111,7 @@ public final class StripeHolds {
     manualSessions.add(session);
   }
 
-  /** The charge succeeds although no money moves. /api/charges/object */
+  /** Places a hold, whose charge has the status "succeeded" before capture. /api/charges/object */
   void hold(String intent) {
     JsonObject intentJson = objects.get(intent);
     int amount = intentJson.getInt("amount");

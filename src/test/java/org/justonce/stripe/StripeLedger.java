@@ -67,7 +67,7 @@ public final class StripeLedger {
     return objects.update(id, Map.of("status", "open", "payment_status", "unpaid", "url", url));
   }
 
-  /** Only an open session can be paid or expired. /api/checkout/sessions/expire */
+  /** Expires overdue objects, then checks the session's status. /api/checkout/sessions/expire */
   public synchronized boolean isOpen(String session) {
     expireOverdue();
     return get(session).getString("status").equals("open");
@@ -120,7 +120,7 @@ public final class StripeLedger {
     return intent;
   }
 
-  /** A debit that fails leaves its session as it is. /api/checkout/sessions */
+  /** Ends a direct debit. A failure leaves its session unpaid. /api/checkout/sessions */
   public synchronized void completeDebit(String intent, boolean succeeds) {
     String session = sessionOf(intent);
     if (succeeds) {
@@ -138,7 +138,7 @@ public final class StripeLedger {
     return all("checkout.session", "payment_intent", intent).get(0).getString("id");
   }
 
-  /** Another application on the account takes money; returns the intent. */
+  /** Records a payment to another application that shares the account; returns the intent's id. */
   public synchronized String payAnotherApplication(int amount, Map<String, String> metadata) {
     String intent = createIntent(amount, "eur", Json.createObjectBuilder(metadata).build());
     markSucceeded(intent);
@@ -208,7 +208,7 @@ public final class StripeLedger {
             Map.entry("status", status)));
   }
 
-  /** A refund can fail also after it has succeeded. /refunds#failed-refunds */
+  /** Sets a refund's outcome. Even a succeeded refund can still fail. /refunds#failed-refunds */
   public synchronized void endRefund(String id, boolean succeeds) {
     if (succeeds) {
       objects.update(id, Map.of("status", "succeeded"), "refund.updated", "charge.refund.updated");

@@ -17,7 +17,7 @@ class MoneyCheckPostgresTest {
 
   @ParameterizedTest
   @CsvSource({"0,15s", "1min,15s", "12s,12s"})
-  void theDatabaseEndsACheckBeforeTheDriverGivesUp(
+  void theCheckCapsTheStatementTimeoutAtFifteenSeconds(
       String configuredTimeout, String expectedTimeout, TestDatabase database) {
     List<String> timeout =
         database.rollBack(

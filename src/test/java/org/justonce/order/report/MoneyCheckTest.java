@@ -53,7 +53,7 @@ class MoneyCheckTest {
           UPDATE money_back SET state = 'FAILED' WHERE id = 'late'              | 7 - 0 - 7  | 9 - 9 - 5
           UPDATE customer_order SET status = 'CANCELLED' WHERE id = 'checked'   | 7 - 0 - 0  | 14 - 9 - 5
           """)
-  void theCheckRevealsAManualEdit(
+  void theSumsDisagreeOnlyIfAnSqlEditChangesAnAmountOrStatus(
       String editSql, String paymentSums, String refundSums, TestDatabase database) {
     List<ReconciliationCheck> checks =
         database.rollBack(

@@ -21,8 +21,8 @@ import org.justonce.stripe.StripeApi.Response;
 
 /**
  * An in-memory model of a provider with the generic protocol, with its own ledger. It behaves as
- * badly as {@code providers.md} allows: it forgets keys after a day, refunds more than was paid,
- * and captures again under a new key.
+ * badly as {@code providers.md} allows: it forgets idempotency keys after a day, refunds more than
+ * was paid, and captures again under a new key. A page is a hosted checkout page.
  */
 public final class GenericAccount {
 
@@ -97,7 +97,7 @@ public final class GenericAccount {
       default -> {
         boolean isKeyed = method.equals("POST") && !path.endsWith("/cancel");
         Response response =
-            isKeyed ? executeOnce(path, key, body, fault) : lookUp(path.split("/", -1));
+            isKeyed ? executeOnce(path, key, body, fault) : lookUpOrCancel(path.split("/", -1));
         yield fault == Fault.RESPONSE_LOST || fault == Fault.ERROR_AFTER_EFFECT
             ? new Response(0, "", false)
             : response;
@@ -148,7 +148,7 @@ public final class GenericAccount {
     return ok(Json.createObjectBuilder(Map.of("id", refund.id(), "status", refund.status())));
   }
 
-  private Response lookUp(String[] path) {
+  private Response lookUpOrCancel(String[] path) {
     String id = path[2];
     if (lookupOverrides.containsKey(id)) {
       return lookupOverrides.get(id);
@@ -213,7 +213,7 @@ public final class GenericAccount {
     return pages.pay(page, webhookHasPageId);
   }
 
-  /** Money arrives without a page, as by bank transfer; returns the reference. */
+  /** Records a payment without a page, such as a bank transfer, and returns its reference. */
   public String receivePayment(Payment payment) {
     return receivePayment(payment, Map.of());
   }

@@ -90,7 +90,7 @@ class GenericLookupsTest {
 
   @ParameterizedTest
   @CsvSource({"204, true", "409, true", "404, false", "501, false", "503,"})
-  void cancellingIsOptional(int status, Boolean isClosed) {
+  void theResponseStatusTellsWhetherCancellingClosedThePage(int status, Boolean isClosed) {
     assertThat(stubProvider(status, "").cancel("p-1").resultIfDone())
         .isEqualTo(Optional.ofNullable(isClosed));
     assertThat(calls).containsExactly("POST /payments/p-1/cancel");

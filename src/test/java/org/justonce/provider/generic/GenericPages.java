@@ -26,7 +26,7 @@ final class GenericPages {
     final boolean isManualCapture;
     final List<Payment> captures = new ArrayList<>();
     String status = "open";
-    boolean isNamedInWebhooks;
+    boolean webhooksHavePageId;
     Instant captureBefore;
 
     Page(String id, JsonObject request) {
@@ -98,7 +98,7 @@ final class GenericPages {
       throw new IllegalStateException(id + " cannot be paid");
     }
     Page page = pages.get(id);
-    page.isNamedInWebhooks = webhookHasPageId;
+    page.webhooksHavePageId = webhookHasPageId;
     if (page.isManualCapture) {
       page.status = "authorized";
       page.captureBefore = StoredInstant.now().plus(Duration.ofDays(7));
@@ -123,7 +123,7 @@ final class GenericPages {
   }
 
   /** Returns a supplier, because a retry with the same key gets the capture's current status. */
-  Supplier<Response> capture(String id, int amount, boolean isSlow) {
+  Supplier<Response> capture(String id, int amount, boolean staysPending) {
     Page page = pages.get(id);
     if (page == null || amount <= 0 || amount > page.capturable()) {
       return () -> new Response(page == null ? 404 : 409, "", false);
@@ -132,7 +132,7 @@ final class GenericPages {
       return () -> ok(Json.createObjectBuilder().add("status", "failed"));
     }
     Payment capture = addCapture(page, amount);
-    if (isSlow) {
+    if (staysPending) {
       pendingCaptures.put(capture, page);
     } else {
       settle(capture, page);
@@ -186,7 +186,7 @@ final class GenericPages {
       account.pagesCapturedTwice.add(page.id);
     }
     page.captures.add(capture);
-    page.isNamedInWebhooks |= hasNewReference;
+    page.webhooksHavePageId |= hasNewReference;
     page.status = page.isHeld() ? "processing" : page.status;
     return capture;
   }
@@ -196,7 +196,7 @@ final class GenericPages {
       page.status = "paid";
     }
     return account.receivePayment(
-        payment, page.isNamedInWebhooks ? Map.of("paymentId", page.id) : Map.of());
+        payment, page.webhooksHavePageId ? Map.of("paymentId", page.id) : Map.of());
   }
 
   private void release(Page page, String reason) {

@@ -25,8 +25,8 @@ import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 
 /**
- * Tests card authorization holds at Stripe, and at generic providers with status lookups ("asked")
- * and without ("plain"). {@link CaptureFailuresTest} has further failure cases.
+ * Tests card authorization holds at Stripe and at two generic providers: the provider named "asked"
+ * supports status lookups, and "plain" does not. A page is a hosted checkout page.
  */
 class AuthorizationsTest extends HeldOrderFixture {
 

@@ -17,8 +17,8 @@ import org.justonce.platform.Transactions;
 import org.justonce.stripe.StripeApi.Fault;
 
 /**
- * Tests capture failures that other payment systems have had, at Stripe and at generic providers
- * with status lookups ("asked") and without ("plain").
+ * Tests failures and edge cases in capturing card holds, at Stripe and at two generic providers:
+ * the provider named "asked" supports status lookups, and "plain" does not.
  */
 class CaptureFailuresTest extends HeldOrderFixture {
 
@@ -125,7 +125,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
-  void aLapseIsNoticedWithoutAWebhookAndNothingCanBeCapturedThen(String providerName) {
+  void anExpiredHoldIsDetectedWithoutAWebhookAndCannotBeCaptured(String providerName) {
     placeHeldOrder(providerName);
     shop.advanceTime(5, Duration.ofDays(1));
     assertThat(expiringHoldCount()).isZero();
@@ -142,8 +142,9 @@ class CaptureFailuresTest extends HeldOrderFixture {
   }
 
   private long expiringHoldCount() {
-    Transactions container = shop.services.transactions;
-    return container.commit(() -> new Backlogs(container.database).lapsingAuthorizations().count());
+    Transactions transactions = shop.services.transactions;
+    return transactions.commit(
+        () -> new Backlogs(transactions.database).lapsingAuthorizations().count());
   }
 
   @ParameterizedTest

@@ -25,7 +25,7 @@ abstract class HeldOrderFixture extends ShopFixture {
   /** The generic provider's stand-in; null when the provider is Stripe. */
   GenericAccount genericAccount;
 
-  /** Places an order and authorizes its payment at the provider, without delivering webhooks. */
+  /** Resets the shop, places an order and authorizes its payment, without delivering webhooks. */
   void authorize(String providerName) {
     shop.reset(List.of(providerName));
     provider = providerName;

@@ -73,7 +73,7 @@ class LaneTest {
   }
 
   @Test
-  void twoHundredRefundsAtADeadProviderDelayNoOther() {
+  void hangingRefundsAtOneProviderDoNotDelayAnotherProvider() {
     enqueue(200, "dead", "hangs", 1);
     runUntilHanging(new Lane("dead", work, threads), Lane.MAX_WORKERS);
     enqueue(1, "alive", "refund", 1);

@@ -25,7 +25,7 @@ import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.stripe.StripeApi.Fault;
 
-/** Tests payments and payment pages at Stripe when webhooks or calls fail. */
+/** Tests payments and hosted checkout pages at Stripe when webhooks or calls fail. */
 class ReconciliationTest extends StripeShopFixture {
 
   @Test
@@ -131,7 +131,7 @@ class ReconciliationTest extends StripeShopFixture {
 
   @ParameterizedTest
   @CsvSource({"true, PAID", "false, EXPIRED"})
-  void anOrderWaitsForADebitAndHandsOutNoLinkMeanwhile(boolean succeeds, String finalStatus) {
+  void aPendingDirectDebitDelaysExpiryAndBlocksNewPages(boolean succeeds, String finalStatus) {
     String intent = stripe.startDebit(session);
     shop.advanceTime(3, Duration.ofDays(2));
 
@@ -143,7 +143,7 @@ class ReconciliationTest extends StripeShopFixture {
   }
 
   @Test
-  void aDebitIsWaitedForUpToTheLongestReservation() {
+  void aPendingDirectDebitDelaysExpiryByAtMostFourteenDays() {
     stripe.startDebit(session);
     shop.advanceTime(2, Duration.ofHours(167));
     assertThat(orderStatus()).isEqualTo("INVENTORY_RESERVED");

@@ -139,7 +139,7 @@ class SharedReferencesAndAccountsTest extends ShopFixture {
   }
 
   @Test
-  void aReferenceThatTheShopHasReportedAtTheOtherProviderLosesNoMoney() {
+  void aPaymentIsKeptAsUnappliedIfItsReferenceIsBookedAtTheOtherProvider() {
     shop.reset(TWO_PROVIDERS);
     String intent = shop.stripe.pay(shop.openPaymentPage(shop.placeOrder()).orElseThrow());
     shop.services.orders.markPaid(

@@ -24,7 +24,7 @@ class StripeConnectTest extends ShopFixture {
 
   private static final String CONNECTED_ACCOUNT_ID = "acct_shop";
   private static final String PLATFORM = "platform";
-  private static final String ACCOUNT = "account";
+  private static final String CONNECTED = "account";
 
   private Map<String, StripeLedger> ledgers;
   private Map<String, StripeApi> apis;
@@ -33,12 +33,12 @@ class StripeConnectTest extends ShopFixture {
   void connect() {
     shop.reset();
     StripeLedger connected = new StripeLedger(StoredInstant::now);
-    ledgers = Map.of(PLATFORM, shop.stripe, ACCOUNT, connected);
+    ledgers = Map.of(PLATFORM, shop.stripe, CONNECTED, connected);
     apis =
         Map.of(
             PLATFORM,
             shop.stripeApi,
-            ACCOUNT,
+            CONNECTED,
             shop.stripeApi.addConnectedAccount(CONNECTED_ACCOUNT_ID, connected));
   }
 
@@ -54,7 +54,7 @@ class StripeConnectTest extends ShopFixture {
   }
 
   private static String otherThan(String account) {
-    return account.equals(PLATFORM) ? ACCOUNT : PLATFORM;
+    return account.equals(PLATFORM) ? CONNECTED : PLATFORM;
   }
 
   private String openSessionOn(String account, String order) {
@@ -65,7 +65,7 @@ class StripeConnectTest extends ShopFixture {
   }
 
   private String accountOf(String session) {
-    return shop.stripe.get(session) == null ? ACCOUNT : PLATFORM;
+    return shop.stripe.get(session) == null ? CONNECTED : PLATFORM;
   }
 
   private String accountOfANewPayment() {
@@ -83,7 +83,7 @@ class StripeConnectTest extends ShopFixture {
   @Test
   void theFirstPaymentOpensOnTheConnectedAccount() {
     restartWithAccountAutodetection();
-    assertThat(accountOfANewPayment()).isEqualTo(ACCOUNT);
+    assertThat(accountOfANewPayment()).isEqualTo(CONNECTED);
   }
 
   @ParameterizedTest
@@ -121,21 +121,21 @@ class StripeConnectTest extends ShopFixture {
 
   @ParameterizedTest
   @EnumSource(names = {"RESPONSE_LOST", "ERROR_BEFORE_EFFECT", "RATE_LIMITED"})
-  void nothingOpensWhileStripeDoesNotSayWhereTheLastPaymentIs(Fault fault) {
+  void noCheckoutOpensWhileTheLookupOfTheLastPaymentsAccountFails(Fault fault) {
     openSessionOn(PLATFORM, shop.placeOrder());
     restartWithAccountAutodetection();
     String order = shop.placeOrder();
     shop.stripeApi.injectFaults(call -> call.startsWith("GET") ? fault : Fault.NONE);
     assertThatThrownBy(() -> shop.openPaymentPage(order)).isInstanceOf(ProblemException.class);
-    assertThat(apis.get(ACCOUNT).calls()).isEmpty();
+    assertThat(apis.get(CONNECTED).calls()).isEmpty();
 
     shop.stripeApi.injectFaults(call -> Fault.NONE);
     assertThat(accountOf(shop.openPaymentPage(order).orElseThrow())).isEqualTo(PLATFORM);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {PLATFORM, ACCOUNT})
-  void aRetryAfterAnUpgradeGetsThePageWhoseResponseWasLost(String account) {
+  @ValueSource(strings = {PLATFORM, CONNECTED})
+  void aRetryAfterARestartGetsTheCheckoutPageWhoseResponseWasLost(String account) {
     openSessionOn(account, shop.placeOrder());
     String order = shop.placeOrder();
     apis.get(account).failNext(Fault.RESPONSE_LOST);
@@ -150,7 +150,7 @@ class StripeConnectTest extends ShopFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {PLATFORM, ACCOUNT})
+  @ValueSource(strings = {PLATFORM, CONNECTED})
   void eventsArePolledWhereTheLastPaymentIs(String account) {
     String order = shop.placeOrder();
     ledgers.get(account).pay(openSessionOn(account, order));
@@ -161,8 +161,8 @@ class StripeConnectTest extends ShopFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {PLATFORM, ACCOUNT})
-  void aKeyWithoutPermissionsOnTheOtherAccountKeepsWorking(String account) {
+  @ValueSource(strings = {PLATFORM, CONNECTED})
+  void anApiKeyWithoutPermissionsOnTheOtherAccountKeepsWorking(String account) {
     apis.get(otherThan(account)).injectFaults(call -> Fault.FORBIDDEN);
     String order = shop.placeOrder();
     ledgers.get(account).pay(openSessionOn(account, order));
@@ -183,7 +183,7 @@ class StripeConnectTest extends ShopFixture {
         new LoggedLines(Class.forName("org.justonce.provider.stripe.StripeAccounts"))) {
       restartWithAccountAutodetection();
 
-      assertThat(accountOfANewPayment()).isEqualTo(ACCOUNT);
+      assertThat(accountOfANewPayment()).isEqualTo(CONNECTED);
       assertThat(log.messages())
           .anyMatch(line -> line.contains("may not read the platform's payments"));
     }
@@ -192,9 +192,9 @@ class StripeConnectTest extends ShopFixture {
   @Test
   void aRefundDoesNotFailWhileTheAccountOfItsPaymentIsForbidden() {
     String order = shop.placeOrder();
-    ledgers.get(ACCOUNT).pay(openSessionOn(ACCOUNT, order));
+    ledgers.get(CONNECTED).pay(openSessionOn(CONNECTED, order));
     deliverAll();
-    apis.get(ACCOUNT).injectFaults(call -> Fault.FORBIDDEN);
+    apis.get(CONNECTED).injectFaults(call -> Fault.FORBIDDEN);
     shop.refund(order, 400, null, null);
     shop.advanceMinutes(2);
 
@@ -202,7 +202,7 @@ class StripeConnectTest extends ShopFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {PLATFORM, ACCOUNT})
+  @ValueSource(strings = {PLATFORM, CONNECTED})
   void aPaymentOnTheOtherAccountIsFoundWithoutWebhooksAndRefundedOnce(String account) {
     String order = shop.placeOrder();
     String intent = ledgers.get(account).pay(openSessionOn(account, order));
@@ -217,7 +217,7 @@ class StripeConnectTest extends ShopFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {PLATFORM, ACCOUNT})
+  @ValueSource(strings = {PLATFORM, CONNECTED})
   void holdsAndPagesOnTheOtherAccountAreCapturedAndCancelled(String account) {
     StripeLedger ledger = ledgers.get(account);
     String shippedOrder = shop.placeManualCaptureOrder();
@@ -239,7 +239,7 @@ class StripeConnectTest extends ShopFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {PLATFORM, ACCOUNT})
+  @ValueSource(strings = {PLATFORM, CONNECTED})
   void theUncapturedPartOfAHoldOnTheOtherAccountIsNoRefund(String account) {
     StripeLedger ledger = ledgers.get(account);
     ledger.holds.reportReleasesAsRefunds(true);
@@ -259,7 +259,7 @@ class StripeConnectTest extends ShopFixture {
 
   @Test
   void startupFailsIfTheConnectedAccountIsSelectedButHasNoId() {
-    assertThatThrownBy(() -> shop.restart(List.of("stripe"), Map.of("stripe.open-on", ACCOUNT)))
+    assertThatThrownBy(() -> shop.restart(List.of("stripe"), Map.of("stripe.open-on", CONNECTED)))
         .hasMessageContaining("stripe.account must be set");
   }
 }

@@ -73,7 +73,7 @@ class StripeRefundsTest extends StripeShopFixture {
   }
 
   @Test
-  void whenStripeMayHaveForgottenTheKeyAnOperatorDecides() {
+  void anOperatorDecidesOnceTheIdempotencyKeyMayHaveExpired() {
     String intent = pay();
     shop.stripeApi.failNext(Fault.ERROR_BEFORE_EFFECT);
     shop.refund(order, 400, null, null);

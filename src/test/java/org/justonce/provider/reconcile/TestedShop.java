@@ -258,7 +258,7 @@ public final class TestedShop implements AutoCloseable {
             clock.database.execute("INSERT INTO %1$s SELECT * FROM dump_%1$s".formatted(table)));
   }
 
-  /** The id of a new order of {@link #ORDER_TOTAL} that takes partial payments. */
+  /** The id of a new order of {@link #ORDER_TOTAL} that allows partial payments. */
   String placeOrder() {
     return placeOrder(true);
   }
@@ -275,7 +275,7 @@ public final class TestedShop implements AutoCloseable {
             .formatted(sku));
   }
 
-  /** The id of a new invoice of {@link #ORDER_TOTAL} that takes partial payments. */
+  /** The id of a new invoice of {@link #ORDER_TOTAL} that allows partial payments. */
   public String placeInvoice(Duration dueIn) {
     return services.placeOrder(
         TENANT,

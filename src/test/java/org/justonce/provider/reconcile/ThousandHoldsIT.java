@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.platform.OnPostgres;
 import org.justonce.stripe.StripeApi.Fault;
 
-/** Captures 1,000 holds while webhooks are lost and each successful capture returns an error. */
+/** Captures 1,000 card holds while webhooks are lost and successful captures return errors. */
 @OnPostgres
 @Tag("proof")
 class ThousandHoldsIT extends HeldOrderFixture {
@@ -21,7 +21,7 @@ class ThousandHoldsIT extends HeldOrderFixture {
   private static final int CAPTURES = 1000;
 
   @ParameterizedTest
-  @ValueSource(strings = {"stripe", "asked"})
+  @ValueSource(strings = {"stripe", "asked"}) // "asked" is a generic provider with status lookups
   void eachHoldIsCapturedOnceOrReleased(String providerName) {
     authorize(providerName);
     List<String> orders = new ArrayList<>(List.of(order));

@@ -13,7 +13,7 @@ import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 import org.justonce.stripe.StripeApi.Response;
 
-/** Tests that page lookups and refunds at a generic provider are retried independently. */
+/** Tests the retries of work items: queued refunds, and status lookups of hosted checkout pages. */
 class WorkItemsTest extends ShopFixture {
 
   private static final String PROVIDER = "pay";

@@ -141,7 +141,7 @@ class StripeProtocolTest {
 
   /** The event keeps its type, so that an operator can find it. */
   @Test
-  void anUnknownEventIsPassedOnWithoutItsDeliveryCount() {
+  void anUnknownEventIsPassedOnWithoutThePendingWebhooksField() {
     assertThat(deliver("payout.failed", 3, "{\"id\":\"po_1\"}"))
         .isEqualTo(
             new WebhookResult.Verified(
