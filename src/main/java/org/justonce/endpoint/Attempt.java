@@ -34,7 +34,7 @@ public record Attempt(
     return status != null && status / 100 == 2;
   }
 
-  /** Whether the failure is unrelated to the event: no response, a rate limit or a proxy error. */
+  /** Whether the failure seems unrelated to the event: no response, 429, or 502 to 504. */
   boolean looksLikeAnOutage() {
     return status == null || status == 429 || (status >= 502 && status <= 504);
   }

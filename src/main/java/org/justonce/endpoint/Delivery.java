@@ -51,7 +51,7 @@ public record Delivery(
     NEW,
     /** Being sent, or in backoff after a failed attempt. */
     TRIED,
-    /** Blocked by an earlier event of the same order; becomes {@link #NEW} when that event ends. */
+    /** Blocked by an earlier event of the same order; becomes {@link #NEW} after that delivery. */
     BEHIND,
     TAKEN,
     FAILED

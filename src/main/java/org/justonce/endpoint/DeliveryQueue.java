@@ -85,7 +85,7 @@ final class DeliveryQueue {
   private record PendingEvent(
       String endpointId, String eventId, int sequence, Delivery.Step step) {}
 
-  /** Finds an order's pending events. The SQL omits the endpoint, to force the index by order. */
+  /** Finds an order's pending events. The SQL omits the endpoint, to use the order id's index. */
   private Stream<PendingEvent> pendingEventsOf(String orderId) {
     SqlQuery<PendingEvent> query =
         new SqlQuery<>(
@@ -158,7 +158,7 @@ final class DeliveryQueue {
             pending -> update("state = 'NEW', due_at = ?", pending.eventId(), Timestamps.of(now)));
   }
 
-  /** Queues an event, even if its delivery has ended. An already queued event becomes due now. */
+  /** Queues an event as due now, even if its delivery has ended, unless it is being sent. */
   void enqueue(WaitingEvent event) {
     Timestamp time = Timestamps.of(now);
     int updatedRows =
@@ -193,7 +193,7 @@ final class DeliveryQueue {
         Stream.concat(Stream.of(values), Stream.of(endpointId, eventId)).toArray());
   }
 
-  /** Returns false if the attempt was already recorded, by a commit with an unknown outcome. */
+  /** Inserts the attempt. Returns false if an earlier transaction has already recorded it. */
   boolean recordAttempt(Attempt attempt) {
     return database.insertIfAbsent(
         """

@@ -10,17 +10,17 @@ import java.util.concurrent.ThreadLocalRandom;
  *
  * @param timeout the limit for one attempt, including connecting
  * @param maxBackoff the longest delay between two attempts for an event
- * @param giveUpAfter how long an event waits, and how long an endpoint may fail without a success
+ * @param giveUpAfter how long an event is retried, and how long a failing endpoint stays enabled
  * @param maxConcurrent the limit on this node's concurrent requests to one endpoint, at least 2
  */
 record DeliveryRules(
     Duration timeout, Duration maxBackoff, Duration giveUpAfter, int maxConcurrent) {
 
   /** An endpoint is down after this many consecutive failures, if the last suggests an outage. */
-  private static final int OUTAGE_FAILURES = 8;
+  private static final int OUTAGE_THRESHOLD = 8;
 
-  /** The limit for other failures is high, as the endpoint may reject just one type of event. */
-  private static final int OUTAGE_REJECTIONS = 1000;
+  /** The threshold after other failures. It is high, as just one event type may be rejected. */
+  private static final int REJECTION_THRESHOLD = 1000;
 
   private static final Duration MAX_ENDPOINT_BACKOFF = Duration.ofSeconds(30);
   private static final Duration TIME_TO_RECORD_ATTEMPT = Duration.ofSeconds(10);
@@ -30,7 +30,7 @@ record DeliveryRules(
     return timeout.plus(TIME_TO_RECORD_ATTEMPT);
   }
 
-  /** The delay before an event's retry: 2 s, 4 s, 8 s and so on, minus up to 20 % of jitter. */
+  /** An event's retry delay: 2 s, doubling up to {@code maxBackoff}, minus up to 20 % of jitter. */
   Duration eventBackoff(int attempts) {
     long millis = exponential(attempts, maxBackoff).toMillis();
     return Duration.ofMillis(millis - ThreadLocalRandom.current().nextLong(millis / 5 + 1));
@@ -38,11 +38,11 @@ record DeliveryRules(
 
   /** The delay for the whole endpoint: none until it counts as down, then 1 s to 30 s. */
   Duration endpointBackoff(int failures, Attempt lastAttempt) {
-    if (failures < (lastAttempt.looksLikeAnOutage() ? OUTAGE_FAILURES : OUTAGE_REJECTIONS)) {
+    if (failures < (lastAttempt.looksLikeAnOutage() ? OUTAGE_THRESHOLD : REJECTION_THRESHOLD)) {
       return Duration.ZERO;
     }
     return exponential(
-        (failures - OUTAGE_FAILURES) / 2,
+        (failures - OUTAGE_THRESHOLD) / 2,
         Collections.min(List.of(maxBackoff, MAX_ENDPOINT_BACKOFF)));
   }
 

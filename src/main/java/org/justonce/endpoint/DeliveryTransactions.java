@@ -160,7 +160,7 @@ class DeliveryTransactions {
         Collections.max(List.of(rules.eventBackoff(attemptNumber), result.attempt().retryAfter())));
   }
 
-  /** An endpoint that seems down gets its newest event, in case only the older events fail. */
+  /** Claims retries, then new events: newest first when down, in case only older events fail. */
   private static List<Delivery> claim(
       DeliveryQueue queue, DeliveryWindow window, boolean isDown, DeliveryRules rules) {
     List<Delivery> claimed = new ArrayList<>();

@@ -32,7 +32,7 @@ final class Dispatcher {
 
   private static final int MIN_WINDOW = 2;
 
-  /** Whether a lane's turn is queued or running, in ascending precedence. */
+  /** The state of a lane's turn. Requesting a turn can only move it to a later constant. */
   private enum TurnState {
     NONE,
     QUEUED_FAILING,

@@ -163,7 +163,7 @@ final class EndpointClient implements AutoCloseable {
     return post;
   }
 
-  /** The status decides the outcome, even if reading the body fails. */
+  /** Sends the request. The response's status counts even if its body cannot be read. */
   private Outcome exchange(HttpPost post) {
     Future<?> deadline =
         deadlines.schedule(post::cancel, timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -209,7 +209,7 @@ final class EndpointClient implements AutoCloseable {
     return (isTls ? httpsClient : httpClient).executeOpen(host, post, null);
   }
 
-  /** The socket's timeout fires before the deadline if the deadline's thread is delayed. */
+  /** Whether a read timed out, which happens if the task that cancels the request runs late. */
   private static boolean isReadTimeout(Exception failure) {
     return failure instanceof SocketTimeoutException
         && !(failure instanceof ConnectTimeoutException);

@@ -96,7 +96,7 @@ class EndpointMaintenance {
   }
 
   /**
-   * Enforces the time limit: switches off an endpoint that has failed that long, unsubscribes an
+   * Applies {@code giveUpAfter}: disables an endpoint that has failed that long, unsubscribes an
    * endpoint that has been off that long, and fails a batch of events that have waited that long.
    *
    * @return whether more overdue events may be left

@@ -157,10 +157,10 @@ public class EndpointResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response resend(@PathParam("id") String id, RequestDocument body) {
     String tenant = tenant();
-    EventChoice choice = EventChoice.read(body);
+    EventChoice selection = EventChoice.read(body);
     body.refuseUnknownMembers();
     body.throwIfInvalid();
-    return Response.accepted(resends.resendToEndpoint(TenantScope.of(tenant), id, choice).json())
+    return Response.accepted(resends.resendToEndpoint(TenantScope.of(tenant), id, selection).json())
         .build();
   }
 

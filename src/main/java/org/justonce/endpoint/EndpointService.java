@@ -29,7 +29,7 @@ import org.justonce.platform.ProblemException;
 @Transactional(dontRollbackOn = ProblemException.class)
 public class EndpointService {
 
-  /** Each endpoint adds a row to every event. Concurrent requests may slightly exceed the limit. */
+  /** Limits the delivery rows written per event. Concurrent requests may slightly exceed it. */
   static final int MAX_PER_TENANT = 20;
 
   @Inject private Database database;

@@ -18,18 +18,18 @@ public record EventChoice(String eventId, Instant from, Instant to) {
   /** Parses {@code eventId}, {@code from} and {@code to}, and adds any errors to the document. */
   public static EventChoice read(RequestDocument document) {
     int errorsBefore = document.errors().size();
-    EventChoice choice =
+    EventChoice selection =
         new EventChoice(
             Identifiers.inSmallLetters(document.optionalText("eventId")),
             TimestampField.readOptional(document, "from"),
             TimestampField.readOptional(document, "to"));
     if (document.errors().size() == errorsBefore) {
-      choice.check(document);
+      selection.validate(document);
     }
-    return choice;
+    return selection;
   }
 
-  private void check(RequestDocument document) {
+  private void validate(RequestDocument document) {
     if (eventId != null) {
       if (from != null || to != null) {
         document.note("eventId", "form", "must not be given together with a span of time");

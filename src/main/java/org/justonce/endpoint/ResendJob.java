@@ -29,7 +29,7 @@ public class ResendJob {
     jobs.every(INTERVAL, "Resend of events", this::processResends);
   }
 
-  /** A resend that fails keeps its claim, so the next run goes on with the others. */
+  /** Processes all due resends. A failed resend stays claimed, so the next run takes the others. */
   private void processResends() {
     while (!Thread.currentThread().isInterrupted()) {
       Resend resend = resends.claim().orElse(null);

@@ -51,22 +51,22 @@ public class Resends {
    *     endpoint-off}, {@code endpoint-limit}
    */
   @Transactional(dontRollbackOn = ProblemException.class)
-  public Resend resendToEndpoint(TenantScope tenant, String endpointId, EventChoice choice) {
+  public Resend resendToEndpoint(TenantScope tenant, String endpointId, EventChoice selection) {
     Endpoint endpoint =
         EndpointService.requireEnabled(
             EndpointService.lock(database, tenant, endpointId).endpoint());
-    if (choice.eventId() == null) {
+    if (selection.eventId() == null) {
       String stillRunning = "due_at IS NOT NULL AND endpoint_id = ?" + database.withoutWaiting();
       if (read(stillRunning, endpoint.id()).size() >= MAX_RUNNING) {
         throw EndpointProblem.ENDPOINT_LIMIT.exception(
             MAX_RUNNING + " resends are running already.");
       }
-      return add(endpoint.id(), choice, false);
+      return add(endpoint.id(), selection, false);
     }
     DeliveryQueue queue = new DeliveryQueue(database, endpoint.id());
     queue.enqueue(
         queue
-            .find(choice.eventId())
+            .find(selection.eventId())
             .map(
                 event ->
                     new WaitingEvent(
@@ -76,9 +76,9 @@ public class Resends {
                         event.type(),
                         event.payload(),
                         null))
-            .or(() -> findInOutbox(choice, event -> endpoint.tenant().equals(event.tenant())))
+            .or(() -> findInOutbox(selection, event -> endpoint.tenant().equals(event.tenant())))
             .orElseThrow(Resends::notFound));
-    return add(endpoint.id(), choice, true);
+    return add(endpoint.id(), selection, true);
   }
 
   /**
@@ -87,17 +87,18 @@ public class Resends {
    * @throws ProblemException 404 {@code event-not-found}
    */
   @Transactional(dontRollbackOn = ProblemException.class)
-  public Resend resendToTopic(EventChoice choice) {
-    if (choice.eventId() != null && findInOutbox(choice, PastEvents.PastEvent::isSent).isEmpty()) {
+  public Resend resendToTopic(EventChoice selection) {
+    if (selection.eventId() != null
+        && findInOutbox(selection, PastEvents.PastEvent::isSent).isEmpty()) {
       throw notFound();
     }
-    return add(null, choice, false);
+    return add(null, selection, false);
   }
 
   private Optional<WaitingEvent> findInOutbox(
-      EventChoice choice, Predicate<PastEvents.PastEvent> filter) {
+      EventChoice selection, Predicate<PastEvents.PastEvent> filter) {
     return new PastEvents(database)
-        .find(choice.eventId())
+        .find(selection.eventId())
         .filter(filter)
         .map(PastEvents.PastEvent::event);
   }
@@ -108,12 +109,12 @@ public class Resends {
   }
 
   /** Inserts a resend. Its time span ends now at the latest, so that the resend can finish. */
-  private Resend add(String endpointId, EventChoice choice, boolean isDone) {
+  private Resend add(String endpointId, EventChoice selection, boolean isDone) {
     String id = Identifiers.next();
     Instant now = Timestamps.now(database);
-    boolean isSpan = choice.eventId() == null;
+    boolean isSpan = selection.eventId() == null;
     Instant latest = isSpan ? new PastEvents(database).timeAfterAllEvents(now) : now;
-    Instant to = choice.to() == null || choice.to().isAfter(latest) ? latest : choice.to();
+    Instant to = selection.to() == null || selection.to().isAfter(latest) ? latest : selection.to();
     database.execute(
         """
         INSERT INTO event_resend (id, endpoint_id, event_id, span_from, span_to, too_old, place,
@@ -121,10 +122,10 @@ public class Resends {
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""",
         id,
         endpointId,
-        choice.eventId(),
-        Timestamps.of(choice.from()),
+        selection.eventId(),
+        Timestamps.of(selection.from()),
         isSpan ? Timestamps.of(to) : null,
-        isSpan && choice.from().isBefore(now.minus(retention)) ? 1 : 0,
+        isSpan && selection.from().isBefore(now.minus(retention)) ? 1 : 0,
         "",
         isDone ? 1 : 0,
         Timestamps.of(now),
@@ -160,7 +161,7 @@ public class Resends {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   PastEvents.Page nextPage(Resend resend) {
     PastEvents pastEvents = new PastEvents(database);
-    EventChoice choice = resend.choice();
+    EventChoice selection = resend.choice();
     TenantScope tenant =
         resend.endpointId() == null
             ? TenantScope.ALL
@@ -170,9 +171,9 @@ public class Resends {
                         .map(Endpoint::tenant)
                         .findFirst()
                         .orElse(""));
-    return choice.eventId() == null
-        ? pastEvents.page(tenant, resend.cursor(), choice.from(), choice.to())
-        : new PastEvents.Page(pastEvents.find(choice.eventId()).stream().toList(), null);
+    return selection.eventId() == null
+        ? pastEvents.page(tenant, resend.cursor(), selection.from(), selection.to())
+        : new PastEvents.Page(pastEvents.find(selection.eventId()).stream().toList(), null);
   }
 
   /**

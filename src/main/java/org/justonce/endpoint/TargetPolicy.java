@@ -49,7 +49,7 @@ final class TargetPolicy {
   private static final Network NAT64 = Network.parse("64:ff9b::/96");
   private static final byte[] IPV4_MAPPED_PREFIX = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
 
-  /** No top-level domain begins with a digit. Resolvers disagree on what 0x7f.1 or 010.0.0.1 is. */
+  /** Matches hosts that look like IP addresses, including ambiguous forms such as 0x7f.1. */
   private static final Pattern NUMERIC_HOST = Pattern.compile("\\[.*|(.*\\.)?[0-9][^.]*\\.?");
 
   private final List<Network> allowedNetworks;

@@ -126,7 +126,7 @@ final class CallerResponse {
     }
   }
 
-  /** The sandbox policy keeps a service's page from using the console, whose origin it shares. */
+  /** Sets status and headers. A CSP sandbox protects the admin console, on the same origin. */
   private void writeHead(StoredAnswer head) {
     try {
       response.setStatus(head.status());
@@ -150,7 +150,7 @@ final class CallerResponse {
     }
   }
 
-  /** The response for the gateway's own errors. Setting a status adds CORS and wait headers. */
+  /** The response for the gateway's errors. Setting a status adds CORS and Preference-Applied. */
   HttpServletResponse errorResponse() {
     return new HttpServletResponseWrapper(response) {
       @Override

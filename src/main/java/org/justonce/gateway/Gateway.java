@@ -54,7 +54,7 @@ class Gateway {
   private volatile Semaphore streamPermits;
   private volatile StoreHealth storeHealth = new StoreHealth(true);
 
-  /** Makes the gateway reject writes after SIGTERM, which Payara would accept and then abort. */
+  /** Makes the gateway reject writes after SIGTERM. Payara would accept and then abort them. */
   private final Thread shutdownHook = new Thread(() -> isStopping = true);
 
   void schedule(@Observes JobSchedule jobs) {

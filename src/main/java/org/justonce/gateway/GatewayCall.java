@@ -21,8 +21,8 @@ import org.justonce.platform.ProblemException;
  * Handles one gateway request that has an idempotency key: forwards, replays or rejects it.
  *
  * <p>The service and the store share no transaction. If the effect at the service is unknown, the
- * key stays bound to the request, and only a successful response completes it. The route's delivery
- * setting decides whether a retry is forwarded.
+ * key is abandoned: it stays bound to the request, and only a successful response completes it. The
+ * route's delivery setting decides whether a retry is forwarded.
  */
 final class GatewayCall {
 
@@ -120,7 +120,7 @@ final class GatewayCall {
     }
   }
 
-  /** After taking over an abandoned key, stores no error: the earlier attempt may be its cause. */
+  /** An error is not stored after a key takeover, as the earlier attempt may have caused it. */
   private boolean shouldStore(int status, KeyClaim claim) {
     return rules.isStored(status)
         && !route.harmlessStatuses().contains(status)

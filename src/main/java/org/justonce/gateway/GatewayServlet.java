@@ -134,7 +134,7 @@ public class GatewayServlet extends HttpServlet {
     }
   }
 
-  /** Anonymous callers share one key scope, so their credentials are part of the fingerprint. */
+  /** Builds the key's claim. Anonymous callers share keys, so their credentials are hashed too. */
   private Optional<KeyClaim> claimOf(
       Route route, Caller caller, HttpServletRequest request, Upload body) throws IOException {
     boolean isAnonymous = caller.name() == null;

@@ -174,7 +174,7 @@ final class HeldKeys {
     }
   }
 
-  /** A request whose claim is lost here finds out when it calls {@link #complete}. */
+  /** Renews the leases. A request that has lost its key finds out in {@link #complete}. */
   private void renew() {
     renewalLock.writeLock().lock();
     try {

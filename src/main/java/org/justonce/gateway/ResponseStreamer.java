@@ -20,7 +20,7 @@ record ResponseStreamer(
   private static final Set<String> IDEMPOTENT_METHODS =
       Set.of("GET", "HEAD", "OPTIONS", "PUT", "DELETE");
 
-  /** The wait for a chunked body. Only its duration tells an ordinary response from a stream. */
+  /** How long to buffer a large body, or a body of unknown length, before streaming it. */
   private static final Duration WAIT_FOR_CHUNKS = Duration.ofMillis(200);
 
   /** The wait for a small body of known length, or for any body when no stream permit is free. */
@@ -42,7 +42,7 @@ record ResponseStreamer(
     }
   }
 
-  /** Without a free stream permit, rejects only safe methods: others have had their effect. */
+  /** Buffers or streams the body. Only read-only requests fail for lack of a stream permit. */
   Optional<StoredAnswer> relay(StoredAnswer head, ServiceResponse response)
       throws NoResponseException {
     if (response.fitsInBuffer() || !trySwitchToStream(response)) {

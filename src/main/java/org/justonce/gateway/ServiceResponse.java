@@ -23,7 +23,7 @@ import org.justonce.platform.Log;
 /** A service's response whose headers have arrived. Reading buffers the body up to a limit. */
 final class ServiceResponse implements AutoCloseable {
 
-  private static final int BUFFER_BYTES = 1 << 16;
+  private static final int CHUNK_BYTES = 1 << 16;
 
   private final HttpUriRequestBase call;
   private final ClassicHttpResponse response;
@@ -35,7 +35,7 @@ final class ServiceResponse implements AutoCloseable {
   private final byte[] chunk;
   private long receivedBytes;
   private boolean hasEnded;
-  private boolean hasTimedOut;
+  private boolean hasReadTimedOut;
 
   ServiceResponse(
       HttpUriRequestBase call,
@@ -49,8 +49,7 @@ final class ServiceResponse implements AutoCloseable {
     this.maxBytes = maxBytes;
     this.body = body;
     this.chunk =
-        new byte
-            [contentLength() < 0 ? BUFFER_BYTES : (int) Math.min(contentLength(), BUFFER_BYTES)];
+        new byte[contentLength() < 0 ? CHUNK_BYTES : (int) Math.min(contentLength(), CHUNK_BYTES)];
     this.hasEnded = contentLength() == 0;
     this.head =
         new StoredAnswer(
@@ -138,11 +137,11 @@ final class ServiceResponse implements AutoCloseable {
     return !hasEnded && bufferedBody.size() <= maxBytes;
   }
 
-  /** With a timeout of 0, only the route's limits end the wait. */
+  /** Reads one chunk and returns its length. With a timeout of 0, only the route's limits apply. */
   private int read(long timeoutMs) throws NoResponseException {
     try {
       int count = timeoutMs > 0 ? body.read(chunk, timeoutMs) : body.bytes().read(chunk);
-      hasTimedOut |= count == 0;
+      hasReadTimedOut |= count == 0;
       if (count > 0 && isBuffering()) {
         bufferedBody.write(chunk, 0, count);
       }
@@ -164,7 +163,7 @@ final class ServiceResponse implements AutoCloseable {
   @Override
   public void close() {
     deadline.cancel(false);
-    if (!hasEnded || hasTimedOut) {
+    if (!hasEnded || hasReadTimedOut) {
       // Drop the connection: closing would read the rest, and a timeout may leave trailers unread.
       call.cancel();
     }

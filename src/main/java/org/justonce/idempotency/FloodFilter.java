@@ -17,10 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Delays the 503 responses of a tenant that floods the queue by one second, without blocking a
- * thread. Otherwise a client that ignores {@code Retry-After} would keep the node busy with
- * rejections. The filter rejects nothing itself, so the tenant's other products and routes are
- * still served. It is registered in web.xml.
+ * Delays the 503 responses of a tenant that floods the request queue by one second, without
+ * blocking a thread. Otherwise a client that ignores {@code Retry-After} would keep the node busy
+ * with rejections. The filter rejects nothing itself, so the tenant's other requests are still
+ * served. It is registered in web.xml.
  */
 public class FloodFilter implements Filter {
 

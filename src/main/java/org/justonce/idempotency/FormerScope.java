@@ -25,7 +25,7 @@ class FormerScope {
    * <p>Transaction: a new one, which is rolled back.
    *
    * @return the result of the claim; empty if the key is to be claimed as usual
-   * @throws ProblemException 503 {@code effect-unknown} if only that scope has the request
+   * @throws ProblemException 503 {@code effect-unknown} if it ran only in the former scope
    */
   Optional<ClaimResult> check(HttpServletRequest request, KeyClaim claim) {
     String scope = ProtectedRequest.of(request).formerScope;

@@ -12,7 +12,7 @@ public final class HostRequest {
     ProtectedRequest.of(request).formerScope = scope;
   }
 
-  /** Whether a response with this status is usually committed and stored. */
+  /** Whether a response with this status commits and is stored for replay by default. */
   public static boolean isStored(int status) {
     return ProtectedCalls.isStored(status);
   }

@@ -31,7 +31,7 @@ public class KeyRules {
    *
    * @param scope the namespace of the key, 1 to 64 characters
    * @param body the raw request body
-   * @param required whether a key is needed even if the setting demands none
+   * @param required whether a key is needed even if keys are configured as optional
    * @return empty for a request without a key
    * @throws ProblemException 400 {@code idempotency-key-missing} or {@code idempotency-key-invalid}
    */

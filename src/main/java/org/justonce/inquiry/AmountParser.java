@@ -28,7 +28,9 @@ final class AmountParser {
     Matcher amount =
         AMOUNT.matcher(
             Normalizer.normalize(text, Normalizer.Form.NFKC).replaceFirst("[.,][-–]", ""));
-    if (!amount.matches() || !isCurrency(amount.group(1)) || !isCurrency(amount.group(3))) {
+    if (!amount.matches()
+        || !isAbsentOrCurrency(amount.group(1))
+        || !isAbsentOrCurrency(amount.group(3))) {
       return List.of();
     }
     String number = amount.group(2);
@@ -44,7 +46,7 @@ final class AmountParser {
     return possibleValues;
   }
 
-  private static boolean isCurrency(String code) {
+  private static boolean isAbsentOrCurrency(String code) {
     return code == null
         || Currency.getAvailableCurrencies().stream()
             .anyMatch(currency -> currency.getCurrencyCode().equalsIgnoreCase(code));

@@ -57,7 +57,7 @@ public class Backlogs {
         "money_back b WHERE state = 'OPEN' AND " + MovementSql.excludeOtherApplications("b"));
   }
 
-  /** Counts providers whose reconciliation began failing before the time and is still retried. */
+  /** Counts providers whose polling began failing before {@code since} and is still retried. */
   public Backlog failingProviders(Instant since) {
     return count(
         "failing_since",
@@ -80,7 +80,7 @@ public class Backlogs {
     return count("failed_at", "message_failure");
   }
 
-  /** Counts payment results and inbound webhooks that failed after the time and still fail. */
+  /** Counts payment results and inbound webhooks that failed after {@code since}, unresolved. */
   public Backlog failedPayments(Instant since) {
     return count(
         "failed_at",

@@ -25,7 +25,7 @@ import org.justonce.security.CurrentCaller;
 @Transactional(dontRollbackOn = ProblemException.class)
 public class DisputeList {
 
-  /** A dispute in another currency than its order takes the order id from its payment. */
+  /** A dispute without an order id, such as one in another currency, uses its payment's order. */
   private static final String SELECT =
       """
       SELECT id, told_at, provider, back_ref, COALESCE(order_id, (
@@ -68,7 +68,7 @@ public class DisputeList {
                 .within(period));
   }
 
-  /** Returns the disputes of an order, oldest first. Transaction: required. */
+  /** Returns up to 100 disputes of an order, oldest first. Transaction: required. */
   public List<Row> ofOrder(String orderId) {
     return readVisible(
         CurrentCaller.scope(),

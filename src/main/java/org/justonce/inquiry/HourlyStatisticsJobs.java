@@ -53,9 +53,9 @@ public class HourlyStatisticsJobs {
         .forEach(
             outcome ->
                 HourlyStatistic.incrementedBy(outcome)
-                    .forEach(figure -> totals.merge(figure, outcome.count(), Long::sum)));
+                    .forEach(statistic -> totals.merge(statistic, outcome.count(), Long::sum)));
     SortedMap<HourlyStatistic, Long> increments = new TreeMap<>(totals);
-    increments.replaceAll((figure, count) -> count - savedTotals.getOrDefault(figure, 0L));
+    increments.replaceAll((statistic, count) -> count - savedTotals.getOrDefault(statistic, 0L));
     increments.values().removeIf(count -> count == 0);
     if (!increments.isEmpty()) {
       statistics.add(increments);

@@ -45,14 +45,14 @@ public class HourlyStatisticsStore {
   /**
    * Returns a value for each hour of the day so far, indexed by the local hour. When daylight
    * saving time changes, a repeated hour has the sum of both and a skipped hour has 0. Table rows
-   * are counted on demand, and the count is stored once the hour is over.
+   * are counted on demand, and a nonzero count is stored once the hour is over.
    *
    * <p>Transaction: required. Concurrent callers store the same count.
    */
-  public List<Long> ofDay(HourlyStatistic figure, LocalDate day) {
+  public List<Long> ofDay(HourlyStatistic statistic, LocalDate day) {
     Instant now = StoredInstant.now();
     Instant end = BusinessTime.startOfDay(day.plusDays(1));
-    Map<Instant, Long> storedCounts = storedCounts(figure, BusinessTime.startOfDay(day), end);
+    Map<Instant, Long> storedCounts = storedCounts(statistic, BusinessTime.startOfDay(day), end);
     List<Long> counts = new ArrayList<>();
     for (Instant hour = BusinessTime.startOfDay(day);
         hour.isBefore(end) && !hour.isAfter(now);
@@ -66,12 +66,12 @@ public class HourlyStatisticsStore {
           counts.get(localHour)
               + (storedCounts.containsKey(hour)
                   ? storedCounts.get(hour)
-                  : count(figure, hour, now)));
+                  : count(statistic, hour, now)));
     }
     return counts;
   }
 
-  private Map<Instant, Long> storedCounts(HourlyStatistic figure, Instant from, Instant until) {
+  private Map<Instant, Long> storedCounts(HourlyStatistic statistic, Instant from, Instant until) {
     String sql =
         "SELECT begins_at, amount FROM hourly_figure WHERE begins_at >= ? AND begins_at < ? AND figure = ?";
     return database
@@ -80,28 +80,28 @@ public class HourlyStatisticsStore {
             row -> Map.entry(row.getTimestamp(1).toInstant(), row.getLong(2)),
             Timestamp.from(from),
             Timestamp.from(until),
-            figure.name())
+            statistic.name())
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  private long count(HourlyStatistic figure, Instant hour, Instant now) {
-    if (figure.fromClause().isEmpty()) {
+  private long count(HourlyStatistic statistic, Instant hour, Instant now) {
+    if (statistic.fromClause().isEmpty()) {
       return 0;
     }
-    String sql = "SELECT COUNT(*) FROM " + figure.fromClause().get();
+    String sql = "SELECT COUNT(*) FROM " + statistic.fromClause().get();
     long count =
         database
             .readWithoutWaiting(
                 sql, row -> row.getLong(1), Timestamp.from(hour), Timestamp.from(hour.plus(HOUR)))
             .get(0);
     if (count > 0 && hour.plus(HOUR).plus(GRACE_PERIOD).isBefore(now)) {
-      database.insertIfAbsent(INSERT, Timestamp.from(hour), figure.name(), count);
+      database.insertIfAbsent(INSERT, Timestamp.from(hour), statistic.name(), count);
     }
     return count;
   }
 
-  /** Increments the current hour. Transaction: required; concurrent increments are not lost. */
+  /** Adds to this hour's counts. Transaction: required; concurrent increments are not lost. */
   void add(SortedMap<HourlyStatistic, Long> increments) {
     Timestamp hour =
         Timestamp.from(
@@ -110,12 +110,12 @@ public class HourlyStatisticsStore {
                 .truncatedTo(ChronoUnit.HOURS)
                 .toInstant());
     increments.forEach(
-        (figure, amount) -> {
+        (statistic, amount) -> {
           String update =
               "UPDATE hourly_figure SET amount = amount + ? WHERE begins_at = ? AND figure = ?";
-          if (database.execute(update, amount, hour, figure.name()) == 0
-              && !database.insertIfAbsent(INSERT, hour, figure.name(), amount)) {
-            database.execute(update, amount, hour, figure.name());
+          if (database.execute(update, amount, hour, statistic.name()) == 0
+              && !database.insertIfAbsent(INSERT, hour, statistic.name(), amount)) {
+            database.execute(update, amount, hour, statistic.name());
           }
         });
   }

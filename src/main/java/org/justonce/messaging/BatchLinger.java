@@ -3,7 +3,7 @@ package org.justonce.messaging;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** Delays a busy outbox relay so that more events join its batch, while events keep coming. */
+/** Delays the sending of a batch of outbox events while more keep arriving, to fill the batch. */
 final class BatchLinger {
 
   /** The wait ends early after this long without a new event. */

@@ -32,7 +32,7 @@ class CommittingTransaction {
   }
 
   /**
-   * Runs the work. Transaction: required; a caller's transaction can still commit on return.
+   * Runs the work. Transaction: required; a caller's transaction is left open and committable.
    *
    * @throws RollbackException if the transaction was rolled back, or is marked for rollback
    */

@@ -50,7 +50,7 @@ class EventOwner {
 
   private String reservation;
 
-  /** For the container. This owner reserves nothing until {@link #configure} has run. */
+  /** For the container, which then calls {@link #configure}. */
   EventOwner() {}
 
   EventOwner(Optional<String> topic, Optional<String> name, Optional<String> ownerName) {

@@ -4,7 +4,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.nio.charset.StandardCharsets;
 
-/** Reads a message's id and text, and throws {@link UnusableMessageException} if unstorable. */
+/** Reads a message's id and text. An invalid value throws {@link UnusableMessageException}. */
 final class MessageValidator {
 
   private MessageValidator() {}

@@ -126,7 +126,7 @@ final class SendingSession {
     for (Map.Entry<String, ?> property : outgoing.properties().entrySet()) {
       message.setObjectProperty(property.getKey(), property.getValue());
     }
-    // Outside a transaction, Artemis confirms a duplicate whose original it can still lose.
+    // Without a transaction, Artemis could drop a duplicate and then lose the unwritten original.
     if (isTransacted || !isArtemis) {
       message.setStringProperty(duplicateIdProperty, outgoing.duplicateId());
     }

@@ -35,7 +35,7 @@ public final class TransactedSender {
   private final String duplicateIdProperty;
   private final boolean needsTransactions;
 
-  /** If transactions are neither needed nor available, messages are sent one by one. */
+  /** Without local transactions, sends one by one, or fails if {@code needsTransactions} is set. */
   TransactedSender(
       ConnectionFactory broker, String duplicateIdProperty, boolean needsTransactions) {
     this.broker = broker;

@@ -22,7 +22,7 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Changes the status of authorization holds (card funds), and updates the order, its history and
+ * Changes the status of holds (funds reserved on a card), and updates the order, its history and
  * its events to match. All methods join the caller's transaction, which has locked the order.
  */
 @NodeSingleton

@@ -21,7 +21,7 @@ import org.justonce.platform.StoredInstant;
 
 /**
  * Applies providers' reports about authorization holds, once each and in any order of arrival. It
- * handles only orders with manual capture; other holds are the shop's to end. A "page" is the
+ * handles only orders with manual capture; the shop ends other holds itself. A "page" is the
  * provider's hosted checkout page on which the customer authorized the payment.
  *
  * <p>Transaction: mandatory. The order's row is locked first.
@@ -89,7 +89,7 @@ public class AuthorizationService {
   /**
    * Records a hold, for an order that {@link #acceptsHolds}.
    *
-   * @param fallbackPageId used if the report has no page id and no hold has this one; nullable
+   * @param fallbackPageId replaces a missing page id, unless a hold is on that page; may be null
    */
   public void recordHold(AuthorizationFact fact, String fallbackPageId, Arrival arrival) {
     Order order = lockEligibleOrder(fact.payment()).orElseThrow();
@@ -132,20 +132,20 @@ public class AuthorizationService {
   }
 
   /**
-   * Links a payment to the hold on its page, before it goes to {@link OrderService#markPaid} or is
-   * found to be booked. The order must be one that {@link #acceptsHolds}.
+   * Links a payment to the hold on its page, even if the payment is already booked. Call it before
+   * {@link OrderService#markPaid}. Requires {@link #acceptsHolds}.
    *
    * @param pageId null when the payment does not name its page
    * @param capturedAt null when the provider does not say
-   * @param isOrdersPage whether the page was opened for the order, which implies a hold of the
+   * @param isPageOfOrder whether the page was opened for the order, which implies a hold of the
    *     order's total even if none was reported
    */
   public void linkCapture(
-      PaymentFact paymentFact, String pageId, Instant capturedAt, boolean isOrdersPage) {
+      PaymentFact paymentFact, String pageId, Instant capturedAt, boolean isPageOfOrder) {
     Order order = lockEligibleOrder(paymentFact).orElseThrow();
     List<PaymentAuthorization> holds =
         matchingHolds(order, new AuthorizationFact(paymentFact, pageId, null));
-    if (holds.isEmpty() && isOrdersPage) {
+    if (holds.isEmpty() && isPageOfOrder) {
       PaymentFact heldPayment =
           new PaymentFact(
               paymentFact.provider(),

@@ -65,7 +65,7 @@ public class Balance {
     return total;
   }
 
-  /** Whether the currency matches and the amount is due exactly, or is an allowed partial one. */
+  /** Whether the payment has this currency and is the amount due or an allowed part of it. */
   boolean accepts(PaymentFact payment) {
     return payment.currency().equals(currency)
         && (allowsPartialPayments()
@@ -78,7 +78,7 @@ public class Balance {
     return payment.currency().equals(currency) && payment.amountMinor() != dueMinor();
   }
 
-  /** Adds a payment that {@link #accepts}, and returns whether the total is now paid. */
+  /** Adds a payment that passed {@link #accepts}, and returns whether the total is now paid. */
   boolean addPayment(PaymentFact payment) {
     long paid = paidMinor(false) + payment.amountMinor();
     paidMinor = paid == totalMinor ? null : paid;

@@ -116,9 +116,9 @@ public class CaptureService {
    * @param isStillHeld whether a lookup at the provider has just shown that nothing was captured
    */
   public AuthorizationSnapshot prepareProviderCall(
-      AuthorizationSnapshot request, boolean isStillHeld) {
-    Order order = lock(request.orderId());
-    PaymentAuthorization hold = find(order, request);
+      AuthorizationSnapshot snapshot, boolean isStillHeld) {
+    Order order = lock(snapshot.orderId());
+    PaymentAuthorization hold = find(order, snapshot);
     // A node of release 1.0.0 may have ended the order without releasing its holds.
     lifecycle.releaseUnneeded(order);
     if (hold.isUnreleasedDuplicate() && order.isWaiting() && !order.isHeld()) {
@@ -137,20 +137,20 @@ public class CaptureService {
     return hold.snapshot();
   }
 
-  /** Schedules a status lookup at the provider, unless the hold's status or key has changed. */
-  public void scheduleLookup(AuthorizationSnapshot request, Duration delay) {
-    ifUnchanged(request, (order, hold) -> hold.scheduleLookup(StoredInstant.now().plus(delay)));
+  /** Schedules a status lookup at the provider, if status and idempotency key are unchanged. */
+  public void scheduleLookup(AuthorizationSnapshot snapshot, Duration delay) {
+    ifUnchanged(snapshot, (order, hold) -> hold.scheduleLookup(StoredInstant.now().plus(delay)));
   }
 
   /** Replaces a capture's idempotency key, once the provider shows that nothing was captured. */
-  public void rotateIdempotencyKey(AuthorizationSnapshot request) {
-    ifUnchanged(request, (order, hold) -> hold.rotateIdempotencyKey());
+  public void rotateIdempotencyKey(AuthorizationSnapshot snapshot) {
+    ifUnchanged(snapshot, (order, hold) -> hold.rotateIdempotencyKey());
   }
 
   /** Records a declined capture and its code (up to 64 characters). The money stays held. */
-  public void failCapture(AuthorizationSnapshot request, String reason) {
+  public void failCapture(AuthorizationSnapshot snapshot, String reason) {
     ifUnchanged(
-        request,
+        snapshot,
         (order, hold) -> {
           lifecycle.failCapture(order, hold, reason, Arrival.byNobody());
           if (!order.isWaiting()) {
@@ -160,10 +160,10 @@ public class CaptureService {
   }
 
   private void ifUnchanged(
-      AuthorizationSnapshot request, BiConsumer<Order, PaymentAuthorization> change) {
-    Order order = lock(request.orderId());
-    PaymentAuthorization hold = find(order, request);
-    if (hold.isUnchangedSince(request)) {
+      AuthorizationSnapshot snapshot, BiConsumer<Order, PaymentAuthorization> change) {
+    Order order = lock(snapshot.orderId());
+    PaymentAuthorization hold = find(order, snapshot);
+    if (hold.isUnchangedSince(snapshot)) {
       change.accept(order, hold);
     }
   }
@@ -172,9 +172,9 @@ public class CaptureService {
     return orders.lock(TenantScope.ALL, orderId).orElseThrow();
   }
 
-  private PaymentAuthorization find(Order order, AuthorizationSnapshot request) {
+  private PaymentAuthorization find(Order order, AuthorizationSnapshot snapshot) {
     return lifecycle.holdsOf(order).stream()
-        .filter(hold -> hold.id().equals(request.id()))
+        .filter(hold -> hold.id().equals(snapshot.id()))
         .findFirst()
         .orElseThrow();
   }

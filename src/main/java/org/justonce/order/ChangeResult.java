@@ -4,10 +4,10 @@ import java.util.List;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.FieldError;
 
-/** How a cancellation, capture or extension of an order ended. */
+/** The result of cancelling an order, requesting its capture, or extending its deadline. */
 public sealed interface ChangeResult {
 
-  /** The order is in the requested state. {@code isRepeat} means that it was so before. */
+  /** The order is in the requested state. {@code isRepeat} means that nothing had to change. */
   record Changed(OrderView order, boolean isRepeat) implements ChangeResult {}
 
   /** The command was rejected, and nothing was changed. */

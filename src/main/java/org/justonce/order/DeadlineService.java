@@ -17,7 +17,7 @@ import org.justonce.order.value.Refusal;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.StoredInstant;
 
-/** Moves orders' deadlines, and publishes events for overdue invoices. Transaction: required. */
+/** Moves orders' deadlines, and publishes events for overdue orders. Transaction: required. */
 @ApplicationScoped
 @Transactional
 public class DeadlineService {

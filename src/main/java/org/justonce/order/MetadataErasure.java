@@ -120,7 +120,7 @@ public class MetadataErasure {
         "UPDATE " + table + " SET body = ? WHERE id = ?");
   }
 
-  /** The reader returns the update's parameters, or null to leave the row unchanged. */
+  /** Updates the selected rows. The reader gives each update's parameters, or null to skip. */
   private void rewrite(
       String select, Object searchValue, SqlQuery.RowReader<Object[]> reader, String update) {
     database.executeBatch(

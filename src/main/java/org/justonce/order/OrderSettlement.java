@@ -47,7 +47,7 @@ class OrderSettlement {
     this.providerTenants = providerTenants;
   }
 
-  /** Inserts the payment first, and looks for an earlier report only if nothing was inserted. */
+  /** Applies or rejects a payment. A duplicate is looked up only if no payment row was inserted. */
   PaymentResult settle(
       Order order, PaymentFact fact, Arrival arrival, boolean acceptsDifference, Instant now) {
     boolean isPartialCapture =

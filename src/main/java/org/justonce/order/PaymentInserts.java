@@ -39,7 +39,7 @@ final class PaymentInserts {
         null);
   }
 
-  /** Inserts a payment that no order accepts. The tenant is the provider's only one, or null. */
+  /** Inserts a payment that no order accepts. The tenant is set if the provider serves only one. */
   static SqlChange unapplied(
       PaymentFact payment, String reason, Arrival arrival, Instant now, String tenant) {
     return SqlChange.of(

@@ -75,7 +75,7 @@ public class ApprovalPage extends ReasonForm {
     return approval != null && approval.mayBeRequestedBy(CurrentCaller.get());
   }
 
-  /** Returns other waiting requests for the same order or else the same payment or refund. */
+  /** Returns other waiting requests for the order or, without one, for the payment or refund. */
   public List<Approval> getRelatedRequests() {
     if (!isWaiting()) {
       return List.of();

@@ -9,7 +9,7 @@ import org.justonce.order.query.OrderList;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.StoredText;
 
-/** Suggests orders to which an unapplied payment can be applied. */
+/** Suggests orders to which an unapplied payment (money that pays no order) can be applied. */
 @ApplicationScoped
 public class CandidateOrders {
 
@@ -62,7 +62,7 @@ public class CandidateOrders {
     return isOfOneTenant(matches) ? matches : List.of();
   }
 
-  /** Each tenant chooses its own order references, so a match across tenants is ambiguous. */
+  /** Whether all matches belong to one tenant. Different tenants may use the same reference. */
   static boolean isOfOneTenant(List<OrderList.Row> matches) {
     return matches.stream().map(OrderList.Row::tenant).distinct().count() <= 1;
   }

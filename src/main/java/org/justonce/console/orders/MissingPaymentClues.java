@@ -202,7 +202,7 @@ public class MissingPaymentClues {
         : Stream.empty();
   }
 
-  /** Also covers messages that are being retried, and dead letters beyond the search limit. */
+  /** Returns a hint if a payment message for any order has failed since this order was placed. */
   private Stream<Clue> failedMessages() {
     return backlogs.failedPayments(placedAt()).count() > 0
         ? Stream.of(

@@ -121,7 +121,7 @@ public class MoneyPage {
     return days.tenant().singleTenant().orElse(null);
   }
 
-  /** Whether the comparison is available. It always reads the orders of all tenants. */
+  /** Whether the comparison is available: it needs the ops role and no tenant filter. */
   public boolean isCheckable() {
     return days.tenant().isAll() && CurrentCaller.get().isAtLeast(Roles.OPS);
   }

@@ -61,7 +61,7 @@ public class OrderPage extends ReasonForm {
   private String amount;
   private String currency;
 
-  /** Loads the order and a page of its history, and fills the payment form with the amount due. */
+  /** Loads the order and a page of its history, and prefills the form with the amount due. */
   public void load() {
     loadedOrder = Optional.ofNullable(id).flatMap(key -> orders.find(TenantScope.ALL, key));
     if (loadedOrder.isPresent()) {
@@ -107,7 +107,7 @@ public class OrderPage extends ReasonForm {
     return Boolean.parseBoolean(ConsolePage.request().getParameter("requestsApproval"));
   }
 
-  /** Returns the operator's limits for this order; empty until the order is loaded. */
+  /** Returns the operator's amount limits for this order; empty until the order is loaded. */
   Optional<DualControl.AmountLimits> operatorLimits() {
     if (operatorLimits.isEmpty()) {
       operatorLimits = loadedOrder.flatMap(order -> dualControl.limitsFor(order.id()));
@@ -115,7 +115,7 @@ public class OrderPage extends ReasonForm {
     return operatorLimits;
   }
 
-  /** Returns null if the order does not exist. */
+  /** Returns the order's currency, or null if the order does not exist. */
   String currencyOfOrder() {
     return loadedOrder.map(OrderView::currency).orElse(null);
   }
@@ -148,7 +148,6 @@ public class OrderPage extends ReasonForm {
     return history;
   }
 
-  /** Returns the provider names to suggest in the payment form. */
   public List<String> getProviders() {
     if (providerNames == null) {
       providerNames = providers.names();

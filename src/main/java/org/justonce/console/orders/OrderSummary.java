@@ -17,7 +17,7 @@ import org.justonce.order.query.OrderList;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.Adjustment;
 
-/** The section of the order page with items, totals, metadata and the customer's other orders. */
+/** The section of the order page with items, totals, metadata and related orders. */
 @Named("summary")
 @RequestScoped
 public class OrderSummary {

@@ -29,7 +29,7 @@ import org.justonce.security.AuditTrail;
 @RequestScoped
 public class PaymentAttemptsPart extends ReasonForm {
 
-  private static final Pattern ATTEMPT_NAME =
+  private static final Pattern PROVIDER_AND_NUMBER =
       Pattern.compile("([a-z0-9-]{1,32}):([1-9][0-9]{0,8})");
 
   /** The result to display for each end reason of an attempt. */
@@ -128,7 +128,7 @@ public class PaymentAttemptsPart extends ReasonForm {
 
   /** Ends the chosen attempt, once, however often the form is sent. */
   public String end() {
-    Matcher nameParts = ATTEMPT_NAME.matcher(String.valueOf(getSelectedName()));
+    Matcher nameParts = PROVIDER_AND_NUMBER.matcher(String.valueOf(getSelectedName()));
     Optional<String> error =
         nameParts.matches()
             ? ConsolePage.reasonError(getReason())

@@ -132,7 +132,7 @@ public class PaymentPage extends ReasonForm {
   }
 
   /**
-   * Whether to render the button at this index. True until the payment is loaded, so that Faces
+   * Whether a suggested order exists at this index. True until the payment is loaded, so that Faces
    * decodes every button of a submitted form.
    */
   public boolean hasCandidate(int index) {

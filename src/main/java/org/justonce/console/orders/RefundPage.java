@@ -40,7 +40,7 @@ public class RefundPage extends ReasonForm {
     return refund.map(Refund::view).orElse(null);
   }
 
-  /** Whether an operator may record the result: the refund is pending, with no attempt due. */
+  /** Whether an operator may record the result: the refund is pending but not queued to send. */
   public boolean isOpen() {
     return refund.filter(stored -> stored.isPending() && !stored.isToBeSent()).isPresent();
   }

@@ -97,7 +97,7 @@ public class Amounts {
     return "must be an amount such as " + new Amounts().example(currency);
   }
 
-  /** Formats the minor-unit amounts within an API message. A null message gives null. */
+  /** Formats the amounts in an API message that says "in minor units". Null gives null. */
   public String formatAmountsIn(String sentence) {
     if (sentence == null || !sentence.contains("in minor units")) {
       return sentence;

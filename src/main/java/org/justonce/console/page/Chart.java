@@ -72,17 +72,17 @@ public record Chart(
   /**
    * Creates a chart that compares days by hour. The totals cover the first day's completed hours.
    *
-   * @param isRunning whether the first day's last hour is still in progress
+   * @param isLastHourPartial whether the first day's last hour is still in progress
    */
-  public static Chart ofDays(String title, List<Line> days, boolean isRunning) {
+  public static Chart ofDays(String title, List<Line> days, boolean isLastHourPartial) {
     Line first = days.get(0);
-    int completedHours = first.values().size() - (isRunning ? 1 : 0);
+    int completedHours = first.values().size() - (isLastHourPartial ? 1 : 0);
     List<Figure> figures = new ArrayList<>();
-    if (isRunning) {
+    if (isLastHourPartial) {
       figures.add(new Figure("This hour", first.textAt(completedHours)));
     }
     if (completedHours > 0) {
-      String until = isRunning ? " by " + formatHour(completedHours) : "";
+      String until = isLastHourPartial ? " by " + formatHour(completedHours) : "";
       days.forEach(
           day -> figures.add(new Figure(day.name() + until, day.sumOfFirst(completedHours))));
     }

@@ -171,7 +171,7 @@ public final class ConsolePage {
     return !selection.isEmpty();
   }
 
-  /** Reports for how many of the selected rows a bulk action succeeded. */
+  /** Shows how many of the selected rows a bulk action has processed, and how many it skipped. */
   public static void showBulkResult(String resultLabel, int successCount, int selectedCount) {
     int skipped = selectedCount - successCount;
     String note =

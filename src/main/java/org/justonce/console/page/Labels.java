@@ -99,7 +99,7 @@ public class Labels {
     return metricTag.replace("_requests", "");
   }
 
-  /** Shortens an id that Justonce has assigned to its end. Returns other text unchanged. */
+  /** Shortens a UUID to its last eight characters. Returns other text unchanged. */
   public String shortId(String id) {
     return Identifiers.isWellFormed(id) ? "…" + id.substring(id.length() - SHORT_ID_LENGTH) : id;
   }

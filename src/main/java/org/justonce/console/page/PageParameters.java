@@ -31,7 +31,7 @@ public final class PageParameters {
 
   private static final Pattern AMOUNT = Pattern.compile("[0-9]{1,18}([.,][0-9]{1,4})?");
 
-  private static final int DEFAULT_DAYS = 31;
+  private static final int DEFAULT_SCAN_DAYS = 31;
   private static final String ANY = "ANY";
 
   private PageParameters() {}
@@ -57,9 +57,7 @@ public final class PageParameters {
     return Stream.concat(Stream.of(ANY), Stream.of(all).map(Enum::name)).toList();
   }
 
-  /**
-   * Combines the time range of {@link #timeRange(String)} with a cursor, which is null on page one.
-   */
+  /** Combines {@link #timeRange(String)} with a sort direction and a cursor (null on page one). */
   public static TimeSlice slice(String prefix, boolean isNewestFirst, String cursor) {
     TimeRange range = timeRange(prefix);
     return new TimeSlice(
@@ -109,7 +107,7 @@ public final class PageParameters {
 
   /**
    * Reads the time range like {@link #timeRange(String)}. If the query needs a scan and the range
-   * has no start, limits the range to 31 days and warns the operator.
+   * has no start, limits the range to 31 days. A page, unlike an export, then shows a warning.
    *
    * @param needsScan whether no index serves the filter
    */
@@ -119,7 +117,8 @@ public final class PageParameters {
       return range;
     }
     Instant last = range.before() == null ? StoredInstant.now() : range.before().minusNanos(1);
-    LocalDate first = LocalDate.ofInstant(last, BusinessTime.zone()).minusDays(DEFAULT_DAYS - 1);
+    LocalDate first =
+        LocalDate.ofInstant(last, BusinessTime.zone()).minusDays(DEFAULT_SCAN_DAYS - 1);
     if (exportFormat().isEmpty()) {
       ConsolePage.warn(
           "This list goes back to " + first + ". Choose an earlier From day to see more.");

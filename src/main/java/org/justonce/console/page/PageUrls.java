@@ -46,7 +46,7 @@ public class PageUrls {
 
   /** Returns the current URL with its parameters. */
   public String getCurrentUrl() {
-    return join(parametersExcept(Set.of()));
+    return urlWith(parametersExcept(Set.of()));
   }
 
   /** Whether the current URL has filter parameters. */
@@ -56,7 +56,7 @@ public class PageUrls {
 
   /** Returns the URL of the list page after a cursor; a null or empty cursor gives page one. */
   public String afterCursor(String cursor) {
-    return join(
+    return urlWith(
         Stream.concat(
             parametersExcept(Set.of("after")),
             Stream.of(parameter("after", Objects.toString(cursor, "")))));
@@ -64,36 +64,36 @@ public class PageUrls {
 
   /** Returns the URL of the next list page, and remembers the way back for {@link #getPrevious}. */
   public String next(String cursor) {
-    trail.add(current(), afterCursor(cursor));
+    trail.add(currentListUrl(), afterCursor(cursor));
     return afterCursor(cursor);
   }
 
   /** Returns the URL of the previous list page, or null if it is unknown. */
   public String getPrevious() {
-    return trail.before(current());
+    return trail.before(currentListUrl());
   }
 
-  private String current() {
+  private String currentListUrl() {
     return afterCursor(ConsolePage.request().getParameter("after"));
   }
 
   /** Returns the URL that exports the whole filtered list as {@code csv} or {@code xlsx}. */
   public String exportUrl(String format) {
-    return join(
+    return urlWith(
         Stream.concat(
             parametersExcept(Set.of("after", "sort", "format")),
             Stream.of(parameter("format", format))));
   }
 
   public String withDateRange(LocalDate from, LocalDate to) {
-    return join(
+    return urlWith(
         Stream.concat(
             parametersExceptTime(), Stream.of(parameter("from", from), parameter("to", to))));
   }
 
   /** Returns the current URL with the last 24 hours as its time range. */
   public String getLastHours() {
-    return join(Stream.concat(parametersExceptTime(), Stream.of(parameter("hours", 24))));
+    return urlWith(Stream.concat(parametersExceptTime(), Stream.of(parameter("hours", 24))));
   }
 
   /** Whether this form was submitted. The marker parameter depends on the Faces implementation. */
@@ -122,7 +122,7 @@ public class PageUrls {
                     && !excludedNames.contains(pair.substring(0, pair.indexOf('='))));
   }
 
-  private String join(Stream<String> pairs) {
+  private String urlWith(Stream<String> pairs) {
     String query = pairs.filter(pair -> !pair.equals("after=")).collect(Collectors.joining("&"));
     return query.isEmpty() ? getPage() : getPage() + "?" + query;
   }

@@ -17,10 +17,10 @@ import org.justonce.platform.StoredInstant;
 public class Times {
 
   private static final String NONE = "–";
-  private static final DateTimeFormatter EXACT = format("uuuu-MM-dd HH:mm:ss z");
-  private static final DateTimeFormatter DAY = format("d MMM uuuu, HH:mm");
+  private static final DateTimeFormatter EXACT = formatter("uuuu-MM-dd HH:mm:ss z");
+  private static final DateTimeFormatter DATE_AND_TIME = formatter("d MMM uuuu, HH:mm");
 
-  private static DateTimeFormatter format(String pattern) {
+  private static DateTimeFormatter formatter(String pattern) {
     return DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH);
   }
 
@@ -42,7 +42,7 @@ public class Times {
   static String relative(Instant time, Instant now) {
     Duration distance = Duration.between(time, now).abs();
     if (distance.toDays() > 0) {
-      return DAY.format(time.atZone(BusinessTime.zone()));
+      return DATE_AND_TIME.format(time.atZone(BusinessTime.zone()));
     }
     if (distance.toMinutes() == 0) {
       return time.isAfter(now.plusSeconds(1)) ? "within a minute" : "just now";
@@ -70,7 +70,7 @@ public class Times {
   }
 
   public String timeOfDay(Instant time) {
-    return format("HH:mm:ss").format(time.atZone(BusinessTime.zone()));
+    return formatter("HH:mm:ss").format(time.atZone(BusinessTime.zone()));
   }
 
   public String getZone() {

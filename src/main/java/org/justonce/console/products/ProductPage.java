@@ -54,7 +54,7 @@ public class ProductPage extends ReasonForm {
     }
   }
 
-  /** Fills the edit form with the stored values. Not called when that form was submitted. */
+  /** Fills the edit form with the stored values, replacing any input of the operator. */
   private void fillEditForm() {
     product.ifPresent(form::fill);
   }
