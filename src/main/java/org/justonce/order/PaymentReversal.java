@@ -130,7 +130,7 @@ public class PaymentReversal {
         new PaymentReversalFact.Details(providerTime, evidenceDueBy, reason));
   }
 
-  /** Applies a later report unless it is stale; returns whether the state or amount changed. */
+  /** Applies a report unless it is stale; returns whether the state or amount changed. */
   boolean update(PaymentReversalFact fact) {
     if (isStale(fact)) {
       return false;

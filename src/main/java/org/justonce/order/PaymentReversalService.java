@@ -73,7 +73,7 @@ public class PaymentReversalService {
     PaymentReversalFact routed = resolveSharedReference(reported);
     PaymentFact paymentFact = routed.payment();
     Optional<String> settledOrderId = payments.settledOrderId(paymentFact);
-    Optional<Order> namedOrder =
+    Optional<Order> relatedOrder =
         orders.lock(TenantScope.ALL, settledOrderId.orElse(paymentFact.orderId()));
     Optional<Payment> payment =
         payments.find(paymentFact).flatMap(found -> payments.lock(found.id()));
@@ -95,8 +95,8 @@ public class PaymentReversalService {
     }
     PaymentReversalResult result =
         fact.change().state() == null
-            ? recordPending(fact, namedOrder, arrival)
-            : book(fact, payment, settledOrderId, namedOrder, arrival);
+            ? recordPending(fact, relatedOrder, arrival)
+            : book(fact, payment, settledOrderId, relatedOrder, arrival);
     if (isDuplicateRefund(fact)) {
       return PaymentReversalResult.DUPLICATE_REFUND;
     }
@@ -141,11 +141,11 @@ public class PaymentReversalService {
 
   /** Records a pending refund or a bank's pre-dispute inquiry, neither of which has moved money. */
   private PaymentReversalResult recordPending(
-      PaymentReversalFact fact, Optional<Order> namedOrder, Arrival arrival) {
+      PaymentReversalFact fact, Optional<Order> relatedOrder, Arrival arrival) {
     boolean isInquiry = fact.change().isDispute();
     HistoryNote note = fact.toHistoryNote(arrival);
     if (isInquiry || (store.find(fact).isEmpty() && refunds.addPending(fact))) {
-      namedOrder
+      relatedOrder
           .filter(order -> !history.has(order.id(), note))
           .ifPresent(order -> history.noted(order.id(), note, StoredInstant.now()));
     }
@@ -155,7 +155,7 @@ public class PaymentReversalService {
           .filter(requested -> requested.isPending() && requested.refundRef() == null)
           .ifPresent(requested -> requested.recordRefundRef(fact.reference()));
     }
-    return recordedIf(!isInquiry || namedOrder.isPresent());
+    return recordedIf(!isInquiry || relatedOrder.isPresent());
   }
 
   private boolean isDuplicateRefund(PaymentReversalFact fact) {
@@ -174,14 +174,15 @@ public class PaymentReversalService {
       PaymentReversalFact fact,
       Optional<Payment> payment,
       Optional<String> settledOrderId,
-      Optional<Order> namedOrder,
+      Optional<Order> relatedOrder,
       Arrival arrival) {
     PaymentFact paymentFact = fact.payment();
     Instant now = StoredInstant.now();
     boolean isUnapplied = payment.isPresent() && settledOrderId.isEmpty();
     Optional<Order> owningOrder =
-        namedOrder.filter(order -> !isUnapplied && order.currency().equals(paymentFact.currency()));
-    if (!tryRecord(fact, owningOrder.orElse(null), namedOrder, arrival, now)) {
+        relatedOrder.filter(
+            order -> !isUnapplied && order.currency().equals(paymentFact.currency()));
+    if (!tryRecord(fact, owningOrder.orElse(null), relatedOrder, arrival, now)) {
       return PaymentReversalResult.UNMATCHED;
     }
     if (settledOrderId.isPresent() && fact.change().isDispute()) {
@@ -226,13 +227,13 @@ public class PaymentReversalService {
    * Stores or updates the reversal.
    *
    * @param order the order whose balance changes; null for none
-   * @param namedOrder the order that gets the history entry
+   * @param relatedOrder the order that gets the history entry
    * @return false when the reversal belongs to another order, or is being recorded concurrently
    */
   private boolean tryRecord(
       PaymentReversalFact fact,
       Order order,
-      Optional<Order> namedOrder,
+      Optional<Order> relatedOrder,
       Arrival arrival,
       Instant now) {
     Optional<PaymentReversal> known = store.find(fact).or(() -> linkManualRefund(fact));
@@ -256,7 +257,7 @@ public class PaymentReversalService {
           known.map(PaymentReversal::earlierOccurrences).orElse(0),
           now);
     }
-    namedOrder.ifPresent(found -> history.noted(found.id(), fact.toHistoryNote(arrival), now));
+    relatedOrder.ifPresent(found -> history.noted(found.id(), fact.toHistoryNote(arrival), now));
     orders.flush();
     return true;
   }
@@ -279,8 +280,8 @@ public class PaymentReversalService {
     if (fact.refundId() != null) {
       return store.find(fact.payment().provider(), fact.refundId());
     }
-    boolean isNew =
+    boolean isUnrequestedRefund =
         fact.change() == PaymentReversalFact.Change.REFUNDED && refunds.findFor(fact).isEmpty();
-    return isNew ? store.findWithoutProviderId(fact) : Optional.empty();
+    return isUnrequestedRefund ? store.findWithoutProviderId(fact) : Optional.empty();
   }
 }

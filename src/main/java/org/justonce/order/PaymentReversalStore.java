@@ -174,7 +174,7 @@ public class PaymentReversalStore {
     updateBalance(order, ofOrder(order));
   }
 
-  /** Recomputes the balance with a new payment's reversals, which {@code order.paid} must show. */
+  /** Recomputes the balance, including a new payment's reversals that have no order yet. */
   void updateBalanceWith(Order order, Payment payment) {
     updateBalance(
         order,
@@ -216,7 +216,7 @@ public class PaymentReversalStore {
     }
   }
 
-  /** Whether refunds and disputes exceed the payment's amount. */
+  /** Whether refunds and disputes together exceed the payment's amount. */
   boolean isOverReversed(Payment payment) {
     return reversedMinor(payment) > payment.amountMinor();
   }
@@ -228,7 +228,7 @@ public class PaymentReversalStore {
         .sum();
   }
 
-  /** Removes from an order, which may be null, the reversals of a payment that is unapplied. */
+  /** Detaches a payment's reversals from the order, if any; resolves a fully refunded payment. */
   void detachFromOrder(Order order, Payment payment, Instant now) {
     List<PaymentReversal> reversals = ofPayment(payment.provider(), payment.providerRef());
     if (reversals.isEmpty()) {

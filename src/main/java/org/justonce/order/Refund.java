@@ -53,7 +53,7 @@ public class Refund {
 
   @Id private String id;
 
-  /** Null for the refund of an unapplied payment. */
+  /** Null for the refund of a payment that belongs to no order. */
   @Column(name = "order_id")
   private String orderId;
 

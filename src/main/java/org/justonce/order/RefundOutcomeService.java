@@ -95,10 +95,10 @@ public class RefundOutcomeService {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public Optional<RefundRequest> findPending(String id) {
     database.connect();
-    return refunds.find(id).filter(Refund::isPending).map(this::request);
+    return refunds.find(id).filter(Refund::isPending).map(this::toProviderRequest);
   }
 
-  private RefundRequest request(Refund refund) {
+  private RefundRequest toProviderRequest(Refund refund) {
     return refund.toProviderRequest(
         payments
             .find(refund.provider(), refund.providerRef())
@@ -265,7 +265,7 @@ public class RefundOutcomeService {
         .isPresent();
   }
 
-  /** Locks the refund's order (or else its payment and that payment's order), and reloads it. */
+  /** Locks the refund's order, or else its payment and the payment's order; reloads the refund. */
   Refund lock(String id) {
     database.connect();
     Refund refund = refunds.find(id).orElseThrow();

@@ -49,7 +49,7 @@ public class RiskCalculator {
       WHERE p.%s = ? AND r.order_id IS NULL AND\s"""
           + OPERATOR_REFUND;
 
-  private static final String RESOLVED_PAYMENTS =
+  private static final String OPERATOR_RESOLVED_PAYMENTS =
       """
       SELECT SUM(amount_minor) FROM payment
       WHERE claimed_order_id = ? AND status IN ('REFUNDED', 'DISMISSED') AND settled_as IS NULL AND (split_id IS NULL OR split_id <> id)
@@ -271,12 +271,12 @@ public class RiskCalculator {
         order.id(), order.tenant(), amountMinor, atRiskMinor, earlierMinor, order.currency());
   }
 
-  /** The risk of money leaving an order. The sum of earlier decisions omits the given refund. */
+  /** The risk of money leaving an order. Earlier decisions count, except the given refund. */
   private MoneyAtRisk outflowRisk(Order order, long atRiskMinor, String refundId) {
     long earlierMinor =
         sum(REFUNDS_OF_ORDER, order.id(), refundId)
             + sum(REFUNDS_OF_UNAPPLIED.formatted("claimed_order_id"), order.id(), refundId)
-            + sum(RESOLVED_PAYMENTS, order.id());
+            + sum(OPERATOR_RESOLVED_PAYMENTS, order.id());
     return new MoneyAtRisk(
         order.id(), order.tenant(), atRiskMinor, atRiskMinor, earlierMinor, order.currency());
   }

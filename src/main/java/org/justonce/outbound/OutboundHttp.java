@@ -42,8 +42,8 @@ import org.apache.hc.core5.io.CloseMode;
 @ApplicationScoped
 public class OutboundHttp implements AutoCloseable {
 
-  /** Longer than any call's own timeout. */
-  private static final Duration POOL_TIMEOUT = Duration.ofMinutes(1);
+  /** The connect and read timeout, which is longer than any call's own timeout. */
+  private static final Duration SOCKET_TIMEOUT = Duration.ofMinutes(1);
 
   @Resource private ManagedThreadFactory managedThreads;
   @Inject private OutboundProxy proxy;
@@ -75,7 +75,7 @@ public class OutboundHttp implements AutoCloseable {
     executor = Executors.newCachedThreadPool(threads);
     HttpClientBuilder builder =
         OutboundClients.builder(
-                OutboundClients.pool(POOL_TIMEOUT, POOL_TIMEOUT)
+                OutboundClients.pool(SOCKET_TIMEOUT, SOCKET_TIMEOUT)
                     .setDnsResolver(resolver)
                     .setTlsSocketStrategy(DefaultClientTlsStrategy.createSystemDefault())
                     .build(),

@@ -46,7 +46,7 @@ enum ClaimedTable {
                                 key)));
   }
 
-  /** Returns empty unless all of the INSERT's values up to the last key column are parameters. */
+  /** The INSERT's primary key values; empty unless they and all before them are parameters. */
   private Optional<Object[]> keyValues(String insertSql, Object... values) {
     String[] lists = insertSql.replaceAll("\\s", "").split("[()]", -1);
     List<String> columns = List.of(lists[1].split(",", -1));

@@ -8,7 +8,7 @@ import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 import java.io.Serializable;
 
-/** Reports each bean call from inside its transaction, so that separate commits are detected. */
+/** Reports bean calls to {@link CommitWatch}, which detects commits of inner transactions. */
 @Interceptor
 @EndsTransactions
 @Priority(Interceptor.Priority.LIBRARY_BEFORE)
@@ -16,7 +16,7 @@ class CommitInterceptor implements Serializable {
 
   private static final long serialVersionUID = 1L;
 
-  /** Null after the bean was passivated with its session. */
+  /** Null after the intercepted bean was passivated with its session. */
   @Inject private transient CommitWatch commitWatch;
 
   @AroundInvoke

@@ -5,7 +5,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 
-/** Produces the entity manager of the only persistence unit, or of the one in {@code web.xml}. */
+/** Produces the libraries' entity manager. With several persistence units, web.xml names one. */
 @Dependent
 class EntityManagerProducer {
 

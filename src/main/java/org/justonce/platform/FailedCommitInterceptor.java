@@ -16,9 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Wraps a failed commit in a {@link TransactionalException}. WildFly and Payara throw the checked
- * exception from methods that do not declare it, so that callers do not catch it. Since it runs
- * around the server's interceptor, it also restores the per-thread transaction state that Payara's
- * can corrupt.
+ * exception from methods that do not declare it, so that callers do not catch it. This class also
+ * restores the per-thread state that Payara's transaction interceptor can corrupt.
  */
 @Interceptor
 @EndsTransactions

@@ -9,9 +9,9 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Maps a REST method's exception to an RFC 9457 problem response; no other class does so. An
- * unexpected exception is logged with the problem's {@code instance}, and the caller learns nothing
- * else about it. The caller is told to retry only if a retry is harmless.
+ * Maps a REST method's exception to an RFC 9457 problem response. An unexpected exception is logged
+ * with the problem's {@code instance}, and the caller learns nothing else about it. The caller is
+ * told to retry only if a retry is harmless.
  */
 public final class FailureAnswer {
 

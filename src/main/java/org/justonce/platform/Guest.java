@@ -1,8 +1,7 @@
 package org.justonce.platform;
 
 /**
- * A marker: a bean of this type exists when Justonce runs as a library in another application. That
- * application's code outside Justonce's idempotency handling must behave as it does without the
- * library.
+ * A marker: a bean of this type exists when Justonce runs as a library in another application. The
+ * library must then leave that application's code outside idempotency handling unaffected.
  */
 public interface Guest {}

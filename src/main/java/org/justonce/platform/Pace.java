@@ -6,8 +6,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Backpressure on this node: delays idempotent operations while the relay, which sends their outbox
- * events to the broker, lags behind. The delay grows with the lag, so that both soon run at the
- * same rate.
+ * events to the broker, lags behind. The delay grows with the lag, up to 200 ms, so that the relay
+ * can keep up with the operations.
  */
 @NodeSingleton
 public class Pace {

@@ -28,7 +28,7 @@ public class PostponedChanges {
   }
 
   /**
-   * Announces that the caller will {@link #take} the postponed statements before the commit.
+   * Enables postponing in this transaction. The caller will {@link #take} the statements later.
    *
    * @return whether statements will be postponed; false for an embedded database
    */

@@ -17,7 +17,7 @@ import org.eclipse.microprofile.metrics.Tag;
 
 /**
  * Meters backed by the server's MicroProfile Metrics. On a server without it, counters are kept in
- * memory and nothing is exported, unless a CDI alternative replaces this bean.
+ * memory and nothing is exported, unless a CDI alternative provides other {@link Meters}.
  */
 @ApplicationScoped
 public class ServerMeters implements Meters {
@@ -63,7 +63,7 @@ public class ServerMeters implements Meters {
         new MetricID(metadata.getName(), tags), any -> new LongAdder());
   }
 
-  /** Null if Payara's metrics are switched off: the bean then exists, but cannot be created. */
+  /** Null if Payara's metrics are off: the registry bean then resolves, but cannot be created. */
   private synchronized MetricRegistry registry() {
     if (!isLookedUp) {
       isLookedUp = true;

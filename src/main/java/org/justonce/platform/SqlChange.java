@@ -4,14 +4,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A statement that changes rows.
+ * An SQL statement with its bind parameters, usually one that changes rows.
  *
  * @param sql without a semicolon at its end
  * @param values the bind parameters in order; null for NULL
  */
 public record SqlChange(String sql, List<Object> values) {
 
-  /** Creates a statement with these bind parameters. */
   public static SqlChange of(String sql, Object... values) {
     return new SqlChange(sql, Arrays.asList(values));
   }

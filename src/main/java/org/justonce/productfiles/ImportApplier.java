@@ -38,7 +38,7 @@ class ImportApplier {
     }
   }
 
-  /** Applies one batch of staged rows to the products. */
+  /** Applies one batch of the file's rows to the products. */
   interface BatchHandler {
     void apply(List<ProductLine> rows);
   }

@@ -17,7 +17,7 @@ import org.justonce.catalogue.StockLevel;
 import org.justonce.spreadsheet.TableProblem;
 import org.justonce.spreadsheet.TableSummary;
 
-/** Counts the changes, errors and warnings of a product import, and lists the first 100. */
+/** Counts the changes, errors and warnings of a product import, and lists the first 100 of each. */
 final class ImportReport {
 
   private static final int MAX_LISTED = 100;

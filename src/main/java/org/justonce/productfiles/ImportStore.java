@@ -91,8 +91,8 @@ class ImportStore {
   }
 
   /**
-   * Confirms a dry run (preview) so that it is applied, unless the preview has expired and its
-   * stock counts are stale. Transaction: mandatory.
+   * Confirms a dry run (preview) so that it is applied, unless it has expired, since its stock
+   * counts would be stale. Transaction: mandatory.
    *
    * @return whether the import is now being applied
    */

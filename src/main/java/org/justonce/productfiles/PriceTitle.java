@@ -31,7 +31,7 @@ record PriceTitle(List<String> currencies, boolean isInCents) {
       Pattern.compile(
           "|in|vk|each|perunit|gross|brutto|ttc|税込|tax(incl|included)|(incl|inkl)(tax|vat|mwst|ust)");
 
-  /** Finds a currency in prose. It is strict, because many ordinary words are currency codes. */
+  /** Finds a currency or "in cents" in prose; strict, since many words are also currency codes. */
   private static final Pattern UNIT_IN_TEXT =
       Pattern.compile(
           "\\p{Sc}|\\b(USD|EUR|GBP|CHF|JPY|CAD|AUD)\\b|(?<=\\bin )([A-Z]{3}|[Cc]ents?)\\b");

@@ -184,7 +184,7 @@ final class ProductRowParser {
 
   private String currency(Row row, Product existing) {
     Cell cell = row.cell(ProductColumns.CURRENCY);
-    String code = cell.isEmpty() ? null : normalizeCode(cell.text());
+    String code = cell.isEmpty() ? null : normalizeCurrencyCode(cell.text());
     if (code != null && !isCurrency(code)) {
       throw cell.problem(Code.OTHER_CURRENCY, "That is no currency. Write a code such as EUR.");
     }
@@ -207,7 +207,7 @@ final class ProductRowParser {
   }
 
   /** Converts to upper case, and full-width letters to ASCII. */
-  private static String normalizeCode(String text) {
+  private static String normalizeCurrencyCode(String text) {
     return Normalizer.normalize(text, Normalizer.Form.NFKC).toUpperCase(Locale.ROOT);
   }
 

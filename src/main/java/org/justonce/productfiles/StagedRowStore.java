@@ -23,7 +23,7 @@ class StagedRowStore {
 
   private static final int APPLY_BATCH_SIZE = 500;
   private static final int PURGE_BATCH_SIZE = 2_000;
-  private static final int MAX_DUPLICATES = 100;
+  private static final int MAX_REPORTED_DUPLICATES = 100;
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -88,7 +88,7 @@ class StagedRowStore {
                 SELECT sku, MIN(line), MAX(line) FROM product_import_row
                 WHERE import_id = ? GROUP BY sku HAVING COUNT(*) > 1 ORDER BY 2""")
             .setParameter(1, importId)
-            .setMaxResults(MAX_DUPLICATES)
+            .setMaxResults(MAX_REPORTED_DUPLICATES)
             .getResultList();
     return rows.stream()
         .map(Object[].class::cast)

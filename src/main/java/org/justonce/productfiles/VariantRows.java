@@ -30,8 +30,8 @@ final class VariantRows {
   }
 
   /**
-   * Gives the row the name of its handle, and removes the apostrophe that Shopify writes before a
-   * sku that is a number.
+   * Gives an unnamed row the product name of the preceding rows with the same handle, and removes
+   * the apostrophe that Shopify writes before a numeric SKU.
    */
   Row withNameOfHandle(Row row) {
     if (!row.text(ProductColumns.HANDLE).equals(handle)
@@ -68,7 +68,7 @@ final class VariantRows {
   }
 
   /**
-   * Gives a new product that has no name and no handle the name of the product above it.
+   * Gives a new product that still has no name the name of the product above it.
    *
    * @throws TableException if the user has not declared such rows to be variants
    */

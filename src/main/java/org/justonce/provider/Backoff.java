@@ -16,12 +16,12 @@ public final class Backoff {
 
   private Backoff() {}
 
-  /** The backoff of a provider equals the time it has been failing, so the delays double. */
+  /** The backoff of a provider: the time for which it has been failing, within 2 to 60 seconds. */
   static Duration after(Duration failingFor) {
     return Duration.ofSeconds(Math.min(MAX_SECONDS, Math.max(MIN_SECONDS, failingFor.toSeconds())));
   }
 
-  /** The backoff of a work item doubles with each attempt. */
+  /** The backoff of one task: it doubles up to a minute, and is 10 minutes from attempt 60 on. */
   public static Duration after(int attempts) {
     return attempts < MANY_ATTEMPTS ? after(Duration.ofSeconds(1L << attempts)) : LONG_BACKOFF;
   }

@@ -16,7 +16,7 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Stores each provider's installation id and event cursor, and whether it is failing or paused.
+ * Stores each payment provider's state: our id there, the polling cursor, and any failure.
  *
  * <p>Transaction: a new one, unless a method says otherwise.
  */
@@ -72,7 +72,7 @@ public class ProviderAccountStore {
   }
 
   public ProviderAccount findOrCreate(String provider) {
-    return readOrAdd(provider);
+    return readOrInsert(provider);
   }
 
   /** The provider's id of the payment that was opened there last; empty if there is none. */
@@ -83,24 +83,24 @@ public class ProviderAccountStore {
   /** The id with which this installation tags its payments. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
   public String installationId(String provider) {
-    return readOrAdd(provider).installationId();
+    return readOrInsert(provider).installationId();
   }
 
   /** Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
   public ProviderAccount findOrCreateInCallerTransaction(String provider) {
-    return readOrAdd(provider);
+    return readOrInsert(provider);
   }
 
   /** Locks the row until the transaction ends. Transaction: mandatory. */
   @Transactional(Transactional.TxType.MANDATORY)
   public void lock(String provider) {
-    readOrAdd(provider);
+    readOrInsert(provider);
     update(provider, "installation = installation");
   }
 
   /** A new account's event cursor starts at the provider's first payment attempt. */
-  private ProviderAccount readOrAdd(String provider) {
+  private ProviderAccount readOrInsert(String provider) {
     List<ProviderAccount> found = database.read(ACCOUNT, provider);
     if (found.isEmpty()) {
       database.insertIfAbsent(
@@ -140,7 +140,7 @@ public class ProviderAccountStore {
   public void recordFailure(String provider, String failure, boolean isRateLimit) {
     String resumesAt =
         isRateLimit
-            ? database.nowPlus(Backoff.after(readOrAdd(provider).failingFor()))
+            ? database.nowPlus(Backoff.after(readOrInsert(provider).failingFor()))
             : "CASE WHEN next_run_at > CURRENT_TIMESTAMP THEN next_run_at ELSE CURRENT_TIMESTAMP END";
     update(
         provider,
@@ -165,7 +165,7 @@ public class ProviderAccountStore {
   }
 
   public void recordWebhook(String provider, Instant at) {
-    Instant last = readOrAdd(provider).lastWebhookAt();
+    Instant last = readOrInsert(provider).lastWebhookAt();
     if (last == null || last.isBefore(at)) {
       update(provider, "last_webhook_at = ?", Timestamp.from(at));
     }

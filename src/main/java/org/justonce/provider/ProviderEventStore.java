@@ -135,7 +135,7 @@ public class ProviderEventStore {
     }
   }
 
-  /** Whether the inbox has this delivery. Transaction: mandatory. */
+  /** Whether this delivery was already processed. Transaction: mandatory. */
   public boolean isInInbox(Delivery delivery) {
     return !database
         .read(

@@ -4,8 +4,8 @@ import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.platform.Sha256;
 
 /**
- * Builds idempotency keys in the format that a provider accepts. Each attempt keeps the key that it
- * began with, even if the settings change.
+ * Builds idempotency keys in the format that a provider accepts. A payment attempt keeps the key
+ * that it began with, even if the settings change.
  *
  * <p>Source: draft-ietf-httpapi-idempotency-key-header, section 2.1, requires a quoted string; many
  * providers accept only an unquoted one.

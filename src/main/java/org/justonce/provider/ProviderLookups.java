@@ -14,7 +14,7 @@ import org.justonce.order.value.AuthorizationSnapshot;
  */
 public interface ProviderLookups {
 
-  /** The status of a hosted payment page at the provider. */
+  /** The state of a checkout session or authorization hold. ENDED means ended without payment. */
   enum PageState {
     OPEN,
     PROCESSING,
@@ -23,7 +23,7 @@ public interface ProviderLookups {
     ENDED
   }
 
-  /** The state of a payment page, and the event that reports this state if there is one. */
+  /** The state that a lookup found, and the event that reports this state if there is one. */
   record PaymentLookup(PageState state, Optional<WebhookResult.Verified> event) {
     public static final PaymentLookup OPEN = new PaymentLookup(PageState.OPEN, Optional.empty());
     public static final PaymentLookup PROCESSING =
@@ -42,7 +42,7 @@ public interface ProviderLookups {
    */
   record Events(List<WebhookResult.Verified> events, String cursor, boolean hasMore) {}
 
-  /** Looks up the payment that was opened under this id. */
+  /** Looks up the checkout session (the provider's hosted payment page) with this id. */
   PaymentLookup lookUpPage(String orderId, String paymentId)
       throws IOException, TimeoutException, InterruptedException;
 
@@ -53,7 +53,7 @@ public interface ProviderLookups {
   PaymentLookup lookUpHold(AuthorizationSnapshot hold)
       throws IOException, TimeoutException, InterruptedException;
 
-  /** Makes a page unpayable if it is still open; false when the provider cannot do that. */
+  /** Makes an open checkout session unpayable; false when the provider cannot do that. */
   boolean cancel(String paymentId) throws IOException, TimeoutException, InterruptedException;
 
   /** Returns an event with the current status of each refund of a payment. */

@@ -42,7 +42,7 @@ public sealed interface ProviderOutcome<T> {
     RATE_LIMITED,
     /** The provider will give this failure to each retry with the same key. */
     REPLAYED_FAILURE,
-    /** The failure, such as a 404, concerns one page or payment and not the whole provider. */
+    /** The failure, such as a 404, concerns one payment or refund and not the whole provider. */
     ITEM_FAILURE,
     FAILURE
   }

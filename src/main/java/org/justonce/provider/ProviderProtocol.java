@@ -54,9 +54,7 @@ public interface ProviderProtocol {
   ProviderPayment open(ProviderSettings provider, CheckoutRequest request)
       throws IOException, TimeoutException, InterruptedException;
 
-  /**
-   * Makes a refund, or returns the earlier refund with its {@link ProviderKeyFormat#ofRefund key}.
-   */
+  /** Makes a refund, or returns the earlier refund with the same idempotency key. */
   ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
       throws IOException, TimeoutException, InterruptedException;
 

@@ -123,7 +123,7 @@ public class OrdersListener implements MessageListener {
     return new CommandResult.Rejected(Problem.of(refusal.problem(), refusal.detail()));
   }
 
-  /** The same listener as a CDI bean, through which the queue is monitored, or polled. */
+  /** The listener as a CDI bean, for the code that monitors the queue or polls it for messages. */
   @ApplicationScoped
   static class Reader extends OrdersListener implements QueueReader {
     @Override

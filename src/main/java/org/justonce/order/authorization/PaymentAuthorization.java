@@ -18,8 +18,8 @@ import org.justonce.order.value.PaymentFact;
 
 /**
  * An authorization hold: money that a provider holds for an order. It is captured once, released,
- * or expires. A capture that fails leaves it held, and the provider's report of captured money
- * counts in any status. It is changed under the lock of its order.
+ * or expires. A capture that fails leaves it held, and a capture that the provider reports is
+ * accepted in any status. A hold is changed under the lock of its order.
  */
 @Entity
 @Table(name = "payment_authorization")
@@ -209,11 +209,11 @@ public class PaymentAuthorization {
         && (providerRef.equals(payment.providerRef()) || paymentRef.equals(payment.providerRef()));
   }
 
-  /** Whether the provider knows this hold by the given page id; false for null. */
-  public boolean isOnPage(String providerName, String page) {
+  /** Whether this hold came from the hosted checkout page with this id; false for null. */
+  public boolean isOnPage(String providerName, String checkoutId) {
     return provider.equals(providerName)
-        && page != null
-        && (page.equals(pageId) || page.equals(providerRef));
+        && checkoutId != null
+        && (checkoutId.equals(pageId) || checkoutId.equals(providerRef));
   }
 
   public boolean hasAmount(long totalMinor, String orderCurrency) {
@@ -232,8 +232,8 @@ public class PaymentAuthorization {
   }
 
   /** Whether the status and idempotency key are the same as in this snapshot. */
-  public boolean isUnchangedSince(AuthorizationSnapshot request) {
-    return is(request.status()) && keyNumber == request.keyNumber();
+  public boolean isUnchangedSince(AuthorizationSnapshot snapshot) {
+    return is(snapshot.status()) && keyNumber == snapshot.keyNumber();
   }
 
   public boolean wasAttachedToOrder() {

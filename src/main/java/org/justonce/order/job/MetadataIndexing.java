@@ -41,7 +41,7 @@ public class MetadataIndexing {
     }
   }
 
-  /** Indexes the orders older than the commit margin, and in a node's first run all orders. */
+  /** Indexes missing orders. After a node's first run, it skips those within the commit margin. */
   public synchronized void catchUp(Instant now) {
     Instant cutoff = now.minus(COMMIT_MARGIN);
     for (String metadataKey : index.searchableKeys()) {

@@ -33,7 +33,7 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.security.CurrentCaller;
 
-/** Lists orders for API and console. Rows are limited to the current caller's tenant. */
+/** Lists orders for API and console. The instance methods return only the caller's orders. */
 @ApplicationScoped
 @Transactional(dontRollbackOn = ProblemException.class)
 public class OrderList {
@@ -73,7 +73,7 @@ public class OrderList {
     /** The card authorization expires within a day. */
     LAPSING;
 
-    /** Whether so few orders match that the state is more selective than the total. */
+    /** Whether this state narrows a search more than a filter by the order's total does. */
     public boolean isSelective() {
       return this != PAID;
     }

@@ -91,7 +91,7 @@ public class PaymentList {
 
   /** Returns the newest payments of this amount for an unknown order. Transaction: required. */
   public List<PaymentView> findWithUnknownOrder(
-      long amountMinor, String currency, TimeRange span, int limit) {
+      long amountMinor, String currency, TimeRange period, int limit) {
     return readVisible(
         new Paging(Sort.NEWEST, null, limit),
         () ->
@@ -100,7 +100,7 @@ public class PaymentList {
                 .and("reason = ?", "order-not-found")
                 .and("currency = ?", currency)
                 .and("amount_minor = ?", amountMinor)
-                .within(span));
+                .within(period));
   }
 
   /**

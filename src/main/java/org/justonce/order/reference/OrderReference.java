@@ -38,7 +38,6 @@ public class OrderReference {
     return orderId;
   }
 
-  /** The composite primary key. */
   public static class Key implements Serializable {
 
     private static final long serialVersionUID = 1L;

@@ -33,12 +33,12 @@ public record DailyTotals(
     this(day, provider, currency, Map.of(), 0);
   }
 
-  public BigInteger sum(ReportColumn figure) {
-    return figure == ReportColumn.RECEIVED
+  public BigInteger sum(ReportColumn column) {
+    return column == ReportColumn.RECEIVED
         ? sum(ReportColumn.APPLIED)
             .add(sum(ReportColumn.UNAPPLIED))
             .add(sum(ReportColumn.UNAPPLIED_REFUNDED))
-        : sums.getOrDefault(figure, BigInteger.ZERO);
+        : sums.getOrDefault(column, BigInteger.ZERO);
   }
 
   /** Returns the payments received minus refunds and disputes, in minor units. */
@@ -51,7 +51,7 @@ public record DailyTotals(
   DailyTotals plus(Map<ReportColumn, BigInteger> moreSums, long moreUnreadable) {
     Map<ReportColumn, BigInteger> newSums = new EnumMap<>(ReportColumn.class);
     newSums.putAll(sums);
-    moreSums.forEach((figure, sum) -> newSums.merge(figure, sum, BigInteger::add));
+    moreSums.forEach((column, sum) -> newSums.merge(column, sum, BigInteger::add));
     return new DailyTotals(day, provider, currency, newSums, unreadable + moreUnreadable);
   }
 
@@ -72,8 +72,8 @@ public record DailyTotals(
             .add("day", day.toString())
             .add("provider", provider)
             .add("currency", NullableText.of(currency));
-    for (ReportColumn figure : ReportColumn.values()) {
-      json.add(figure.jsonName() + "Minor", sum(figure));
+    for (ReportColumn column : ReportColumn.values()) {
+      json.add(column.jsonName() + "Minor", sum(column));
     }
     return json.add("unreadable", unreadable).build();
   }

@@ -24,9 +24,9 @@ public enum MovementState {
   private final String type;
   private final ReportColumn reportColumn;
 
-  MovementState(String type, ReportColumn figure) {
+  MovementState(String type, ReportColumn reportColumn) {
     this.type = type;
-    this.reportColumn = figure;
+    this.reportColumn = reportColumn;
   }
 
   /** Returns "payment", "refund" or "dispute". */

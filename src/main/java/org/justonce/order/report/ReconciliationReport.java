@@ -112,15 +112,15 @@ public class ReconciliationReport {
           key,
           currency == null
               ? subtotal.plus(Map.of(), ((Number) row[3]).longValue())
-              : subtotal.plus(asFigure((String) row[2], toBigInteger(row[4])), 0));
+              : subtotal.plus(sumByColumn((String) row[2], toBigInteger(row[4])), 0));
     }
     return List.copyOf(totals.values());
   }
 
-  private static Map<ReportColumn, BigInteger> asFigure(String state, BigInteger sum) {
+  private static Map<ReportColumn, BigInteger> sumByColumn(String state, BigInteger sum) {
     return MovementState.valueOf(state)
         .reportColumn()
-        .map(figure -> Map.of(figure, sum))
+        .map(column -> Map.of(column, sum))
         .orElse(Map.of());
   }
 
@@ -191,7 +191,7 @@ public class ReconciliationReport {
 
   private List<ReconciliationCheck> check(Instant from, Instant to) {
     database.limitStatements();
-    awaitWriters();
+    lockOutWriters();
     List<ReconciliationCheck> checks = new ArrayList<>();
     String sql = BALANCE_CHECK + database.ofOneMoment();
     for (Object[] row : rows(query(sql, from, to, TenantScope.ALL))) {
@@ -204,13 +204,13 @@ public class ReconciliationReport {
         MovementState.valueOf((String) row[1])
             .reportColumn()
             .filter(
-                figure ->
-                    figure != ReportColumn.UNAPPLIED && figure != ReportColumn.UNAPPLIED_REFUNDED)
+                column ->
+                    column != ReportColumn.UNAPPLIED && column != ReportColumn.UNAPPLIED_REFUNDED)
             .map(
-                figure ->
+                column ->
                     new ReconciliationCheck(
                         currency,
-                        figure,
+                        column,
                         toBigInteger(row[2]),
                         toBigInteger(row[3]),
                         BigInteger.ZERO))
@@ -227,14 +227,14 @@ public class ReconciliationReport {
    * <p>Products are locked first to avoid a deadlock: readers of orders queue behind the waiting
    * check, and one of them may hold a product that the writer ahead of the check needs.
    */
-  private void awaitWriters() {
+  private void lockOutWriters() {
     database.holdStill("product", "customer_order");
   }
 
   private static ReconciliationCheck checkWithOrderSum(
-      String currency, ReportColumn figure, Object sum) {
+      String currency, ReportColumn column, Object sum) {
     return new ReconciliationCheck(
-        currency, figure, BigInteger.ZERO, BigInteger.ZERO, toBigInteger(sum));
+        currency, column, BigInteger.ZERO, BigInteger.ZERO, toBigInteger(sum));
   }
 
   private static BigInteger toBigInteger(Object sum) {

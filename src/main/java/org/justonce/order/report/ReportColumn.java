@@ -18,9 +18,9 @@ public enum ReportColumn {
   private final String jsonName;
   private final String title;
 
-  ReportColumn(String wireName, String title) {
+  ReportColumn(String jsonName, String title) {
     this.title = title;
-    this.jsonName = wireName;
+    this.jsonName = jsonName;
   }
 
   public String title() {

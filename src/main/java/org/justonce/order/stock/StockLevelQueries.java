@@ -101,15 +101,15 @@ public class StockLevelQueries implements StockLevels {
     return levels;
   }
 
-  /** Derby locks a row that it found by key for as long as the cursor is on that row. */
+  /** For Derby, whose cursor keeps each product locked while its reserved units are counted. */
   private Map<String, StockLevel> oneByOne(Collection<String> skus) {
     Map<String, StockLevel> levels = new HashMap<>();
     for (String sku : skus) {
-      SqlQuery<StockLevel> lockingQuery =
+      SqlQuery<StockLevel> levelQuery =
           new SqlQuery<>(
               "SELECT available, opening + moved FROM product WHERE sku = ?",
               row -> level(row.getLong(1), reservedUnits(sku), row.getObject(2)));
-      database.read(lockingQuery, sku).forEach(level -> levels.put(sku, level));
+      database.read(levelQuery, sku).forEach(level -> levels.put(sku, level));
     }
     return levels;
   }
@@ -144,7 +144,7 @@ public class StockLevelQueries implements StockLevels {
     return ((Number) column).longValue();
   }
 
-  /** Static, so that the job calls this bean through its proxy, which begins the transactions. */
+  /** Static, so that the job calls the CDI proxy {@code levels}, which begins the transactions. */
   static void schedule(@Observes JobSchedule jobs, StockLevelQueries levels) {
     jobs.every(
         Duration.ofSeconds(10),

@@ -10,7 +10,7 @@ import java.time.Instant;
  */
 public record AuthorizationFact(PaymentFact payment, String pageId, Instant captureBefore) {
 
-  public AuthorizationFact withPageId(String page) {
-    return new AuthorizationFact(payment, page, captureBefore);
+  public AuthorizationFact withPageId(String newPageId) {
+    return new AuthorizationFact(payment, newPageId, captureBefore);
   }
 }

@@ -35,7 +35,7 @@ public class Deadlines {
   @Enumerated(EnumType.STRING)
   private ProviderWait providerWait;
 
-  /** The postponed expiry; null until postponed, and {@link #NEVER} while money is on hold. */
+  /** The postponed expiry; null until postponed, {@link #NEVER} during a card authorization. */
   @Column(name = "held_until")
   private Instant heldUntil;
 

@@ -11,7 +11,7 @@ public enum DuplicateRequest implements Outcome {
   REFUND_ALREADY_REQUESTED,
   CAPTURE_ALREADY_REQUESTED;
 
-  /** The metric group. It differs from {@code domain}, whose counters must count only payments. */
+  /** The metric group. These outcomes have their own, as group "domain" counts only payments. */
   @Override
   public String layer() {
     return "domain_requests";

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.platform.StoredText;
 
-/** Validates the key-value strings that a shop attaches to an order for its own use. */
+/** Reads and validates the key-value strings that a shop attaches to an order for its own use. */
 final class Metadata {
 
   private static final int MAX_FIELDS = 20;

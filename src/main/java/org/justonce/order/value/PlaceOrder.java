@@ -96,7 +96,6 @@ public record PlaceOrder(
     return command;
   }
 
-  /** The lines that name a product. */
   public List<Line> productLines() {
     return lines.stream().filter(line -> line.sku() != null).toList();
   }

@@ -46,7 +46,7 @@ public class ProviderTenants {
                     "The provider " + provider + " is not for the tenant " + tenant + "."));
   }
 
-  /** The one tenant that the provider serves, if it serves no other. */
+  /** The provider's tenant, if the setting names exactly one. */
   public Optional<String> soleTenant(String provider) {
     return byProvider.get(provider).filter(tenants -> tenants.size() == 1).map(list -> list.get(0));
   }

@@ -36,7 +36,7 @@ public class CheckoutSessionStore {
       (a.ended_at IS NOT NULL OR o.status <> 'INVENTORY_RESERVED' OR o.expires_at <= CURRENT_TIMESTAMP
         OR a.amount_minor <> o.total_minor - COALESCE(o.paid_minor, 0) OR o.authorization_status IN ('HELD', 'CAPTURING'))""";
 
-  private static final String PAGES =
+  private static final String SELECT_PAGES =
       """
       SELECT a.order_id, a.provider, COALESCE(a.provider_payment_id, r.provider_payment_id),
         CASE WHEN %s THEN 0 ELSE 1 END
@@ -78,7 +78,7 @@ public class CheckoutSessionStore {
   private List<PaymentPage> read(String condition, Object... values) {
     return database
         .readWithoutWaiting(
-            PAGES + condition,
+            SELECT_PAGES + condition,
             row ->
                 new PaymentPage(
                     row.getString(1),
@@ -113,7 +113,7 @@ public class CheckoutSessionStore {
   }
 
   /**
-   * Ends the open page if this payment certainly came from it, so it need not be polled.
+   * Ends the open page's attempt and its polling, if this payment certainly came from that page.
    *
    * <p>Transaction: mandatory, the one in which the payment settled its order.
    *
@@ -163,11 +163,11 @@ public class CheckoutSessionStore {
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public void recordAuthorized(String orderId, String provider, String page) {
-    Optional<PaymentAttempt> pageAttempt = lock(orderId, provider, page);
-    pageAttempt
+    Optional<PaymentAttempt> checkoutAttempt = lock(orderId, provider, page);
+    checkoutAttempt
         .filter(attempt -> !attempt.isEnded())
         .ifPresent(attempt -> store.end(attempt, page, "authorized"));
-    pageAttempt.ifPresent(attempt -> updatePolling(attempt, false));
+    checkoutAttempt.ifPresent(attempt -> updatePolling(attempt, false));
   }
 
   private void updatePolling(PaymentAttempt attempt, boolean isStillPayable) {
@@ -191,9 +191,9 @@ public class CheckoutSessionStore {
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public boolean recordProcessing(PaymentEvent.Processing payment, Arrival arrival) {
-    Optional<PaymentAttempt> pageAttempt =
+    Optional<PaymentAttempt> checkoutAttempt =
         lock(payment.orderId(), payment.provider(), payment.providerRef());
-    pageAttempt
+    checkoutAttempt
         .filter(attempt -> !attempt.isProcessing() && (attempt.isPolled() || !attempt.isEnded()))
         .ifPresent(
             attempt -> {
@@ -209,7 +209,7 @@ public class CheckoutSessionStore {
                       arrival));
               orders.awaitProvider(payment.orderId(), ProviderWait.PROCESSING);
             });
-    return pageAttempt.isPresent();
+    return checkoutAttempt.isPresent();
   }
 
   private Optional<PaymentAttempt> lock(String orderId, String provider, String paymentId) {

@@ -49,7 +49,7 @@ public class PaymentAttempt {
   @Column(name = "end_reason")
   private String endReason;
 
-  /** When the payment page was last polled; null unless the page is being polled. */
+  /** When the provider's hosted checkout page was last polled; null unless it is being polled. */
   @Column(name = "checked_at")
   private Instant checkedAt;
 
@@ -130,7 +130,7 @@ public class PaymentAttempt {
     endedAt = now;
   }
 
-  /** Keeps polling the payment page; the next poll is timed from {@code now}. */
+  /** Starts or continues polling the checkout page; the next poll is timed from {@code now}. */
   void keepPolling(Instant now) {
     checkedAt = now;
   }
@@ -165,7 +165,6 @@ public class PaymentAttempt {
     return provider;
   }
 
-  /** The composite primary key. */
   public static class Key implements Serializable {
 
     private static final long serialVersionUID = 1L;

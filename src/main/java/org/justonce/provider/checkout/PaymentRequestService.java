@@ -12,11 +12,11 @@ import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.RejectedByProviderException;
 
-/** Opens payments at providers. */
+/** Opens payments: asks a provider for a hosted checkout page on which the customer pays. */
 @ApplicationScoped
 public class PaymentRequestService {
 
-  /** A provider may reject an attempt of this age merely for the timestamps in its request. */
+  /** A rejected attempt of this age is replaced at once, as its old timestamps may be at fault. */
   private static final Duration STALE_AFTER = Duration.ofMinutes(1);
 
   private PaymentRequests requests;

@@ -7,7 +7,7 @@ import org.justonce.provider.ProviderPayment;
 /** The state of an order's payment request at one provider. */
 public sealed interface PaymentRequestState {
 
-  /** The provider has opened the payment. */
+  /** The provider has created a checkout session, in which the customer can pay. */
   record Opened(ProviderPayment payment) implements PaymentRequestState {}
 
   /** The attempt must still be sent to the provider, to open a payment for the amount due. */

@@ -15,8 +15,8 @@ import org.justonce.platform.StoredInstant;
 import org.justonce.provider.ProviderPayment;
 
 /**
- * Stores payment attempts, and the payments that are open at providers. All methods join the
- * caller's transaction, which must lock the order before it changes anything.
+ * Stores payment attempts, and their open payments (providers' checkout sessions). All methods join
+ * the caller's transaction, which must lock the order before it changes anything.
  */
 @ApplicationScoped
 public class PaymentRequestStore {

@@ -19,8 +19,8 @@ import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.ProviderProblem;
 
 /**
- * Begins and ends payment attempts. An order has at most one open payment per provider, which
- * belongs to one attempt and ends with it. Each change is made under the order's row lock.
+ * Begins and ends payment attempts. An order has at most one open payment (checkout session) per
+ * provider, which ends with its attempt. Each change is made under the order's row lock.
  */
 @ApplicationScoped
 public class PaymentRequests {
@@ -71,7 +71,7 @@ public class PaymentRequests {
     Attempts current = loadAttempts(orderId, provider.name());
     if (current.hasActive() && !current.attempt().isForAmount(due.amountMinor())) {
       String reason = "amount-changed";
-      orders.addNote(orderId, current.note(provider.name(), reason));
+      orders.addNote(orderId, current.attemptEndedNote(provider.name(), reason));
       store.end(current.attempt(), current.openPaymentId(), reason);
       current = loadAttempts(orderId, provider.name());
     }
@@ -126,8 +126,8 @@ public class PaymentRequests {
     if (current.attempt().number() != attempt.number()) {
       throw concurrentChange();
     }
-    if (current.hasEnded(payment.id())) {
-      // The provider deduplicates by order, not by key, so the customer retries on the same page.
+    if (current.anyHasPaymentId(payment.id())) {
+      // The provider deduplicates by order, not by key, and returned an ended attempt's payment.
       store.end(current.attempt(), payment.id(), "same-payment");
       return new PaymentRequestState.Opened(payment);
     }
@@ -163,17 +163,17 @@ public class PaymentRequests {
   @Transactional
   public boolean endPayment(String orderId, String provider, String paymentId, HistoryNote note) {
     orders.lockDue(TenantScope.ALL, orderId);
-    Optional<PaymentAttempt> pageAttempt = store.attemptOf(orderId, provider, paymentId);
-    if (pageAttempt.filter(PaymentAttempt::isPolled).isPresent()) {
-      pageAttempt.get().stopPolling();
+    Optional<PaymentAttempt> matchingAttempt = store.attemptOf(orderId, provider, paymentId);
+    if (matchingAttempt.filter(PaymentAttempt::isPolled).isPresent()) {
+      matchingAttempt.get().stopPolling();
       orders.awaitProvider(orderId, store.providerWait(orderId));
     }
-    if (pageAttempt.filter(each -> each.hasEndReason(note.type())).isEmpty()
+    if (matchingAttempt.filter(each -> each.hasEndReason(note.type())).isEmpty()
         && !orders.addNote(orderId, note)) {
       return false;
     }
     Attempts current = loadAttempts(orderId, provider);
-    if (current.hasEnded(paymentId)) {
+    if (current.anyHasPaymentId(paymentId)) {
       return true;
     }
     if (paymentId.equals(current.openPaymentId())) {
@@ -263,11 +263,11 @@ public class PaymentRequests {
       return open == null ? null : open.id();
     }
 
-    boolean hasEnded(String paymentId) {
+    boolean anyHasPaymentId(String paymentId) {
       return all.stream().anyMatch(each -> each.hasPaymentId(paymentId));
     }
 
-    HistoryNote note(String provider, String reason) {
+    HistoryNote attemptEndedNote(String provider, String reason) {
       return new HistoryNote(ATTEMPT_ENDED, provider, openPaymentId(), reason, Arrival.byApi());
     }
   }

@@ -45,29 +45,29 @@ final class GenericLookups implements ProviderLookups {
   @Override
   public PaymentLookup lookUpPage(String orderId, String paymentId)
       throws IOException, TimeoutException, InterruptedException {
-    return page(orderId, paymentId, ProviderPayment.document(send("GET", paymentId, "")));
+    return toLookup(orderId, paymentId, ProviderPayment.document(send("GET", paymentId, "")));
   }
 
-  private static PaymentLookup page(String orderId, String paymentId, RequestDocument page)
+  private static PaymentLookup toLookup(String orderId, String paymentId, RequestDocument body)
       throws IOException {
-    String status = status(page);
+    String status = status(body);
     JsonObjectBuilder data =
         JSON.createObjectBuilder().add("orderId", orderId).add("providerRef", paymentId);
     return switch (status) {
       case "open" -> PaymentLookup.OPEN;
       case "processing" ->
-          new PaymentLookup(PageState.PROCESSING, event("payment.processing", data, page));
+          new PaymentLookup(PageState.PROCESSING, event("payment.processing", data, body));
       case "failed", "expired", "cancelled" ->
-          new PaymentLookup(PageState.ENDED, event("payment." + status, data, page));
+          new PaymentLookup(PageState.ENDED, event("payment." + status, data, body));
       case "authorized" ->
           new PaymentLookup(
               PageState.AUTHORIZED,
               event(
                   PaymentEventReader.AUTHORIZED,
-                  paymentFields(orderId, paymentId, page)
-                      .add("captureBefore", NullableText.of(page.optionalText("captureBefore"))),
-                  page));
-      case "paid" -> new PaymentLookup(PageState.PAID, settledEvent(orderId, paymentId, page));
+                  paymentFields(orderId, paymentId, body)
+                      .add("captureBefore", NullableText.of(body.optionalText("captureBefore"))),
+                  body));
+      case "paid" -> new PaymentLookup(PageState.PAID, settledEvent(orderId, paymentId, body));
       default ->
           throw new IOException(
               "status must be open, processing, authorized, paid, failed, expired or cancelled.");
@@ -96,9 +96,9 @@ final class GenericLookups implements ProviderLookups {
   public PaymentLookup lookUpHold(AuthorizationSnapshot hold)
       throws IOException, TimeoutException, InterruptedException {
     RequestDocument response = ProviderPayment.document(send("GET", hold.paymentId(), ""));
-    PaymentLookup page = page(hold.orderId(), hold.paymentId(), response);
-    return switch (page.state()) {
-      case AUTHORIZED, PAID -> page;
+    PaymentLookup lookup = toLookup(hold.orderId(), hold.paymentId(), response);
+    return switch (lookup.state()) {
+      case AUTHORIZED, PAID -> lookup;
       case ENDED ->
           new PaymentLookup(
               PageState.ENDED,

@@ -66,7 +66,7 @@ public class GenericProtocol implements ProviderProtocol {
   }
 
   @Override
-  public void configure(Collection<ProviderSettings> providers, Duration tolerance) {
+  public void configure(Collection<ProviderSettings> providers, Duration maxSignatureAge) {
     Map<String, List<WebhookSecret>> secrets = new TreeMap<>();
     for (ProviderSettings provider : providers) {
       provider.requireUrlOrSecrets();
@@ -77,7 +77,7 @@ public class GenericProtocol implements ProviderProtocol {
           "A payment provider uses the published development secret (webhook-secrets)",
           "Use another secret");
     }
-    verifier = new WebhookVerifier(secrets, tolerance, StoredInstant::now);
+    verifier = new WebhookVerifier(secrets, maxSignatureAge, StoredInstant::now);
   }
 
   @Override

@@ -16,7 +16,7 @@ import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
 import org.justonce.provider.checkout.CheckoutSessionStore;
 
-/** Applies providers' events to authorization holds, in the transaction of the inbox entry. */
+/** Applies providers' events to card authorization holds, in the caller's transaction. */
 @ApplicationScoped
 public class AuthorizationEvents {
 
@@ -58,20 +58,20 @@ public class AuthorizationEvents {
 
   private void recordHold(AuthorizationFact fact, Arrival arrival) {
     PaymentFact payment = fact.payment();
-    List<String> pageIds = checkouts.pageIdsOf(payment.orderId(), payment.provider());
-    String likelyPageId =
-        pageIds.contains(payment.providerRef())
+    List<String> checkoutIds = checkouts.pageIdsOf(payment.orderId(), payment.provider());
+    String likelyCheckoutId =
+        checkoutIds.contains(payment.providerRef())
             ? payment.providerRef()
-            : pageIds.size() == 1 ? pageIds.get(0) : null;
-    authorizations.recordHold(fact, likelyPageId, arrival);
-    Optional.ofNullable(fact.pageId() == null ? likelyPageId : fact.pageId())
+            : checkoutIds.size() == 1 ? checkoutIds.get(0) : null;
+    authorizations.recordHold(fact, likelyCheckoutId, arrival);
+    Optional.ofNullable(fact.pageId() == null ? likelyCheckoutId : fact.pageId())
         .ifPresent(
             pageId -> checkouts.recordAuthorized(payment.orderId(), payment.provider(), pageId));
   }
 
   /**
    * Links a payment to the hold that it captures, before the payment is booked. Only an event with
-   * a checkout page's id or a capture time is considered, so other payments cost no query.
+   * a hosted checkout page's id or a capture time is considered, so other payments cost no query.
    */
   void linkCapture(PaymentEvent event, String body, BooleanSupplier hasOurInstallationId) {
     if (event instanceof PaymentEvent.Settled settled
@@ -79,12 +79,12 @@ public class AuthorizationEvents {
         && isManagedHere(settled.fact())) {
       PaymentFact payment = settled.fact();
       String pageId = PaymentEventReader.page(body).orElse(null);
-      boolean isOwnPage =
+      boolean isOurCheckout =
           pageId == null
               ? hasOurInstallationId.getAsBoolean()
               : checkouts.pageIdsOf(payment.orderId(), payment.provider()).contains(pageId);
       authorizations.linkCapture(
-          payment, pageId, PaymentEventReader.madeAt(body).orElse(null), isOwnPage);
+          payment, pageId, PaymentEventReader.madeAt(body).orElse(null), isOurCheckout);
     }
   }
 

@@ -37,7 +37,7 @@ record DeliveryOutcome(Kind kind, Optional<String> reason, String detail) {
     UNAPPLIED,
     /** The event is not a payment, and was recorded in its order's history. */
     NOTED,
-    /** The event had no effect. It is stored for an operator unless it was redundant. */
+    /** The event was redundant, or was unexpected and is stored for an operator. */
     IGNORED
   }
 

@@ -138,7 +138,7 @@ public class PaymentDeliveries {
                   .filter(ownedEvent -> ownedEvent.equals(event) || !isRecorded(ownedEvent))
                   .map(
                       ownedEvent ->
-                          applyLookup(
+                          applyPolledEvent(
                               provider,
                               ownedEvent,
                               delivery,
@@ -152,12 +152,12 @@ public class PaymentDeliveries {
         && unappliedPayments.isRecorded(settled.fact());
   }
 
-  private DeliveryOutcome applyLookup(
-      String provider, PaymentEvent event, Delivery delivery, boolean wasMissed) {
+  private DeliveryOutcome applyPolledEvent(
+      String provider, PaymentEvent event, Delivery delivery, boolean isWebhookMissed) {
     DeliveryOutcome outcome = apply(provider, event, delivery, Door.CALLBACK);
     event
         .typeOfMoney()
-        .filter(type -> wasMissed)
+        .filter(type -> isWebhookMissed)
         .ifPresent(type -> events.record(provider, delivery, Reason.WEBHOOK_MISSED, type));
     return outcome;
   }
@@ -191,7 +191,7 @@ public class PaymentDeliveries {
     if (event instanceof PaymentEvent.Processing processing) {
       return checkouts.recordProcessing(processing, arrival.withoutEvent())
           ? DeliveryOutcome.NOTED
-          : recordUnknownPage(processing.provider(), "payment.processing", delivery, channel);
+          : recordUnmatchedEvent(processing.provider(), "payment.processing", delivery, channel);
     }
     if (event instanceof PaymentEvent.GivenBack reversal) {
       return applyReversal(reversal.fact(), delivery, arrival.withoutEvent());
@@ -238,7 +238,7 @@ public class PaymentDeliveries {
             || holds.hasActiveHold(payment);
     return isOurs && holds.tryApply(event, arrival)
         ? DeliveryOutcome.NOTED
-        : recordUnknownPage(payment.provider(), event.type(), delivery, arrival.door());
+        : recordUnmatchedEvent(payment.provider(), event.type(), delivery, arrival.door());
   }
 
   private DeliveryOutcome endAttempt(PaymentEvent.Ended ended, Delivery delivery, Arrival arrival) {
@@ -252,10 +252,10 @@ public class PaymentDeliveries {
     if (requests.endPayment(ended.orderId(), ended.provider(), ended.providerRef(), note)) {
       return DeliveryOutcome.NOTED;
     }
-    return recordUnknownPage(ended.provider(), ended.type(), delivery, arrival.door());
+    return recordUnmatchedEvent(ended.provider(), ended.type(), delivery, arrival.door());
   }
 
-  private DeliveryOutcome recordUnknownPage(
+  private DeliveryOutcome recordUnmatchedEvent(
       String provider, String type, Delivery delivery, Door channel) {
     if (isOfOtherApplication(provider, delivery, channel)) {
       return DeliveryOutcome.REDUNDANT;

@@ -109,7 +109,9 @@ public class SharedAccounts {
                     candidates.stream()
                         .filter(name -> holds.findOrderId(fact.payment().at(name)).isPresent())
                         .findFirst())
-            .or(() -> candidates.stream().filter(name -> hasRefunds(name, paymentRef)).findFirst())
+            .or(
+                () ->
+                    candidates.stream().filter(name -> hasReversals(name, paymentRef)).findFirst())
             .orElse(fact.payment().provider());
     moveReversals(paymentRef, owner, candidates);
     // The order's event id includes the provider, so name no order until the owner is certain.
@@ -163,20 +165,20 @@ public class SharedAccounts {
         == 1;
   }
 
-  private boolean hasRefunds(String provider, String paymentRef) {
-    String rows =
+  private boolean hasReversals(String provider, String paymentRef) {
+    String sql =
         """
         SELECT 1 FROM money_back WHERE provider = ? AND provider_ref = ?
         UNION ALL SELECT 1 FROM pending_refund WHERE provider = ? AND provider_ref = ?""";
     return !database
-        .readWithoutWaiting(rows, row -> true, provider, paymentRef, provider, paymentRef)
+        .readWithoutWaiting(sql, row -> true, provider, paymentRef, provider, paymentRef)
         .isEmpty();
   }
 
   /** Gives the owner the refunds and disputes that other providers reported before the payment. */
   private void moveReversals(String paymentRef, String owner, List<String> candidates) {
     for (String other : candidates) {
-      if (!other.equals(owner) && hasRefunds(other, paymentRef)) {
+      if (!other.equals(owner) && hasReversals(other, paymentRef)) {
         for (String table : List.of("money_back", "pending_refund")) {
           database.execute(
               """

@@ -34,7 +34,7 @@ class AuthorizationSender {
   /** A release is abandoned this long after the hold expired. Webhook retries end by then too. */
   private static final Duration RELEASE_TIMEOUT = Duration.ofDays(3);
 
-  /** A hold is looked up again after its age divided by this number. */
+  /** A hold's lookup interval is its age divided by this, between the poll interval and 1 hour. */
   private static final int AGE_DIVISOR = 10;
 
   private CaptureService captures;
@@ -56,26 +56,26 @@ class AuthorizationSender {
    * @return done, unless the attempt must be retried
    */
   ProviderOutcome<?> attempt(PaymentProvider provider, String orderId) {
-    Map<String, ProviderOutcome<ProviderLookups.PaymentLookup>> lookup = new HashMap<>();
+    Map<String, ProviderOutcome<ProviderLookups.PaymentLookup>> lookups = new HashMap<>();
     captures
         .activeHolds(orderId, provider.name())
-        .forEach(hold -> lookup.put(hold.id(), lookUp(provider, hold)));
+        .forEach(hold -> lookups.put(hold.id(), lookUpAndBook(provider, hold)));
     ProviderOutcome<?> result = ProviderOutcome.success();
     for (AuthorizationSnapshot hold : captures.activeHolds(orderId, provider.name())) {
       ProviderOutcome<?> outcome =
-          lookup.containsKey(hold.id())
-              ? captureOrRelease(provider, hold, lookup.get(hold.id()))
+          lookups.containsKey(hold.id())
+              ? captureOrRelease(provider, hold, lookups.get(hold.id()))
               : result;
       result = outcome.resultIfDone().isPresent() ? result : outcome;
     }
     return result;
   }
 
-  /** Looks up an order's holds without capturing or releasing; returns the first failure. */
+  /** Looks up an order's holds and books their state; returns the first failure, or success. */
   ProviderOutcome<?> lookUp(PaymentProvider provider, String orderId) {
     List<ProviderOutcome<ProviderLookups.PaymentLookup>> lookups =
         captures.activeHolds(orderId, provider.name()).stream()
-            .map(hold -> lookUp(provider, hold))
+            .map(hold -> lookUpAndBook(provider, hold))
             .toList();
     return lookups.stream()
         .filter(lookup -> lookup.resultIfDone().isEmpty())
@@ -84,17 +84,17 @@ class AuthorizationSender {
         .orElse(ProviderOutcome.success());
   }
 
-  private ProviderOutcome<ProviderLookups.PaymentLookup> lookUp(
+  private ProviderOutcome<ProviderLookups.PaymentLookup> lookUpAndBook(
       PaymentProvider provider, AuthorizationSnapshot hold) {
-    ProviderOutcome<ProviderLookups.PaymentLookup> lookup = provider.authorization(hold);
-    lookup
+    ProviderOutcome<ProviderLookups.PaymentLookup> remoteLookup = provider.authorization(hold);
+    remoteLookup
         .resultIfDone()
         .flatMap(ProviderLookups.PaymentLookup::event)
         .ifPresent(
             event ->
                 deliveries.receivePolledEvent(
                     provider.name(), event, hold.status() == AuthorizationStatus.HELD));
-    return lookup;
+    return remoteLookup;
   }
 
   private static boolean hasCause(Cause cause, ProviderOutcome<?> outcome) {
@@ -103,7 +103,7 @@ class AuthorizationSender {
 
   private static boolean hasState(
       PageState state, ProviderOutcome<ProviderLookups.PaymentLookup> lookup) {
-    return lookup.resultIfDone().filter(page -> page.state() == state).isPresent();
+    return lookup.resultIfDone().filter(found -> found.state() == state).isPresent();
   }
 
   /** A failed lookup does not prevent a capture, which its idempotency key makes safe. */
@@ -115,7 +115,7 @@ class AuthorizationSender {
       return unknown("reports an end of the hold that cannot be booked");
     }
     if (hasState(PageState.PROCESSING, lookup)) {
-      return checkAgain(snapshot, provider.pollInterval());
+      return scheduleLookup(snapshot, provider.pollInterval());
     }
     if (hasCause(Cause.RATE_LIMITED, lookup)) {
       return lookup;
@@ -128,12 +128,12 @@ class AuthorizationSender {
       case HELD ->
           lookup instanceof ProviderOutcome.Unknown
               ? lookup
-              : checkAgain(hold, interval(provider, hold));
+              : scheduleLookup(hold, lookupInterval(provider, hold));
       default -> ProviderOutcome.success();
     };
   }
 
-  private static Duration interval(PaymentProvider provider, AuthorizationSnapshot hold) {
+  private static Duration lookupInterval(PaymentProvider provider, AuthorizationSnapshot hold) {
     Duration byAge =
         Duration.between(hold.recordedAt(), StoredInstant.now()).dividedBy(AGE_DIVISOR);
     boolean pollsEventsOrLacksLookups = provider.showsEvents() || !provider.canBeAsked();
@@ -143,7 +143,7 @@ class AuthorizationSender {
             List.of(provider.pollInterval(), Collections.min(List.of(byAge, MAX_CHECK_INTERVAL))));
   }
 
-  private ProviderOutcome<?> checkAgain(AuthorizationSnapshot hold, Duration delay) {
+  private ProviderOutcome<?> scheduleLookup(AuthorizationSnapshot hold, Duration delay) {
     captures.scheduleLookup(hold, delay);
     return ProviderOutcome.success();
   }
@@ -157,16 +157,16 @@ class AuthorizationSender {
     if (response instanceof ProviderOutcome.Done<Optional<WebhookResult.Verified>> done) {
       done.result()
           .ifPresent(event -> deliveries.receivePolledEvent(provider.name(), event, false));
-      return checkAgain(hold, provider.pollInterval());
+      return scheduleLookup(hold, provider.pollInterval());
     }
     if (hasCause(Cause.RATE_LIMITED, response)) {
       return response;
     }
-    ProviderOutcome<ProviderLookups.PaymentLookup> recheck = lookUp(provider, hold);
+    ProviderOutcome<ProviderLookups.PaymentLookup> recheck = lookUpAndBook(provider, hold);
     if (hasState(PageState.PAID, recheck)
         || hasState(PageState.ENDED, recheck)
         || hasState(PageState.PROCESSING, recheck)) {
-      return checkAgain(hold, provider.pollInterval());
+      return scheduleLookup(hold, provider.pollInterval());
     }
     if (response instanceof ProviderOutcome.NotDone<?> rejected) {
       if (recheck instanceof ProviderOutcome.Unknown) {
@@ -184,7 +184,7 @@ class AuthorizationSender {
   /** Releases a hold, then looks it up if possible, since it may have been captured just before. */
   private ProviderOutcome<?> release(PaymentProvider provider, AuthorizationSnapshot hold) {
     ProviderOutcome<Boolean> response = provider.release(hold);
-    ProviderOutcome<ProviderLookups.PaymentLookup> recheck = lookUp(provider, hold);
+    ProviderOutcome<ProviderLookups.PaymentLookup> recheck = lookUpAndBook(provider, hold);
     boolean isReleased =
         recheck instanceof ProviderOutcome.NotDone && response.resultIfDone().isPresent();
     if (isReleased
@@ -197,7 +197,7 @@ class AuthorizationSender {
           ? response
           : recheck.resultIfDone().isEmpty() ? recheck : unknown("has not released the hold");
     }
-    return checkAgain(hold, provider.pollInterval());
+    return scheduleLookup(hold, provider.pollInterval());
   }
 
   private static ProviderOutcome<?> unknown(String detail) {

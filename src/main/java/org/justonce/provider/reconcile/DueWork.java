@@ -14,8 +14,8 @@ import org.justonce.provider.checkout.CheckoutSessionStore;
 
 /**
  * Finds the work that is due at a provider, and stores it in {@link WorkItemStore}. The work is
- * derived from orders, payment pages, holds and refunds, so code that changes them need not
- * schedule it.
+ * derived from orders, hosted checkout pages, authorization holds and refunds, so code that changes
+ * them need not schedule it.
  *
  * <p>Transaction: a new one.
  */
@@ -29,7 +29,7 @@ class DueWork {
   /** When events are polled, looking up single pages and refunds is only a safety net. */
   private static final Duration SAFETY_NET_INTERVAL = Duration.ofHours(1);
 
-  /** Without payment pages or holds, events are polled only once in this many poll intervals. */
+  /** An idle provider's events are polled once in this many intervals, at most an hour late. */
   private static final int IDLE_INTERVALS = 8;
 
   private static final String REFUNDS_TO_SEND =

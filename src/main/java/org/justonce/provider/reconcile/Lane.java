@@ -71,17 +71,17 @@ final class Lane {
   }
 
   private boolean attemptNext() {
-    boolean isRetry = retryPermits.tryAcquire();
+    boolean hasRetryPermit = retryPermits.tryAcquire();
     try {
-      Optional<WorkItem> next = work.claim(name, isRetry);
-      if (isRetry && next.filter(item -> item.attempts() == 1).isPresent()) {
-        isRetry = false;
+      Optional<WorkItem> next = work.claim(name, hasRetryPermit);
+      if (hasRetryPermit && next.filter(item -> item.attempts() == 1).isPresent()) {
+        hasRetryPermit = false;
         retryPermits.release();
       }
       next.ifPresent(item -> CallContext.ofWork().run(() -> work.attempt(item)));
       return next.isPresent();
     } finally {
-      if (isRetry) {
+      if (hasRetryPermit) {
         retryPermits.release();
       }
     }

@@ -30,7 +30,7 @@ public class OperatorInquiries {
 
   private PaymentProviders providers;
   private ProviderChecks checks;
-  private CheckoutSessionStore pages;
+  private CheckoutSessionStore checkouts;
   private PaymentQueries payments;
   private RefundOutcomeService refundOutcomes;
   private AuthorizationSender holds;
@@ -43,7 +43,7 @@ public class OperatorInquiries {
   OperatorInquiries(
       PaymentProviders providers,
       ProviderChecks checks,
-      CheckoutSessionStore pages,
+      CheckoutSessionStore checkouts,
       PaymentQueries payments,
       RefundOutcomeService refundOutcomes,
       AuthorizationSender holds,
@@ -51,20 +51,21 @@ public class OperatorInquiries {
     this.holds = holds;
     this.providers = providers;
     this.checks = checks;
-    this.pages = pages;
+    this.checkouts = checkouts;
     this.payments = payments;
     this.refundOutcomes = refundOutcomes;
     this.reconciliation = reconciliation;
   }
 
   /**
-   * Looks up an order's payment pages, authorization holds and refunds, and books any changes.
+   * Looks up an order's hosted checkout pages, authorization holds and refunds, and books any
+   * changes.
    *
    * @return an error message for each lookup that failed
    */
   public Set<String> reconcileOrder(String orderId) {
     Set<String> errors = new TreeSet<>();
-    for (CheckoutSessionStore.PaymentPage page : pages.ofOrder(orderId)) {
+    for (CheckoutSessionStore.PaymentPage page : checkouts.ofOrder(orderId)) {
       lookUp(page.provider(), provider -> checks.reconcilePage(provider, page))
           .ifPresent(errors::add);
     }

@@ -18,7 +18,7 @@ import org.justonce.provider.checkout.CheckoutSessionStore;
 import org.justonce.provider.inbound.PaymentDeliveries;
 
 /**
- * Looks up a payment page or a payment's refunds, and applies the results through the inbox.
+ * Looks up a provider's hosted checkout pages or a payment's refunds, and books the results.
  *
  * <p>Transaction: none is held during a call; each result is applied in its own.
  */
@@ -27,7 +27,10 @@ class ProviderChecks {
 
   private static final Log LOG = Log.of(ProviderChecks.class);
 
-  /** Polling of an unneeded page ends after failing this long. Webhook retries end by then too. */
+  /**
+   * How long lookups of an unneeded page may fail while the provider works. Webhook retries end by
+   * then too.
+   */
   private static final Duration MAX_FAILURE_TIME = Duration.ofDays(3);
 
   private PaymentDeliveries deliveries;

@@ -179,7 +179,7 @@ class Reconciliation implements Lane.Work {
           return new ProviderOutcome.Unknown<>(
               Cause.FAILURE, "does not list its events: " + rejected.detail());
         }
-        // The API key may not read events, so pages and refunds are looked up instead.
+        // The API key may not read events, so checkout sessions and refunds are looked up instead.
         hasMore = false;
       } else {
         return batch;
