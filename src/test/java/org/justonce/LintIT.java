@@ -15,7 +15,7 @@ import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.RunOrder;
 
-/** Runs the lint beside the integration tests; before them, it would add minutes on one core. */
+/** Runs the lint build in parallel with the integration tests, which saves several minutes. */
 @OwnServers
 @Order(RunOrder.FIRST)
 @Tag("not-per-server")

@@ -14,7 +14,7 @@ import java.util.Optional;
  *     is null before the first renewal
  */
 record Heartbeat(long beat, Instant seenAt, Duration age, ServerIdentity server) {
-  /** A failover or a restart takes less time. A longer gap may be due to a restore. */
+  /** The longest expected failover or restart. A longer gap between beats may mean a restore. */
   static final Duration MAX_OUTAGE = Duration.ofMinutes(10);
 
   /**

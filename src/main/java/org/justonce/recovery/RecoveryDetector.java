@@ -55,14 +55,14 @@ final class RecoveryDetector {
   int check(boolean alwaysRenew) throws SQLException {
     long lastOwnBeat = ownBeat.get();
     try (Connection connection = dataSource.getConnection()) {
-      ServerIdentity now = ServerIdentity.of(connection);
+      ServerIdentity server = ServerIdentity.of(connection);
       Heartbeat last = READ.on(connection).get(0);
-      Optional<Recovery.Cause> loss = last.detectLoss(now, lastOwnBeat);
+      Optional<Recovery.Cause> loss = last.detectLoss(server, lastOwnBeat);
       if (loss.isPresent()) {
         record(connection, loss.get(), last);
-        renew(connection, last, Math.max(last.beat(), lastOwnBeat) + BEAT_JUMP, now);
+        renew(connection, last, Math.max(last.beat(), lastOwnBeat) + BEAT_JUMP, server);
       } else if (alwaysRenew) {
-        renew(connection, last, last.beat() + 1, now);
+        renew(connection, last, last.beat() + 1, server);
       }
       return new SqlQuery<>(
               "SELECT COUNT(*) FROM recovery WHERE checked_at IS NULL", row -> row.getInt(1))
@@ -95,7 +95,7 @@ final class RecoveryDetector {
   }
 
   /** Changes nothing if another node has renewed the heartbeat meanwhile. */
-  private void renew(Connection connection, Heartbeat last, long beat, ServerIdentity now)
+  private void renew(Connection connection, Heartbeat last, long beat, ServerIdentity server)
       throws SQLException {
     int changed =
         execute(
@@ -105,10 +105,10 @@ final class RecoveryDetector {
               crash_mark = ?, synchronous = ?
             WHERE beat = ?""",
             beat,
-            now.copyId(),
-            now.timeline(),
-            now.crashMark(),
-            now.isSynchronous() ? 1 : 0,
+            server.copyId(),
+            server.timeline(),
+            server.crashMark(),
+            server.isSynchronous() ? 1 : 0,
             last.beat());
     if (changed == 1) {
       ownBeat.accumulateAndGet(beat, Math::max);

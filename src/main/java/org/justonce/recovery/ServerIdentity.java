@@ -28,7 +28,9 @@ record ServerIdentity(
     String copyId, long timeline, String crashMark, boolean isSynchronous, boolean wasStandby) {
   private static final Log LOG = Log.of(ServerIdentity.class);
 
-  /** Derby's folder and two catalog files, as one restored file often regains its old inode. */
+  /**
+   * The paths whose inodes identify a Derby database. One alone may regain its inode on restore.
+   */
   private static final List<String> DERBY_FILES = List.of("", "seg0/c10.dat", "seg0/c20.dat");
 
   private static final SqlQuery<String> TABLE_OIDS =

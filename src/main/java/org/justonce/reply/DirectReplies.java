@@ -17,8 +17,8 @@ import org.justonce.platform.Problem;
 import org.justonce.platform.Sha256;
 
 /**
- * Sends JMS replies at once that cannot be stored for later, because the reply table holds only one
- * reply and one address per message id. Each gets one attempt per delivery of its request.
+ * Sends JMS replies immediately when they cannot be stored: the reply table holds only one reply
+ * and one address per message id. A reply gets one attempt per delivery of its request.
  */
 final class DirectReplies {
   private static final Log LOG = Log.of(DirectReplies.class);

@@ -34,7 +34,7 @@ record ReplyQueue(Session session, Queue queue) {
   /** The property with the other id of the reply's request. */
   static final String FALLBACK_ID_PROPERTY = "justonceOtherCorrelationId";
 
-  /** Older messages are not read, since a queue may have many that nobody will take. */
+  /** Older messages are not browsed, since a queue may hold many abandoned replies. */
   static final Duration MAX_REPLY_AGE = Duration.ofMinutes(1);
 
   /** The property with the JMSTimestamp that a reply had before its first offer. */
@@ -51,7 +51,7 @@ record ReplyQueue(Session session, Queue queue) {
           ORIGINAL_ID_PROPERTY,
           FALLBACK_ID_PROPERTY);
 
-  /** The recent replies with a fallback id that are at the end of the queue, the oldest first. */
+  /** Up to 100 recent replies with a fallback id from the end of the queue, the oldest first. */
   List<Message> lastUnread() throws JMSException {
     long since = System.currentTimeMillis() - MAX_REPLY_AGE.toMillis();
     List<Message> replies = new ArrayList<>();

@@ -14,9 +14,9 @@ final class SkippedDestinations {
   /** The {@link System#nanoTime} until which each destination is skipped. */
   private final Map<String, Long> skipUntilNanos = new HashMap<>();
 
-  void add(String address, Duration duration) {
+  void add(String destination, Duration duration) {
     if (skipUntilNanos.size() < MAX_DESTINATIONS) {
-      skipUntilNanos.put(address, System.nanoTime() + duration.toNanos());
+      skipUntilNanos.put(destination, System.nanoTime() + duration.toNanos());
     }
   }
 

@@ -55,7 +55,7 @@ class UnreadReplies {
     return Caffeine.newBuilder().maximumSize(MAX_QUEUES).executor(Runnable::run);
   }
 
-  /** Runs a send to one destination, but never during an offer, so that replies stay in order. */
+  /** Sends to one destination, between offers to keep the order, and watches for unread replies. */
   <T> T sendAndWatch(List<ReplyAddress> addresses, Supplier<T> send) {
     for (ReplyAddress to : addresses) {
       Correlation ids = to.correlation();
@@ -76,7 +76,7 @@ class UnreadReplies {
       }
     }
     QueueWatch watch = watches.getIfPresent(addresses.get(0).destination());
-    return watch == null ? send.get() : watch.restartAfter(send);
+    return watch == null ? send.get() : watch.sendAndScheduleOffer(send);
   }
 
   /** Makes the offers that are due. Transaction: none may be active. */
@@ -119,7 +119,7 @@ class UnreadReplies {
       this.queue = queue;
     }
 
-    synchronized <T> T restartAfter(Supplier<T> send) {
+    synchronized <T> T sendAndScheduleOffer(Supplier<T> send) {
       T result = send.get();
       // A steady stream of replies must not put the offer off.
       if (!FIRST_BACKOFF.equals(backoff)) {
@@ -143,7 +143,7 @@ class UnreadReplies {
       backoff = null;
       try {
         ConnectionFactory broker = InitialContext.doLookup(factoryJndiName.orElseThrow());
-        SendLimit.run(ReplyRelay.SEND_TIMEOUT, timer, () -> offerLast(broker, nextBackoff));
+        SendLimit.run(ReplyRelay.SEND_TIMEOUT, timer, () -> offerUnread(broker, nextBackoff));
       } catch (JMSSecurityException e) {
         deniedQueues.put(queueLabel(queue), true);
         warn(
@@ -154,7 +154,7 @@ class UnreadReplies {
       }
     }
 
-    private void offerLast(ConnectionFactory broker, Duration nextBackoff) throws JMSException {
+    private void offerUnread(ConnectionFactory broker, Duration nextBackoff) throws JMSException {
       try (Connection connection = broker.createConnection()) {
         Session session = connection.createSession(true, Session.AUTO_ACKNOWLEDGE);
         if (!session.getTransacted()

@@ -131,7 +131,7 @@ public class ApiLogin {
     return ApiKeyText.isToken(token) || isJwt(token) ? token : null;
   }
 
-  /** A write gets the idempotency problem type, as it has an idempotency key or is repeatable. */
+  /** The 503 problem type. A write has a key or is repeatable, so it gets the idempotency type. */
   private static ProblemType unavailable(HttpServletRequest request) {
     return KeyHeader.isSafe(request.getMethod())
         ? CommonProblem.STORE_UNAVAILABLE

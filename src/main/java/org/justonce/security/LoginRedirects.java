@@ -14,7 +14,7 @@ public final class LoginRedirects {
   private static final String OVERVIEW = "/admin/index.xhtml";
 
   /** Matches only console pages, which prevents an open redirect. */
-  private static final Pattern PAGE =
+  private static final Pattern CONSOLE_PAGE =
       Pattern.compile("/admin/[a-z-]{1,40}\\.xhtml(\\?[\\x21-\\x7e]{0,2000})?");
 
   private LoginRedirects() {}
@@ -37,6 +37,6 @@ public final class LoginRedirects {
 
   /** The target after login: the page if it is a console page, otherwise the overview. */
   public static String pageOrOverview(String page) {
-    return page != null && PAGE.matcher(page).matches() ? page : OVERVIEW;
+    return page != null && CONSOLE_PAGE.matcher(page).matches() ? page : OVERVIEW;
   }
 }

@@ -50,8 +50,9 @@ final class OidcProvider {
   private final OidcSettings settings;
   private final OutboundHttp http;
   private final OIDCProviderMetadata metadata;
-  private final IDTokenValidator idTokens;
-  private final DefaultJWTProcessor<SecurityContext> accessTokens = new DefaultJWTProcessor<>();
+  private final IDTokenValidator idTokenValidator;
+  private final DefaultJWTProcessor<SecurityContext> accessTokenProcessor =
+      new DefaultJWTProcessor<>();
 
   private volatile boolean lastKeyFetchSucceeded;
 
@@ -79,15 +80,16 @@ final class OidcProvider {
                 .rateLimited(REFETCH_MS)
                 .outageTolerant(Duration.ofHours(1).toMillis())
                 .build());
-    idTokens = new IDTokenValidator(settings.issuer(), settings.client(), keys, null);
-    accessTokens.setJWSKeySelector(keys);
-    accessTokens.setJWSTypeVerifier(
+    idTokenValidator = new IDTokenValidator(settings.issuer(), settings.client(), keys, null);
+    accessTokenProcessor.setJWSKeySelector(keys);
+    accessTokenProcessor.setJWSTypeVerifier(
         new DefaultJOSEObjectTypeVerifier<>(
             JOSEObjectType.JWT,
             new JOSEObjectType("at+jwt"),
             new JOSEObjectType("application/at+jwt"),
             null));
-    accessTokens.setJWTClaimsSetVerifier(new DefaultJWTClaimsVerifier<>(null, Set.of("exp")));
+    accessTokenProcessor.setJWTClaimsSetVerifier(
+        new DefaultJWTClaimsVerifier<>(null, Set.of("exp")));
   }
 
   private Resource fetchKeys(URL url) throws IOException {
@@ -142,7 +144,7 @@ final class OidcProvider {
     try {
       SignedJWT token = SignedJWT.parse(accessToken);
       checkIssuer(token, settings.accessTokenIssuer().orElse(settings.issuer().getValue()));
-      JWTClaimsSet verifiedClaims = accessTokens.process(token, null);
+      JWTClaimsSet verifiedClaims = accessTokenProcessor.process(token, null);
       checkAudience(verifiedClaims);
       Map<String, Object> claims = new HashMap<>(verifiedClaims.getClaims());
       if ("ID".equals(claims.get("typ")) || claims.containsKey("at_hash")) {
@@ -186,7 +188,7 @@ final class OidcProvider {
     }
   }
 
-  /** The access token issuer of AD FS sends no subject. */
+  /** Uses the person claim as the subject, which access tokens from Microsoft AD FS lack. */
   private String subjectFromPersonClaim(Map<String, Object> claims) throws BadJOSEException {
     return settings
         .accessTokenIssuer()
@@ -197,7 +199,7 @@ final class OidcProvider {
   Map<String, Object> claimsOf(JWT idToken, Nonce nonce) throws SignOnException {
     try {
       checkIssuer(idToken, settings.issuer().getValue());
-      return idTokens.validate(idToken, nonce).toJSONObject();
+      return idTokenValidator.validate(idToken, nonce).toJSONObject();
     } catch (ParseException | BadJOSEException | JOSEException e) {
       throw new SignOnException("The ID token is not valid: " + e.getMessage(), e);
     }

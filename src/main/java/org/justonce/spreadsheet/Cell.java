@@ -6,8 +6,8 @@ package org.justonce.spreadsheet;
  * @param row the one-based row number
  * @param column the title of the column in the file
  * @param text the content, without surrounding whitespace
- * @param isNumeric whether the file stores a number, in which case {@code text} has a decimal point
- *     and no thousands separators; always false for CSV
+ * @param isNumeric whether the file stores a number, in which case {@code text} is plain, like
+ *     {@code 1290.5}; always false for CSV
  * @param unit the symbol that the number format displays, such as {@code €}; empty if none
  */
 public record Cell(int row, String column, String text, boolean isNumeric, String unit) {

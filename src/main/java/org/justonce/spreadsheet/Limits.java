@@ -3,7 +3,7 @@ package org.justonce.spreadsheet;
 /** The size limits of a file. Reading stops as soon as a limit is exceeded. */
 final class Limits {
 
-  /** Counts the non-empty rows below the header. */
+  /** The maximum number of non-empty rows below the header. */
   static final int MAX_ROWS = 1_000_000;
 
   /** Applies to the file, and also to the unzipped XML of a workbook. */

@@ -7,7 +7,7 @@ import org.dhatim.fastexcel.reader.CellRangeAddress;
 
 /**
  * Applies the merged areas of a sheet to its rows, which must be passed in order. An area shows the
- * value of its top left cell and hides its other cells. Cost is independent of its height.
+ * value of its top left cell and hides its other cells. A tall area costs no extra time.
  */
 final class MergedCells {
   private final List<CellRangeAddress> areas;

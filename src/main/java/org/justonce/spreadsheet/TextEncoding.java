@@ -23,7 +23,7 @@ record TextEncoding(Charset charset, int bomLength) {
 
   private static final String MAC_ROMAN = "x-MacRoman";
 
-  /** Always tried, because {@link UniversalDetector} confuses these charsets or finds none. */
+  /** These charsets are always scored, because {@link UniversalDetector} often misses them. */
   private static final List<Charset> WESTERN_CHARSETS =
       Stream.of("windows-1252", "ISO-8859-15", MAC_ROMAN).map(Charset::forName).toList();
 

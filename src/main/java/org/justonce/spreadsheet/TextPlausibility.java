@@ -28,7 +28,7 @@ final class TextPlausibility {
 
   private TextPlausibility() {}
 
-  /** Returns the mean score of the non-ASCII characters, or 0 if there are none. */
+  /** Returns the mean score of the first 10,000 non-ASCII characters, or 0 if there are none. */
   static double meanScore(Reader text) throws IOException {
     BufferedReader reader = new BufferedReader(text);
     long sum = 0;

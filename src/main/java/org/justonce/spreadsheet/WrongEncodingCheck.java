@@ -24,7 +24,7 @@ final class WrongEncodingCheck {
   private static final Pattern ICELANDIC = Pattern.compile("[ðþ]");
   private static final Pattern NOT_ICELANDIC = Pattern.compile("[çüèìøùëû]");
 
-  /** A share of the non-ASCII letters, high enough to tolerate a few foreign names. */
+  /** The share of non-ASCII letters that may be out of place, to allow a few foreign names. */
   private static final double MAX_SUSPICIOUS_SHARE = 0.2;
 
   private static final char FIRST_ACCENTED_LETTER = 'À';

@@ -112,7 +112,7 @@ final class XlsxCheck {
         }
         case "f" -> countFormula(xml);
         case "c" -> {
-          isSharedString = isSharedString(xml, row);
+          isSharedString = checkCell(xml, row);
           isNumber = XlsxRepair.isNumber(xml.getAttributeValue(null, "t"));
           needsRepair |= "".equals(xml.getAttributeValue(null, "s"));
         }
@@ -153,7 +153,7 @@ final class XlsxCheck {
   }
 
   /** Validates a cell element, and returns whether its value is an index of a shared string. */
-  private static boolean isSharedString(XMLStreamReader xml, int row) {
+  private static boolean checkCell(XMLStreamReader xml, int row) {
     String address = xml.getAttributeValue(null, "r");
     if (address != null
         && address.chars().filter(Character::isLetter).count() > MAX_COLUMN_LETTERS) {

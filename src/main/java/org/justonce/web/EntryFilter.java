@@ -111,7 +111,7 @@ public class EntryFilter extends HttpFilter {
         .map(client -> new AuthenticatedRequest(request, client));
   }
 
-  /** False when the request has been rejected with 400. */
+  /** Validates Host, Content-Length and Accept. Responds with 400 and returns false if invalid. */
   private boolean checkHeaders(
       HttpServletRequest request, HttpServletResponse response, boolean isApi) {
     Problem problem;
@@ -142,10 +142,10 @@ public class EntryFilter extends HttpFilter {
   }
 
   /**
-   * Keeps a body from being parsed as the next request on its connection. A server may have dropped
-   * a malformed Content-Length, so the connection is also closed after an unsafe request without
-   * one. HTTP/2 is exempt: it frames bodies itself, and a server may report the length twice.
-   * Source: RFC 9112, sections 6.3 and 9.6.
+   * Validates Content-Length, so that no body is parsed as the next request. A server may drop a
+   * malformed header, so the connection is also closed after an unsafe request without a length.
+   * HTTP/2 is exempt: it frames bodies itself, and a server may report the length twice. Source:
+   * RFC 9112, sections 6.3 and 9.6.
    */
   private static boolean checkLength(HttpServletRequest request, HttpServletResponse response) {
     if (!request.getProtocol().startsWith("HTTP/1.")) {

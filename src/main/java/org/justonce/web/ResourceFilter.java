@@ -59,19 +59,19 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   @Context private HttpServletResponse servletResponse;
   @Context private ResourceInfo resourceInfo;
 
-  /** Limits the concurrent requests that the idempotency filter does not limit. */
   @Inject private IgnoredParameters ignoredParameters;
-
   @Inject private Ownership ownership;
   @Inject private RequestBody body;
   @Inject private ReplayedPayments replayedPayments;
+
+  /** Limits the concurrent requests that the idempotency filter does not limit. */
   @Inject private UnprotectedCalls permits;
 
   @Override
   public void filter(ContainerRequestContext context) throws IOException {
     String id = context.getUriInfo().getPathParameters().getFirst("id");
     if (request.getQueryString() != null && annotation(FileBody.class) == null) {
-      // The warning header goes on the servlet response: unstored, but sent on replays and errors.
+      // Warn on the servlet response, so the header is not stored but replays and errors have it.
       ignoredParameters.report(
           resourceInfo.getResourceMethod(),
           context.getUriInfo().getQueryParameters().keySet(),
@@ -102,7 +102,7 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
     }
     permits.end(request);
     FileUpload.deleteUnlessTaken(request);
-    forbidCaching(context, response.getHeaders());
+    restrictCaching(context, response.getHeaders());
   }
 
   /** Jakarta REST does not oblige a server to check roles, and WildFly by default does not. */
@@ -174,7 +174,7 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
    * Responses hold one tenant's data. Only the caller may cache a response, if it has an {@code
    * ETag}, and must revalidate it. Source: RFC 9111, section 5.2.2.
    */
-  private static void forbidCaching(
+  private static void restrictCaching(
       ContainerRequestContext context, MultivaluedMap<String, Object> headers) {
     if (!headers.containsKey(HttpHeaders.CACHE_CONTROL)) {
       boolean canRevalidate =

@@ -16,36 +16,32 @@ import org.justonce.platform.ProblemException;
 @ApplicationScoped
 public class Teller {
 
-  /**
-   * A test scenario, named after its steps. BEAN is a call of {@link Accounts}, and RETURNED an
-   * account that this bean has returned. BOOK inserts a booking, APPEND appends an outbox event,
-   * and LINK sets a partner. A DECLARED exception is listed in {@code dontRollbackOn}.
-   */
+  /** A test scenario. It changes entities directly, or through the CDI bean {@link Accounts}. */
   public enum Action {
-    BOOK,
-    TRANSFER,
-    BEAN_PERSIST_COUNT,
-    DEBIT,
-    DEBIT_THEN_BOOK,
-    DEBIT_THEN_BEAN_LABELS,
-    DEBIT_THEN_BEAN_CREDITS,
-    DEBIT_THEN_SAVE,
-    DEBIT_THEN_REJECT,
-    DEBIT_RETURNED_THEN_BOOK,
-    DEBIT_RETURNED_THEN_APPEND,
-    DEBIT_TWO_COPIES_THEN_APPEND,
-    BOOK_THEN_APPEND,
-    LINK_RETURNED,
-    LINK_THEN_BOOK,
-    READ_LINKS_THEN_APPEND,
-    WRONG_PIN,
-    WRONG_PIN_403,
-    WRONG_PIN_BY_QUERY,
-    WRONG_PIN_BY_EJB,
-    REJECT_WITHOUT_WRITING,
-    DECLARED_CHECKED,
-    UNDECLARED_CHECKED,
-    FAIL
+    BOOK, // Inserts a booking through Accounts.
+    TRANSFER, // Moves money between two accounts that Accounts returned.
+    BEAN_PERSIST_COUNT, // Calls Accounts, inserts a booking directly, and counts the bookings.
+    DEBIT, // Debits an account directly.
+    DEBIT_THEN_BOOK, // Debits directly, then inserts a booking through Accounts.
+    DEBIT_THEN_BEAN_LABELS, // Debits directly, then sets the account's label through Accounts.
+    DEBIT_THEN_BEAN_CREDITS, // Debits directly, then credits the account through Accounts.
+    DEBIT_THEN_SAVE, // Debits directly, then merges the account through Accounts.
+    DEBIT_THEN_REJECT, // Debits directly, calls Accounts, and responds with 402.
+    DEBIT_RETURNED_THEN_BOOK, // Debits an account that Accounts returned, and inserts a booking.
+    DEBIT_RETURNED_THEN_APPEND, // Debits an account from Accounts, and appends an outbox event.
+    DEBIT_TWO_COPIES_THEN_APPEND, // Loads and debits an account twice, and appends an event.
+    BOOK_THEN_APPEND, // Inserts a booking, and appends an outbox event.
+    LINK_RETURNED, // Sets the partner of an account that Accounts returned.
+    LINK_THEN_BOOK, // Sets an account's partner directly, then inserts a booking.
+    READ_LINKS_THEN_APPEND, // Reads lazy associations, and appends an outbox event.
+    WRONG_PIN, // Books a wrong PIN, and throws a 422 that causes no rollback.
+    WRONG_PIN_403, // Books a wrong PIN, and throws a 403 that causes no rollback.
+    WRONG_PIN_BY_QUERY, // Charges a fee by a JPQL update, and throws a 403 without a rollback.
+    WRONG_PIN_BY_EJB, // Books a wrong PIN in an EJB, which throws a 422 without a rollback.
+    REJECT_WITHOUT_WRITING, // Only reads, and throws a 429.
+    DECLARED_CHECKED, // Charges a fee, and throws a checked exception listed in dontRollbackOn.
+    UNDECLARED_CHECKED, // Inserts a booking, and throws a checked exception that is not listed.
+    FAIL // Inserts a booking, and throws a retryable "busy" problem.
   }
 
   @PersistenceContext private EntityManager entityManager;
@@ -53,7 +49,7 @@ public class Teller {
   @Inject private Cards cards;
   @Inject private Outbox outbox;
 
-  /** Runs the action on the customer's two accounts of 100; account "a" is the partner of "b". */
+  /** Runs the action on the customer's accounts. Both start at 100; "a" is the partner of "b". */
   public Response perform(Action action, String customer) throws OverdrawnException {
     String a = customer + "-a";
     String b = customer + "-b";

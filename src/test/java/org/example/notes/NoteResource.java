@@ -45,6 +45,7 @@ public class NoteResource {
     return keep(draft);
   }
 
+  /** Inserts the note, then fails if its first word asks for a failure. */
   private Response keep(Draft draft) {
     Note note = new Note(draft.text);
     entityManager.persist(note);

@@ -39,7 +39,7 @@ class EventOrderIdTest {
   }
 
   @Test
-  void anUpperCaseIdIsConvertedToLowerCase() {
+  void anUpperCaseIdIsLowerCasedAndANullEventHasNoId() {
     assertThat(
             EventOrderId.extract(
                 "{\"data\":{\"orderId\":\"018F0000-0000-7000-8000-00000000000A\"}}"))

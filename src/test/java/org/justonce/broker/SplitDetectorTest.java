@@ -44,7 +44,7 @@ class SplitDetectorTest {
   }
 
   @Test
-  void failoversAreNoSplitHoweverFastTheyCome() {
+  void rapidFailoversAreNotMistakenForASplitBrain() {
     startNode(BOTH_BROKERS);
     startNode(BOTH_BROKERS);
     for (int checks : List.of(3, 1, 1, 2, 20, 20)) {

@@ -72,15 +72,15 @@ class WatchedQueueIT {
   @ParameterizedTest
   @ValueSource(
       bytes = {PacketImpl.CREATESESSION_V2, PacketImpl.SESS_CREATECONSUMER, PacketImpl.SESS_START})
-  void theOtherBrokerIsConsumedWhicheverCallGotNoReply(byte packetType) throws Exception {
+  void consumersMoveToTheOtherBrokerWhicheverSetupCallHangs(byte packetType) throws Exception {
     ActiveMQServer first = broker(firstPort);
     ActiveMQServer second = broker(secondPort);
     try {
       first.start();
       AtomicInteger calls = new AtomicInteger();
-      Interceptor dropReplies =
+      Interceptor dropRequests =
           (packet, connection) -> packet.getType() != packetType || calls.incrementAndGet() < 3;
-      first.getRemotingService().addIncomingInterceptor(dropReplies);
+      first.getRemotingService().addIncomingInterceptor(dropRequests);
       BrokerQueries queries = new BrokerQueries(activate());
       await("the third call").until(() -> calls.get() >= 3);
       first.stop();
@@ -94,7 +94,7 @@ class WatchedQueueIT {
 
   /** A failover during a consumer's start leaves it stopped, though it is still sent messages. */
   @Test
-  void noMessageStaysWithAConsumerThatFailedOverWhileItWasStarted() throws Exception {
+  void aFailoverDuringConsumerStartupLeavesNoMessageUnconsumed() throws Exception {
     ActiveMQServer first = broker(firstPort);
     // The client fails over only to a backup, or to the same address.
     ActiveMQServer second = broker(firstPort);
@@ -176,7 +176,7 @@ class WatchedQueueIT {
   }
 
   @Test
-  void aQueueIsStalledOnlyWhileAMessageIsDueAndNoneIsConsumed() throws Exception {
+  void aQueueIsStalledOnlyIfProcessingHangsOrADueMessageWaitsWithoutProgress() throws Exception {
     ActiveMQServer broker = broker(firstPort);
     try (var factory = new ActiveMQConnectionFactory("tcp://127.0.0.1:" + firstPort)) {
       broker.start();

@@ -91,7 +91,7 @@ class JustonceClientTest {
   }
 
   @Test
-  void theKeyCanHaveAnotherHeader() {
+  void theIdempotencyKeyHeaderIsConfigurable() {
     fixture.server.setScript(hangUp(), created());
     JustonceClient client = fixture.client().keyHeader("X-Request-ID").build();
     String generatedKey = client.send(fixture.post().build()).key().orElseThrow();

@@ -29,6 +29,7 @@ import org.justonce.client.ScriptedServer.Step;
 /** Tests the client's outcome and number of attempts for each sequence of server responses. */
 class OutcomeTest {
 
+  /** A "page" is a proxy's HTML error page. "Doubted" adds {@code Justonce-Effect: unknown}. */
   private static final Map<String, Step> RESPONSES_BY_NAME =
       Map.ofEntries(
           Map.entry("created", created()),
@@ -150,7 +151,7 @@ class OutcomeTest {
 
   @ParameterizedTest
   @CsvSource({"401", "page-413", "reused", "reused-422", "service-422"})
-  void aRejectionThatIsNotStoredLeavesTheOutcomeUnknown(String response) {
+  void anUnstoredRejectionAfterALostResponseLeavesTheOutcomeUnknown(String response) {
     assertOutcome("lost " + response, UNKNOWN, 2);
   }
 

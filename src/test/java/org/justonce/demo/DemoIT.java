@@ -16,7 +16,7 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/** Runs the demo against the shared server, twice in all, to show that it can be repeated. */
+/** Tests the demo. Two tests run it on the same server, which shows that it can be repeated. */
 class DemoIT {
 
   private final Site site;

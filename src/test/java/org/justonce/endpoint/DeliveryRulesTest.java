@@ -31,7 +31,7 @@ class DeliveryRulesTest {
     "999, 404, 0",
     "1000, 500, 30"
   })
-  void anEndpointBacksOffOnlyWhenDownAndForAtMost30Seconds(
+  void anEndpointBacksOffUpTo30SecondsWhenDownOrAfter1000Failures(
       int failures, Integer status, long seconds) {
     assertThat(DEFAULT_RULES.endpointBackoff(failures, new Attempt("a", "e", null, 0, status, "")))
         .hasSeconds(seconds);

@@ -80,7 +80,7 @@ class DispatcherTest {
   }
 
   @Test
-  void failuresAreRecordedApartFromSuccesses() {
+  void failingAndHealthyEndpointsAreRecordedOnSeparateExecutors() {
     dispatchTo("bad", "good");
     runQueued(healthyTurns);
     runQueued(requests);

@@ -27,8 +27,8 @@ import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderEventCounts;
 
 /**
- * Runs the workers ({@link Lane}) of each payment provider, on every node: every few seconds, and
- * at once when a refund, capture or release is committed.
+ * Runs the work queue ({@link Lane}) of each payment provider, and that of manual refunds, on every
+ * node: every few seconds, and at once when a refund, capture or release is committed.
  */
 @ApplicationScoped
 public class ReconciliationJobs {
@@ -40,7 +40,7 @@ public class ReconciliationJobs {
   @EJB private PaymentProviders providers;
   @Inject private Reconciliation reconciliation;
   @Inject private ProviderAccountStore accounts;
-  @Inject private ProviderEventCounts counts;
+  @Inject private ProviderEventCounts eventCounts;
   @Inject private Meters metrics;
 
   private ExecutorService threads;
@@ -52,7 +52,7 @@ public class ReconciliationJobs {
     threads = Executors.newCachedThreadPool(jobs.threads());
     jobs.onStop(this::stop);
     List<PaymentProvider> all = providers.all();
-    all.forEach(provider -> counts.registerCounters(provider.name()));
+    all.forEach(provider -> eventCounts.registerCounters(provider.name()));
     all.forEach(provider -> scheduleLane(jobs, provider));
     Lane manualLane = lane(DueWork.MANUAL_LANE);
     jobs.every(

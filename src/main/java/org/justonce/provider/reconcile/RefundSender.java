@@ -40,7 +40,7 @@ class RefundSender {
   /**
    * Sends a refund, or only looks up its status if it is no longer to be sent. Transaction: none.
    *
-   * @return done, unless the attempt must be retried
+   * @return the outcome, by which the caller decides whether to retry
    */
   ProviderOutcome<?> attempt(PaymentProvider provider, String refundId) {
     RefundRequest refund = refundOutcomes.findPending(refundId).orElse(null);

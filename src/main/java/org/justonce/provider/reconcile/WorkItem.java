@@ -7,7 +7,7 @@ import org.justonce.platform.StoredInstant;
 /**
  * A unit of background work at a provider.
  *
- * @param lane the name of the item's queue, which is the provider's name
+ * @param lane the name of the item's queue: the provider's name, or "(manual)" for manual refunds
  * @param claimToken null while the item is unclaimed
  * @param attempts the number of attempts begun, including the current one
  * @param failingSince null until an attempt fails, as is {@code failure}
@@ -27,7 +27,7 @@ public record WorkItem(
   public enum Kind {
     /** Poll the events of a provider. */
     EVENTS,
-    /** Look up the payment pages of an order, and cancel the pages that it no longer needs. */
+    /** Look up an order's hosted checkout pages, and cancel the pages that it no longer needs. */
     PAGE,
     /** Send a refund, or look up its status. */
     REFUND,

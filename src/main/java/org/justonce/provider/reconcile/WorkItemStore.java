@@ -23,7 +23,7 @@ import org.justonce.setting.Setting;
  * backoff, and is deleted when it is done. An item may run twice, for example when its claim
  * expires, so its work must be idempotent.
  *
- * <p>Transaction: a new one.
+ * <p>Transaction: a new one, unless a method is annotated otherwise.
  *
  * <p>Source: modelled on how the db-scheduler library claims its task executions.
  */
@@ -65,7 +65,7 @@ public class WorkItemStore {
    */
   public record Backlog(long due, Duration oldestWait, long stuck, Instant stuckSince) {}
 
-  /** Stores the items that the lane lacks. The query selects each item's kind and target id. */
+  /** Adds up to 2,000 items that the lane lacks. The query selects their kinds and target ids. */
   @Transactional(Transactional.TxType.MANDATORY)
   void add(String lane, String dueQuery, Object... values) {
     String query =

@@ -21,7 +21,7 @@ import org.justonce.provider.RejectedByProviderException;
  * Chooses the Stripe account of each call of one provider. With Stripe Connect there are two, the
  * platform and the connected account, and a payment stays on the account that opened it.
  *
- * <p>Release 1.0.0 opens payments on the platform, and 1.1.0 on the connected account, with the
+ * <p>Justonce 1.0.0 opens payments on the platform, and 1.1.0 on the connected account, with the
  * same settings. Neither stores the account. So unless {@code open-on} is set, new payments use the
  * account on which Stripe finds the last payment.
  *
@@ -32,18 +32,18 @@ final class StripeAccounts {
   private static final Log LOG = Log.of(StripeAccounts.class);
 
   private final ProviderSettings provider;
-  private final Supplier<Optional<String>> lastSession;
+  private final Supplier<Optional<String>> lastSessionId;
   private final Map<OpenOn, StripeClient> clients = new EnumMap<>(OpenOn.class);
   private final StripeClient existingPaymentsClient;
 
   /** The account for new payments; empty until the settings or the last payment decide it. */
   private volatile Optional<OpenOn> openOn;
 
-  /** {@code lastSession} reads the id of the Checkout Session that the provider opened last. */
+  /** {@code lastSessionId} reads the id of the Checkout Session that the provider opened last. */
   StripeAccounts(
-      ProviderHttp http, ProviderSettings provider, Supplier<Optional<String>> lastSession) {
+      ProviderHttp http, ProviderSettings provider, Supplier<Optional<String>> lastSessionId) {
     this.provider = provider;
-    this.lastSession = lastSession;
+    this.lastSessionId = lastSessionId;
     openOn = provider.account().isEmpty() ? Optional.of(OpenOn.PLATFORM) : provider.openOn();
     searchOrder().forEach(account -> clients.put(account, client(http, () -> List.of(account))));
     existingPaymentsClient = client(http, this::searchOrder);
@@ -86,7 +86,7 @@ final class StripeAccounts {
    * @throws IOException when the lookup of the last payment fails; the next call retries it
    */
   StripeClient clientForNewPayments() throws IOException, TimeoutException, InterruptedException {
-    Optional<String> last = openOn.isEmpty() ? lastSession.get() : Optional.empty();
+    Optional<String> last = openOn.isEmpty() ? lastSessionId.get() : Optional.empty();
     if (last.isPresent()) {
       OpenOn found = accountOf(StripeLookups.SESSIONS + ProviderHttp.urlEncode(last.get()));
       openOn = Optional.of(found);

@@ -97,7 +97,7 @@ final class StripeEvent {
     }
   }
 
-  /** An event from another account or mode (test or live) is passed on untranslated. */
+  /** Translates an event. An event of another account or mode (test or live) is marked as such. */
   static WebhookResult read(JsonObject event, ProviderSettings provider) {
     StripeEvent translator = new StripeEvent(event, Map.of());
     WebhookResult translated = translator.translate();

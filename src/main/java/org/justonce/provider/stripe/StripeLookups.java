@@ -27,7 +27,7 @@ import org.justonce.provider.RejectedByProviderException;
 import org.justonce.provider.WebhookResult;
 
 /**
- * Looks up payment pages, holds, refunds and events at Stripe.
+ * Looks up hosted checkout pages (Checkout Sessions), holds, refunds and events at Stripe.
  *
  * <p>Source: Stripe, "Process undelivered webhook events", and the API reference of Checkout
  * Sessions.
@@ -60,13 +60,13 @@ final class StripeLookups implements ProviderLookups {
           new PaymentLookup(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
       case "complete" ->
           object(session, "metadata").containsKey(StripeSession.MANUAL_CAPTURE_KEY)
-              ? manualCapturePage(paymentId, session)
-              : completedPage(session);
+              ? lookUpManualCapture(paymentId, session)
+              : lookUpCompletedSession(session);
       default -> throw new IOException("The session has an unknown status.");
     };
   }
 
-  private PaymentLookup completedPage(JsonObject session)
+  private PaymentLookup lookUpCompletedSession(JsonObject session)
       throws IOException, TimeoutException, InterruptedException {
     boolean isPaid = session.getString("payment_status").equals("paid");
     return !isPaid && hasFailed(session.getString("payment_intent"))
@@ -77,11 +77,11 @@ final class StripeLookups implements ProviderLookups {
   }
 
   /** Uses the payment intent, because the session does not show what was captured. */
-  private PaymentLookup manualCapturePage(String page, JsonObject session)
+  private PaymentLookup lookUpManualCapture(String sessionId, JsonObject session)
       throws IOException, TimeoutException, InterruptedException {
     JsonObject intent = fetchIntent(session.getString("payment_intent"));
     return switch (intent.getString("status")) {
-      case "requires_capture", "succeeded" -> heldOrPaidPage(intent, page, false);
+      case "requires_capture", "succeeded" -> heldOrPaidResult(intent, sessionId, false);
       case "canceled" ->
           new PaymentLookup(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
       case "requires_payment_method" ->
@@ -98,7 +98,7 @@ final class StripeLookups implements ProviderLookups {
     JsonObject intent = fetchIntent(hold.providerRef());
     return switch (intent.getString("status")) {
       case "requires_capture", "succeeded" ->
-          heldOrPaidPage(intent, hold.paymentId(), hold.hold().captureBefore() == null);
+          heldOrPaidResult(intent, hold.paymentId(), hold.hold().captureBefore() == null);
       case "canceled" ->
           new PaymentLookup(
               PageState.ENDED,
@@ -107,7 +107,7 @@ final class StripeLookups implements ProviderLookups {
     };
   }
 
-  private PaymentLookup heldOrPaidPage(JsonObject intent, String paymentId, boolean needsDeadline)
+  private PaymentLookup heldOrPaidResult(JsonObject intent, String paymentId, boolean needsDeadline)
       throws IOException, TimeoutException, InterruptedException {
     Map<String, String> extraFields = new HashMap<>(Map.of("paymentId", paymentId));
     if (intent.getString("status").equals("succeeded")) {

@@ -55,11 +55,11 @@ public class StripeProtocol implements ProviderProtocol {
 
   static final String INSTALLATION = PaymentEventReader.INSTALLATION;
 
-  private static final String SIGNATURE = "Stripe-Signature";
+  private static final String SIGNATURE_HEADER = "Stripe-Signature";
   private static final String SECRET_PREFIX = "whsec_";
   private static final String PUBLIC_KEY_PREFIX = "pk_";
 
-  private final Map<String, StripeAccounts> clients = new TreeMap<>();
+  private final Map<String, StripeAccounts> accounts = new TreeMap<>();
   private final Map<String, ProviderSettings> settings = new TreeMap<>();
   private long toleranceSeconds;
 
@@ -87,7 +87,7 @@ public class StripeProtocol implements ProviderProtocol {
       check(provider);
       settings.put(provider.name(), provider);
       if (provider.apiKey().isPresent()) {
-        clients.put(
+        accounts.put(
             provider.name(),
             new StripeAccounts(
                 http, provider, () -> accountStore.lastOpenedPaymentId(provider.name())));
@@ -139,7 +139,7 @@ public class StripeProtocol implements ProviderProtocol {
       throws IOException, TimeoutException, InterruptedException {
     SessionCreateParams params = StripeSession.of(request);
     RequestOptions options = RequestOptions.builder().setIdempotencyKey(request.key()).build();
-    StripeClient client = clients.get(provider.name()).clientForNewPayments();
+    StripeClient client = accounts.get(provider.name()).clientForNewPayments();
     Session session =
         StripeHttp.execute(() -> client.v1().checkout().sessions().create(params, options));
     return ProviderPayment.read(session.getLastResponse().body().getBytes(StandardCharsets.UTF_8));
@@ -147,14 +147,14 @@ public class StripeProtocol implements ProviderProtocol {
 
   @Override
   public Optional<ProviderLookups> lookups(ProviderSettings provider) {
-    return Optional.ofNullable(clients.get(provider.name()))
-        .map(client -> new StripeLookups(client, provider));
+    return Optional.ofNullable(accounts.get(provider.name()))
+        .map(stripe -> new StripeLookups(stripe, provider));
   }
 
   @Override
   public Optional<ProviderAuthorizations> authorizations(ProviderSettings provider) {
-    return Optional.ofNullable(clients.get(provider.name()))
-        .map(client -> new StripeAuthorizations(client.clientForExistingPayments(), provider));
+    return Optional.ofNullable(accounts.get(provider.name()))
+        .map(stripe -> new StripeAuthorizations(stripe.clientForExistingPayments(), provider));
   }
 
   @Override
@@ -179,7 +179,7 @@ public class StripeProtocol implements ProviderProtocol {
   @Override
   public ProviderRefund refund(ProviderSettings provider, RefundRequest refund)
       throws IOException, TimeoutException, InterruptedException {
-    StripeClient client = clients.get(provider.name()).clientForExistingPayments();
+    StripeClient client = accounts.get(provider.name()).clientForExistingPayments();
     RefundCreateParams.Builder params =
         RefundCreateParams.builder()
             .setPaymentIntent(refund.providerRef())
@@ -209,7 +209,7 @@ public class StripeProtocol implements ProviderProtocol {
   @Override
   public WebhookResult readWebhook(
       String provider, Function<String, List<String>> headers, byte[] body) {
-    List<String> signature = headers.apply(SIGNATURE);
+    List<String> signature = headers.apply(SIGNATURE_HEADER);
     if (signature.isEmpty()) {
       return new WebhookResult.Rejected(null);
     }

@@ -85,8 +85,8 @@ public class PostResource {
   }
 
   /**
-   * Receives the next message with this text. The default reading must fail, because the message is
-   * an object message without an id; the second call supplies its own id and body readers.
+   * Receives the next message with this text. The first receive call must fail, because an object
+   * message without an id needs the custom id and body readers of the second call.
    */
   @POST
   @Path("take")
@@ -101,8 +101,8 @@ public class PostResource {
       receiver.receive(
           "taker",
           message,
-          one -> one.getStringProperty("note"),
-          one -> one.getBody(String.class),
+          received -> received.getStringProperty("note"),
+          received -> received.getBody(String.class),
           delivery -> keep("took " + delivery.body()));
     }
   }

@@ -24,6 +24,7 @@ public class ItemResource {
   @Inject private Items items;
   @Inject private Finder finder;
 
+  /** Runs the {@link Script} in the request body. */
   @POST
   @Idempotent
   public Response follow(

@@ -30,18 +30,18 @@ import org.justonce.platform.Problem;
  */
 public abstract class Rewriter implements ContainerResponseFilter, WriterInterceptor {
 
-  /** A change to a response. Added text is random; WRITE_ALONE writes it and skips the entity. */
+  /** A change to a response. */
   public enum Change {
-    ENVELOPE,
-    STATUS,
-    ETAG,
+    ENVELOPE, // Wraps the entity in a JSON object.
+    STATUS, // Changes the status code.
+    ETAG, // Sets a random ETag.
     DROP_BODY,
     REPLACE_ENTITY,
-    PREFIX,
-    WRITE_ALONE,
-    CAST_ENTITY,
+    PREFIX, // Writes random text before the entity.
+    WRITE_ALONE, // Writes random text instead of the entity.
+    CAST_ENTITY, // Fails as a cast would if the entity has been replaced by a byte array.
     GZIP,
-    SIGN
+    SIGN // Adds a header with a hash of the body.
   }
 
   /** Rewrites the response after all other rewriters. */

@@ -8,19 +8,19 @@ public record Script(List<Step> steps, Ending ending) {
 
   /** One action. The result of most steps becomes the current item, on which later steps work. */
   public enum Step {
-    ADD,
+    ADD, // Adds an item through a transactional CDI bean.
     ADD_BY_EJB,
     ADD_BY_AUDITED_EJB,
-    ADD_AND_ANNOUNCE,
+    ADD_AND_ANNOUNCE, // Adds an item, and fires a CDI event in the same transaction.
     RENAME,
-    READ,
+    READ, // Loads the initial item through a transactional bean.
     FIND_WITHOUT_TRANSACTION,
     COUNT_WITHOUT_TRANSACTION,
-    HIDE_SECRET,
+    HIDE_SECRET, // Clears the current item's secret field, without saving the item.
     SAVE,
-    ANNOUNCE,
-    CATCH_CHECKED,
-    CATCH_UNCHECKED,
+    ANNOUNCE, // Fires a CDI event outside any transactional bean.
+    CATCH_CHECKED, // Catches a checked exception from a bean that has added an item.
+    CATCH_UNCHECKED, // Catches an unchecked exception from a bean that has added an item.
     /** Inserts a duplicate name, catches the failure and returns 409. */
     CATCH_DUPLICATE,
     /** Catches a bean's exception, and throws a problem without that exception as its cause. */
@@ -33,7 +33,7 @@ public record Script(List<Step> steps, Ending ending) {
     RETURN_402,
     THROW_303,
     THROW_400,
-    THROW_MAPPED,
+    THROW_MAPPED, // Throws an unchecked exception that the application maps to 410.
     THROW_CHECKED
   }
 

@@ -22,28 +22,22 @@ public class FailingTicketResource {
   @Inject private EjbTill ejb;
   @Inject private BeanManagedTill beanManaged;
 
-  /**
-   * The transaction of the sale: the caller's ({@code JOINED}), a new one started by CDI ({@code
-   * APART}) or by an EJB, or auto-commit ({@code AT_ONCE}).
-   */
+  /** The transaction in which the ticket is sold. */
   public enum Till {
-    JOINED,
-    APART,
-    EJB,
-    BEAN_MANAGED,
-    AT_ONCE
+    JOINED, // The caller's transaction.
+    APART, // A new transaction of a CDI bean.
+    EJB, // A new container-managed transaction of an EJB.
+    BEAN_MANAGED, // A transaction that an EJB begins itself.
+    AT_ONCE // No transaction: the insert is auto-committed.
   }
 
-  /**
-   * The failure after the sale: a bug ({@code DEFECT}), a 503 ({@code STATUS}), a lock timeout, a
-   * lost database connection, or a response that cannot be serialized ({@code ANSWER}).
-   */
+  /** The failure after the sale. */
   public enum Failure {
-    DEFECT,
-    STATUS,
-    LOCK,
-    DATABASE,
-    ANSWER
+    DEFECT, // An unexpected runtime exception.
+    STATUS, // An exception with the status 503.
+    LOCK, // A database lock timeout.
+    DATABASE, // A lost database connection.
+    ANSWER // A response that cannot be serialized.
   }
 
   @POST

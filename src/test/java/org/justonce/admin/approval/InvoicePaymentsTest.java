@@ -190,7 +190,7 @@ class InvoicePaymentsTest {
   }
 
   @Test
-  void anOrderWithStockIsExtendedUpToItsLongestReservationAndHasNoDueDate() {
+  void anOrderWithStockIsExtendedOnlyWithinTheReservationLimitAndHasNoDueDate() {
     String stockOrder = shop.placeOrder(false);
     assertThat(extend(stockOrder, null, Duration.ofDays(10)))
         .isInstanceOf(ChangeResult.Changed.class);

@@ -35,7 +35,7 @@ import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 import org.justonce.stripe.StripeApi.Fault;
 
-/** Tests which amount ("stake") counts towards a 5.00 EUR approval threshold. Orders are 13.00. */
+/** Tests which amount counts towards a 5.00 EUR approval threshold, for orders of 13.00 EUR. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class StakesTest {
@@ -208,7 +208,7 @@ class StakesTest {
   }
 
   @Test
-  void aRequestFailsWhenItsStakeHasGrownAndCanBeMadeAgain() {
+  void aRequestFailsWhenItsAmountAtRiskHasGrownAndCanBeMadeAgain() {
     String order = shop.placeOrder(false);
     String payment = receivePayment(order, 700);
     Optional<String> request = resolve(payment, ResolutionAction.APPLY, order, true);

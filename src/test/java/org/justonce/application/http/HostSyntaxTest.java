@@ -11,7 +11,7 @@ class HostSyntaxTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "shop.example", "a_b-c:9080", "a:", "127.0.0.1:80", "[::1]", "[::1]:80"})
-  void aHostIsANameOrAnAddressAndMayHaveAPort(String host) {
+  void aHostIsEmptyOrANameOrAddressWithAnOptionalPort(String host) {
     assertThat(HostSyntax.isOneHost(List.of(host), "HTTP/1.1")).isTrue();
   }
 

@@ -102,7 +102,7 @@ class MalformedBodiesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("malformed")
-  void aBodyThatIsNotOneObjectIsMalformed(String name, byte[] body) {
+  void aMalformedBodyIsRejectedWithoutParserDetails(String name, byte[] body) {
     assertThatThrownBy(() -> RequestDocumentReader.required(body))
         .isInstanceOfSatisfying(
             ProblemException.class,

@@ -21,7 +21,7 @@ import org.justonce.platform.Proxies;
 import org.justonce.platform.Rivals;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Tests migrating while other sessions write. Most scripts: src/test/resources/migrations. */
+/** Tests migrating while other sessions write, mostly with src/test/resources/migrations. */
 @OnPostgres
 class OnlineMigrationTest {
 

@@ -37,7 +37,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
 
   /** Flyway's default of 50 attempts, one per second, would run out during a long migration. */
   @Test
-  void aNodeThatStartsBesideALongMigrationWaitsForItsEnd(DataSource dataSource) {
+  void flywayIsConfiguredToWaitIndefinitelyForAnotherNodesMigration(DataSource dataSource) {
     assertThat(
             SchemaUpgrade.configure(dataSource, "classpath:sql/migration", "any")
                 .getLockRetryCount())

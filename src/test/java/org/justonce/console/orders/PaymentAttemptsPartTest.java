@@ -35,7 +35,7 @@ class PaymentAttemptsPartTest {
     "APPLIED, other, p-1, In progress",
     "APPLIED, demo, p-2, In progress"
   })
-  void anAttemptWhosePaymentHasReachedTheOrderIsPaid(
+  void anAttemptIsPaidOnlyIfItsOwnPaymentWasApplied(
       Payment.Status status, String provider, String providerRef, String result) {
     PaymentView payment =
         new PaymentView(

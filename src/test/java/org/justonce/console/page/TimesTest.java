@@ -23,7 +23,7 @@ class TimesTest {
     "PT29M, in 29 min",
     "P12D, '1 Jan 2031, 23:51'"
   })
-  void aTimeWithinADayIsShownRelativeToNow(Duration fromNow, String words) {
+  void onlyATimeWithinADayIsShownRelativeToNow(Duration fromNow, String words) {
     assertThat(Times.relative(NOW.plus(fromNow), NOW)).isEqualTo(words);
   }
 
