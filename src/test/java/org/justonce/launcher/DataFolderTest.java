@@ -80,7 +80,7 @@ class DataFolderTest {
   }
 
   @Test
-  void noOtherAccountReadsTheEmbeddedDatabase() throws Exception {
+  void onlyTheOwnerAndGroupMayReadTheEmbeddedDatabase() throws Exception {
     unpack("wlp/a.jar");
     Path derby =
         Files.setPosixFilePermissions(

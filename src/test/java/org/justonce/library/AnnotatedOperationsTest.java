@@ -71,7 +71,7 @@ class AnnotatedOperationsTest {
   }
 
   @Test
-  void anAnnotationBesideAnInheritedHttpMethodStopsTheStart() {
+  void annotatingAnOverrideThatInheritsItsHttpMethodStopsTheStart() {
     assertThatThrownBy(() -> AnnotatedOperations.requireNoneMisplaced(SubResource.class))
         .hasMessageContaining("SubResource.place would run unprotected");
   }

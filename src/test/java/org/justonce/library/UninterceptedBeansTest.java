@@ -52,7 +52,7 @@ class UninterceptedBeansTest {
   }
 
   @Test
-  void aBeanThatWasLookedUpIsFoundWhileItRuns() {
+  void aBeanFromAJndiLookupIsDetectedWhileItRunsUnlessCdiKnowsIt() {
     assertThat(beans.reportIfInsideNonCdiBean()).isFalse();
     assertThat(new LookedUpBean().isDetectedBy(beans)).isTrue();
 

@@ -25,7 +25,7 @@ class BatchLingerTest {
   }
 
   @Test
-  void endsAfterALullWithoutEvents() throws InterruptedException {
+  void stopsWaitingAfterTheIdleTimeout() throws InterruptedException {
     withEventsFor(Duration.ofMillis(30)).await(Duration.ofMillis(100));
     assertThat(totalSleep).isEqualTo(BatchLinger.IDLE_TIMEOUT.plusMillis(30));
   }

@@ -70,12 +70,13 @@ class ClientIT {
   ClientIT(TestBed bed) throws IOException {
     this.proxy = bed.keep(new ScriptedServer());
     this.shop =
-        bed.launch(ServerSetup.derby("shop", TestArchive.product()).running(shop(proxy.uri())));
+        bed.launch(
+            ServerSetup.derby("shop", TestArchive.product()).running(shopApplication(proxy.uri())));
     this.site = bed.onPostgres();
     shop.awaitReady();
   }
 
-  private static TestedApplication shop(URI justonce) throws IOException {
+  private static TestedApplication shopApplication(URI justonce) throws IOException {
     Path war = Files.createDirectories(ServerFolder.ofTests()).resolve("shop.war");
     JavaArchive library =
         ShrinkWrap.create(JavaArchive.class, "justonce-client.jar")
@@ -152,7 +153,7 @@ class ClientIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"rest", "microprofile", "async"})
-  void theFilterRetriesAfterLostResponsesAndPlacesOneOrder(String clientKind) {
+  void theClientFilterRetriesAfterLostResponsesAndPlacesOneOrder(String clientKind) {
     long before = orderCount();
     proxy.setScript(forwardThen(hangUp()), forwardThen(errorPage(502)), passThrough());
     assertIsReserved(placeOrder(clientKind, SKU));
@@ -174,7 +175,7 @@ class ClientIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"rest", "microprofile", "async"})
-  void theFilterTellsNotDoneFromUnknown(String clientKind) {
+  void theClientFilterTellsNotDoneFromUnknown(String clientKind) {
     proxy.setScript(RETRY_IN_AN_HOUR);
     assertThat(placeOrder(clientKind, SKU)).isEqualTo("not placed");
     proxy.setScript(hangUp(), RETRY_IN_AN_HOUR);
@@ -195,7 +196,7 @@ class ClientIT {
   }
 
   @Test
-  void theFilterRetriesUntilAServerListens() {
+  void theClientFilterRetriesUntilAServerListens() {
     int port = Ports.free();
     CompletableFuture<Answer> result =
         shop().post("/shop/patient/" + SKU + "?port=" + port).sendAsync();

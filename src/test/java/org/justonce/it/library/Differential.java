@@ -27,7 +27,7 @@ import org.justonce.it.rig.Gzip;
  *
  * @param resource the path of the resource that runs the scripts
  * @param keyRequired whether the keyed request goes to an operation that requires a key
- * @param rewrite the changes that {@link Rewriter} makes to the responses
+ * @param rewrite the changes that the example's {@link Rewriter} filters make to the responses
  */
 record Differential(StockClient stock, String resource, boolean keyRequired, String rewrite) {
 
@@ -56,7 +56,7 @@ record Differential(StockClient stock, String resource, boolean keyRequired, Str
     this(stock, resource, false, "nothing");
   }
 
-  /** Returns each response rewrite at each provider priority, and a few combinations. */
+  /** Returns each rewrite as {@code <Rewriter subclass>.<change>}, and a few combinations. */
   static Stream<String> rewrites() {
     return Stream.concat(
         Stream.of("Outermost", "Coder", "Usual", "Inner")

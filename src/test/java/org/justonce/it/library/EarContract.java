@@ -20,8 +20,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.WildFlyHome;
 
 /**
- * Tests the library in several EAR and WAR layouts of the stock-keeping example application, on
- * servers that support EARs and hot deployment.
+ * Tests the library in several EAR and WAR layouts of the stock-keeping example application. A
+ * "shelf" holds one test's item rows, and the {@code _ORDER} constants are JUnit run positions.
  */
 abstract class EarContract extends StockContract {
 

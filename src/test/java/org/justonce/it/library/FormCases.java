@@ -15,12 +15,12 @@ interface FormCases {
   /** Returns a POST to the notes example. The path is relative to its {@code /api}. */
   Call post(String path, String body);
 
-  private Call form(String operation, String text) {
+  private Call formPost(String operation, String text) {
     return post("/forms/" + operation, "a=1&text=" + text)
         .replacing("Content-Type", "application/x-www-form-urlencoded; charset=UTF-8");
   }
 
-  private Call upload(String operation, String text) {
+  private Call multipartPost(String operation, String text) {
     String boundary = UUID.randomUUID().toString();
     return post(
             "/forms/" + operation,
@@ -42,12 +42,12 @@ interface FormCases {
   @ParameterizedTest
   @ValueSource(strings = {"parameter", "entity", "request", "parameter?token=1", "entity?token=1"})
   default void aFormArrivesAndIsProtected(String operation) {
-    assertIdempotent(text -> form(operation, text), "K%C3%B6ln+%26+Bonn");
+    assertIdempotent(text -> formPost(operation, text), "K%C3%B6ln+%26+Bonn");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"parts", "part", "field", "request"})
   default void multipartArrivesAndItsRetryMayHaveAnotherBoundary(String operation) {
-    assertIdempotent(text -> upload(operation, text), "K\u00f6ln & Bonn");
+    assertIdempotent(text -> multipartPost(operation, text), "K\u00f6ln & Bonn");
   }
 }

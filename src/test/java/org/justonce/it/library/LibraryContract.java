@@ -51,13 +51,13 @@ abstract class LibraryContract implements FormCases {
     this.kind = kind;
     String serverName = kind.name().toLowerCase(Locale.ROOT);
     String keysDdl = NotesArchive.ddl("keys") + NotesArchive.TABLE_DDL;
-    PostgresDatabase notesDatabase = database(bed, "notes_" + serverName, keysDdl);
+    PostgresDatabase notesDatabase = createDatabase(bed, "notes_" + serverName, keysDdl);
     this.notesRows = notesDatabase.rows();
     // simulate a table that an earlier release created
     notesRows.run("ALTER TABLE idempotency_record DROP COLUMN first_request");
     this.mailRows =
-        database(bed, "mail_" + serverName, NotesArchive.ddl("messages") + keysDdl).rows();
-    database(bed, "empty_" + serverName, NotesArchive.TABLE_DDL);
+        createDatabase(bed, "mail_" + serverName, NotesArchive.ddl("messages") + keysDdl).rows();
+    createDatabase(bed, "empty_" + serverName, NotesArchive.TABLE_DDL);
     TestedApplication application =
         TestedApplication.configuredBy(
             NotesArchive.SOURCE.resolve(serverName),
@@ -82,7 +82,7 @@ abstract class LibraryContract implements FormCases {
     awaitServing("/mail/api/notes");
   }
 
-  private static PostgresDatabase database(TestBed bed, String name, String ddl) {
+  private static PostgresDatabase createDatabase(TestBed bed, String name, String ddl) {
     PostgresDatabase database = bed.postgres().create(name);
     database.rows().run("SET ROLE " + PostgresDatabase.USER + ";" + ddl);
     return database;
@@ -241,7 +241,7 @@ abstract class LibraryContract implements FormCases {
   }
 
   @Test
-  void oneLineInThePersistenceUnitBringsInboxAndOutbox() {
+  void theLibrarysMappingFileEnablesInboxAndOutbox() {
     String id = UUID.randomUUID().toString();
     String messagePath = "/mail/api/mail/" + id;
     assertThat(call("POST", messagePath, "a letter").send().text()).isEqualTo("taken");

@@ -68,7 +68,7 @@ class LibraryJarsIT {
   }
 
   @Test
-  void theLayersJarEqualsTheSdkJarWithoutThrowableMapper() throws IOException {
+  void theLayersJarHasEveryFileOfTheSdkJarExceptThrowableMapper() throws IOException {
     List<String> layers = entries(BuildOutput.libraryFile("justonce-layers.jar"));
     assertThat(entries(BuildOutput.library()))
         .filteredOn(name -> !layers.contains(name) && !name.startsWith("META-INF/maven/"))

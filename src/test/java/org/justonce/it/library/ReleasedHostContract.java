@@ -99,7 +99,7 @@ abstract class ReleasedHostContract {
   @Test
   @Order(REDEPLOYMENT_ORDER + 1)
   @Tag("proof")
-  void anUnknownVersionStopsTheStart() throws IOException {
+  void anUnknownCompatibilityVersionFailsTheStartup() throws IOException {
     WebArchive war =
         BankServer.archive(NotesArchive.libraryJar(), COMPATIBILITY_1_0.replace("1.0.0", "old"));
 

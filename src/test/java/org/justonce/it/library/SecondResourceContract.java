@@ -47,7 +47,7 @@ abstract class SecondResourceContract implements FormCases {
     return NotesArchive.write(kind, name, "persistence-with-messages.xml", PostResource.class);
   }
 
-  /** Starts the application on a server with the configuration of Justonce itself. */
+  /** Starts a broker, and the example application on a server configured as for Justonce. */
   final void launch(TestBed bed, ServerKind kind) throws IOException {
     ServerSetup setup = ServerSetup.postgres(database.name(), archive(kind, "justonce"), database);
     broker = bed.keep(BrokerProcess.startAsEmbedded(setup));

@@ -38,7 +38,6 @@ final class StockArchive {
   private static final String SETTINGS_FILE = "META-INF/microprofile-config.properties";
   private static final String TOPIC_SETTING = "justonce.outbox.topic=events";
 
-  /** The layout of an EAR. */
   enum EarLayout {
     /** The library is in {@code lib}, and the persistence unit is in the EJB jar. */
     USUAL,

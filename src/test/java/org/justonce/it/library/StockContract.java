@@ -90,12 +90,12 @@ abstract class StockContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"items", "ejb"})
-  void equalRequestsMakeOneRow(String resource) {
+  void identicalConcurrentRequestsAddOneRow(String resource) {
     defaultDeployment.assertIdempotent(resource);
   }
 
   @Test
-  void equalMessagesMakeOneRowAndOneEventThoughTheListenerHasATransaction() {
+  void duplicateMessagesAddOneRowAndOneEventEvenIfTheListenerHasATransaction() {
     defaultDeployment.assertDeduplicated();
   }
 
@@ -221,7 +221,7 @@ abstract class StockContract {
 
   @ParameterizedTest
   @MethodSource("org.justonce.it.library.Differential#rewrites")
-  void aReplayHasTheFirstBytesWhateverTheApplicationDoesToResponses(String rewrite) {
+  void aReplayEqualsTheFirstResponseHoweverFiltersRewriteIt(String rewrite) {
     Stream<Script> scripts =
         Stream.of(
                 "CREATED",

@@ -102,7 +102,7 @@ class BrokerChaosIT {
       if (round % 2 == 0) {
         pair.killPrimary();
       } else {
-        killWhileStalled(second);
+        killPrimaryDuringStalledSend(second);
       }
     } finally {
       stopTraffic.set(true);
@@ -122,7 +122,7 @@ class BrokerChaosIT {
    * Freezes the second node during a send until its outbox claim has expired, then kills the
    * primary. The node resumes against the backup.
    */
-  private void killWhileStalled(Site second) throws IOException {
+  private void killPrimaryDuringStalledSend(Site second) throws IOException {
     String order;
     try (StalledBroker stalled = new StalledBroker(pair.primary)) {
       order = second.acme().newOrder();
@@ -138,7 +138,7 @@ class BrokerChaosIT {
     pay(List.of(order));
   }
 
-  /** Sends payment messages as a payment gateway would, retrying until the broker confirms. */
+  /** Sends a payment message for each order, retrying until the broker confirms them. */
   private void pay(List<String> orderIds) {
     orders.addAll(orderIds);
     Map<String, String> messages =

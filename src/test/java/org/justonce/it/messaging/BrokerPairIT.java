@@ -53,8 +53,8 @@ class BrokerPairIT {
         assertMessagingWorks(site, pair);
         pair.killPrimary();
         assertMessagingWorks(site, pair);
-        // WildFly's adapter may log TLS errors, because it tries the addresses that the brokers
-        // announce until its consumers are replaced.
+        // WildFly may log TLS errors: until its consumers are replaced, its resource adapter also
+        // tries the addresses that the brokers announce.
         if (kind != ServerKind.WILDFLY) {
           assertThat(server.log().lines().filter(line -> line.contains("PKIX path"))).isEmpty();
         }

@@ -33,7 +33,7 @@ class BrokerRestoreIT {
   private final int backupPort = Ports.free();
   private final Map<String, Path> brokerFolders = new HashMap<>();
 
-  @TempDir private Path backups;
+  @TempDir private Path archiveFolder;
 
   @Test
   void bothBrokersHaveTheRestoredMessagesAndNoLaterOnes() throws Exception {
@@ -85,7 +85,7 @@ class BrokerRestoreIT {
     long before = replicaReadyLogCount();
     ProcessBuilder shell =
         new ProcessBuilder("bash", "-ec", script.replaceAll("# on (mq.)", "BROKER=\\$$1"))
-            .directory(backups.toFile())
+            .directory(archiveFolder.toFile())
             .redirectErrorStream(true);
     brokerFolders.forEach((host, folder) -> shell.environment().put(host, folder.toString()));
     shell.environment().put("JAVA_HOME", System.getProperty("java.home"));

@@ -96,7 +96,7 @@ class BrokerSplitIT {
 
   private void assertBackupTakesOver(ServerKind kind) {
     orderAt(pair.primary, "P-1");
-    await("the reply").until(this::hasSentReplies);
+    await("the reply").until(this::allRepliesSent);
     pair.primary.pause();
     // make the reply look old, so that it would get a long backoff
     site.rows().run("UPDATE reply SET due_at = now(), asked_at = asked_at - interval '10 minutes'");
@@ -106,8 +106,8 @@ class BrokerSplitIT {
     String order = payAt(pair.backup);
 
     assertRecoversInTime(kind + ": payment", takeoverNs, () -> isPaid(order));
-    assertRecoversInTime(kind + ": events", takeoverNs, this::hasSentEvents);
-    assertRecoversInTime(kind + ": reply", takeoverNs, this::hasSentReplies);
+    assertRecoversInTime(kind + ": events", takeoverNs, this::allEventsSent);
+    assertRecoversInTime(kind + ": reply", takeoverNs, this::allRepliesSent);
     assertRecoversInTime(
         kind + ": order by message", takeoverNs, () -> orderAt(pair.backup, "P-2") == 201);
     awaitHealth("degraded:false");
@@ -129,7 +129,7 @@ class BrokerSplitIT {
     String primaryOrder = payAt(pair.primary);
     String backupOrder = payAt(pair.backup);
     await("both payments").until(() -> isPaid(primaryOrder) && isPaid(backupOrder));
-    await("their events").until(this::hasSentEvents);
+    await("their events").until(this::allEventsSent);
   }
 
   private static void assertRecoversInTime(
@@ -166,11 +166,11 @@ class BrokerSplitIT {
     return site.rows().count("SELECT COUNT(*) FROM payment WHERE order_id = ?", order) > 0;
   }
 
-  private boolean hasSentEvents() {
+  private boolean allEventsSent() {
     return site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0;
   }
 
-  private boolean hasSentReplies() {
+  private boolean allRepliesSent() {
     return site.rows().count("SELECT COUNT(*) FROM reply WHERE due_at IS NOT NULL") == 0;
   }
 

@@ -207,8 +207,9 @@ abstract class EndpointsContract {
     shop.awaitAllDelivered(id);
     assertThat(receiver.requests()).hasSize(2);
 
-    String paid = receiver.requests().get(1).id();
-    Call resend = shop.api.post(ENDPOINTS + resends, "{\"eventId\":\"" + paid + "\"}").key("again");
+    String paidId = receiver.requests().get(1).id();
+    Call resend =
+        shop.api.post(ENDPOINTS + resends, "{\"eventId\":\"" + paidId + "\"}").key("again");
     assertThat(resend.send().status()).isEqualTo(202);
     shop.awaitAllDelivered(id);
     assertThat(resend.send().isReplay()).isTrue();

@@ -170,7 +170,7 @@ class LibertyJmsProviderIT {
   }
 
   @Test
-  void aRedrivenOrderIsPlacedWhenItsStockHasCome() {
+  void aRedrivenOrderIsPlacedOnceItsProductIsInStock() {
     String id = UUID.randomUUID().toString();
     String order = orderJson(id, 1).replace(TestArchive.sku(5), id);
     operator().post("/api/v1/test/queues/justonce.orders", messageJson(id, order)).send();

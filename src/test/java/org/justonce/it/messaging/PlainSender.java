@@ -70,7 +70,7 @@ record PlainSender(
     };
   }
 
-  /** The message ids of the three requests. */
+  /** Returns new message ids for the three requests. The third id repeats the first. */
   static List<String> newMessageIds() {
     String id = UUID.randomUUID().toString();
     return List.of(id, "unknown-" + id, id);

@@ -89,7 +89,7 @@ abstract class RealClientsContract {
   }
 
   @Test
-  void springOrdersThroughATemporaryQueue() throws JMSException {
+  void aSpringClientGetsItsReplyOnATemporaryQueue() throws JMSException {
     var reply =
         partner.withJmsTemplate(
             jms ->
@@ -144,7 +144,7 @@ abstract class RealClientsContract {
   }
 
   @Test
-  void aDeadAmqpMessageHasItsReasonAndKeepsItsIdWhenItIsSentAgain() throws ClientException {
+  void anAmqpDeadLetterHasAReasonAndKeepsItsMessageIdInARedrive() throws ClientException {
     partner.sendByAmqp(ORDERS, Message.create(orderJson("nobody")).messageId(id));
     JsonObject deadLetter = awaitDeadLetter(id);
     assertThat(deadLetter.toString()).contains("no tenant with an API key");

@@ -54,14 +54,14 @@ class ReceiverExamplesIT {
       shop.api.post(Subscriber.ENDPOINTS + "/" + endpoint.getString("id") + "/rotation").send();
       Process receiver = start(program, example, secret, output);
       try {
-        await().ignoreExceptions().until(() -> post(Map.of()) == 401);
+        await().ignoreExceptions().until(() -> postForgedBody(Map.of()) == 401);
         long now = Instant.now().getEpochSecond();
-        assertThat(post(signedHeaders(secret, now, "another body"))).isEqualTo(401);
-        assertThat(post(signedHeaders(secret, now - 3600, "forged"))).isEqualTo(401);
+        assertThat(postForgedBody(signedHeaders(secret, now, "another body"))).isEqualTo(401);
+        assertThat(postForgedBody(signedHeaders(secret, now - 3600, "forged"))).isEqualTo(401);
         String order = shop.api.newOrder();
         shop.awaitAllDelivered(endpoint.getString("id"));
         assertThat(output).content().contains(order, "order.placed").doesNotContain("forged");
-        assertThat(post(signedHeaders(secret, now, "forged"))).isEqualTo(204);
+        assertThat(postForgedBody(signedHeaders(secret, now, "forged"))).isEqualTo(204);
       } finally {
         ProcessEnd.kill(receiver);
       }
@@ -97,7 +97,7 @@ class ReceiverExamplesIT {
         WebhookSignature.compute(key, "a", timestamp, body.getBytes(UTF_8)));
   }
 
-  private int post(Map<String, String> headers) throws IOException, InterruptedException {
+  private int postForgedBody(Map<String, String> headers) throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(url))
             .version(HttpClient.Version.HTTP_1_1)

@@ -49,10 +49,10 @@ final class ReleasedSenders {
                     RequestIds.CORRELATE_BY_MESSAGE_ID, ReplyMatching.COMPARES_OWN_ID, false, true),
                 new PlainSender(
                     RequestIds.CORRELATE_BY_JMS_ID, ReplyMatching.COMPARES_JMS_ID, true, false)));
-    for (ReplyMatching reading : ReplyMatching.values()) {
+    for (ReplyMatching matching : ReplyMatching.values()) {
       for (boolean isTemporary : List.of(false, true)) {
-        plainSenders.add(new PlainSender(RequestIds.MESSAGE_ID, reading, isTemporary, false));
-        plainSenders.add(new PlainSender(RequestIds.MESSAGE_ID, reading, isTemporary, true));
+        plainSenders.add(new PlainSender(RequestIds.MESSAGE_ID, matching, isTemporary, false));
+        plainSenders.add(new PlainSender(RequestIds.MESSAGE_ID, matching, isTemporary, true));
       }
     }
     Map<String, Sender> senders = new TreeMap<>();

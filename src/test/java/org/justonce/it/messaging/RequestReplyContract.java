@@ -156,8 +156,7 @@ interface RequestReplyContract {
   }
 
   @Test
-  default void theReplyCorrelatedByThePropertyComesFirstAndTheSecondReplyExpires()
-      throws JMSException {
+  default void aReplyByMessageIdPrecedesAnExpiringCopyByJmsMessageId() throws JMSException {
     Requester partner = newOrderSender();
     Message request = partner.send(partner.orderJson(1), any -> {});
     Message reply = partner.nextReply();
@@ -171,7 +170,7 @@ interface RequestReplyContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"messageId", "JMSMessageID"})
-  default void aRequestThatNamesItsConventionGetsOneReply(String convention) throws JMSException {
+  default void aRequestThatSetsCorrelateByGetsOneReply(String convention) throws JMSException {
     Requester partner = newOrderSender();
     Message request =
         partner.send(

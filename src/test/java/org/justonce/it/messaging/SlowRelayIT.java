@@ -32,8 +32,8 @@ class SlowRelayIT {
   private static final int BACKLOG_SIZE = 50_000;
 
   /**
-   * The relay also scans for old events by itself, at most every ten seconds. Repeating the retry
-   * keeps the test from passing by such a scan.
+   * How many old events the test retries. A single event could be sent by chance, because the relay
+   * also scans for old events by itself, at most every ten seconds.
    */
   private static final int REPETITIONS = 3;
 

@@ -118,7 +118,7 @@ interface UnreadRepliesContract extends RequestReplyContract {
     return request;
   }
 
-  /** Returns the JMSMessageID of the request. */
+  /** Sends an order request that expires in an hour, and returns its JMSMessageID. */
   default String sendRequestWithTimeToLive(Requester partner, String id) {
     return partner
         .jms()

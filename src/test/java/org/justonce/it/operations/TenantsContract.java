@@ -125,7 +125,7 @@ abstract class TenantsContract {
   }
 
   @Test
-  void countsAndTotalsAreOfTheTenant() {
+  void countsAndTotalsCoverOnlyTheOperatorsTenant() {
     assertThat(console.read("index.xhtml"))
         .contains(" 1 unapplied payment ", " 1 open dispute ")
         .doesNotContain("Orders placed");

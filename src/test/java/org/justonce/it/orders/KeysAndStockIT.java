@@ -51,7 +51,7 @@ class KeysAndStockIT {
     try (Gate gate = bed.gate()) {
       CompletableFuture<Answer> response =
           orderOfBoth(2, 3).key(id).pausing("after-claim", gate.file()).sendAsync();
-      await().until(() -> site.inside("after-claim", id) == 1); // one request is paused there
+      await().until(() -> site.inside("after-claim", id) == 1); // the request is now paused
       assertThat(unlockedSkus()).containsExactlyInAnyOrder(firstSku, secondSku);
 
       gate.open();

@@ -67,11 +67,11 @@ class ShopOrdersIT {
     assertThat(otherKey.json()).isEqualTo(first.json());
     assertThat(noKey.header("Location")).isEqualTo(first.header("Location"));
     assertThat(first.json().getString("reference")).isEqualTo(reference);
-    assertThat(count("SELECT COUNT(*) FROM customer_order WHERE reference = ?")).isOne();
+    assertThat(countByReference("SELECT COUNT(*) FROM customer_order WHERE reference = ?")).isOne();
     assertThat(site.rows().pieces(sku)).isEqualTo(totalUnits);
   }
 
-  private long count(String sql) {
+  private long countByReference(String sql) {
     return site.rows().count(sql, reference);
   }
 
@@ -111,7 +111,7 @@ class ShopOrdersIT {
     }
     assertThat(statuses).hasSize(CALLERS).containsOnly("200", "201").containsOnlyOnce("201");
     assertThat(responsesByOrder).hasSize(1);
-    assertThat(count("SELECT COUNT(*) FROM customer_order WHERE reference = ?")).isOne();
+    assertThat(countByReference("SELECT COUNT(*) FROM customer_order WHERE reference = ?")).isOne();
     assertThat(
             site.rows()
                 .count(

@@ -148,7 +148,7 @@ abstract class MoneyByDayContract {
   @Test
   void theDailyTotalsMatchTheOrderTotals() {
     createPaymentsRefundsAndDisputes();
-    Map<String, Long> reportSums = sums(items(REPORT_PATH));
+    Map<String, Long> reportSums = sums(itemsInCurrency(REPORT_PATH));
     assertThat(reportSums)
         .isEqualTo(
             Map.of(
@@ -161,7 +161,7 @@ abstract class MoneyByDayContract {
     assertThat(sumOverOrders("paidMinor")).isEqualTo(reportSums.get("appliedMinor"));
     assertThat(sumOverOrders("refundedMinor")).isEqualTo(reportSums.get("givenBackMinor") - 20);
     assertThat(sumOverOrders("disputedMinor")).isEqualTo(reportSums.get("disputedMinor"));
-    assertThat(items(REPORT_PATH + "/check"))
+    assertThat(itemsInCurrency(REPORT_PATH + "/check"))
         .extracting(
             item ->
                 "%s %s of it %s without, orders %s, difference %s"
@@ -179,7 +179,7 @@ abstract class MoneyByDayContract {
     assertThat(csvSums()).isEqualTo(reportSums);
   }
 
-  private List<JsonObject> items(String path) {
+  private List<JsonObject> itemsInCurrency(String path) {
     return operator.get(path).send().assertStatus(200).items().stream()
         .filter(item -> !item.isNull("currency") && item.getString("currency").equals(CURRENCY))
         .toList();
@@ -207,7 +207,7 @@ abstract class MoneyByDayContract {
   private Map<String, Long> movementSums() {
     Map<String, Long> sums = new TreeMap<>();
     for (String day :
-        items(REPORT_PATH).stream()
+        itemsInCurrency(REPORT_PATH).stream()
             .map(item -> item.getString("day"))
             .collect(Collectors.toSet())) {
       String next = REPORT_PATH + "/" + day + "?currency=" + CURRENCY + "&limit=3";
@@ -262,7 +262,7 @@ abstract class MoneyByDayContract {
         "/9999-12-31 | 'day' must be a day such as 2030-12-31.",
         "/2026-03-01?after=x | 'after' must come from the Link header of this list."
       })
-  void anInvalidDayIsRejected(String query, String detail) {
+  void anInvalidDayRangeOrCursorIsRejected(String query, String detail) {
     for (String mediaType : List.of("application/json", "text/csv")) {
       if (query.contains("after=") && mediaType.equals("text/csv")) {
         continue;

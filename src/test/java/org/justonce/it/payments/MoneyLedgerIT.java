@@ -44,12 +44,14 @@ class MoneyLedgerIT {
     await("all refunds have ended")
         .atMost(TIMEOUT)
         .until(
-            () -> count(scenario, "SELECT COUNT(*) FROM refund r WHERE status = 'PENDING'") == 0);
+            () ->
+                refundCount(scenario, "SELECT COUNT(*) FROM refund r WHERE status = 'PENDING'")
+                    == 0);
     assertNothingIsLost(scenario);
     scenario.orders().forEach(this::assertOrderSumsMatchRows);
   }
 
-  private long count(MoneyScenario scenario, String sql) {
+  private long refundCount(MoneyScenario scenario, String sql) {
     return rows.count(
         sql + " AND r.order_id IN ('" + String.join("', '", scenario.orders()) + "')");
   }

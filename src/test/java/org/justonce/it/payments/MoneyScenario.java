@@ -35,7 +35,7 @@ final class MoneyScenario extends RandomScenario {
 
   /** Places the orders, most of which allow partial payments. */
   MoneyScenario(List<Site> nodes) {
-    // Opening a payment page gets 502 if a part is paid, or the attempt ends, at the same time.
+    // A payment request gets 502 if it races with a partial payment or with the attempt's end.
     super(nodes, Set.of(200, 201, 202, 404, 409, 422, 502));
     String body = Api.orderBody(TestArchive.sku(48), 2).strip();
     String partialBody = body.substring(0, body.length() - 1) + ",\"partialPayments\":true}";
@@ -111,7 +111,7 @@ final class MoneyScenario extends RandomScenario {
     sendWebhook(random, PROVIDER, actionId, event);
   }
 
-  /** The provider reports half of the opened pages as failed. */
+  /** Opens the provider's hosted checkout page, and reports half of these payments as failed. */
   private void openPaymentPage(Random random, String actionId) {
     String order = pick(random, orders);
     Answer page = send(random, node -> node.acme().requestPayment(order, PROVIDER).key(actionId));

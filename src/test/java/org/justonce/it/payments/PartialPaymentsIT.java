@@ -145,7 +145,7 @@ class PartialPaymentsIT {
   }
 
   @Test
-  void anOperatorAcceptsThatAPartPaysAll() {
+  void anOperatorSettlesAPartlyPaidOrderByAcceptingTheShortfall() {
     String order = placeOrder(true);
     shop.pay(part(order, 400)).send();
     site.webhooks().deliver(id, part("lost-" + id, 500).asCallback()).send();
@@ -174,7 +174,7 @@ class PartialPaymentsIT {
     assertThat(balance(order)).isEqualTo("PAID paid 990 due 0");
   }
 
-  /** The earlier payment page asks for more than is now due. */
+  /** A "page" is the provider's hosted checkout page. The first page asks for the full amount. */
   @Test
   void afterAPartialPaymentANewPageAsksForTheRest() {
     String order = placeOrder(true);
@@ -223,7 +223,7 @@ class PartialPaymentsIT {
   }
 
   @Test
-  void anOperatorAcceptsNoOtherCurrency() {
+  void anOperatorCannotAcceptAnotherCurrency() {
     String order = placeOrder(false);
     Settlement dollars = new Settlement(Settlement.PROVIDER, id, order, 995, "USD");
     site.webhooks().deliver(id, dollars.asCallback()).send();

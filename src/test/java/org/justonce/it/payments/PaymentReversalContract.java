@@ -16,7 +16,7 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 
-/** Tests on each database the refunds and disputes that a provider reports. */
+/** Tests the refunds and disputes that a provider reports. A "part" is a partial payment. */
 abstract class PaymentReversalContract {
 
   /** The outcome of a webhook whose refund or dispute was recorded. */
@@ -145,7 +145,7 @@ abstract class PaymentReversalContract {
 
   /** The customer has paid twice, and staff refund the second payment at the provider. */
   @Test
-  void aRefundResolvesAPaymentThatFitsNoOrder() {
+  void aRefundResolvesAnUnappliedPayment() {
     Settlement second = payment().withReference(id + "-2");
     site.webhooks().deliver(id, second.asCallback()).send();
     String statusSql = "SELECT status FROM payment WHERE provider_ref = ?";
@@ -285,7 +285,7 @@ abstract class PaymentReversalContract {
   /** An earlier release may have stored the payment's reference in the other Unicode form. */
   @ParameterizedTest
   @CsvSource({"cafe, cafe", "caf\u00e9, caf\u00e9", "caf\u00e9, cafe\u0301"})
-  void aRefundThatNamesNoOrderCountsWhenItsPaymentPaysOne(String sent, String stored) {
+  void aRefundForAnUnknownOrderCountsOnceItsPaymentIsApplied(String sent, String stored) {
     order = shop.newOrder();
     Settlement latePayment = payment().withReference(sent + id);
     assertThat(report("payment.refunded", "re-1", latePayment.withOrder("nothing").withAmount(30)))
@@ -360,7 +360,7 @@ abstract class PaymentReversalContract {
   }
 
   @Test
-  void onlyRefundsOfTheWholeAmountResolveAPaymentThatFitsNoOrder() {
+  void onlyRefundsOfTheWholeAmountResolveAnUnappliedPayment() {
     Settlement second = payment().withReference(id + "-2");
     site.webhooks().deliver(id, second.asCallback()).send();
     assertThat(report("payment.disputed", "dp-1", second)).isEqualTo("IGNORED");
@@ -387,7 +387,7 @@ abstract class PaymentReversalContract {
   /** Two providers use one reference, so the second payment is rebooked under another reference. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aRefundFindsThePaymentThatAnOperatorHasBookedAnew(boolean isCancelled) {
+  void aRefundFindsThePaymentThatAnOperatorHasRebooked(boolean isCancelled) {
     order = placeOrderWithPartialPayments();
     shop.pay(payment().withReference(id + "-7").withAmount(40)).send();
     Settlement second = payment().withReference(id + "-7").withProvider("other-pay").withAmount(30);

@@ -33,7 +33,7 @@ abstract class RandomScenario {
   private static final Set<String> RETRYABLE =
       Set.of("503 busy", "409 idempotency-request-in-progress");
 
-  /** The ways to report a payment. Only the API does not store a payment that it rejects. */
+  /** The ways to report a payment. A payment that fits no order is stored, except by the API. */
   enum Channel {
     API,
     WEBHOOK,

@@ -172,7 +172,7 @@ abstract class RefundsContract {
 
   @ParameterizedTest
   @ValueSource(strings = {"disconnect", "break", "500", "401", "garbage"})
-  void aProviderThatFailsIsAskedAgainWithTheSameKey(String fault) {
+  void aFailedProviderCallIsRetriedWithTheSameKey(String fault) {
     String refundsTarget = refundsOf(order);
     switch (fault) {
       case "500", "401" -> provider.respond(refundsTarget, Integer.parseInt(fault), "");

@@ -35,7 +35,7 @@ import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 import org.justonce.stripe.StripeApi;
 
-/** Tests payments, refunds and disputes against a stand-in for Stripe. */
+/** Tests payments (by Checkout sessions), refunds and disputes against a stand-in for Stripe. */
 @OwnServers
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
@@ -187,7 +187,7 @@ class StripeIT {
   /** A customer should not be able to pay an order that has expired. */
   @ParameterizedTest
   @CsvSource({"PT1M, PT35M", "PT2H, PT2H", "P3D, PT23H"})
-  void aSessionShowsTheOrdersReferenceAndExpiresWithTheOrder(
+  void aSessionShowsTheOrdersReferenceAndExpiresWithTheOrderWithinStripesLimits(
       Duration orderTtl, Duration sessionTtl) {
     Instant now = Instant.now();
     String reference = "W-" + UUID.randomUUID();
@@ -223,7 +223,7 @@ class StripeIT {
   }
 
   @Test
-  void anExpiredSessionMakesRoomForAnother() {
+  void aNewSessionIsOpenedAfterTheFirstHasExpired() {
     String order = shop.newOrder();
     String session = openSession(order);
     assertThat(deliver(event("checkout.session.expired", stripe.ledger.get(session))))

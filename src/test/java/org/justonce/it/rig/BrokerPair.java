@@ -18,7 +18,7 @@ public final class BrokerPair implements AutoCloseable {
 
   private static final Duration TAKEOVER_TIMEOUT = Duration.ofMinutes(3);
 
-  /** Each failback copies all files, which takes minutes on a busy machine at their usual size. */
+  /** Small journal files speed up failback, which copies all files and could take minutes. */
   private static final String SMALL_JOURNAL = "<journal-file-size>1048576</journal-file-size>";
 
   private final Path folder = BrokerProcess.newFolder();
@@ -100,7 +100,7 @@ public final class BrokerPair implements AutoCloseable {
         Optional.empty());
   }
 
-  /** The variables of {@code broker-pair.xml}. */
+  /** Returns the JVM options that set the variables of {@code broker-pair.xml}. */
   public static List<String> options(int port, int otherPort, String parameters) {
     return List.of(
         "-Dpair.self=tcp://127.0.0.1:" + port + parameters,
@@ -136,14 +136,14 @@ public final class BrokerPair implements AutoCloseable {
     awaitActive(backup.url());
   }
 
-  /** Lets a frozen primary go on until the quorum stops it, and then starts it anew. */
+  /** Resumes a frozen primary, waits until it shuts itself down, and then fails back to it. */
   public void thawAndFailBack() {
     primary.resume();
     await("a primary that stops itself").until(primary::hasShutDown);
     failBack();
   }
 
-  /** Starts the primary anew; returns when it serves, and the backup could take over again. */
+  /** Restarts the primary, and waits until it is active and the backup could take over again. */
   public void failBack() {
     primary.kill();
     primary.restart();

@@ -314,7 +314,7 @@ public final class BrokerProcess implements AutoCloseable {
     launch();
   }
 
-  /** Restarts the broker if it has shut itself down, as it does on a full disk. */
+  /** Restarts the broker if its process has ended, or an I/O error has shut it down. */
   public void restartIfStopped() {
     if (hasShutDown()) {
       kill();

@@ -31,7 +31,7 @@ public final class BuildOutput {
     return jar;
   }
 
-  /** The jar with the idempotency and messaging layers. */
+  /** The SDK jar, which has the idempotency and messaging layers. */
   public static Path library() {
     return existing(FOLDER.resolve("justonce-sdk.jar"));
   }

@@ -14,7 +14,7 @@ public final class FailFastFixture {
 
   private FailFastFixture() {}
 
-  /** Runs the check while all shared nodes are closed, and returns when all are open again. */
+  /** Closes the switch on all shared nodes, runs the check, and opens the switch again. */
   public static void whileClosed(TestBed bed, Runnable check) {
     set(bed, "closed");
     try {

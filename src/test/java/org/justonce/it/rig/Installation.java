@@ -14,7 +14,7 @@ final class Installation {
   private final String name;
   private final String pathCreatedByScript;
 
-  /** The path is relative to the server's folder. */
+  /** The path, relative to the server's folder, is deleted before the setup script runs. */
   Installation(String name, String pathCreatedByScript) {
     this.name = name;
     this.pathCreatedByScript = pathCreatedByScript;

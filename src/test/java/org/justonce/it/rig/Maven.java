@@ -52,7 +52,7 @@ public final class Maven {
     }
   }
 
-  /** Runs the command to its end, and returns its exit status. */
+  /** Runs any command, not only Maven, to its end and returns its exit status. */
   public static int run(ProcessBuilder command) throws IOException {
     Process process = command.start();
     ProcessEnd.await(process);

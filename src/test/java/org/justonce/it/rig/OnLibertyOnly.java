@@ -11,6 +11,6 @@ import org.junit.jupiter.api.Tag;
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("liberty")
 public @interface OnLibertyOnly {
-  /** The feature that the test needs and the other servers lack. */
+  /** The reason why the test runs only on Open Liberty, such as a feature that it needs. */
   String value();
 }

@@ -10,7 +10,7 @@ import java.time.Instant;
 /** Creates orders of 100.00 EUR that are paid later: invoices, and orders with a card hold. */
 public record PayLaterOrders(Site site, Api shop) {
 
-  /** Places an order without stock and with these extra JSON fields, and returns its id. */
+  /** Places an order for a non-stock item with these extra JSON fields, and returns its id. */
   public String place(String fields) {
     String body =
         """
@@ -22,7 +22,7 @@ public record PayLaterOrders(Site site, Api shop) {
     return place("\"dueAt\":\"2020-01-01T00:00:00Z\"");
   }
 
-  /** Returns the order's id, which is also the providerRef. The hold expires in an hour. */
+  /** Places an order with a one-hour card hold. Returns its id, also the hold's providerRef. */
   public String placeAuthorizedOrder() {
     String order = place("\"capture\":\"manual\"");
     String event =

@@ -67,7 +67,7 @@ public final class PayaraMicroHome implements ServerHome {
             Files.writeString(root.resolve("after.asadmin"), commands).toString()));
   }
 
-  /** Includes SLF4J, as Payara would clear the fields of a logger only the JMS adapter loads. */
+  /** Includes SLF4J, because Payara clears its fields if only the JMS adapter loads it. */
   private static String libraries() {
     return Stream.of(Driver.class, LoggerFactory.class, JULServiceProvider.class)
         .map(type -> TicketsArchive.jarOf(type).toString())

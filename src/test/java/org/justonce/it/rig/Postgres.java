@@ -27,7 +27,7 @@ public final class Postgres implements AutoCloseable {
     return start(StatementLog.switchOn(durable()));
   }
 
-  /** Starts a server that counts the pages that each statement reads. */
+  /** Starts a server that counts the data blocks (pages) that each statement reads. */
   public static Postgres startCountingPages() {
     return start(
         EmbeddedPostgres.builder()

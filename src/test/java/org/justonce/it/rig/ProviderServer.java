@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * payment or refund per {@code Idempotency-Key}.
  *
  * <p>Requests are recorded, and responses scripted, per <em>target</em>. The target of a payment is
- * the order's id, that of a capture or cancellation is the id of the payment page, and that of a
+ * the order's id, that of a capture or cancellation is the payment id in its URL, and that of a
  * refund is given by {@link #refundsOf}.
  */
 public final class ProviderServer implements AutoCloseable {
@@ -37,7 +37,7 @@ public final class ProviderServer implements AutoCloseable {
   private static final int MAX_HOLD_SECONDS = 120;
 
   private final Map<String, TargetState> targets = new ConcurrentHashMap<>();
-  private final Semaphore pendingFailures = new Semaphore(0);
+  private final Semaphore failuresToInject = new Semaphore(0);
   private final AtomicInteger failures = new AtomicInteger();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Responder defaultResponder;
@@ -178,7 +178,7 @@ public final class ProviderServer implements AutoCloseable {
 
   /** Makes the next payment or refund of any target take effect, but get status 500. */
   public void failOnce() {
-    pendingFailures.release();
+    failuresToInject.release();
   }
 
   /** How many requests have failed because of {@link #failOnce}. */
@@ -240,7 +240,7 @@ public final class ProviderServer implements AutoCloseable {
     Responder scripted = state.script.poll();
     if (scripted != null) {
       scripted.respond(request, exchange);
-    } else if (!request.isCaptureOrCancellation() && pendingFailures.tryAcquire()) {
+    } else if (!request.isCaptureOrCancellation() && failuresToInject.tryAcquire()) {
       failures.incrementAndGet();
       send(exchange, 500, "");
     } else {

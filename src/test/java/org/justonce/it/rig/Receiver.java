@@ -139,10 +139,7 @@ public final class Receiver implements AutoCloseable {
     return List.copyOf(requests);
   }
 
-  /**
-   * The {@link Request#eventSummary} of each request about the order, including repeated
-   * deliveries.
-   */
+  /** The {@link Request#eventSummary} of each request about the order, including duplicates. */
   public List<String> eventSummaries(String orderId) {
     return requests.stream()
         .filter(request -> request.orderId().equals(orderId))

@@ -6,7 +6,7 @@ package org.justonce.it.rig;
  */
 public final class RunOrder {
 
-  /** The value for the lint, and for tests that start a shared server or fill its class cache. */
+  /** For static analysis, and for tests that start a shared server or fill its class cache. */
   public static final int FIRST = 0;
 
   public static final int LONG_RUNNING = 1;

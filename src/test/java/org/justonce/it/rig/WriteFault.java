@@ -35,7 +35,7 @@ public record WriteFault(Rows rows) implements AutoCloseable {
     return new WriteFault(rows);
   }
 
-  /** The number of failed writes. It is also 1 before the first write. */
+  /** The number of failed writes, but at least 1: the counter cannot tell none from one. */
   public long attempts() {
     return rows.count("SELECT last_value FROM full_disk");
   }

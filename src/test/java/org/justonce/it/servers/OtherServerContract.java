@@ -156,7 +156,7 @@ abstract class OtherServerContract extends ProofsOnPostgres {
   }
 
   @Test
-  void eachKeyOpensOnlyWhatItsRolesAllow() {
+  void anApiKeyGrantsOnlyTheAccessOfItsRoles() {
     assertThat(site.as(null).get(Api.ADMIN + "/api-keys").send().summary())
         .isEqualTo("401 unauthenticated");
     assertThat(site.acme().get(Api.ADMIN + "/api-keys").send().summary())

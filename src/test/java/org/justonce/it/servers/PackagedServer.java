@@ -54,9 +54,7 @@ final class PackagedServer implements AutoCloseable {
     launcher = builder.start();
   }
 
-  /**
-   * Returns the stderr file of a run with arguments. Otherwise stderr is in {@link #outputLines}.
-   */
+  /** The stderr of a run with arguments. Otherwise stderr is in {@link #outputLines}. */
   Path stderrFile() {
     return output.resolveSibling(output.getFileName() + ".errors");
   }
