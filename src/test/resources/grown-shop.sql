@@ -1,4 +1,4 @@
--- The paid orders :first to :last of GrownShop, counted back from :newest. Purged tables get what their default retention keeps.
+-- The paid orders :first to :last of OrderHistoryGenerator, counted back from :newest. Purged tables get what their default retention keeps.
 -- Checking the foreign keys row by row would take longer than all the rest.
 SET session_replication_role = replica;
 SET jit = off;

@@ -9,7 +9,7 @@ import org.justonce.endpoint.Endpoint;
 import org.justonce.endpoint.EndpointChange;
 import org.justonce.endpoint.EndpointService;
 import org.justonce.endpoint.Resend;
-import org.justonce.endpoint.Resends;
+import org.justonce.endpoint.ResendService;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.AuditAction;
 
@@ -23,7 +23,7 @@ import org.justonce.security.AuditAction;
 public class AuditedEndpoints {
 
   @Inject private EndpointService endpoints;
-  @Inject private Resends resends;
+  @Inject private ResendService resends;
   @Inject private AuditLog auditLog;
 
   public Endpoint setEnabled(String id, boolean enabled, String reason, String operator) {

@@ -1,7 +1,7 @@
 package org.justonce.admin;
 
 import org.justonce.application.json.RequestDocument;
-import org.justonce.endpoint.EventChoice;
+import org.justonce.endpoint.EventSelection;
 import org.justonce.platform.ProblemException;
 
 /**
@@ -10,7 +10,7 @@ import org.justonce.platform.ProblemException;
  * @param endpointId the webhook endpoint to send to; null for the JMS topic
  * @param reason the operator's reason, 1 to 1024 characters
  */
-public record ResendEvents(String endpointId, EventChoice selection, String reason) {
+public record ResendEvents(String endpointId, EventSelection selection, String reason) {
 
   /**
    * Reads the command, which must name either an endpoint or the topic. The topic is not the
@@ -26,6 +26,7 @@ public record ResendEvents(String endpointId, EventChoice selection, String reas
           endpointId == null ? "required" : "form",
           "must be given, or else topic must be true; not both");
     }
-    return new ResendEvents(endpointId, EventChoice.read(document), Reason.read(document).reason());
+    return new ResendEvents(
+        endpointId, EventSelection.read(document), Reason.read(document).reason());
   }
 }

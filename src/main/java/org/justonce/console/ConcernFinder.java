@@ -71,7 +71,7 @@ class ConcernFinder {
     stuckRequestsConcern().ifPresent(allConcerns::add);
     try {
       recoveries.list().stream()
-          .filter(Recovery::isOpen)
+          .filter(Recovery::isUnchecked)
           .map(RecoveriesPage::concern)
           .forEach(allConcerns::add);
       Stream.of(

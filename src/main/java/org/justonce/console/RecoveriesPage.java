@@ -55,7 +55,7 @@ public class RecoveriesPage extends ReasonForm {
 
   /** Returns the newest recovery that no operator has marked as checked, or null. */
   public Recovery getOpen() {
-    return getAll().stream().filter(Recovery::isOpen).findFirst().orElse(null);
+    return getAll().stream().filter(Recovery::isUnchecked).findFirst().orElse(null);
   }
 
   public List<String> getChecklist() {

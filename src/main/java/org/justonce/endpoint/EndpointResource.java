@@ -44,7 +44,7 @@ public class EndpointResource {
   @Inject private EndpointQueries queries;
   @Inject private EndpointLists lists;
   @Inject private EndpointSettings settings;
-  @Inject private Resends resends;
+  @Inject private ResendService resends;
 
   @Context private HttpServletRequest request;
 
@@ -157,7 +157,7 @@ public class EndpointResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response resend(@PathParam("id") String id, RequestDocument body) {
     String tenant = tenant();
-    EventChoice selection = EventChoice.read(body);
+    EventSelection selection = EventSelection.read(body);
     body.refuseUnknownMembers();
     body.throwIfInvalid();
     return Response.accepted(resends.resendToEndpoint(TenantScope.of(tenant), id, selection).json())

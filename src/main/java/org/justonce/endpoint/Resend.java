@@ -20,7 +20,7 @@ import org.justonce.application.json.NullableText;
 public record Resend(
     String id,
     String endpointId,
-    EventChoice choice,
+    EventSelection selection,
     boolean beyondRetention,
     String cursor,
     long events,
@@ -36,7 +36,7 @@ public record Resend(
     return new Resend(
         row.getString("id"),
         row.getString("endpoint_id"),
-        new EventChoice(
+        new EventSelection(
             row.getString("event_id"),
             Timestamps.instant(row, "span_from"),
             Timestamps.instant(row, "span_to")),
@@ -51,9 +51,9 @@ public record Resend(
     return JSON.createObjectBuilder()
         .add("id", id)
         .add("endpointId", NullableText.of(endpointId))
-        .add("eventId", NullableText.of(choice.eventId()))
-        .add("from", NullableText.of(choice.from()))
-        .add("to", NullableText.of(choice.to()))
+        .add("eventId", NullableText.of(selection.eventId()))
+        .add("from", NullableText.of(selection.from()))
+        .add("to", NullableText.of(selection.to()))
         .add("beyondRetention", beyondRetention)
         .add("events", events)
         .add("askedAt", askedAt.toString())

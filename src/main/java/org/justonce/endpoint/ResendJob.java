@@ -23,7 +23,7 @@ public class ResendJob {
   private static final Duration SEND_TIMEOUT = Duration.ofSeconds(20);
 
   @Resource private ManagedScheduledExecutorService timer;
-  @Inject private Resends resends;
+  @Inject private ResendService resends;
 
   void schedule(@Observes JobSchedule jobs) {
     jobs.every(INTERVAL, "Resend of events", this::processResends);

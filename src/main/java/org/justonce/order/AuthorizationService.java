@@ -68,7 +68,7 @@ public class AuthorizationService {
             order ->
                 order.isManualCapture()
                     && providerTenants
-                        .checkAllowed(paymentFact.provider(), order.tenant())
+                        .rejectionFor(paymentFact.provider(), order.tenant())
                         .isEmpty())
         .filter(order -> store.findOrderId(paymentFact).orElse(order.id()).equals(order.id()));
   }
@@ -82,7 +82,7 @@ public class AuthorizationService {
         ? byReference
         : all.stream()
             .filter(hold -> hold.status().isActive() || hold.is(AuthorizationStatus.CAPTURED))
-            .filter(hold -> hold.isOnPage(fact.payment().provider(), fact.pageId()))
+            .filter(hold -> hold.isFromCheckout(fact.payment().provider(), fact.pageId()))
             .toList();
   }
 

@@ -55,7 +55,7 @@ class OrderSettlement {
     boolean isDifferenceAccepted = (isPartialCapture || acceptsDifference) && order.canAccept(fact);
     Optional<Refusal> rejection =
         providerTenants
-            .checkAllowed(fact.provider(), order.tenant())
+            .rejectionFor(fact.provider(), order.tenant())
             .or(() -> authorizations.rejectIfUncaptured(order, fact, arrival.door()))
             .or(() -> isDifferenceAccepted ? Optional.empty() : order.refusalToPay(fact));
     Optional<PaymentStore.Recorded> recorded =
@@ -99,7 +99,7 @@ class OrderSettlement {
    * order's operators could then refund it.
    */
   private boolean isOtherTenantsAccount(String provider, Order order) {
-    return providerTenants.checkAllowed(provider, order.tenant()).isPresent();
+    return providerTenants.rejectionFor(provider, order.tenant()).isPresent();
   }
 
   private PaymentResult apply(

@@ -105,7 +105,7 @@ public class PaymentResolutionService {
       return new ResolutionResult.Refused(Refusal.orderNotFound(orderId));
     }
     Optional<Refusal> foreign =
-        accounts.checkAllowed(payment.get().provider(), order.get().tenant());
+        accounts.rejectionFor(payment.get().provider(), order.get().tenant());
     if (foreign.isPresent()) {
       return new ResolutionResult.Refused(foreign.get());
     }

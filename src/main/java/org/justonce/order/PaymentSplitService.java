@@ -164,7 +164,7 @@ public class PaymentSplitService {
             payment.currency());
     String name = Objects.requireNonNullElse(order.reference(), order.id());
     return providerTenants
-        .checkAllowed(payment.provider(), order.tenant())
+        .rejectionFor(payment.provider(), order.tenant())
         .or(
             () ->
                 share.acceptDifference() && order.canAccept(fact)

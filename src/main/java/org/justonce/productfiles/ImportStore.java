@@ -97,7 +97,7 @@ class ImportStore {
    * @return whether the import is now being applied
    */
   @Transactional(Transactional.TxType.MANDATORY)
-  boolean confirm(ProductImport productImport) {
+  boolean tryConfirm(ProductImport productImport) {
     boolean isConfirmed =
         database.execute(
                 """

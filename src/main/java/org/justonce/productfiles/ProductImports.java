@@ -62,7 +62,7 @@ public class ProductImports {
         || productImport.state() == ImportState.DONE) {
       return productImport;
     }
-    if (!store.confirm(productImport)) {
+    if (!store.tryConfirm(productImport)) {
       throw new ProblemException(
           ImportProblem.IMPORT_NOT_PREVIEWED, "The import is " + productImport.state() + ".");
     }

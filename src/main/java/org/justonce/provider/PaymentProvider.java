@@ -173,7 +173,7 @@ public final class PaymentProvider {
   }
 
   public ProviderOutcome<ProviderLookups.PaymentLookup> page(String orderId, String paymentId) {
-    return lookUp("read payment pages", provider -> provider.lookUpPage(orderId, paymentId));
+    return lookUp("read payment pages", provider -> provider.lookUpCheckout(orderId, paymentId));
   }
 
   public ProviderOutcome<Boolean> cancel(String paymentId) {

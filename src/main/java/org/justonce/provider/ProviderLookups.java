@@ -15,7 +15,7 @@ import org.justonce.order.value.AuthorizationSnapshot;
 public interface ProviderLookups {
 
   /** The state of a checkout session or authorization hold. ENDED means ended without payment. */
-  enum PageState {
+  enum PaymentState {
     OPEN,
     PROCESSING,
     AUTHORIZED,
@@ -24,12 +24,12 @@ public interface ProviderLookups {
   }
 
   /** The state that a lookup found, and the event that reports this state if there is one. */
-  record PaymentLookup(PageState state, Optional<WebhookResult.Verified> event) {
-    public static final PaymentLookup OPEN = new PaymentLookup(PageState.OPEN, Optional.empty());
+  record PaymentLookup(PaymentState state, Optional<WebhookResult.Verified> event) {
+    public static final PaymentLookup OPEN = new PaymentLookup(PaymentState.OPEN, Optional.empty());
     public static final PaymentLookup PROCESSING =
-        new PaymentLookup(PageState.PROCESSING, Optional.empty());
+        new PaymentLookup(PaymentState.PROCESSING, Optional.empty());
 
-    public PaymentLookup(PageState state, WebhookResult.Verified event) {
+    public PaymentLookup(PaymentState state, WebhookResult.Verified event) {
       this(state, Optional.of(event));
     }
   }
@@ -43,7 +43,7 @@ public interface ProviderLookups {
   record Events(List<WebhookResult.Verified> events, String cursor, boolean hasMore) {}
 
   /** Looks up the checkout session (the provider's hosted payment page) with this id. */
-  PaymentLookup lookUpPage(String orderId, String paymentId)
+  PaymentLookup lookUpCheckout(String orderId, String paymentId)
       throws IOException, TimeoutException, InterruptedException;
 
   /**

@@ -48,7 +48,7 @@ public record Recovery(
     FAILOVER
   }
 
-  public boolean isOpen() {
+  public boolean isUnchecked() {
     return checkedAt == null;
   }
 

@@ -81,7 +81,7 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
     requireOwnTenant(id);
     boolean isOrderRequest = annotation(OfOrder.class) != null;
     if (isOrderRequest) {
-      nameOrderInLog(id);
+      addOrderIdToLogContext(id);
       LockedRows.announce(request, () -> OrderedSkus.readFrom(context.getEntityStream()));
     }
     readBody(context);
@@ -144,7 +144,7 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   }
 
   /** Adds the order id to the log context, even if the request never reaches its resource. */
-  static void nameOrderInLog(String id) {
+  static void addOrderIdToLogContext(String id) {
     if (Identifiers.isWellFormed(id)) {
       CallContext.current().order(id);
     }

@@ -3,7 +3,7 @@ package org.justonce.endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.justonce.endpoint.WebhookFixture.bodies;
-import static org.justonce.endpoint.WebhookFixture.withStatus;
+import static org.justonce.endpoint.WebhookFixture.resultsWithStatus;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -44,14 +44,16 @@ abstract class DeliveriesContract extends ResendsContract {
     List<ClaimedDelivery> claims = webhook.claim();
     assertThat(bodies(claims)).containsExactly("a1");
     webhook.publish("b", 1);
-    assertThat(bodies(webhook.recordAndClaim(withStatus(claims, 500)))).containsExactly("b1");
+    assertThat(bodies(webhook.recordAndClaim(resultsWithStatus(claims, 500))))
+        .containsExactly("b1");
     webhook.publish("a", 3);
     webhook.advanceTime(Duration.ofSeconds(2));
     claims = webhook.claim();
     assertThat(claims).extracting(claim -> claim.delivery().eventId()).containsExactly(first);
-    claims = webhook.recordAndClaim(withStatus(claims, 204));
+    claims = webhook.recordAndClaim(resultsWithStatus(claims, 204));
     assertThat(bodies(claims)).containsExactly("a2");
-    assertThat(bodies(webhook.recordAndClaim(withStatus(claims, 299)))).containsExactly("a3");
+    assertThat(bodies(webhook.recordAndClaim(resultsWithStatus(claims, 299))))
+        .containsExactly("a3");
     Endpoint endpoint = webhook.endpoint();
     List<Attempt> attempts =
         webhook.commit(db -> new EndpointQueries(db).attempts(endpoint, first, null, 9));
@@ -82,7 +84,7 @@ abstract class DeliveriesContract extends ResendsContract {
     webhook.publish("good", 1);
     List<ClaimedDelivery> claims = webhook.claim();
     while (!claims.isEmpty() && !bodies(claims).contains("good1")) {
-      claims = webhook.recordAndClaim(withStatus(claims, 500));
+      claims = webhook.recordAndClaim(resultsWithStatus(claims, 500));
     }
     assertThat(bodies(claims)).contains("good1");
   }
@@ -95,7 +97,7 @@ abstract class DeliveriesContract extends ResendsContract {
     webhook.advanceTime(DeliveryRulesTest.DEFAULT_RULES.claimDuration());
     assertThat(bodies(webhook.claim())).containsExactly("a1");
     Instant claimedUntil = webhook.delivery(event).dueAt();
-    webhook.recordAndClaim(withStatus(firstNodeClaims, 500));
+    webhook.recordAndClaim(resultsWithStatus(firstNodeClaims, 500));
     assertThat(webhook.delivery(event).dueAt()).isEqualTo(claimedUntil);
     assertThat(webhook.endpoint().health().failingSince()).isNull();
   }
@@ -103,7 +105,7 @@ abstract class DeliveriesContract extends ResendsContract {
   @Test
   void anAttemptThatIsRecordedTwiceCountsOnce() {
     webhook.publish("a", 1);
-    List<ClaimedDelivery.Result> results = withStatus(webhook.claim(), 500);
+    List<ClaimedDelivery.Result> results = resultsWithStatus(webhook.claim(), 500);
     webhook.recordAndClaim(results);
     webhook.recordAndClaim(results);
     assertThat(webhook.endpoint().health().failures()).isEqualTo(1);
@@ -112,14 +114,14 @@ abstract class DeliveriesContract extends ResendsContract {
   @Test
   void anEndpointThatIsDownGetsTwoProbesOfWhichOneIsItsNewestEvent() {
     IntStream.range(0, 30).forEach(i -> webhook.publish("old" + i + "-", 1));
-    assertThat(webhook.recordAndClaim(withStatus(webhook.claim(), 503))).isEmpty();
+    assertThat(webhook.recordAndClaim(resultsWithStatus(webhook.claim(), 503))).isEmpty();
     assertThat(webhook.hasDueDeliveries()).isFalse();
     webhook.advanceTime(Duration.ofSeconds(30));
     webhook.publish("new", 1);
     List<ClaimedDelivery> probes = webhook.claim();
     assertThat(probes).extracting(ClaimedDelivery::isRetry).containsExactly(true, false);
     assertThat(bodies(probes)).endsWith("new1");
-    assertThat(webhook.recordAndClaim(withStatus(probes.subList(1, 2), 200)))
+    assertThat(webhook.recordAndClaim(resultsWithStatus(probes.subList(1, 2), 200)))
         .hasSize(16)
         .filteredOn(ClaimedDelivery::isRetry)
         .hasSize(8);
@@ -130,7 +132,7 @@ abstract class DeliveriesContract extends ResendsContract {
     List<ClaimedDelivery.Result> results = List.of();
     for (int minute = 0; minute < 60; minute++) {
       webhook.publish("o" + minute / 3 + "-", 1 + minute % 3);
-      webhook.recordAndClaim(withStatus(webhook.claim(), 502), new DeliveryWindow(2, 2, 0));
+      webhook.recordAndClaim(resultsWithStatus(webhook.claim(), 502), new DeliveryWindow(2, 2, 0));
       webhook.advanceTime(Duration.ofMinutes(1));
     }
     webhook.advanceTime(MAX_BACKOFF);
@@ -138,7 +140,7 @@ abstract class DeliveriesContract extends ResendsContract {
     while (webhook.hasDueDeliveries() || !results.isEmpty()) {
       List<ClaimedDelivery> claims = webhook.recordAndClaim(results);
       arrived.addAll(bodies(claims));
-      results = withStatus(claims, 200);
+      results = resultsWithStatus(claims, 200);
     }
     assertThat(arrived).hasSize(60);
     for (int i = 0; i < 20; i++) {
@@ -150,7 +152,7 @@ abstract class DeliveriesContract extends ResendsContract {
   @Test
   void a410DisablesTheEndpointAndQueuedEventsAreSentWhenItIsEnabled() {
     webhook.publish("a", 1);
-    assertThat(webhook.recordAndClaim(withStatus(webhook.claim(), 410))).isEmpty();
+    assertThat(webhook.recordAndClaim(resultsWithStatus(webhook.claim(), 410))).isEmpty();
     assertThat(webhook.endpoint().state()).isEqualTo(Endpoint.State.GONE);
     webhook.publish("b", 1);
     assertThat(webhook.claim()).isEmpty();
@@ -163,7 +165,7 @@ abstract class DeliveriesContract extends ResendsContract {
     webhook.publish("a", 1);
     List<ClaimedDelivery> claims = webhook.claim();
     webhook.change(new EndpointChange(WebhookFixture.URL + "/new", null, null));
-    webhook.recordAndClaim(withStatus(claims, 410));
+    webhook.recordAndClaim(resultsWithStatus(claims, 410));
     assertThat(webhook.endpoint().isEnabled()).isTrue();
   }
 
@@ -173,36 +175,36 @@ abstract class DeliveriesContract extends ResendsContract {
     webhook.publish("a", 2);
     webhook.publish("b", 1);
     List<ClaimedDelivery> claims = webhook.claim();
-    webhook.recordAndClaim(withStatus(claims.subList(0, 1), 422));
-    webhook.recordAndClaim(withStatus(claims.subList(1, 2), 200));
+    webhook.recordAndClaim(resultsWithStatus(claims.subList(0, 1), 422));
+    webhook.recordAndClaim(resultsWithStatus(claims.subList(1, 2), 200));
     webhook.advanceTime(THREE_DAYS.minusHours(1));
-    webhook.runMaintenance();
+    webhook.giveUpOverdue();
     assertThat(webhook.delivery(rejectedEvent).state()).isEqualTo(Delivery.State.WAITING);
     webhook.advanceTime(Duration.ofHours(1));
-    webhook.runMaintenance();
-    webhook.runMaintenance();
+    webhook.giveUpOverdue();
+    webhook.giveUpOverdue();
     assertThat(webhook.delivery(rejectedEvent).state()).isEqualTo(Delivery.State.FAILED);
     assertThat(bodies(webhook.claim())).containsExactly("a2");
-    webhook.runMaintenance();
+    webhook.giveUpOverdue();
     assertThat(webhook.endpoint().oldestWaitingSince()).as("its try may end").isNotNull();
   }
 
   @Test
   void aFailingEndpointIsDisabledAfterThreeDaysAndUnsubscribedAfterSix() {
     webhook.publish("a", 1);
-    webhook.recordAndClaim(withStatus(webhook.claim(), 500));
+    webhook.recordAndClaim(resultsWithStatus(webhook.claim(), 500));
     webhook.advanceTime(THREE_DAYS);
     assertThat(
             webhook
                 .commit(db -> new EndpointMaintenance(db).summarize(THREE_DAYS))
                 .oldestWaitingSeconds())
         .isGreaterThanOrEqualTo(THREE_DAYS.toSeconds());
-    webhook.runMaintenance();
+    webhook.giveUpOverdue();
     assertThat(webhook.endpoint().state()).isEqualTo(Endpoint.State.GIVEN_UP);
     webhook.publish("b", 1);
     assertThat(webhook.endpoint().oldestWaitingSince()).isNotNull();
     webhook.advanceTime(THREE_DAYS);
-    webhook.runMaintenance();
+    webhook.giveUpOverdue();
     webhook.publish("c", 1);
     assertThat(webhook.endpoint().oldestWaitingSince()).isNull();
     webhook.change(EndpointChange.enabledOnly(true));
@@ -217,17 +219,17 @@ abstract class DeliveriesContract extends ResendsContract {
             .commit(
                 db -> new EndpointService(db).queueTestEvent(webhook.tenant, webhook.endpointId))
             .eventId();
-    webhook.recordAndClaim(withStatus(webhook.claim(), 500));
+    webhook.recordAndClaim(resultsWithStatus(webhook.claim(), 500));
     assertThat(webhook.delivery(event).state()).isEqualTo(Delivery.State.FAILED);
     webhook.advanceTime(THREE_DAYS);
-    webhook.runMaintenance();
+    webhook.giveUpOverdue();
     assertThat(webhook.endpoint().isEnabled()).isTrue();
   }
 
   @Test
   void thePurgeKeepsPendingEventsAndEventuallyRemovesADeletedEndpoint() {
     webhook.publish("a", 1);
-    webhook.recordAndClaim(withStatus(webhook.claim(), 200));
+    webhook.recordAndClaim(resultsWithStatus(webhook.claim(), 200));
     webhook.publish("b", 1);
     webhook.commit(
         db -> {
@@ -237,7 +239,7 @@ abstract class DeliveriesContract extends ResendsContract {
     webhook.publish("c", 1);
     assertThat(webhook.claim()).isEmpty();
     assertThat(purgeAfterAWeekAndCountRows()).containsExactly(1L, 1L);
-    webhook.runMaintenance();
+    webhook.giveUpOverdue();
     assertThat(purgeAfterAWeekAndCountRows()).containsExactly(0L, 0L);
   }
 
@@ -269,7 +271,7 @@ abstract class DeliveriesContract extends ResendsContract {
             "",
             Duration.ofSeconds(60));
     webhook.recordAndClaim(List.of(new ClaimedDelivery.Result(claims.get(0), rateLimitedAttempt)));
-    webhook.recordAndClaim(withStatus(claims.subList(1, 2), 500));
+    webhook.recordAndClaim(resultsWithStatus(claims.subList(1, 2), 500));
     webhook.publish("c", 1);
 
     webhook.advanceTime(Duration.ofSeconds(40));

@@ -3,7 +3,7 @@ package org.justonce.endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.justonce.endpoint.WebhookFixture.bodies;
-import static org.justonce.endpoint.WebhookFixture.withStatus;
+import static org.justonce.endpoint.WebhookFixture.resultsWithStatus;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -69,25 +69,26 @@ abstract class ResendsContract {
     return id;
   }
 
-  private Resend requestResend(EventChoice selection) {
+  private Resend requestResend(EventSelection selection) {
     return webhook.commit(
         db ->
-            new Resends(db, RETENTION)
+            new ResendService(db, RETENTION)
                 .resendToEndpoint(TenantScope.of(webhook.tenant), webhook.endpointId, selection));
   }
 
   /** Enqueues a batch of events twice, as after an expired claim. False if no resend is due. */
   private boolean tryEnqueueNextBatch() {
-    Optional<Resend> claimed = webhook.commit(db -> new Resends(db, RETENTION).claim());
+    Optional<Resend> claimed = webhook.commit(db -> new ResendService(db, RETENTION).claim());
     claimed.ifPresent(
         resend -> {
-          Optional<Resend> secondClaim = webhook.commit(db -> new Resends(db, RETENTION).claim());
+          Optional<Resend> secondClaim =
+              webhook.commit(db -> new ResendService(db, RETENTION).claim());
           assertThat(secondClaim).isEmpty();
           for (int i = 0; i < 2; i++) {
             webhook.commit(
                 db -> {
-                  new Resends(db, RETENTION)
-                      .enqueuePage(resend, new Resends(db, RETENTION).nextPage(resend));
+                  new ResendService(db, RETENTION)
+                      .enqueuePage(resend, new ResendService(db, RETENTION).nextPage(resend));
                   return null;
                 });
           }
@@ -103,7 +104,7 @@ abstract class ResendsContract {
     insertEvent(order, 3, "order.refunded", 1, 1, "another type");
     insertEvent(insertOrder("another"), 1, "order.placed", 2, 2, "another tenant");
     insertEvent(insertOrder(webhook.tenant), 1, "order.placed", 10, 10, "too late");
-    requestResend(new EventChoice(null, start, start.plusSeconds(10)));
+    requestResend(new EventSelection(null, start, start.plusSeconds(10)));
     assertThat(tryEnqueueNextBatch()).isTrue();
     assertThat(tryEnqueueNextBatch()).isFalse();
     assertThat(bodies(webhook.claim())).containsExactly("wanted");
@@ -118,7 +119,7 @@ abstract class ResendsContract {
     IntStream.rangeClosed(1, PastEvents.PAGE_SIZE)
         .forEach(i -> insertEvent(busyOrder, i, "order.paid", i, i, "busy"));
     insertEvent(insertOrder(webhook.tenant), 1, "order.placed", 500, 500, "last");
-    requestResend(new EventChoice(null, start, null));
+    requestResend(new EventSelection(null, start, null));
     assertThat(tryEnqueueNextBatch()).isTrue();
     assertThat(bodies(webhook.claim())).doesNotContain("second", "last");
     assertThat(database.number("SELECT COUNT(*) FROM event_resend WHERE place = ''"))
@@ -135,7 +136,7 @@ abstract class ResendsContract {
   void aResendIncludesRecentEventsOfOldOrders() {
     insertEvent(
         insertOrder(webhook.tenant), 2, "order.paid", 0, -30 * 86_400, "an invoice of last month");
-    requestResend(new EventChoice(null, start, null));
+    requestResend(new EventSelection(null, start, null));
     assertThat(tryEnqueueNextBatch()).isTrue();
     assertThat(bodies(webhook.claim())).containsExactly("an invoice of last month");
   }
@@ -162,7 +163,7 @@ abstract class ResendsContract {
   void anOpenEndedResendIncludesANewEventFromANodeWithAFastClock() {
     int justNow = (int) Duration.between(start, webhook.commit(Timestamps::now)).toSeconds() + 2;
     insertEvent(insertOrder(webhook.tenant), 1, "order.placed", justNow, justNow, "newest");
-    requestResend(new EventChoice(null, start, null));
+    requestResend(new EventSelection(null, start, null));
     assertThat(tryEnqueueNextBatch()).isTrue();
     assertThat(bodies(webhook.claim())).containsExactly("newest");
   }
@@ -170,38 +171,40 @@ abstract class ResendsContract {
   @Test
   void oneEventIsSentAgainUnderItsIdEvenWhenTheOutboxNoLongerHasIt() {
     String event = webhook.publish("a", 1);
-    webhook.recordAndClaim(withStatus(webhook.claim(), 200));
-    assertThat(requestResend(new EventChoice(event, null, null)).endedAt()).isNotNull();
+    webhook.recordAndClaim(resultsWithStatus(webhook.claim(), 200));
+    assertThat(requestResend(new EventSelection(event, null, null)).endedAt()).isNotNull();
     assertThat(webhook.claim())
         .extracting(claim -> claim.delivery().eventId())
         .containsExactly(event);
-    requestResend(new EventChoice(event, null, null));
+    requestResend(new EventSelection(event, null, null));
     assertThat(webhook.claim()).as("not while it is being sent").isEmpty();
   }
 
   @Test
   void anotherTenantsEventAndAnUnpublishedEventCannotBeResent() {
-    EventChoice foreignEvent =
-        new EventChoice(
+    EventSelection foreignEvent =
+        new EventSelection(
             insertEvent(insertOrder("another"), 1, "order.placed", 0, 0, "theirs"), null, null);
     assertThatThrownBy(() -> requestResend(foreignEvent)).hasMessage("event-not-found");
     database.execute("UPDATE outbox SET sent_at = NULL");
     assertThatThrownBy(
-            () -> webhook.commit(db -> new Resends(db, RETENTION).resendToTopic(foreignEvent)))
+            () ->
+                webhook.commit(db -> new ResendService(db, RETENTION).resendToTopic(foreignEvent)))
         .hasMessage("event-not-found");
   }
 
   @Test
   void aResendThatStartsBeforeTheRetentionPeriodIsFlagged() {
-    assertThat(requestResend(new EventChoice(null, start, null)).beyondRetention()).isFalse();
-    assertThat(requestResend(new EventChoice(null, start.minus(RETENTION), null)).beyondRetention())
+    assertThat(requestResend(new EventSelection(null, start, null)).beyondRetention()).isFalse();
+    assertThat(
+            requestResend(new EventSelection(null, start.minus(RETENTION), null)).beyondRetention())
         .isTrue();
   }
 
   @Test
   void resendsAreLimitedPerEndpointAndRejectedWhileItIsDisabled() {
-    EventChoice span = new EventChoice(null, start, null);
-    IntStream.range(0, Resends.MAX_RUNNING).forEach(i -> requestResend(span));
+    EventSelection span = new EventSelection(null, start, null);
+    IntStream.range(0, ResendService.MAX_RUNNING).forEach(i -> requestResend(span));
     assertThatThrownBy(() -> requestResend(span)).hasMessage("endpoint-limit");
     webhook.change(EndpointChange.enabledOnly(false));
     assertThatThrownBy(() -> requestResend(span)).hasMessage("endpoint-off");

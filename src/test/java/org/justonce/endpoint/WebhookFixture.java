@@ -70,7 +70,7 @@ final class WebhookFixture {
     return recordAndClaim(List.of());
   }
 
-  static List<ClaimedDelivery.Result> withStatus(List<ClaimedDelivery> claims, int status) {
+  static List<ClaimedDelivery.Result> resultsWithStatus(List<ClaimedDelivery> claims, int status) {
     return claims.stream()
         .map(
             claim ->
@@ -143,7 +143,7 @@ final class WebhookFixture {
   }
 
   /** Gives up this endpoint's overdue deliveries, as the periodic maintenance does. */
-  void runMaintenance() {
+  void giveUpOverdue() {
     Duration giveUpAfter = DeliveryRulesTest.DEFAULT_RULES.giveUpAfter();
     boolean hasMore =
         commit(db -> new EndpointMaintenance(db).summarize(giveUpAfter))

@@ -5,7 +5,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.justonce.idempotency.IdempotencyStore;
-import org.justonce.idempotency.TestedStores;
+import org.justonce.idempotency.TestStoreFactory;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.TestDatabase;
 
@@ -28,7 +28,7 @@ class DatabaseStoreTest extends GatewayStoreContract {
           public <T> T run(Function<IdempotencyStore, T> step, Predicate<T> shouldCommit) {
             return database.rollBack(
                 entityManager -> {
-                  T result = step.apply(TestedStores.on(entityManager, tombstoneLifetime));
+                  T result = step.apply(TestStoreFactory.on(entityManager, tombstoneLifetime));
                   if (shouldCommit.test(result)) {
                     entityManager.getTransaction().commit();
                   }

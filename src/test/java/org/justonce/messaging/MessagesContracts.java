@@ -16,7 +16,7 @@ abstract class MessagesContracts {
   class Queries extends MessageQueriesTest {}
 
   @Nested
-  class Claims extends SkippingOutboxClaimsContract {}
+  class Claims extends SkipLockedOutboxClaimsContract {}
 
   @Nested
   class Events extends OutboxEventsTest {}

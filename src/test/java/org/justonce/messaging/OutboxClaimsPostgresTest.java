@@ -10,7 +10,7 @@ import org.justonce.platform.OnPostgres;
 import org.justonce.platform.TestDatabase;
 
 @OnPostgres
-class OutboxClaimsPostgresTest extends SkippingOutboxClaimsContract {
+class OutboxClaimsPostgresTest extends SkipLockedOutboxClaimsContract {
 
   /** A connection keeps the plan of a statement that it has run some times. */
   @Test

@@ -12,7 +12,7 @@ import org.justonce.application.json.RequestDocument;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.StockLevels;
 import org.justonce.catalogue.TestedCatalogue;
-import org.justonce.endpoint.TestedEndpoints;
+import org.justonce.endpoint.TestWebhookQueues;
 import org.justonce.it.rig.JsonText;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.authorization.AuthorizationStore;
@@ -39,7 +39,7 @@ public final class TestedOrders {
   public final StockLevels stockLevels;
   public final OrderService orders;
   public final OrderQueries queries;
-  public final RiskCalculator stakes;
+  public final RiskCalculator risks;
   public final MetadataErasure metadataErasure;
   public final PaymentQueries paymentQueries;
   public final RefundService refunds;
@@ -68,7 +68,7 @@ public final class TestedOrders {
             stock.inventory(),
             new MetadataIndex("email"),
             TestedMessaging.outbox(transactions),
-            TestedEndpoints.webhookSubscribers(),
+            TestWebhookQueues.webhookSubscribers(),
             database,
             transactions.postponedChanges);
     ProviderTenants tenants =
@@ -186,7 +186,7 @@ public final class TestedOrders {
     deadlines =
         transactions.proxyOf(
             DeadlineService.class, new DeadlineService(store, placement, payments, history));
-    stakes =
+    risks =
         new RiskCalculator(
             store, payments, refundables, refunds, refundOutcomes, splits, reservations, database);
   }

@@ -85,7 +85,7 @@ class ImportTest {
 
   /** Applies the import, and returns its problem and warning codes, then the price and stock. */
   private String applyImport(ProductImport preview) {
-    shop.transactions.commit(() -> store.confirm(store.find(preview.id()).orElseThrow()));
+    shop.transactions.commit(() -> store.tryConfirm(store.find(preview.id()).orElseThrow()));
     new ImportApplier(store, shop.stock.batchWriter()).apply(preview);
     JsonObject product = products.find(sku).orElseThrow().json();
     return Stream.of("problems", "warnings")

@@ -188,7 +188,7 @@ public abstract class ProviderProtocolContract {
     String paymentRef = pay(page);
 
     ProviderLookups.PaymentLookup paid = resultOf(provider.page(ORDER, page));
-    assertThat(paid.state()).isEqualTo(ProviderLookups.PageState.PAID);
+    assertThat(paid.state()).isEqualTo(ProviderLookups.PaymentState.PAID);
     assertThat(paid.event().map(ProviderProtocolContract::event))
         .contains(settledEvent(paymentRef));
   }
@@ -203,7 +203,8 @@ public abstract class ProviderProtocolContract {
 
     boolean isCancelled = resultOf(provider.cancel(page));
     assertThat(resultOf(provider.page(ORDER, page)).state())
-        .isEqualTo(isCancelled ? ProviderLookups.PageState.ENDED : ProviderLookups.PageState.OPEN);
+        .isEqualTo(
+            isCancelled ? ProviderLookups.PaymentState.ENDED : ProviderLookups.PaymentState.OPEN);
   }
 
   @Test

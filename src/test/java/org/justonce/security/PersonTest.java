@@ -54,7 +54,7 @@ class PersonTest {
             null,
             null,
             null)
-        .mayBeRequestedBy(caller);
+        .mayHaveBeenRequestedBy(caller);
   }
 
   @Test

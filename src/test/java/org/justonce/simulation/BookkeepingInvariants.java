@@ -146,9 +146,9 @@ record BookkeepingInvariants(SimulationState world) {
                 .map(intent -> intent + " " + stripe.disputedAmount(intent))
                 .toList());
     for (KnownFacts.PaymentLink link : world.knownFacts.links) {
-      if (link.provider().startsWith("stripe") && stripe.isOpen(link.page())) {
+      if (link.provider().startsWith("stripe") && stripe.isOpen(link.pageId())) {
         assertThat(world.shop.services.orderJson(link.order()).getInt("dueMinor"))
-            .as("end: due of the order whose page %s is open", link.page())
+            .as("end: due of the order whose page %s is open", link.pageId())
             .isPositive();
       }
     }

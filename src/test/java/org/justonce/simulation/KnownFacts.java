@@ -12,7 +12,7 @@ import java.util.Set;
 final class KnownFacts {
 
   /** The link to a payment page that a customer was given. */
-  record PaymentLink(String provider, String page, String order) {}
+  record PaymentLink(String provider, String pageId, String order) {}
 
   /**
    * A decision that one person made without approval.

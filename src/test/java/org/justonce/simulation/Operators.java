@@ -40,7 +40,7 @@ final class Operators {
   private static final List<Integer> AMOUNTS = List.of(300, 400, 500, 500, 500, 700, 1300);
 
   private final SimulationState world;
-  final TestedApprovalServices gate;
+  final TestedApprovalServices approvalServices;
   final FourEyesInvariant fourEyes;
 
   /** By approval request id: computes the current amount that the approver must have been shown. */
@@ -50,7 +50,7 @@ final class Operators {
 
   Operators(SimulationState world, TestedApprovalServices gate, FourEyesInvariant fourEyes) {
     this.world = world;
-    this.gate = gate;
+    this.approvalServices = gate;
     this.fourEyes = fourEyes;
   }
 
@@ -111,7 +111,7 @@ final class Operators {
                     operator,
                     "refunds " + amount + " of " + order,
                     () -> amount,
-                    () -> gate.dualControl().refund(order, command)))
+                    () -> approvalServices.dualControl().refund(order, command)))
         .ifPresent(result -> recordRefunds(operator, refundsOf(result)));
   }
 
@@ -131,7 +131,8 @@ final class Operators {
                           "ends a refund as " + (isRefunded ? "done" : "failed"),
                           () -> 0L,
                           () ->
-                              gate.dualControl()
+                              approvalServices
+                                  .dualControl()
                                   .resolveRefund(id, isRefunded, null, decisionBy(operator))));
               decidedRefunds.forEach(
                   refund -> world.knownFacts.manualRefundOutcomes.put(id, isRefunded));
@@ -159,7 +160,8 @@ final class Operators {
                       operator,
                       "has " + ref + " refunded",
                       () -> 0L,
-                      () -> gate.dualControl().refundUnapplied(id, decisionBy(operator))))
+                      () ->
+                          approvalServices.dualControl().refundUnapplied(id, decisionBy(operator))))
               .forEach(
                   refund ->
                       fourEyes.recordSoloDecision(
@@ -177,7 +179,7 @@ final class Operators {
                 operator,
                 "ends " + ref + " by " + action,
                 () -> 0L,
-                () -> gate.dualControl().resolve(id, command)))) {
+                () -> approvalServices.dualControl().resolve(id, command)))) {
           fourEyes.recordSoloDecision(operator, thresholdScopeOf(payment), amount, null);
         }
       }
@@ -251,7 +253,7 @@ final class Operators {
             "applies %s of %d to %s%s"
                 .formatted(ref, amount, order, acceptsDifference ? " with any difference" : ""),
             unreportedCredit,
-            () -> gate.dualControl().resolve(payment.getString("id"), command)))) {
+            () -> approvalServices.dualControl().resolve(payment.getString("id"), command)))) {
       fourEyes.recordSoloDecision(operator, "into " + order, creditBefore, null);
     }
   }
@@ -266,7 +268,8 @@ final class Operators {
     ApiClient operator = world.pick(List.of(ANN, FINANCE_USERS.get(3), FINANCE_USERS.get(3)));
     world
         .pickIfAny(
-            gate.store()
+            approvalServices
+                .store()
                 .page(TenantScope.ALL, Approval.Status.WAITING, TimeSlice.oldestFirst(null), 100))
         .ifPresent(request -> decideOn(operator, request));
   }
@@ -275,7 +278,7 @@ final class Operators {
     String description = request.request().kind() + " of " + request.stake().amountMinor();
     if (world.chanceOneIn(8)) {
       world.log(operator.name() + " rejects " + description);
-      runAs(operator, () -> gate.approvals().reject(request.id(), "no"));
+      runAs(operator, () -> approvalServices.approvals().reject(request.id(), "no"));
       return;
     }
     long amountAtRisk = amountsAtRisk.get(request.id()).get();
@@ -285,7 +288,7 @@ final class Operators {
     List<String> before = world.queryStrings(statusSql, targetId, targetId);
     try {
       Approval.Status status =
-          runAs(operator, () -> gate.approvals().approve(request.id())).status();
+          runAs(operator, () -> approvalServices.approvals().approve(request.id())).status();
       world.log(operator.name() + " approves " + description + ": " + status);
       List<String> after = world.queryStrings(statusSql, targetId, targetId);
       if (status == Approval.Status.APPROVED && (before.isEmpty() || !after.equals(before))) {

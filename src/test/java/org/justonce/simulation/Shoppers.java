@@ -95,7 +95,7 @@ final class Shoppers {
             .genericAccounts
             .get("odd")
             .lookupOverrides
-            .put(link.page(), world.pick(BROKEN_LOOKUPS));
+            .put(link.pageId(), world.pick(BROKEN_LOOKUPS));
       }
     }
     if (!world.chanceOneIn(4)) {
@@ -109,23 +109,27 @@ final class Shoppers {
 
   private void pay(PaymentLink link) {
     GenericAccount account = world.shop.genericAccounts.get(link.provider());
-    if (account == null ? !world.shop.stripe.isOpen(link.page()) : !account.isOpen(link.page())) {
+    if (account == null
+        ? !world.shop.stripe.isOpen(link.pageId())
+        : !account.isOpen(link.pageId())) {
       return;
     }
-    world.log("the customer pays " + link.page());
+    world.log("the customer pays " + link.pageId());
     if (world.manualCaptureOrders.contains(link.order())) {
       world.log(
           "  which holds "
-              + (account == null ? world.shop.stripe.pay(link.page()) : account.pay(link.page())));
+              + (account == null
+                  ? world.shop.stripe.pay(link.pageId())
+                  : account.pay(link.pageId())));
     } else if (account != null) {
-      String ref = account.pay(link.page(), world.chanceOneIn(2));
-      if (link.provider().equals("odd") && !account.lookupOverrides.containsKey(link.page())) {
+      String ref = account.pay(link.pageId(), world.chanceOneIn(2));
+      if (link.provider().equals("odd") && !account.lookupOverrides.containsKey(link.pageId())) {
         paymentListener.accept(link, ref);
       }
     } else if (world.chanceOneIn(5)) {
-      world.shop.stripe.startDebit(link.page());
+      world.shop.stripe.startDebit(link.pageId());
     } else {
-      paymentListener.accept(link, world.shop.stripe.pay(link.page()));
+      paymentListener.accept(link, world.shop.stripe.pay(link.pageId()));
     }
   }
 

@@ -164,13 +164,13 @@ final class Simulation {
       world.shop.advanceTime(1, Duration.ofMinutes(17));
       world.shop.genericAccounts.values().forEach(GenericAccount::completePendingCaptures);
       holds.cancelStuckHoldsAsStaff();
-      webhooks.resendAll();
+      webhooks.resendGenericEvents();
     }
     world.shop.advanceTime(1, Duration.ofMinutes(17));
     webhooks.deliverTheRest();
-    webhooks.resendAll();
+    webhooks.resendGenericEvents();
     world.shop.advanceTime(2, Duration.ofSeconds(5));
-    webhooks.resendAll();
+    webhooks.resendGenericEvents();
     bookkeeping.checkAtTheEnd();
     holds.checkAtTheEnd();
     subscriber.checkAtTheEnd();
@@ -220,7 +220,7 @@ final class Simulation {
       world.knownFacts = factsAtBackup;
       factsAtBackup = null;
       remainingWaits.clear();
-      webhooks.resendAll();
+      webhooks.resendGenericEvents();
       shoppers.repeatAllRefundRequests();
     }
   }

@@ -29,7 +29,7 @@ final class UnpaidOrderActions {
   UnpaidOrderActions(SimulationState world, Operators operators) {
     this.world = world;
     this.operators = operators;
-    this.dualControl = operators.gate.dualControl();
+    this.dualControl = operators.approvalServices.dualControl();
   }
 
   private static boolean isChanged(Optional<ChangeResult> result) {

@@ -41,7 +41,7 @@ final class Webhooks {
   }
 
   /** Resends all events of the generic providers, as the manual requires after a restore. */
-  void resendAll() {
+  void resendGenericEvents() {
     world.shop.genericAccounts.forEach(
         (name, account) -> account.events.forEach(event -> deliver(name, event)));
   }

@@ -28,7 +28,7 @@ class ResourceFilterTest {
     CallContext.ofWork()
         .run(
             () -> {
-              ResourceFilter.nameOrderInLog(id);
+              ResourceFilter.addOrderIdToLogContext(id);
               log.warn("said");
             });
     return logged.messages().get(0);

@@ -39,7 +39,7 @@ public record Approval(
   public record Stake(String orderId, String tenant, long amountMinor, String currency) {}
 
   /** Whether the caller could be the person who made the request. */
-  public boolean mayBeRequestedBy(ApiClient caller) {
+  public boolean mayHaveBeenRequestedBy(ApiClient caller) {
     return caller.isBootstrap()
         || caller.isSamePersonAs(requesterId)
         || caller.name().equalsIgnoreCase(requestedBy);

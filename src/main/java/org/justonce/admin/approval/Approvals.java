@@ -39,7 +39,7 @@ public class Approvals {
   public Approval approve(String id) {
     ApiClient caller = CurrentCaller.get();
     Approval approval = lock(id);
-    if (approval.mayBeRequestedBy(caller)) {
+    if (approval.mayHaveBeenRequestedBy(caller)) {
       throw new ProblemException(
           ApprovalProblem.SECOND_PERSON_REQUIRED,
           caller.isBootstrap()
@@ -65,7 +65,7 @@ public class Approvals {
   public Approval reject(String id, String reason) {
     ApiClient caller = CurrentCaller.get();
     Approval approval = lock(id);
-    if (!caller.isAtLeast(Roles.FINANCE) && !approval.mayBeRequestedBy(caller)) {
+    if (!caller.isAtLeast(Roles.FINANCE) && !approval.mayHaveBeenRequestedBy(caller)) {
       throw new ProblemException(
           CommonProblem.FORBIDDEN, "You can only withdraw your own requests.");
     }

@@ -24,7 +24,7 @@ import org.justonce.order.value.Decision;
 import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.Refusal;
 import org.justonce.provider.PaymentProviders;
-import org.justonce.provider.reconcile.OperatorInquiries;
+import org.justonce.provider.reconcile.OnDemandLookups;
 import org.justonce.security.CurrentCaller;
 
 /**
@@ -39,7 +39,7 @@ public class DualControl {
   private MoneyActions actions;
   private PaymentQueries payments;
   private PaymentProviders providers;
-  private OperatorInquiries inquiries;
+  private OnDemandLookups inquiries;
   private Ownership ownership;
 
   /** For the container. */
@@ -52,7 +52,7 @@ public class DualControl {
       MoneyActions actions,
       PaymentQueries payments,
       PaymentProviders providers,
-      OperatorInquiries inquiries,
+      OnDemandLookups inquiries,
       Ownership ownership) {
     this.gate = gate;
     this.riskCalculator = riskCalculator;

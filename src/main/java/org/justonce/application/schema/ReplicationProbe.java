@@ -26,7 +26,7 @@ class ReplicationProbe {
   /**
    * Reads the replication state. Transaction: a new one.
    *
-   * @throws RuntimeException when the database cannot be used; {@link #stateAfter} says why
+   * @throws RuntimeException when the database cannot be used; {@link #stateAfterFailure} says why
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public ReplicationState read() {
@@ -51,7 +51,7 @@ class ReplicationProbe {
   }
 
   /** The state that a failure of {@link #read} implies. */
-  static ReplicationState stateAfter(RuntimeException failure) {
+  static ReplicationState stateAfterFailure(RuntimeException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof SQLException sql && NO_STANDBY.equals(sql.getSQLState())) {
         return ReplicationState.WAITING_FOR_STANDBY;

@@ -59,7 +59,7 @@ public class ReplicationWatch {
       state = probe.read();
     } catch (RuntimeException e) {
       LOG.trace("Cannot read how the database replicates", e);
-      state = ReplicationProbe.stateAfter(e);
+      state = ReplicationProbe.stateAfterFailure(e);
     }
     if (state != lastLoggedState && state != ReplicationState.UNKNOWN) {
       lastLoggedState = state;

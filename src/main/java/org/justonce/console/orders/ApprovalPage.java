@@ -72,7 +72,7 @@ public class ApprovalPage extends ReasonForm {
   }
 
   public boolean isRequestedByCaller() {
-    return approval != null && approval.mayBeRequestedBy(CurrentCaller.get());
+    return approval != null && approval.mayHaveBeenRequestedBy(CurrentCaller.get());
   }
 
   /** Returns other waiting requests for the order or, without one, for the payment or refund. */

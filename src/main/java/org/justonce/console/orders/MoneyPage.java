@@ -102,7 +102,7 @@ public class MoneyPage {
     return DailyTotals.totals(items);
   }
 
-  public ReportColumn[] getFigures() {
+  public ReportColumn[] getColumns() {
     return ReportColumn.values();
   }
 

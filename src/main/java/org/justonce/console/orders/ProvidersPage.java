@@ -15,7 +15,7 @@ import org.justonce.provider.ProviderAccount;
 import org.justonce.provider.ProviderAccountStore;
 import org.justonce.provider.ProviderEvent;
 import org.justonce.provider.ProviderEventStore;
-import org.justonce.provider.reconcile.OperatorInquiries;
+import org.justonce.provider.reconcile.OnDemandLookups;
 import org.justonce.provider.reconcile.WorkItem;
 import org.justonce.provider.reconcile.WorkItemStore;
 import org.justonce.security.AuditAction;
@@ -33,7 +33,7 @@ public class ProvidersPage {
   @Inject private PaymentProviders providers;
   @Inject private ProviderAccountStore accounts;
   @Inject private ProviderEventStore events;
-  @Inject private OperatorInquiries providerLookups;
+  @Inject private OnDemandLookups providerLookups;
   @Inject private WorkItemStore work;
 
   private List<Row> items;

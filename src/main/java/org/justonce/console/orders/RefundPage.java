@@ -41,7 +41,7 @@ public class RefundPage extends ReasonForm {
   }
 
   /** Whether an operator may record the result: the refund is pending but not queued to send. */
-  public boolean isOpen() {
+  public boolean isResolvable() {
     return refund.filter(stored -> stored.isPending() && !stored.isToBeSent()).isPresent();
   }
 

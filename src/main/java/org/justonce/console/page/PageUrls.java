@@ -92,7 +92,7 @@ public class PageUrls {
   }
 
   /** Returns the current URL with the last 24 hours as its time range. */
-  public String getLastHours() {
+  public String getLast24HoursUrl() {
     return urlWith(Stream.concat(parametersExceptTime(), Stream.of(parameter("hours", 24))));
   }
 

@@ -210,7 +210,7 @@ public class PaymentAuthorization {
   }
 
   /** Whether this hold came from the hosted checkout page with this id; false for null. */
-  public boolean isOnPage(String providerName, String checkoutId) {
+  public boolean isFromCheckout(String providerName, String checkoutId) {
     return provider.equals(providerName)
         && checkoutId != null
         && (checkoutId.equals(pageId) || checkoutId.equals(providerRef));

@@ -35,7 +35,7 @@ public class ProviderTenants {
   }
 
   /** The rejection if the tenant may not use the provider; otherwise empty. */
-  public Optional<Refusal> checkAllowed(String provider, String tenant) {
+  public Optional<Refusal> rejectionFor(String provider, String tenant) {
     return byProvider
         .get(provider)
         .filter(tenants -> !tenants.contains(tenant))

@@ -17,7 +17,7 @@ import org.justonce.order.value.ProviderWait;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentEvent;
-import org.justonce.provider.ProviderLookups.PageState;
+import org.justonce.provider.ProviderLookups.PaymentState;
 import org.justonce.provider.ProviderPayment;
 
 /**
@@ -94,14 +94,15 @@ public class CheckoutSessionStore {
 
   /** Records a page's state, after its event was processed. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void recordState(PaymentPage page, PageState state) {
+  public void recordState(PaymentPage page, PaymentState state) {
     lock(page.orderId(), page.provider(), page.paymentId())
         .ifPresent(
             attempt -> {
-              if (state == PageState.PAID && !attempt.isEnded()) {
+              if (state == PaymentState.PAID && !attempt.isEnded()) {
                 store.end(attempt, page.paymentId(), "paid");
               }
-              updatePolling(attempt, state == PageState.OPEN || state == PageState.PROCESSING);
+              updatePolling(
+                  attempt, state == PaymentState.OPEN || state == PaymentState.PROCESSING);
             });
   }
 

@@ -47,7 +47,7 @@ public class PaymentRequestResource {
     String tenant = CallerTenant.require(request);
     RequestPayment command = RequestPayment.read(body);
     PaymentProvider provider = provider(body, command);
-    Optional<Refusal> foreign = accounts.checkAllowed(provider.name(), tenant);
+    Optional<Refusal> foreign = accounts.rejectionFor(provider.name(), tenant);
     if (foreign.isPresent()) {
       return Refusals.toResponse(foreign.get());
     }

@@ -20,7 +20,7 @@ import org.justonce.outbound.OutboundResponse;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderLookups;
-import org.justonce.provider.ProviderLookups.PageState;
+import org.justonce.provider.ProviderLookups.PaymentState;
 import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.ProviderRefund;
 import org.justonce.provider.ProviderSettings;
@@ -43,7 +43,7 @@ final class GenericLookups implements ProviderLookups {
   }
 
   @Override
-  public PaymentLookup lookUpPage(String orderId, String paymentId)
+  public PaymentLookup lookUpCheckout(String orderId, String paymentId)
       throws IOException, TimeoutException, InterruptedException {
     return toLookup(orderId, paymentId, ProviderPayment.document(send("GET", paymentId, "")));
   }
@@ -56,18 +56,18 @@ final class GenericLookups implements ProviderLookups {
     return switch (status) {
       case "open" -> PaymentLookup.OPEN;
       case "processing" ->
-          new PaymentLookup(PageState.PROCESSING, event("payment.processing", data, body));
+          new PaymentLookup(PaymentState.PROCESSING, event("payment.processing", data, body));
       case "failed", "expired", "cancelled" ->
-          new PaymentLookup(PageState.ENDED, event("payment." + status, data, body));
+          new PaymentLookup(PaymentState.ENDED, event("payment." + status, data, body));
       case "authorized" ->
           new PaymentLookup(
-              PageState.AUTHORIZED,
+              PaymentState.AUTHORIZED,
               event(
                   PaymentEventReader.AUTHORIZED,
                   paymentFields(orderId, paymentId, body)
                       .add("captureBefore", NullableText.of(body.optionalText("captureBefore"))),
                   body));
-      case "paid" -> new PaymentLookup(PageState.PAID, settledEvent(orderId, paymentId, body));
+      case "paid" -> new PaymentLookup(PaymentState.PAID, settledEvent(orderId, paymentId, body));
       default ->
           throw new IOException(
               "status must be open, processing, authorized, paid, failed, expired or cancelled.");
@@ -101,7 +101,7 @@ final class GenericLookups implements ProviderLookups {
       case AUTHORIZED, PAID -> lookup;
       case ENDED ->
           new PaymentLookup(
-              PageState.ENDED,
+              PaymentState.ENDED,
               WebhookResult.Verified.ofEndedHold(hold, status(response).equals("cancelled")));
       case OPEN, PROCESSING -> PaymentLookup.PROCESSING;
     };

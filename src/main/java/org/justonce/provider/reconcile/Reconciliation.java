@@ -33,10 +33,10 @@ class Reconciliation implements Lane.Work {
   private ProviderAccountStore accounts;
   private DueWork dueWork;
   private WorkItemStore items;
-  private ProviderChecks checks;
+  private PaymentReconciler checks;
   private PaymentDeliveries deliveries;
   private RefundSender refunds;
-  private AuthorizationSender holds;
+  private HoldProcessor holds;
 
   /** For the container. */
   Reconciliation() {}
@@ -47,10 +47,10 @@ class Reconciliation implements Lane.Work {
       ProviderAccountStore accounts,
       DueWork dueWork,
       WorkItemStore items,
-      ProviderChecks checks,
+      PaymentReconciler checks,
       PaymentDeliveries deliveries,
       RefundSender refunds,
-      AuthorizationSender holds) {
+      HoldProcessor holds) {
     this.holds = holds;
     this.providers = providers;
     this.accounts = accounts;

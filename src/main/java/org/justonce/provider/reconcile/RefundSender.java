@@ -25,14 +25,14 @@ class RefundSender {
 
   private static final Log LOG = Log.of(RefundSender.class);
 
-  private ProviderChecks checks;
+  private PaymentReconciler checks;
   private RefundOutcomeService refundOutcomes;
 
   /** For the container. */
   RefundSender() {}
 
   @Inject
-  RefundSender(ProviderChecks checks, RefundOutcomeService refundOutcomes) {
+  RefundSender(PaymentReconciler checks, RefundOutcomeService refundOutcomes) {
     this.checks = checks;
     this.refundOutcomes = refundOutcomes;
   }

@@ -20,7 +20,7 @@ import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderLookups;
-import org.justonce.provider.ProviderLookups.PageState;
+import org.justonce.provider.ProviderLookups.PaymentState;
 import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.RejectedByProviderException;
@@ -51,13 +51,13 @@ final class StripeLookups implements ProviderLookups {
   }
 
   @Override
-  public PaymentLookup lookUpPage(String orderId, String paymentId)
+  public PaymentLookup lookUpCheckout(String orderId, String paymentId)
       throws IOException, TimeoutException, InterruptedException {
     JsonObject session = stripe.get(SESSIONS + ProviderHttp.urlEncode(paymentId));
     return switch (session.getString("status")) {
       case "open" -> PaymentLookup.OPEN;
       case "expired" ->
-          new PaymentLookup(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
+          new PaymentLookup(PaymentState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
       case "complete" ->
           object(session, "metadata").containsKey(StripeSession.MANUAL_CAPTURE_KEY)
               ? lookUpManualCapture(paymentId, session)
@@ -70,9 +70,9 @@ final class StripeLookups implements ProviderLookups {
       throws IOException, TimeoutException, InterruptedException {
     boolean isPaid = session.getString("payment_status").equals("paid");
     return !isPaid && hasFailed(session.getString("payment_intent"))
-        ? new PaymentLookup(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.FAILED, session))
+        ? new PaymentLookup(PaymentState.ENDED, StripeEvent.ofLookup(StripeEvent.FAILED, session))
         : new PaymentLookup(
-            isPaid ? PageState.PAID : PageState.PROCESSING,
+            isPaid ? PaymentState.PAID : PaymentState.PROCESSING,
             StripeEvent.ofLookup(StripeEvent.COMPLETED, session));
   }
 
@@ -83,12 +83,12 @@ final class StripeLookups implements ProviderLookups {
     return switch (intent.getString("status")) {
       case "requires_capture", "succeeded" -> heldOrPaidResult(intent, sessionId, false);
       case "canceled" ->
-          new PaymentLookup(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
+          new PaymentLookup(PaymentState.ENDED, StripeEvent.ofLookup(StripeEvent.EXPIRED, session));
       case "requires_payment_method" ->
-          new PaymentLookup(PageState.ENDED, StripeEvent.ofLookup(StripeEvent.FAILED, session));
+          new PaymentLookup(PaymentState.ENDED, StripeEvent.ofLookup(StripeEvent.FAILED, session));
       default ->
           new PaymentLookup(
-              PageState.PROCESSING, StripeEvent.ofLookup(StripeEvent.PROCESSING, session));
+              PaymentState.PROCESSING, StripeEvent.ofLookup(StripeEvent.PROCESSING, session));
     };
   }
 
@@ -101,7 +101,7 @@ final class StripeLookups implements ProviderLookups {
           heldOrPaidResult(intent, hold.paymentId(), hold.hold().captureBefore() == null);
       case "canceled" ->
           new PaymentLookup(
-              PageState.ENDED,
+              PaymentState.ENDED,
               WebhookResult.Verified.ofEndedHold(hold, !StripeFields.hasExpired(intent)));
       default -> PaymentLookup.PROCESSING;
     };
@@ -113,14 +113,14 @@ final class StripeLookups implements ProviderLookups {
     if (intent.getString("status").equals("succeeded")) {
       timeOfCapture(intent).ifPresent(time -> extraFields.put(PaymentEventReader.MADE_AT, time));
       return new PaymentLookup(
-          PageState.PAID, StripeEvent.ofLookup(StripeEvent.SUCCEEDED, intent, extraFields));
+          PaymentState.PAID, StripeEvent.ofLookup(StripeEvent.SUCCEEDED, intent, extraFields));
     }
     if (needsDeadline) {
       ifPermitted(() -> captureDeadline(intent))
           .ifPresent(time -> extraFields.put("captureBefore", time));
     }
     return new PaymentLookup(
-        PageState.AUTHORIZED, StripeEvent.ofLookup(StripeEvent.CAPTURABLE, intent, extraFields));
+        PaymentState.AUTHORIZED, StripeEvent.ofLookup(StripeEvent.CAPTURABLE, intent, extraFields));
   }
 
   /** Reads the capture deadline from the charge. Only card payments have one. */

@@ -6,7 +6,7 @@ import org.justonce.inquiry.Ownership;
 import org.justonce.order.TestedOrders;
 import org.justonce.platform.Transactions;
 import org.justonce.provider.PaymentProviders;
-import org.justonce.provider.reconcile.OperatorInquiries;
+import org.justonce.provider.reconcile.OnDemandLookups;
 import org.justonce.security.ApprovalThresholds;
 
 /** The approval services, wired to a test database without an application server. */
@@ -17,7 +17,7 @@ public record TestedApprovalServices(
   public static TestedApprovalServices of(
       TestedOrders shop,
       PaymentProviders providers,
-      OperatorInquiries inquiries,
+      OnDemandLookups inquiries,
       String threshold,
       String dailyLimit) {
     Transactions transactions = shop.transactions;
@@ -34,7 +34,7 @@ public record TestedApprovalServices(
                 TestedAudit.on(transactions)));
     MoneyActions actions =
         new MoneyActions(
-            shop.stakes,
+            shop.risks,
             shop.orders,
             shop.captures,
             shop.refunds,
@@ -47,7 +47,7 @@ public record TestedApprovalServices(
             DualControl.class,
             new DualControl(
                 gate,
-                shop.stakes,
+                shop.risks,
                 actions,
                 shop.paymentQueries,
                 providers,

@@ -505,7 +505,7 @@ final class CampaignClients implements AutoCloseable {
 
     private Decided untilDecided(Function<CampaignNode, HttpRequest> callback)
         throws InterruptedException {
-      HttpResponse<byte[]> response = sender.deliver(callback);
+      HttpResponse<byte[]> response = sender.sendWebhook(callback);
       return new Decided(response.statusCode(), new String(response.body(), UTF_8));
     }
 

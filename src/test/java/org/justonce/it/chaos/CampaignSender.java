@@ -147,7 +147,7 @@ final class CampaignSender {
   }
 
   /** Sends a webhook as a provider does: without the library, and signed anew for each attempt. */
-  HttpResponse<byte[]> deliver(Function<CampaignNode, HttpRequest> webhook)
+  HttpResponse<byte[]> sendWebhook(Function<CampaignNode, HttpRequest> webhook)
       throws InterruptedException {
     long startNanos = System.nanoTime();
     while (true) {

@@ -44,7 +44,7 @@ class DocumentationIT {
 
   DocumentationIT(TestBed bed) {
     this.site = bed.onPostgres();
-    this.document = OpenApiDocument.of(site).withoutReferences();
+    this.document = OpenApiDocument.of(site).withOnlySchemaReferences();
   }
 
   private static List<JavaMethod> readResourceMethods() {

@@ -87,7 +87,7 @@ final class KeyedProvider implements AutoCloseable {
     String id = request.createdId();
     if (request.isCaptureOrCancellation()) {
       String result = request.path().endsWith("/capture") ? captureResult(request) : "{}";
-      send(exchange, failsHoldCalls ? 503 : 200, failsHoldCalls ? "{}" : NamedOrders.json(result));
+      send(exchange, failsHoldCalls ? 503 : 200, failsHoldCalls ? "{}" : OrdersClient.json(result));
     } else if (request.isRefund()) {
       refundIds.add(id);
       if (!dropsResponses) {

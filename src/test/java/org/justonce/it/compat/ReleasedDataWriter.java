@@ -110,7 +110,7 @@ class ReleasedDataWriter {
                 .applyTo(setup, "PT2M")
                 .named(name + "-2")
                 .with("justonce.outbox.duplicate-id-property", "JMS_ACTIVEMQ_RESERVED"));
-    NamedOrders namedOrders = new NamedOrders(server);
+    OrdersClient namedOrders = new OrdersClient(server);
     Schema55Writer schema55 =
         new Schema55Writer(namedOrders, this::postAndRecord, recordedValues, pathsToRecord);
     schema55.confirmRecovery();

@@ -2,7 +2,7 @@ package org.justonce.it.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.justonce.it.compat.NamedOrders.json;
+import static org.justonce.it.compat.OrdersClient.json;
 import static org.justonce.it.compat.UpgradeStubs.BANK_PROVIDER;
 
 import jakarta.json.JsonObject;

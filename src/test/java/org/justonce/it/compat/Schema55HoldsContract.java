@@ -1,7 +1,7 @@
 package org.justonce.it.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.it.compat.NamedOrders.json;
+import static org.justonce.it.compat.OrdersClient.json;
 import static org.justonce.it.compat.UpgradeStubs.CARD_PROVIDER;
 
 import jakarta.json.Json;
@@ -22,11 +22,11 @@ import org.justonce.it.rig.TestBed;
 /** Extends the upgrade tests to the holds (card authorizations) in a schema 55 snapshot. */
 abstract class Schema55HoldsContract extends Schema39Contract {
 
-  final NamedOrders orders;
+  final OrdersClient orders;
 
   Schema55HoldsContract(TestBed bed, ReleasedData data, String name, Consumer<Rows> beforeStart) {
     super(bed, data, name, beforeStart);
-    orders = new NamedOrders(server);
+    orders = new OrdersClient(server);
   }
 
   /** Sends a shop's request under a new key, and returns its status and problem code. */

@@ -22,7 +22,7 @@ import org.justonce.stripe.StripeLedger;
  */
 record Schema55HoldsWriter(
     Schema55Writer writer,
-    NamedOrders orders,
+    OrdersClient orders,
     KeyedProvider cardProvider,
     JsonObjectBuilder recordedValues) {
 

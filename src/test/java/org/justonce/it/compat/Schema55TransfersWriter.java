@@ -2,7 +2,7 @@ package org.justonce.it.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.justonce.it.compat.NamedOrders.json;
+import static org.justonce.it.compat.OrdersClient.json;
 import static org.justonce.it.compat.UpgradeStubs.BANK_PROVIDER;
 
 import jakarta.json.JsonObjectBuilder;
@@ -19,7 +19,7 @@ import org.justonce.it.rig.Api;
  * applied to one of several orders; an unapplied transfer is not yet applied to any order.
  */
 record Schema55TransfersWriter(
-    Schema55Writer writer, NamedOrders orders, JsonObjectBuilder recordedValues) {
+    Schema55Writer writer, OrdersClient orders, JsonObjectBuilder recordedValues) {
 
   private static final String ALLOW_PARTIAL = "'partialPayments':true,";
 

@@ -2,7 +2,7 @@ package org.justonce.it.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.justonce.it.compat.NamedOrders.json;
+import static org.justonce.it.compat.OrdersClient.json;
 import static org.justonce.it.compat.UpgradeStubs.BANK_PROVIDER;
 import static org.justonce.it.compat.UpgradeStubs.CARD_PROVIDER;
 
@@ -49,7 +49,7 @@ final class Schema55Writer {
       json(
           "{'tenant':'acme','reference':'byMessage','currency':'EUR','lines':[{'name':'Advice','quantity':1,'unitPriceMinor':1000}]}");
 
-  private final NamedOrders orders;
+  private final OrdersClient orders;
   private final Schema30Writer.RequestRecorder recorder;
   private final JsonObjectBuilder recordedValues;
   private final List<String> pathsToRecord;
@@ -57,7 +57,7 @@ final class Schema55Writer {
   private int keyCounter;
 
   Schema55Writer(
-      NamedOrders orders,
+      OrdersClient orders,
       Schema30Writer.RequestRecorder recorder,
       JsonObjectBuilder recordedValues,
       List<String> pathsToRecord) {

@@ -1,6 +1,6 @@
 package org.justonce.it.compat;
 
-import static org.justonce.it.compat.NamedOrders.json;
+import static org.justonce.it.compat.OrdersClient.json;
 
 import jakarta.json.JsonObject;
 import java.time.Duration;
@@ -44,7 +44,7 @@ record SettingsProbe(Site site) {
     probes.put("order.searchable-metadata", this::searchByCustomer);
     probes.put(
         "time-zone",
-        () -> new NamedOrders(site.server()).getAdminJson("/money").getString("timeZone"));
+        () -> new OrdersClient(site.server()).getAdminJson("/money").getString("timeZone"));
     probes.put("approval.thresholds", () -> markPaid(50_001, 50_000));
     probes.put("approval.daily-limits", () -> markPaid(40_000, 20_001, 20_000));
     probes.put("payment.providers.short-keys.key-length", this::lengthOfTheProvidersKey);

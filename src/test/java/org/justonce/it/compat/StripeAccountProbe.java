@@ -2,7 +2,7 @@ package org.justonce.it.compat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.justonce.it.compat.NamedOrders.json;
+import static org.justonce.it.compat.OrdersClient.json;
 import static org.justonce.it.compat.SettingsProbe.sendWithKey;
 
 import jakarta.json.Json;
@@ -139,6 +139,6 @@ final class StripeAccountProbe {
             .add("type", "payment_intent.succeeded")
             .add("data", Json.createObjectBuilder(Map.of("object", intent)))
             .build();
-    return new NamedOrders(site.server()).deliverFromStripe(provider, event);
+    return new OrdersClient(site.server()).deliverFromStripe(provider, event);
   }
 }

@@ -60,7 +60,7 @@ final class CostCrawler {
     this.site = site;
     this.pageCounter = pageCounter;
     this.script = new RequestScript(site.rows());
-    this.document = OpenApiDocument.of(site).withoutReferences();
+    this.document = OpenApiDocument.of(site).withOnlySchemaReferences();
     this.requests = new ArrayList<>(script.requests());
     for (String tenant : List.of("acme", "newcomer")) {
       ApiKeys.add(site.rows(), tenant + "-shop", tenant, "orders,payments,catalogue");

@@ -30,8 +30,8 @@ import org.justonce.inquiry.Search;
 import org.justonce.it.growth.PageReadCounter.Cost;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ConsolePages;
-import org.justonce.it.rig.GrownShop;
 import org.justonce.it.rig.MessagePartner;
+import org.justonce.it.rig.OrderHistoryGenerator;
 import org.justonce.it.rig.Postgres;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.Rows;
@@ -99,7 +99,7 @@ class GrowthIT {
 
   private final Postgres postgres;
   private final Rows rows;
-  private final GrownShop shop;
+  private final OrderHistoryGenerator shop;
   private final Site site;
   private final PageReadCounter pageCounter;
   private final CostCrawler crawler;
@@ -115,7 +115,7 @@ class GrowthIT {
             .with("justonce.endpoints.allowed-networks", "127.0.0.1")
             .with("justonce.order.searchable-metadata", "customer");
     site = new Site(bed.start(setup), rows);
-    shop = new GrownShop(database, YOUNG_ORDERS / YOUNG_AGE_DAYS);
+    shop = new OrderHistoryGenerator(database, YOUNG_ORDERS / YOUNG_AGE_DAYS);
     growTo(YOUNG_ORDERS);
     pageCounter = new PageReadCounter(rows);
     crawler = new CostCrawler(site, pageCounter);

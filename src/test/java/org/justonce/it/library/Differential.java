@@ -27,9 +27,11 @@ import org.justonce.it.rig.Gzip;
  *
  * @param resource the path of the resource that runs the scripts
  * @param keyRequired whether the keyed request goes to an operation that requires a key
- * @param rewrite the changes that the example's {@link Rewriter} filters make to the responses
+ * @param responseRewrite the changes that the example's {@link Rewriter} filters make to the
+ *     responses
  */
-record Differential(StockClient stock, String resource, boolean keyRequired, String rewrite) {
+record Differential(
+    StockClient stock, String resource, boolean keyRequired, String responseRewrite) {
 
   private static final Pattern ID = Pattern.compile("(?<=\"id\":|/items/)\\d+");
   private static final Pattern PER_REQUEST_VALUES =
@@ -176,7 +178,7 @@ record Differential(StockClient stock, String resource, boolean keyRequired, Str
     Call call =
         shelf
             .post(resource, keyed && keyRequired ? "/key-required" : "", script.toString())
-            .header("Rewrite", rewrite);
+            .header("Rewrite", responseRewrite);
     Answer response = (keyed ? call.key(shelf.name()) : call).send();
     if (keyed && response.status() < 500) {
       Answer replay = call.send();
@@ -199,7 +201,7 @@ record Differential(StockClient stock, String resource, boolean keyRequired, Str
             : response.text();
     String text =
         ID.matcher(PER_REQUEST_VALUES.matcher(headers + body).replaceAll(""))
-            .replaceAll(id -> shelf.nameOf(id.group()));
+            .replaceAll(id -> shelf.itemName(id.group()));
     return new Result(
         response.status() < 500 ? String.valueOf(response.status()) : response.summary(),
         text,

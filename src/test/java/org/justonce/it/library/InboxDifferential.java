@@ -31,7 +31,7 @@ record InboxDifferential(StockClient stock, String channel) {
 
   private Optional<String> difference(String script, Mishap fault) {
     StockClient.Shelf baseline = stock.newShelf();
-    baseline.postEffect("", script, fault).send();
+    baseline.postScript("", script, fault).send();
     if (script.contains("RENAME")) {
       assertThat(baseline.addedItemCount() > 0)
           .as("a transaction commits after %s", fault)
@@ -43,7 +43,7 @@ record InboxDifferential(StockClient stock, String channel) {
             : new Result(
                 "failed", StockClient.INITIAL_ITEMS, 0, channel.equals("/listener") ? 1 : 0);
     StockClient.Shelf shelf = stock.newShelf();
-    String outcome = shelf.postEffect(channel, script, fault).send().text();
+    String outcome = shelf.postScript(channel, script, fault).send().text();
     Result actual =
         new Result(
             outcome, shelf.items(), countRows("inbox", shelf), countRows("message_failure", shelf));

@@ -70,7 +70,7 @@ class LibraryJarsIT {
   @Test
   void theLayersJarHasEveryFileOfTheSdkJarExceptThrowableMapper() throws IOException {
     List<String> layers = entries(BuildOutput.libraryFile("justonce-layers.jar"));
-    assertThat(entries(BuildOutput.library()))
+    assertThat(entries(BuildOutput.sdkJar()))
         .filteredOn(name -> !layers.contains(name) && !name.startsWith("META-INF/maven/"))
         .containsExactly("org/justonce/platform/ThrowableMapper.class");
   }

@@ -32,7 +32,7 @@ record StockClient(AppServer server, Rows rows, String root) {
     }
 
     /** Returns a POST that runs the script via "/listener", "/inbox" or, for "", plain REST. */
-    Call postEffect(String channel, String script, Mishap fault) {
+    Call postScript(String channel, String script, Mishap fault) {
       return stock.post(
           "/effects/%s%s?first=%s&mishap=%s".formatted(name, channel, firstItemId, fault), script);
     }
@@ -57,7 +57,7 @@ record StockClient(AppServer server, Rows rows, String root) {
     }
 
     /** The name of the item that has this id. */
-    String nameOf(String id) {
+    String itemName(String id) {
       return stock
           .rows
           .run("SELECT name FROM item WHERE shelf = ? AND id = ?::bigint", name, id)

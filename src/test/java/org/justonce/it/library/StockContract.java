@@ -188,7 +188,7 @@ abstract class StockContract {
 
     Answer response =
         shelf
-            .postEffect("", "ADD CREATED", fault)
+            .postScript("", "ADD CREATED", fault)
             .key(shelf.name())
             .header("Rewrite", "Outermost.PREFIX")
             .send();
@@ -208,7 +208,7 @@ abstract class StockContract {
 
     Answer response =
         shelf
-            .postEffect("", "ADD " + ending, Mishap.VETO_COMMIT)
+            .postScript("", "ADD " + ending, Mishap.VETO_COMMIT)
             .key(shelf.name())
             .header("Rewrite", rewrite)
             .send();

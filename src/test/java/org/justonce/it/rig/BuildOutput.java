@@ -32,7 +32,7 @@ public final class BuildOutput {
   }
 
   /** The SDK jar, which has the idempotency and messaging layers. */
-  public static Path library() {
+  public static Path sdkJar() {
     return existing(FOLDER.resolve("justonce-sdk.jar"));
   }
 

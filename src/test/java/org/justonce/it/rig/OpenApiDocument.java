@@ -31,7 +31,7 @@ public record OpenApiDocument(JsonObject json) {
   }
 
   /** The document with each {@code $ref} inlined, except for references to schemas. */
-  public JsonObject withoutReferences() {
+  public JsonObject withOnlySchemaReferences() {
     return resolved(json).asJsonObject();
   }
 

@@ -29,7 +29,7 @@ public final class TicketsArchive {
 
   /** The jar as it is shipped. */
   public static File sdk() {
-    return BuildOutput.library().toFile();
+    return BuildOutput.sdkJar().toFile();
   }
 
   /** The tables that the jar brings the DDL of, and the application's own. */

@@ -84,7 +84,7 @@ class AuthorizationsTest extends HeldOrderFixture {
     shop.advanceMinutes(4);
     assertThat(orderSummary()).isEqualTo("INVENTORY_RESERVED RELEASED 0");
 
-    authorizeAgain();
+    authorizeCurrentOrder();
     shop.deliverWebhooks();
 
     assertThat(authorization().getString("providerRef")).isEqualTo(paymentRef);

@@ -31,10 +31,10 @@ abstract class HeldOrderFixture extends ShopFixture {
     provider = providerName;
     genericAccount = shop.genericAccounts.get(providerName);
     order = shop.placeManualCaptureOrder();
-    authorizeAgain();
+    authorizeCurrentOrder();
   }
 
-  void authorizeAgain() {
+  void authorizeCurrentOrder() {
     pageId = shop.openPaymentPage(order, provider).orElseThrow();
     paymentRef = genericAccount == null ? shop.stripe.pay(pageId) : genericAccount.pay(pageId);
   }

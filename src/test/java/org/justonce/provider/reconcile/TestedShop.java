@@ -88,7 +88,7 @@ public final class TestedShop implements AutoCloseable {
   public final ProviderAccountStore accounts;
   final WorkItemStore workItems;
   final Reconciliation reconciliation;
-  public final OperatorInquiries inquiries;
+  public final OnDemandLookups inquiries;
   public StripeLedger stripe;
   public StripeApi stripeApi;
 
@@ -138,9 +138,8 @@ public final class TestedShop implements AutoCloseable {
                 attempts,
                 new AuthorizationEvents(services.authorizations, pages, providers),
                 new ProviderEventStore(container.entityManager, container.database, noOpCounts)));
-    ProviderChecks checks = new ProviderChecks(deliveries, pages);
-    AuthorizationSender authorizationSender =
-        new AuthorizationSender(services.captures, deliveries);
+    PaymentReconciler checks = new PaymentReconciler(deliveries, pages);
+    HoldProcessor authorizationSender = new HoldProcessor(services.captures, deliveries);
     requests = new PaymentRequestService(attempts, accounts);
     workItems = container.proxyOf(WorkItemStore.class, new WorkItemStore(container.database));
     reconciliation =
@@ -154,7 +153,7 @@ public final class TestedShop implements AutoCloseable {
             new RefundSender(checks, services.refundOutcomes),
             authorizationSender);
     inquiries =
-        new OperatorInquiries(
+        new OnDemandLookups(
             providers,
             checks,
             pages,

@@ -27,7 +27,7 @@ class ThousandHoldsIT extends HeldOrderFixture {
     List<String> orders = new ArrayList<>(List.of(order));
     while (orders.size() < CAPTURES + CAPTURES / 10) {
       order = shop.placeManualCaptureOrder();
-      authorizeAgain();
+      authorizeCurrentOrder();
       orders.add(order);
     }
     for (int run = 0;

@@ -23,7 +23,7 @@ import org.justonce.platform.Sha256;
 @ApplicationScoped
 public class PlainLogin implements ContainerRequestFilter {
 
-  static final String TENANT = "tenant";
+  static final String TENANT_ATTRIBUTE = "tenant";
 
   private static final String SCHEME = "Bearer ";
 
@@ -42,7 +42,7 @@ public class PlainLogin implements ContainerRequestFilter {
     if (tenant == null) {
       request.abortWith(Response.status(Response.Status.UNAUTHORIZED).build());
     }
-    request.setProperty(TENANT, tenant);
+    request.setProperty(TENANT_ATTRIBUTE, tenant);
   }
 
   private String lookUp(String keyHash) {

@@ -43,7 +43,7 @@ public class PlainOrders {
   @POST
   @Transactional(rollbackOn = SQLException.class)
   public Response place(@Context HttpServletRequest request, JsonObject body) throws SQLException {
-    Object tenant = request.getAttribute(PlainLogin.TENANT);
+    Object tenant = request.getAttribute(PlainLogin.TENANT_ATTRIBUTE);
     String key = request.getHeader("Idempotency-Key");
     try (Connection connection = database.getConnection()) {
       return key == null
@@ -95,7 +95,8 @@ public class PlainOrders {
       query.setString(1, id);
 
       try (ResultSet row = query.executeQuery()) {
-        return row.next() && row.getString("tenant").equals(request.getAttribute(PlainLogin.TENANT))
+        return row.next()
+                && row.getString("tenant").equals(request.getAttribute(PlainLogin.TENANT_ATTRIBUTE))
             ? Response.ok(read(id, row).json()).build()
             : Response.status(Response.Status.NOT_FOUND).build();
       }

@@ -1,0 +1,206 @@
+package org.justonce.provider.reconcile;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.justonce.order.CaptureService;
+import org.justonce.order.value.AuthorizationSnapshot;
+import org.justonce.order.value.AuthorizationStatus;
+import org.justonce.platform.StoredInstant;
+import org.justonce.provider.PaymentProvider;
+import org.justonce.provider.ProviderLookups;
+import org.justonce.provider.ProviderLookups.PaymentState;
+import org.justonce.provider.ProviderOutcome;
+import org.justonce.provider.ProviderOutcome.Cause;
+import org.justonce.provider.WebhookResult;
+import org.justonce.provider.inbound.PaymentDeliveries;
+
+/**
+ * Makes one attempt to process an order's authorization holds: looks them up, then captures or
+ * releases them. Results are deduplicated and booked in the same way as webhooks.
+ *
+ * <p>Transaction: none is held during a call.
+ */
+@ApplicationScoped
+class HoldProcessor {
+
+  private static final Duration MAX_CHECK_INTERVAL = Duration.ofHours(1);
+
+  /** A release is abandoned this long after the hold expired. Webhook retries end by then too. */
+  private static final Duration RELEASE_TIMEOUT = Duration.ofDays(3);
+
+  /** A hold's lookup interval is its age divided by this, between the poll interval and 1 hour. */
+  private static final int AGE_DIVISOR = 10;
+
+  private CaptureService captures;
+  private PaymentDeliveries deliveries;
+
+  /** For the container. */
+  HoldProcessor() {}
+
+  @Inject
+  HoldProcessor(CaptureService captures, PaymentDeliveries deliveries) {
+    this.captures = captures;
+    this.deliveries = deliveries;
+  }
+
+  /**
+   * Looks up all holds before acting on any. If the order's current hold has ended unnoticed, a
+   * second hold then replaces it instead of being released.
+   *
+   * @return done, unless the attempt must be retried
+   */
+  ProviderOutcome<?> attempt(PaymentProvider provider, String orderId) {
+    Map<String, ProviderOutcome<ProviderLookups.PaymentLookup>> lookups = new HashMap<>();
+    captures
+        .activeHolds(orderId, provider.name())
+        .forEach(hold -> lookups.put(hold.id(), lookUpAndBook(provider, hold)));
+    ProviderOutcome<?> result = ProviderOutcome.success();
+    for (AuthorizationSnapshot hold : captures.activeHolds(orderId, provider.name())) {
+      ProviderOutcome<?> outcome =
+          lookups.containsKey(hold.id())
+              ? captureOrRelease(provider, hold, lookups.get(hold.id()))
+              : result;
+      result = outcome.resultIfDone().isPresent() ? result : outcome;
+    }
+    return result;
+  }
+
+  /** Looks up an order's holds and books their state; returns the first failure, or success. */
+  ProviderOutcome<?> lookUp(PaymentProvider provider, String orderId) {
+    List<ProviderOutcome<ProviderLookups.PaymentLookup>> lookups =
+        captures.activeHolds(orderId, provider.name()).stream()
+            .map(hold -> lookUpAndBook(provider, hold))
+            .toList();
+    return lookups.stream()
+        .filter(lookup -> lookup.resultIfDone().isEmpty())
+        .<ProviderOutcome<?>>map(lookup -> lookup)
+        .findFirst()
+        .orElse(ProviderOutcome.success());
+  }
+
+  private ProviderOutcome<ProviderLookups.PaymentLookup> lookUpAndBook(
+      PaymentProvider provider, AuthorizationSnapshot hold) {
+    ProviderOutcome<ProviderLookups.PaymentLookup> remoteLookup = provider.authorization(hold);
+    remoteLookup
+        .resultIfDone()
+        .flatMap(ProviderLookups.PaymentLookup::event)
+        .ifPresent(
+            event ->
+                deliveries.receivePolledEvent(
+                    provider.name(), event, hold.status() == AuthorizationStatus.HELD));
+    return remoteLookup;
+  }
+
+  private static boolean hasCause(Cause cause, ProviderOutcome<?> outcome) {
+    return outcome instanceof ProviderOutcome.Unknown<?> unknown && unknown.cause() == cause;
+  }
+
+  private static boolean hasState(
+      PaymentState state, ProviderOutcome<ProviderLookups.PaymentLookup> lookup) {
+    return lookup.resultIfDone().filter(found -> found.state() == state).isPresent();
+  }
+
+  /** A failed lookup does not prevent a capture, which its idempotency key makes safe. */
+  private ProviderOutcome<?> captureOrRelease(
+      PaymentProvider provider,
+      AuthorizationSnapshot snapshot,
+      ProviderOutcome<ProviderLookups.PaymentLookup> lookup) {
+    if (hasState(PaymentState.PAID, lookup) || hasState(PaymentState.ENDED, lookup)) {
+      return unknown("reports an end of the hold that cannot be booked");
+    }
+    if (hasState(PaymentState.PROCESSING, lookup)) {
+      return scheduleLookup(snapshot, provider.pollInterval());
+    }
+    if (hasCause(Cause.RATE_LIMITED, lookup)) {
+      return lookup;
+    }
+    boolean isHeld = hasState(PaymentState.AUTHORIZED, lookup);
+    AuthorizationSnapshot hold = captures.prepareProviderCall(snapshot, isHeld);
+    return switch (hold.status()) {
+      case CAPTURING -> capture(provider, hold, isHeld);
+      case RELEASING -> release(provider, hold);
+      case HELD ->
+          lookup instanceof ProviderOutcome.Unknown
+              ? lookup
+              : scheduleLookup(hold, lookupInterval(provider, hold));
+      default -> ProviderOutcome.success();
+    };
+  }
+
+  private static Duration lookupInterval(PaymentProvider provider, AuthorizationSnapshot hold) {
+    Duration byAge =
+        Duration.between(hold.recordedAt(), StoredInstant.now()).dividedBy(AGE_DIVISOR);
+    boolean pollsEventsOrLacksLookups = provider.showsEvents() || !provider.canBeAsked();
+    return pollsEventsOrLacksLookups
+        ? MAX_CHECK_INTERVAL
+        : Collections.max(
+            List.of(provider.pollInterval(), Collections.min(List.of(byAge, MAX_CHECK_INTERVAL))));
+  }
+
+  private ProviderOutcome<?> scheduleLookup(AuthorizationSnapshot hold, Duration delay) {
+    captures.scheduleLookup(hold, delay);
+    return ProviderOutcome.success();
+  }
+
+  private ProviderOutcome<?> capture(
+      PaymentProvider provider, AuthorizationSnapshot hold, boolean isHeld) {
+    if (!isHeld && provider.mayHaveForgotten(hold.sentAt())) {
+      return unknown("has not said whether it has captured, and may have forgotten the key");
+    }
+    ProviderOutcome<Optional<WebhookResult.Verified>> response = provider.capture(hold);
+    if (response instanceof ProviderOutcome.Done<Optional<WebhookResult.Verified>> done) {
+      done.result()
+          .ifPresent(event -> deliveries.receivePolledEvent(provider.name(), event, false));
+      return scheduleLookup(hold, provider.pollInterval());
+    }
+    if (hasCause(Cause.RATE_LIMITED, response)) {
+      return response;
+    }
+    ProviderOutcome<ProviderLookups.PaymentLookup> recheck = lookUpAndBook(provider, hold);
+    if (hasState(PaymentState.PAID, recheck)
+        || hasState(PaymentState.ENDED, recheck)
+        || hasState(PaymentState.PROCESSING, recheck)) {
+      return scheduleLookup(hold, provider.pollInterval());
+    }
+    if (response instanceof ProviderOutcome.NotDone<?> rejected) {
+      if (recheck instanceof ProviderOutcome.Unknown) {
+        return recheck;
+      }
+      captures.failCapture(hold, rejected.reason());
+      return ProviderOutcome.success();
+    }
+    if (hasCause(Cause.REPLAYED_FAILURE, response) && hasState(PaymentState.AUTHORIZED, recheck)) {
+      captures.rotateIdempotencyKey(hold);
+    }
+    return response;
+  }
+
+  /** Releases a hold, then looks it up if possible, since it may have been captured just before. */
+  private ProviderOutcome<?> release(PaymentProvider provider, AuthorizationSnapshot hold) {
+    ProviderOutcome<Boolean> response = provider.release(hold);
+    ProviderOutcome<ProviderLookups.PaymentLookup> recheck = lookUpAndBook(provider, hold);
+    boolean isReleased =
+        recheck instanceof ProviderOutcome.NotDone && response.resultIfDone().isPresent();
+    if (isReleased
+        || (recheck.resultIfDone().isEmpty()
+            && hold.expiresAt().plus(RELEASE_TIMEOUT).isBefore(StoredInstant.now()))) {
+      deliveries.receivePolledEvent(
+          provider.name(), WebhookResult.Verified.ofEndedHold(hold, true), false);
+    } else if (!hasState(PaymentState.PAID, recheck) && !hasState(PaymentState.ENDED, recheck)) {
+      return response.resultIfDone().isEmpty()
+          ? response
+          : recheck.resultIfDone().isEmpty() ? recheck : unknown("has not released the hold");
+    }
+    return scheduleLookup(hold, provider.pollInterval());
+  }
+
+  private static ProviderOutcome<?> unknown(String detail) {
+    return new ProviderOutcome.Unknown<>(Cause.ITEM_FAILURE, detail);
+  }
+}

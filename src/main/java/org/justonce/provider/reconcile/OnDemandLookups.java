@@ -1,0 +1,123 @@
+package org.justonce.provider.reconcile;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.justonce.order.PaymentView;
+import org.justonce.order.RefundOutcomeService;
+import org.justonce.order.query.PaymentQueries;
+import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.RefundRequest;
+import org.justonce.order.value.RefundStatus;
+import org.justonce.provider.PaymentProvider;
+import org.justonce.provider.PaymentProviders;
+import org.justonce.provider.ProviderOutcome;
+import org.justonce.provider.checkout.CheckoutSessionStore;
+
+/**
+ * Runs the provider lookups that operators request on demand.
+ *
+ * <p>Transaction: the caller holds no lock and no connection.
+ */
+@ApplicationScoped
+public class OnDemandLookups {
+
+  private static final int MAX_PAYMENTS = 100;
+
+  private PaymentProviders providers;
+  private PaymentReconciler checks;
+  private CheckoutSessionStore checkouts;
+  private PaymentQueries payments;
+  private RefundOutcomeService refundOutcomes;
+  private HoldProcessor holds;
+  private Reconciliation reconciliation;
+
+  /** For the container. */
+  public OnDemandLookups() {}
+
+  @Inject
+  OnDemandLookups(
+      PaymentProviders providers,
+      PaymentReconciler checks,
+      CheckoutSessionStore checkouts,
+      PaymentQueries payments,
+      RefundOutcomeService refundOutcomes,
+      HoldProcessor holds,
+      Reconciliation reconciliation) {
+    this.holds = holds;
+    this.providers = providers;
+    this.checks = checks;
+    this.checkouts = checkouts;
+    this.payments = payments;
+    this.refundOutcomes = refundOutcomes;
+    this.reconciliation = reconciliation;
+  }
+
+  /**
+   * Looks up an order's hosted checkout pages, authorization holds and refunds, and books any
+   * changes.
+   *
+   * @return an error message for each lookup that failed
+   */
+  public Set<String> reconcileOrder(String orderId) {
+    Set<String> errors = new TreeSet<>();
+    for (CheckoutSessionStore.PaymentPage page : checkouts.ofOrder(orderId)) {
+      lookUp(page.provider(), provider -> checks.reconcilePage(provider, page))
+          .ifPresent(errors::add);
+    }
+    for (PaymentProvider candidate : providers.all()) {
+      lookUp(candidate.name(), provider -> holds.lookUp(provider, orderId)).ifPresent(errors::add);
+    }
+    for (PaymentView payment :
+        payments.ofOrder(orderId, MAX_PAYMENTS).stream()
+            .filter(candidate -> orderId.equals(candidate.orderId()))
+            .toList()) {
+      lookUp(
+              payment.provider(),
+              provider -> checks.reconcileRefunds(provider, payment.providerRef()))
+          .ifPresent(errors::add);
+    }
+    return errors;
+  }
+
+  private Optional<String> lookUp(
+      String name, Function<PaymentProvider, ProviderOutcome<?>> lookup) {
+    return providers
+        .find(name)
+        .filter(PaymentProvider::canBeAsked)
+        .flatMap(provider -> lookup.apply(provider).failureMessage(name));
+  }
+
+  /** Schedules an immediate poll of a provider, and a retry of its failed work items. */
+  public void checkNow(String provider) {
+    providers.find(provider).ifPresent(reconciliation::scheduleNow);
+  }
+
+  /**
+   * Whether the provider reports the refund as pending. Such a refund must not be marked as failed,
+   * because a replacement would refund the customer twice.
+   *
+   * @throws ProblemException 502 or 504 when the provider supports the lookup, but the lookup fails
+   */
+  public boolean isPendingAtProvider(String refundId) {
+    return refundOutcomes.findPending(refundId).filter(this::isPendingAtProvider).isPresent();
+  }
+
+  private boolean isPendingAtProvider(RefundRequest refund) {
+    Optional<ProviderOutcome<List<PaymentReversalFact>>> refundListing =
+        providers
+            .find(refund.provider())
+            .map(provider -> checks.reconcileRefunds(provider, refund.providerRef()));
+    if (refundListing.orElse(null) instanceof ProviderOutcome.Unknown<?> unknown) {
+      throw unknown.toProblem();
+    }
+    return refundListing.flatMap(ProviderOutcome::resultIfDone).orElse(List.of()).stream()
+        .anyMatch(
+            fact ->
+                refund.isReportedBy(fact) && fact.change().refundStatus() == RefundStatus.PENDING);
+  }
+}

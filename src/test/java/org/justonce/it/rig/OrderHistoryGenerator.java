@@ -1,0 +1,49 @@
+package org.justonce.it.rig;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+
+/**
+ * Fills PostgreSQL with a shop's order history by SQL, on schema 39 or later. The shop sells at a
+ * constant rate, so more orders mean a longer history. Totals are consistent, and no background
+ * work is due.
+ *
+ * <p>The paid orders have the references {@code S-1} (the newest), {@code S-2} and so on. See
+ * {@code grown-shop.sql} for their related rows.
+ */
+public final class OrderHistoryGenerator {
+
+  private final Rows superuser;
+  private final int ordersPerDay;
+  private final Instant newestOrderTime = Instant.now();
+  private int paidOrders;
+
+  /** Expects a database that has the schema but no orders. */
+  public OrderHistoryGenerator(PostgresDatabase database, int ordersPerDay) {
+    this.superuser = database.rows();
+    this.ordersPerDay = ordersPerDay;
+  }
+
+  /** Adds older orders until this many are paid, then vacuums and analyzes. */
+  public void growTo(int orders) {
+    superuser.run(
+        script()
+            .replace(":first", String.valueOf(paidOrders + 1))
+            .replace(":last", String.valueOf(orders))
+            .replace(":per_day", String.valueOf(ordersPerDay))
+            .replace(":newest", "timestamptz '" + newestOrderTime + "'"));
+    superuser.run("VACUUM ANALYZE");
+    paidOrders = orders;
+  }
+
+  private static String script() {
+    try (InputStream file = OrderHistoryGenerator.class.getResourceAsStream("/grown-shop.sql")) {
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package org.justonce.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.justonce.order.UnappliedPayments;
+import org.justonce.order.value.Decision;
+
+/** Checks that operators' commands move money only through ApprovalGate. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ApprovalGateArchitectureTest {
+
+  private static final String ACTION_TYPE = "MoneyAction";
+
+  private final JavaClasses productClasses =
+      new ClassFileImporter()
+          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .importPackages(
+              "org.justonce.admin",
+              "org.justonce.console",
+              "org.justonce.inquiry",
+              "org.justonce.order",
+              "org.justonce.provider");
+  private final Set<String> moneyMethods =
+      MoneyMethods.findIn(productClasses, "org.justonce.order");
+
+  private List<JavaAccess<?>> operatorCodeAccesses(JavaClasses classes) {
+    return classes.stream()
+        .filter(
+            type ->
+                type.getName()
+                    .matches(
+                        "org\\.justonce\\.(admin|console|inquiry|simulation|provider\\.reconcile\\.Operator).*"))
+        .flatMap(type -> type.getAccessesFromSelf().stream())
+        .toList();
+  }
+
+  private List<String> callsBypassingTheGate(JavaClasses classes) {
+    return operatorCodeAccesses(classes).stream()
+        .filter(
+            call ->
+                moneyMethods.contains(call.getTargetOwner().getSimpleName() + "." + call.getName()))
+        .filter(call -> !call.getOrigin().getRawReturnType().getSimpleName().equals(ACTION_TYPE))
+        .map(JavaAccess::getDescription)
+        .toList();
+  }
+
+  @Test
+  void operatorCodeMovesMoneyOnlyInsideAMoneyAction() {
+    assertThat(callsBypassingTheGate(productClasses))
+        .as("make it a MoneyAction, or declare the method harmless in MoneyMethods")
+        .isEmpty();
+  }
+
+  @Test
+  void onlyTheApprovalGateRunsAMoneyAction() {
+    assertThat(operatorCodeAccesses(productClasses))
+        .filteredOn(call -> call.getTarget().getFullName().endsWith(ACTION_TYPE + ".execution()"))
+        .extracting(call -> call.getOriginOwner().getSimpleName())
+        .containsExactly("ApprovalGate");
+  }
+
+  @Test
+  void aCallThatBypassesTheGateIsDetected() {
+    assertThat(callsBypassingTheGate(new ClassFileImporter().importClasses(GateBypass.class)))
+        .hasSize(1);
+  }
+
+  record GateBypass(UnappliedPayments payments) {
+    void refund(String paymentId, Decision decision) {
+      payments.refund(paymentId, decision);
+    }
+  }
+}
