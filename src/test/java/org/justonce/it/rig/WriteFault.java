@@ -35,9 +35,9 @@ public record WriteFault(Rows rows) implements AutoCloseable {
     return new WriteFault(rows);
   }
 
-  /** The number of failed writes, but at least 1: the counter cannot tell none from one. */
+  /** The number of failed writes. */
   public long attempts() {
-    return rows.count("SELECT last_value FROM full_disk");
+    return rows.count("SELECT CASE WHEN is_called THEN last_value ELSE 0 END FROM full_disk");
   }
 
   @Override
