@@ -65,11 +65,14 @@ class OrderMappingsTest {
   @Test
   void jpaReadsEveryFieldThatTheInsertsWrote() {
     database.run(
-        em ->
-            assertThat(em.find(Order.class, order.id()))
-                .usingRecursiveComparison()
-                .ignoringCollectionOrder()
-                .isEqualTo(order));
+        em -> {
+          Order jpaOrder = em.find(Order.class, order.id());
+
+          assertThat(jpaOrder).usingRecursiveComparison().ignoringFields("lines").isEqualTo(order);
+          assertThat(jpaOrder.lines())
+              .usingRecursiveFieldByFieldElementComparatorIgnoringFields("order")
+              .containsExactlyElementsOf(order.lines());
+        });
   }
 
   @Test
