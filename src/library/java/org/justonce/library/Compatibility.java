@@ -6,7 +6,10 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SetupException;
 
-/** The setting that chooses between versions 1.0.0 and 1.1.0 of the library, where they differ. */
+/**
+ * The setting that restores the behaviour of library version 1.0.0 or 1.1.0. By default it is
+ * unset, and neither version is chosen.
+ */
 @NodeSingleton
 class Compatibility {
 
@@ -25,7 +28,10 @@ class Compatibility {
     return version.equals("1.0.0");
   }
 
-  /** Whether 1.1.0 is chosen, which detaches entities even for operations requiring a key. */
+  /**
+   * Whether 1.1.0 is chosen, which detaches the application's JPA entities between transactional
+   * beans even in operations that require a key.
+   */
   boolean isVersion110() {
     return version.equals("1.1.0");
   }

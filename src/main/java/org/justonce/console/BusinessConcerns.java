@@ -23,7 +23,10 @@ import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.RefundView;
 import org.justonce.security.CurrentCaller;
 
-/** Finds the pending work of support and finance operators, within the caller's tenant. */
+/**
+ * Finds the pending work of support and finance operators. {@link OrderList} and {@link
+ * PaymentList} restrict their pages to the caller's tenant themselves.
+ */
 @ApplicationScoped
 class BusinessConcerns {
   private static final int MAX_COUNT = 1000;

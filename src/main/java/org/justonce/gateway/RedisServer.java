@@ -53,10 +53,10 @@ record RedisServer(Map<String, String> info, String fsync) {
 
   /** Returns the reason, if any, why the server cannot accept new keys or could lose keys. */
   Optional<StoreFault> fault(int replicas) {
-    return failure(replicas).map(StoreFault::failure).or(this::dataLossRisk);
+    return reasonUnusable(replicas).map(StoreFault::failure).or(this::dataLossRisk);
   }
 
-  private Optional<String> failure(int replicas) {
+  private Optional<String> reasonUnusable(int replicas) {
     long maxMemory = Long.parseLong(info.getOrDefault("maxmemory", "0"));
     if (isReplica()) {
       return Optional.of("Redis is a read-only replica");

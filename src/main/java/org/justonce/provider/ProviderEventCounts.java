@@ -28,7 +28,7 @@ public class ProviderEventCounts {
           .withDescription("Events and callbacks of payment providers that an operator should see.")
           .build();
 
-  private static final Set<ProviderEventStore.Reason> APPLIED_EVENT_REASONS =
+  private static final Set<ProviderEventStore.Reason> ALERTED_REASONS =
       Set.of(ProviderEventStore.Reason.WEBHOOK_MISSED, ProviderEventStore.Reason.REFUND_DOUBLED);
 
   @Inject private Meters metrics;
@@ -46,7 +46,7 @@ public class ProviderEventCounts {
           "Payment provider %s %s: %s%s"
               .formatted(
                   provider,
-                  APPLIED_EVENT_REASONS.contains(reason)
+                  ALERTED_REASONS.contains(reason)
                       ? "needs attention"
                       : "sent something that does not fit",
                   reason.code(),
@@ -56,7 +56,7 @@ public class ProviderEventCounts {
 
   /** Registers counters at 0, because an alert sees no increase in a series that begins at 1. */
   public void registerCounters(String provider) {
-    APPLIED_EVENT_REASONS.forEach(reason -> counter(provider, reason).accept(0));
+    ALERTED_REASONS.forEach(reason -> counter(provider, reason).accept(0));
   }
 
   private LongConsumer counter(String provider, ProviderEventStore.Reason reason) {

@@ -20,10 +20,11 @@ import java.util.StringJoiner;
 import org.justonce.messaging.IdempotentReceiver;
 
 /**
- * A requester's JMS reply queue. The requester may wait for either of its request's two ids, so an
- * unread reply is offered: briefly resent with the other id as its correlation id. One transaction
- * consumes and resends the replies, so none is duplicated. Resending moves a reply to the end of
- * the queue, so only the last replies are offered, which preserves their order.
+ * A requester's JMS reply queue. The requester may wait for its request's {@code JMSMessageID} or
+ * its {@code messageId} property, so an unread reply is offered: briefly resent with the other id
+ * as its correlation id. One transaction consumes and resends the replies, so none is duplicated.
+ * Resending moves a reply to the end of the queue, so only the last replies are offered, which
+ * preserves their order.
  *
  * @param session transacted, on a started connection
  */

@@ -131,7 +131,7 @@ public class ApiLogin {
     return ApiKeyText.isToken(token) || isJwt(token) ? token : null;
   }
 
-  /** The 503 problem type. A write has a key or is repeatable, so it gets the idempotency type. */
+  /** The 503 problem type. The type for a write says that it is safe to retry. */
   private static ProblemType unavailable(HttpServletRequest request) {
     return KeyHeader.isSafe(request.getMethod())
         ? CommonProblem.STORE_UNAVAILABLE

@@ -142,14 +142,14 @@ final class HoldActions {
     Function<String, List<String>> selectOrders =
         query -> world.queryStrings(query).stream().filter(orders::contains).toList();
     assertThat(activeHolds().stream().map(Hold::order).filter(orders::contains))
-        .as("hold: the orders with money on hold, beside those that show it")
+        .as("hold: the providers' holds must match the orders marked HELD")
         .containsExactlyInAnyOrderElementsOf(
             selectOrders.apply(
                 "SELECT id FROM customer_order WHERE status = 'INVENTORY_RESERVED' AND authorization_status = 'HELD'"));
     assertThat(
             selectOrders.apply(
                 "SELECT order_id FROM payment_authorization WHERE status IN ('CAPTURING', 'RELEASING')"))
-        .as("hold: those that have not come to rest")
+        .as("hold: authorizations that are still capturing or releasing")
         .isEmpty();
     assertThat(
             world.queryStrings(
@@ -158,7 +158,7 @@ final class HoldActions {
             LEFT JOIN payment p ON p.provider = h.provider AND p.provider_ref = h.payment_ref
             WHERE (h.status = 'CAPTURED') <> (p.id IS NOT NULL)
               OR p.status = 'UNAPPLIED' AND p.reason = 'amount-mismatch' AND o.status = 'INVENTORY_RESERVED'"""))
-        .as("hold: those whose status or order does not follow their money")
+        .as("hold: authorizations whose status or order disagrees with their payment")
         .isEmpty();
   }
 }
