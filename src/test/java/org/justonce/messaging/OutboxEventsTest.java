@@ -3,13 +3,11 @@ package org.justonce.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import jakarta.persistence.PersistenceException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,11 +17,9 @@ import org.justonce.messaging.EventParking.Retry.Outcome;
 import org.justonce.messaging.OutboxClaims.Claimed;
 import org.justonce.messaging.OutboxEvents.Order;
 import org.justonce.messaging.StoredEvent.State;
-import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.Rivals;
-import org.justonce.platform.StoreFailure;
 import org.justonce.platform.TestDatabase;
 
 /** What operators and relays are promised of one another, on any database. */
@@ -274,40 +270,15 @@ class OutboxEventsTest {
     }
     Future<List<String>> operator =
         rivals.start(
-            () ->
-                toPark.stream()
-                    .filter(id -> retryingDeadlocks(() -> outbox.park(id)) == Parking.PARKED)
-                    .toList());
+            () -> toPark.stream().filter(id -> outbox.park(id) == Parking.PARKED).toList());
     List<String> claimed = new ArrayList<>();
     for (int looks = 0; looks < MANY || !operator.isDone(); looks++) {
-      String relay = "relay-" + looks;
-      retryingDeadlocks(() -> outbox.claimed(relay, LONG, 4)).forEach(claimed::addAll);
+      outbox.claimed("relay-" + looks, LONG, 4).forEach(claimed::addAll);
     }
     List<String> parked = Rivals.result(operator);
     assertThat(claimed).doesNotHaveDuplicates().noneMatch(parked::contains);
     assertThat(database.number("SELECT count(*) FROM outbox WHERE parked_at IS NOT NULL"))
         .isEqualTo(parked.size());
-  }
-
-  /**
-   * Derby's readers take locks, so a relay's scan can deadlock with parking. The loser is rolled
-   * back and tries again, as relays and operators do. The other databases must not need this.
-   */
-  private <T> T retryingDeadlocks(Supplier<T> transaction) {
-    try {
-      return transaction.get();
-    } catch (PersistenceException e) {
-      boolean lostLockOnDerby =
-          database.rollBack(
-              em -> {
-                Database sql = new Database(em);
-                return !sql.hasSnapshots() && sql.classify(e) == StoreFailure.BUSY;
-              });
-      if (!lostLockOnDerby) {
-        throw e;
-      }
-      return transaction.get();
-    }
   }
 
   @Test
