@@ -45,7 +45,7 @@ record DeliveryFailureReporter(MessageFailures failures, Outcomes outcomes) {
     try {
       failures.note(consumer, message, deliveryCount, reason(failure));
     } catch (RuntimeException e) {
-      LOG.warn("Cannot store why a message delivery failed", e);
+      LOG.warn("Cannot store why a delivery failed", e);
     }
   }
 

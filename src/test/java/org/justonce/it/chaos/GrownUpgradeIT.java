@@ -44,7 +44,7 @@ import org.justonce.platform.Rivals;
 @Order(RunOrder.LONG_RUNNING)
 @Tag("proof")
 @Tag("not-per-server")
-class LargeUpgradeIT {
+class GrownUpgradeIT {
 
   private static final int ORDERS = Integer.getInteger("upgrade.orders", 20_000);
   private static final int CLIENTS = 3;
