@@ -100,9 +100,8 @@ class EventOwner {
     return reservation;
   }
 
-  /** The JPQL condition that this application may send the event with this alias. */
-  String ownershipCondition(String alias) {
-    String column = alias + ".claimedBy";
+  /** The SQL or JPQL condition that this application may send an event, given its claim column. */
+  String ownershipCondition(String column) {
     return patterns.stream()
         .map(pattern -> " OR " + column + " LIKE '" + pattern + "'")
         .collect(

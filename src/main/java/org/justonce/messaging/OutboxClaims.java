@@ -3,7 +3,6 @@ package org.justonce.messaging;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.TypedQuery;
 import jakarta.transaction.Transactional;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,21 +37,6 @@ class OutboxClaims {
 
   /** Where the first look begins: before every id. */
   static final String START = "";
-
-  /**
-   * The events of a stream are sent in their order, so a head is one whose predecessor was sent.
-   *
-   * <p>The index on the time of sending finds the heads; asking for the predecessor's by CASE keeps
-   * the database from using it there too, which with a large backlog it does as long as it believes
-   * that nothing waits.
-   */
-  private static final String IS_HEAD =
-      """
-      head.sentAt IS NULL AND head.parkedAt IS NULL AND head.id > :after
-      AND (head.claimedUntil IS NULL OR head.claimedUntil <= CURRENT_TIMESTAMP)
-      AND NOT EXISTS (SELECT p.id FROM OutboxEvent p WHERE p.stream = head.stream
-        AND p.sequence = head.sequence - 1
-        AND CASE WHEN p.sentAt IS NULL THEN 1 ELSE 0 END = 1)""";
 
   @Inject @LayersUnit private EntityManager entityManager;
 
@@ -118,7 +102,7 @@ class OutboxClaims {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   Claimed claim(String owner, Duration duration, String after, int limit) {
     database.connect();
-    List<Object[]> rows = waiting(after, limit);
+    List<Object[]> rows = backlog().events(after, limit);
     List<List<WaitingEvent>> streams = byStream(rows);
     List<List<WaitingEvent>> own = new ArrayList<>();
     if (!streams.isEmpty()) {
@@ -135,52 +119,8 @@ class OutboxClaims {
     return new Claimed(toSend, rows.size(), streams.isEmpty() ? START : lastHead(streams));
   }
 
-  /**
-   * The events of streams from their heads on, unless the head is parked, each with its {@code
-   * claimedBy}.
-   *
-   * <p>A database that sorts them all before it gives the first is told where to end, in the
-   * backlog and in each stream: it would read the whole backlog for each look otherwise, and fall
-   * behind more and more.
-   */
-  private List<Object[]> waiting(String after, int limit) {
-    if (!database.sortsBeforeLimit()) {
-      return eventsOf(IS_HEAD, Map.of("after", after), limit);
-    }
-    List<String> heads = heads(after, limit);
-    return heads.isEmpty()
-        ? List.of()
-        : eventsOf(
-            IS_HEAD + " AND head.id <= :last AND e.sequence < head.sequence + " + limit,
-            Map.of("after", after, "last", heads.get(heads.size() - 1)),
-            limit);
-  }
-
-  private List<Object[]> eventsOf(String heads, Map<String, String> parameters, int limit) {
-    TypedQuery<Object[]> query =
-        entityManager.createQuery(
-            """
-            SELECT NEW org.justonce.messaging.WaitingEvent(
-              e.id, e.stream, e.sequence, e.type, e.payload, e.traceContext, e.createdAt), e.claimedBy
-            FROM OutboxEvent head, OutboxEvent e
-            WHERE %s AND %s AND e.stream = head.stream AND e.sequence >= head.sequence
-            ORDER BY head.sentAt, head.id, e.sequence"""
-                .formatted(heads, application.ownershipCondition("head")),
-            Object[].class);
-    parameters.forEach(query::setParameter);
-    return query.setMaxResults(limit).getResultList();
-  }
-
-  /** The ids of the first heads. */
-  private List<String> heads(String after, int limit) {
-    return entityManager
-        .createQuery(
-            "SELECT head.id FROM OutboxEvent head WHERE %s AND %s ORDER BY head.sentAt, head.id"
-                .formatted(IS_HEAD, application.ownershipCondition("head")),
-            String.class)
-        .setParameter("after", after)
-        .setMaxResults(limit)
-        .getResultList();
+  private OutboxBacklog backlog() {
+    return new OutboxBacklog(entityManager, database, application);
   }
 
   /**
@@ -281,14 +221,6 @@ class OutboxClaims {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   Optional<String> firstOfOthers(String before) {
     database.connect();
-    String query =
-        "SELECT MIN(head.id) FROM OutboxEvent head WHERE %s AND head.id < :before AND NOT %s";
-    return Optional.ofNullable(
-        entityManager
-            .createQuery(
-                query.formatted(IS_HEAD, application.ownershipCondition("head")), String.class)
-            .setParameter("after", START)
-            .setParameter("before", before)
-            .getSingleResult());
+    return backlog().firstHeadOfOthers(before);
   }
 }

@@ -259,6 +259,42 @@ class OutboxEventsTest {
     assertThat(claimed("me")).containsExactly(List.of("e2"));
   }
 
+  /** The relay starts behind the locked head, so it reads an event before its predecessor. */
+  @Test
+  void aRelayDoesNotDeadlockWithAnOperatorWhoHasLockedTheHead() {
+    appendThree();
+    Future<Claimed> relay =
+        database.commit(
+            em -> {
+              new EventParking(em).retry("e1");
+              Future<Claimed> claiming = rivals.start(() -> outbox.claim("me", LONG, "e1", MANY));
+              await().until(() -> claiming.isDone() || database.someoneWaitsForALock());
+              assertThat(new EventParking(em).park("e2")).isEqualTo(Parking.PARKED);
+              return claiming;
+            });
+    assertThat(all(Rivals.result(relay))).isEmpty();
+    assertThat(claimed("me")).containsExactly(List.of("e1"));
+  }
+
+  @Test
+  void aRelayClaimsNothingOnTheBasisOfChangesThatAreRolledBack() {
+    appendThree();
+    List<WaitingEvent> head = all(claim("other")).subList(0, 1);
+    Future<Claimed> relay =
+        database.rollBack(
+            em -> {
+              new OutboxClaims(em).markSent(head);
+              em.createNativeQuery("UPDATE outbox SET stream = 'b' WHERE id = 'e3'")
+                  .executeUpdate();
+              Future<Claimed> claiming = rivals.start(() -> claim("me"));
+              await().until(() -> claiming.isDone() || database.someoneWaitsForALock());
+              return claiming;
+            });
+    Claimed claimed = Rivals.result(relay);
+    assertThat(claimed.streams()).isEmpty();
+    assertThat(claimed.seen()).isZero();
+  }
+
   /** Whatever comes first: what was parked is not claimed, and what is claimed was not parked. */
   @Test
   void ofRelaysAndOperatorsWhoRaceNobodySendsWhatIsParked() {
