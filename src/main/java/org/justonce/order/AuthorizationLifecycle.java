@@ -200,11 +200,13 @@ class AuthorizationLifecycle {
       String type,
       String occurrenceKey,
       JsonObjectBuilder fields) {
-    orders.appendEventAbout(
+    orders.appendEventOnce(
         order,
-        type,
-        hold.id() + occurrenceKey,
-        fields.add("authorization", AuthorizationView.of(hold).json()),
-        StoredInstant.now());
+        OrderEvent.about(
+            order,
+            type,
+            hold.id() + occurrenceKey,
+            fields.add("authorization", AuthorizationView.of(hold).json()),
+            StoredInstant.now()));
   }
 }

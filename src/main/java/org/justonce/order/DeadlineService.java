@@ -90,15 +90,17 @@ public class DeadlineService {
   private void publishOverdueEvent(Order order) {
     Instant now = StoredInstant.now();
     String dueAt = order.deadlines().dueAt().orElseThrow().toString();
-    orders.appendEventAbout(
+    orders.appendEventOnce(
         order,
-        "order.overdue",
-        dueAt,
-        JSON.createObjectBuilder()
-            .add("dueAt", dueAt)
-            .add("paidMinor", order.paidMinor())
-            .add("dueMinor", order.dueMinor()),
-        now);
+        OrderEvent.about(
+            order,
+            "order.overdue",
+            dueAt,
+            JSON.createObjectBuilder()
+                .add("dueAt", dueAt)
+                .add("paidMinor", order.paidMinor())
+                .add("dueMinor", order.dueMinor()),
+            now));
     history.noted(
         order.id(),
         new HistoryNote(

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.justonce.application.TenantScope;
-import org.justonce.messaging.WaitingEvent;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.DueResult;
 import org.justonce.order.value.DuplicateRequest;
@@ -103,10 +102,10 @@ public class OrderService {
     }
     OrderPlacement.Draft.Reserved reserved = (OrderPlacement.Draft.Reserved) draft;
     Order order = reserved.order();
-    List<WaitingEvent> events = new ArrayList<>();
-    events.add(OrderStore.nextEvent(order, "order.placed", order.createdAt()));
+    List<OrderEvent> events = new ArrayList<>();
+    events.add(OrderEvent.of(order, "order.placed", order.createdAt()));
     if (order.settleIfFree()) {
-      events.add(OrderStore.nextEvent(order, "order.paid", order.createdAt()));
+      events.add(OrderEvent.of(order, "order.paid", order.createdAt()));
     }
     store.accept(new OrderStore.NewOrder(order, reserved.products(), events));
     return new PlaceResult.Placed(OrderView.of(order, List.of()));

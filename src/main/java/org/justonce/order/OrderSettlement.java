@@ -152,7 +152,9 @@ class OrderSettlement {
     } else {
       order.markPaid(fact);
     }
-    return order.isWaiting() ? List.of() : orders.nextEventInserts(order, "order.paid", now);
+    return order.isWaiting()
+        ? List.of()
+        : orders.eventInserts(order, OrderEvent.of(order, "order.paid", now));
   }
 
   /**

@@ -1,9 +1,7 @@
 package org.justonce.order;
 
-import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.inject.Inject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
@@ -17,10 +15,8 @@ import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.WaitingEvent;
-import org.justonce.order.id.EventIds;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.WebhookEventQueue;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
@@ -32,8 +28,8 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.recovery.Recoveries;
 
 /**
- * Reads, locks and writes orders, and appends their events to the outbox. Its methods join the
- * caller's transaction. Log lines name the order that was read or added last.
+ * Reads, locks and writes orders, together with their outbox rows. Its methods join the caller's
+ * transaction. Log lines name the order that was read or added last.
  *
  * <p>Changes to a locked order are written by JPA. A new order is written by JDBC instead, in one
  * round trip with its stock and events, because its products stay locked until the commit.
@@ -46,7 +42,7 @@ public class OrderStore {
    *
    * @param products the locked products, from which its units have been reserved
    */
-  record NewOrder(Order order, Collection<Product> products, List<WaitingEvent> events) {}
+  record NewOrder(Order order, Collection<Product> products, List<OrderEvent> events) {}
 
   /** Longer lists are split, because each distinct combination is prepared as its own statement. */
   private static final int STATEMENTS_PER_ROUND_TRIP = 9;
@@ -179,9 +175,12 @@ public class OrderStore {
   private List<SqlChange> statements(NewOrder placed) {
     Order order = placed.order();
     CallContext.current().order(order.id());
+    // The order's row stores the number of its last event, so the events are numbered first.
+    List<SqlChange> eventInserts = new ArrayList<>();
+    placed.events().forEach(event -> eventInserts.addAll(eventInserts(order, event)));
     List<SqlChange> statements = new ArrayList<>(inventory.stockUpdates(placed.products()));
     statements.addAll(order.inserts());
-    placed.events().forEach(event -> statements.addAll(eventInserts(order, event)));
+    statements.addAll(eventInserts);
     statements.addAll(index.inserts(order.id(), order.metadata()));
     return statements;
   }
@@ -196,53 +195,16 @@ public class OrderStore {
     }
   }
 
-  /** Appends an event to the outbox. The caller has locked or just created the order. */
-  void appendEvent(Order order, String type, Instant occurredAt) {
-    write(nextEventInserts(order, type, occurredAt));
+  /** Appends an event to the outbox. The caller has locked the order. */
+  void appendEvent(Order order, OrderEvent event) {
+    write(eventInserts(order, event));
   }
 
-  /**
-   * As {@link #appendEvent}, for a refund or dispute. No second event is appended when the same
-   * refund or dispute is attached to the order again with its payment.
-   *
-   * @param recurrence {@link PaymentReversal#earlierOccurrences}
-   */
-  void appendReversalEvent(
-      Order order, PaymentReversalFact fact, int recurrence, Instant occurredAt) {
-    String type = "order." + fact.change().code();
-    appendEventOnce(
-        EventIds.of(order.id(), type, fact, recurrence),
-        order,
-        type,
-        occurredAt,
-        eventDataWithAmounts(order).addAll(fact.json()));
-  }
-
-  /** As {@link #appendEvent}, for an event type that occurs once for each subject. */
-  void appendEventAbout(
-      Order order, String type, String subject, JsonObjectBuilder extraData, Instant now) {
-    appendEventOnce(
-        EventIds.derive(order.id(), type, subject),
-        order,
-        type,
-        now,
-        eventData(order).addAll(extraData));
-  }
-
-  private void appendEventOnce(
-      String id, Order order, String type, Instant at, JsonObjectBuilder data) {
-    if (!isInOutbox(id) && !audience.hasDelivery(database, order.id(), id)) {
-      write(
-          eventInserts(
-              order, Outbox.event(id, order.id(), order.nextSequence(), type, at, data.build())));
+  /** As {@link #appendEvent}, unless the outbox or a webhook delivery has the event's id. */
+  void appendEventOnce(Order order, OrderEvent event) {
+    if (!isInOutbox(event.id()) && !audience.hasDelivery(database, order.id(), event.id())) {
+      appendEvent(order, event);
     }
-  }
-
-  private static JsonObjectBuilder eventDataWithAmounts(Order order) {
-    return eventData(order)
-        .add("paidMinor", order.paidMinor())
-        .add("refundedMinor", order.balance().refundedMinor())
-        .add("disputedMinor", order.balance().disputedMinor());
   }
 
   private boolean isInOutbox(String eventId) {
@@ -251,39 +213,16 @@ public class OrderStore {
   }
 
   /** Numbers the order's next event, and returns the statements that append it to the outbox. */
-  List<SqlChange> nextEventInserts(Order order, String type, Instant occurredAt) {
-    return eventInserts(order, nextEvent(order, type, occurredAt));
-  }
-
-  /** Numbers the order's next event, which shows the order as it is now. The caller stores it. */
-  static WaitingEvent nextEvent(Order order, String type, Instant occurredAt) {
-    JsonObjectBuilder data =
-        type.equals("order.paid") ? eventDataWithAmounts(order) : eventData(order);
-    return Outbox.event(
-        EventIds.of(order.id(), type),
-        order.id(),
-        order.nextSequence(),
-        type,
-        occurredAt,
-        data.build());
-  }
-
-  private List<SqlChange> eventInserts(Order order, WaitingEvent event) {
-    return List.of(outbox.appending(event), audience.enqueueStatement(order.tenant(), event));
-  }
-
-  private static JsonObjectBuilder eventData(Order order) {
-    JsonObjectBuilder data =
-        JSON.createObjectBuilder()
-            .add("orderId", order.id())
-            .add("status", order.status().name())
-            .add("totalMinor", order.totalMinor())
-            .add("currency", order.currency())
-            .add("tenant", order.tenant());
-    if (order.reference() != null) {
-      data.add("reference", order.reference());
-    }
-    return data;
+  List<SqlChange> eventInserts(Order order, OrderEvent event) {
+    WaitingEvent numbered =
+        Outbox.event(
+            event.id(),
+            order.id(),
+            order.nextSequence(),
+            event.type(),
+            event.occurredAt(),
+            event.data());
+    return List.of(outbox.appending(numbered), audience.enqueueStatement(order.tenant(), numbered));
   }
 
   /** Writes pending changes, so that the database rejects them now rather than at the commit. */

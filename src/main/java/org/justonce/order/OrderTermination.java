@@ -67,7 +67,7 @@ class OrderTermination {
 
   private void releaseAndPublish(Order order, String eventType, Instant now) {
     reservations.release(order);
-    orders.appendEvent(order, eventType, now);
+    orders.appendEvent(order, OrderEvent.of(order, eventType, now));
     authorizations.releaseUnneeded(order);
     orders.flush();
   }

@@ -251,11 +251,13 @@ public class PaymentReversalService {
     requested.ifPresent(refund -> refund.applyResult(fact, now));
     if (order != null) {
       store.updateBalance(order);
-      orders.appendReversalEvent(
+      orders.appendEventOnce(
           order,
-          requested.map(refund -> fact.withRefundId(refund.id())).orElse(fact),
-          known.map(PaymentReversal::earlierOccurrences).orElse(0),
-          now);
+          OrderEvent.ofReversal(
+              order,
+              requested.map(refund -> fact.withRefundId(refund.id())).orElse(fact),
+              known.map(PaymentReversal::earlierOccurrences).orElse(0),
+              now));
     }
     relatedOrder.ifPresent(found -> history.noted(found.id(), fact.toHistoryNote(arrival), now));
     orders.flush();

@@ -207,8 +207,10 @@ public class PaymentReversalStore {
       updateBalance(order);
       reversals.forEach(
           reversal ->
-              orders.appendReversalEvent(
-                  order, reversal.toFact(), reversal.earlierOccurrences(), now));
+              orders.appendEventOnce(
+                  order,
+                  OrderEvent.ofReversal(
+                      order, reversal.toFact(), reversal.earlierOccurrences(), now)));
       reversals.stream()
           .map(reversal -> reversal.toFact().toHistoryNote(Arrival.byNobody()))
           .filter(note -> !history.has(order.id(), note))

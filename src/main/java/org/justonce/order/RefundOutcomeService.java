@@ -176,8 +176,13 @@ public class RefundOutcomeService {
     found.ifPresent(
         order -> {
           history.noted(order.id(), refund.toHistoryNote("refund-failed", arrival), now);
-          orders.appendReversalEvent(
-              order, refund.toFact(PaymentReversalFact.Change.REFUND_FAILED, failureCode), 0, now);
+          orders.appendEventOnce(
+              order,
+              OrderEvent.ofReversal(
+                  order,
+                  refund.toFact(PaymentReversalFact.Change.REFUND_FAILED, failureCode),
+                  0,
+                  now));
         });
     orders.flush();
   }
