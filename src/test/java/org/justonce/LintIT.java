@@ -26,7 +26,7 @@ class LintIT {
     Path log = Path.of("target", "lint.log");
     Process maven = Maven.command(Path.of("."), log, "test-compile", "-Plint").start();
     try {
-      await("the lint").atMost(Duration.ofMinutes(30)).until(() -> !maven.isAlive());
+      await("the lint build ends").atMost(Duration.ofMinutes(30)).until(() -> !maven.isAlive());
       assertThat(maven.exitValue()).as("%s", Files.readString(log)).isZero();
     } finally {
       ProcessEnd.kill(maven);

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The result of sending a request once: a complete response, or a failure. */
+/** One sending of a request: its response or failure, and a verdict on its effect and a retry. */
 record Attempt(
     Verdict verdict,
     Optional<HttpResponse<byte[]>> response,

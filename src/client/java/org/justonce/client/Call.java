@@ -25,7 +25,7 @@ final class Call {
 
   private int attempts;
   private boolean mayHaveTakenEffect;
-  private boolean upstreamMayHaveActed;
+  private boolean upstreamMayHaveActed; // Upstream is a service behind the Justonce gateway.
 
   /**
    * Creates a call whose deadline counts from now.

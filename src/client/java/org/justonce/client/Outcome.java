@@ -47,7 +47,7 @@ public final class Outcome {
     return kind;
   }
 
-  /** {@return the key of all attempts; empty for a safe method, such as GET} */
+  /** {@return the idempotency key of all attempts; empty for a safe method, such as GET} */
   public Optional<String> key() {
     return key;
   }

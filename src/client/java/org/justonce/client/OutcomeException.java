@@ -8,7 +8,7 @@ public abstract sealed class OutcomeException extends ProcessingException
 
   private static final long serialVersionUID = 1L;
 
-  /** Null after deserialization. The message keeps the key. */
+  /** Null after deserialization. The exception message still names the idempotency key. */
   private final transient Outcome outcome;
 
   OutcomeException(Outcome outcome) {
@@ -16,7 +16,7 @@ public abstract sealed class OutcomeException extends ProcessingException
     this.outcome = outcome;
   }
 
-  /** {@return the key, and how the last attempt ended; null if this exception was deserialized} */
+  /** {@return the idempotency key and the last attempt's result; null after deserialization} */
   public Outcome outcome() {
     return outcome;
   }

@@ -11,7 +11,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Copies a request so that every attempt sends the same key and the same bytes. */
+/** Copies a request so that every attempt sends the same idempotency key and the same bytes. */
 final class RepeatableRequest {
 
   private RepeatableRequest() {}

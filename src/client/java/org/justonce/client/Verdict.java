@@ -14,7 +14,7 @@ record Verdict(Evidence evidence, boolean shouldRetry) {
   enum Evidence {
     /** The request succeeded. */
     SUCCESS,
-    /** The key's stored response is a rejection, so no earlier attempt had an effect. */
+    /** A rejection is stored for the idempotency key, so no earlier attempt had an effect. */
     STORED_REJECTION,
     /** This attempt had no effect. It says nothing about the earlier ones. */
     NO_EFFECT,
@@ -26,7 +26,7 @@ record Verdict(Evidence evidence, boolean shouldRetry) {
 
   /**
    * Any 5xx problem code not listed here may have had an effect, including future codes, {@code
-   * busy} and {@code idempotency-unavailable}, since a leased operation may already have called
+   * busy} and {@code idempotency-unavailable}, since the operation may already have called
    * another system.
    */
   private static final Set<String> SERVER_ERRORS_WITHOUT_EFFECT =

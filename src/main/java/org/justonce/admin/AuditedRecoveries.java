@@ -13,10 +13,10 @@ import org.justonce.security.AuditAction;
 @ApplicationScoped
 public class AuditedRecoveries {
   @Inject private Recoveries recoveries;
-  @Inject private AuditLog log;
+  @Inject private AuditLog auditLog;
 
   /**
-   * Marks the recovery as checked. A repeated call changes nothing.
+   * Records that an operator has checked the recovery for lost data. A repeat changes nothing.
    *
    * <p>Transaction: required.
    *
@@ -28,7 +28,7 @@ public class AuditedRecoveries {
       return Optional.empty();
     }
     if (recoveries.markChecked(id, operator)) {
-      log.record(operator, AuditAction.RECOVERY_CHECKED, id, reason.reason());
+      auditLog.record(operator, AuditAction.RECOVERY_CHECKED, id, reason.reason());
     }
     return recoveries.find(id);
   }

@@ -22,7 +22,7 @@ public class BacklogMetrics {
 
   private volatile Backlog approvals = new Backlog(0, null);
 
-  private volatile long expiringHolds;
+  private volatile long expiringAuthorizations;
 
   void schedule(@Observes JobSchedule jobs) {
     metrics.gauge(
@@ -39,11 +39,11 @@ public class BacklogMetrics {
         metadata(
             "justonce_authorizations_lapsing",
             "Holds that are not captured, and lapse within a day."),
-        () -> (double) expiringHolds);
+        () -> (double) expiringAuthorizations);
     jobs.every(
         INTERVAL,
         "Count of lapsing holds",
-        () -> expiringHolds = backlogs.lapsingAuthorizations().count());
+        () -> expiringAuthorizations = backlogs.lapsingAuthorizations().count());
   }
 
   private static double ageSeconds(Backlog backlog) {

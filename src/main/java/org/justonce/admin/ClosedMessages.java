@@ -16,7 +16,7 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 import org.justonce.security.AuditAction;
 
-/** Stores and audits operators' discarded dead letters and acknowledged message failures. */
+/** Stores the messages that operators closed: discarded dead letters and acknowledged failures. */
 @ApplicationScoped
 public class ClosedMessages {
 
@@ -36,7 +36,7 @@ public class ClosedMessages {
       WHERE message_id = ? ORDER BY id DESC FETCH FIRST 25 ROWS ONLY""";
 
   @Inject private Database database;
-  @Inject private AuditLog log;
+  @Inject private AuditLog auditLog;
 
   /**
    * A message that an operator discarded or acknowledged.
@@ -141,7 +141,7 @@ public class ClosedMessages {
         message.reason(),
         Timestamp.from(message.at()),
         message.isConfirmed() ? 1 : 0);
-    log.record(message.actor(), message.action(), message.messageId(), message.reason());
+    auditLog.record(message.actor(), message.action(), message.messageId(), message.reason());
     return id;
   }
 }

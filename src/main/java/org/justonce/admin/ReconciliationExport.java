@@ -108,7 +108,7 @@ public class ReconciliationExport {
     for (ReportColumn column : ReportColumn.values()) {
       cells.add(amount(entry.sum(column), entry.currency()));
     }
-    cells.add(entry.unreadable());
+    cells.add(entry.unreadable()); // The number of payments whose amount is unreadable.
     return cells;
   }
 

@@ -13,8 +13,8 @@ import org.justonce.platform.ProblemException;
 public record ResendEvents(String endpointId, EventSelection selection, String reason) {
 
   /**
-   * Reads the command, which must name either an endpoint or the topic. The topic is not the
-   * default, because a resend to it reaches every subscriber.
+   * Reads the command, which must have either an endpoint id or {@code "topic": true}. The topic is
+   * not the default, because a resend to it reaches every subscriber.
    *
    * @throws ProblemException 422 {@code validation-failed}
    */

@@ -9,7 +9,7 @@ import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Purge;
 import org.justonce.platform.PurgeRule;
 
-/** Jobs that save idempotency key rejections, and purge old ones and discarded messages. */
+/** Saves the counts of rejected idempotency keys, and purges old counts and discarded messages. */
 @ApplicationScoped
 public class SupportDataJobs {
 

@@ -15,7 +15,7 @@ import org.justonce.order.Refund;
 import org.justonce.order.value.RefundView;
 import org.justonce.platform.Database;
 
-/** Queries the unapplied payments and pending refunds that need an operator's decision. */
+/** Queries the unapplied payments (credited to no order) and the refunds that need an operator. */
 @ApplicationScoped
 public class UnresolvedPayments {
 

@@ -3,6 +3,6 @@ package org.justonce.application;
 import jakarta.enterprise.context.Dependent;
 import org.justonce.platform.StandaloneMode;
 
-/** Tells the idempotency and messaging libraries that they run in Justonce itself. */
+/** Tells the idempotency and messaging libraries that they run in Justonce, not in another WAR. */
 @Dependent
 class OwnApplicationMarker implements StandaloneMode {}

@@ -14,7 +14,7 @@ class UnitDataSource {
   private DataSource dataSource;
 
   @Produces
-  @LayersUnit
+  @LayersUnit // Qualifies the data source that has the idempotency and messaging tables.
   DataSource dataSource() {
     return dataSource;
   }

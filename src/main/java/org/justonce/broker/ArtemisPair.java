@@ -47,7 +47,7 @@ final class ArtemisPair {
     }
   }
 
-  /** The pair of the factory's adapter; empty for a single broker, or another JMS provider. */
+  /** The broker pair of the factory's adapter; empty for one broker or another JMS provider. */
   @SuppressWarnings("unchecked")
   static Optional<ArtemisPair> of(ConnectionFactory factory) throws ReflectiveOperationException {
     if (!ArtemisActivation.isArtemis(factory)) {

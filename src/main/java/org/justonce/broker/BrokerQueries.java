@@ -91,15 +91,15 @@ record BrokerQueries(ConnectionFactory factory) {
   /** Maps each dead letter's id in its original queue to its {@code messageID}, in queue order. */
   Map<Long, String> deadLetterIds(ConsumedQueue queue) {
     Map<Long, String> ids = new LinkedHashMap<>();
-    for (JsonObject letter :
+    for (JsonObject deadLetter :
         json(queryDeadLetters(queue, "listMessagesAsJSON").orElse("[]"))
             .asJsonArray()
             .getValuesAs(JsonObject.class)) {
-      letter.keySet().stream()
+      deadLetter.keySet().stream()
           .filter(name -> name.endsWith("_AMQ_ORIG_MESSAGE_ID"))
-          .map(name -> text(letter.get(name)))
+          .map(name -> text(deadLetter.get(name)))
           .filter(number -> number.matches("[0-9]{1,18}"))
-          .forEach(number -> ids.put(Long.valueOf(number), text(letter.get("messageID"))));
+          .forEach(number -> ids.put(Long.valueOf(number), text(deadLetter.get("messageID"))));
     }
     return ids;
   }

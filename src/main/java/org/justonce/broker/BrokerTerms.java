@@ -25,7 +25,7 @@ public class BrokerTerms {
   private static final Duration RESEND_MARGIN = Duration.ofMinutes(5);
 
   private final Database database;
-  private final Consumer<EventsInDoubt> inDoubtEvents;
+  private final Consumer<EventsInDoubt> onEventsPossiblyLost;
 
   /**
    * A period in which a broker is active, by the database's clock.
@@ -41,13 +41,13 @@ public class BrokerTerms {
   }
 
   @Inject
-  BrokerTerms(Database database, Event<EventsInDoubt> inDoubtEvents) {
-    this(database, (Consumer<EventsInDoubt>) inDoubtEvents::fire);
+  BrokerTerms(Database database, Event<EventsInDoubt> onEventsPossiblyLost) {
+    this(database, (Consumer<EventsInDoubt>) onEventsPossiblyLost::fire);
   }
 
-  BrokerTerms(Database database, Consumer<EventsInDoubt> inDoubtEvents) {
+  BrokerTerms(Database database, Consumer<EventsInDoubt> onEventsPossiblyLost) {
     this.database = database;
-    this.inDoubtEvents = inDoubtEvents;
+    this.onEventsPossiblyLost = onEventsPossiblyLost;
   }
 
   /** The terms that have not ended, oldest first. Transaction: a new one. */
@@ -104,7 +104,7 @@ public class BrokerTerms {
     if (deletedRows == 1 && wasSplit) {
       oldestSentSince(term.activeSince().minus(RESEND_MARGIN))
           .map(EventsInDoubt::new)
-          .ifPresent(inDoubtEvents);
+          .ifPresent(onEventsPossiblyLost);
       database.execute("UPDATE broker_term SET split_at = NULL WHERE address = ?", survivorAddress);
     }
   }

@@ -144,28 +144,28 @@ public class DestinationWatch {
 
   private boolean tryRefreshLossyDestinations(BrokerQueries broker) {
     Destinations names = Destinations.configured();
-    Set<String> all = new TreeSet<>(Set.of("answers.any"));
+    Set<String> all = new TreeSet<>(Set.of("answers.any")); // This stands for any reply queue.
     names.topic().ifPresent(all::add);
     queues()
         .forEach(
             state -> all.addAll(List.of(state.queue().queue(), names.deadLetters(state.queue()))));
-    List<String> found = new ArrayList<>();
+    List<String> droppingDestinations = new ArrayList<>();
     for (String name : all) {
       Optional<Boolean> drops = broker.dropsWhenFull(name);
       if (drops.isEmpty()) {
         return false;
       }
       if (drops.get()) {
-        found.add(name);
+        droppingDestinations.add(name);
       }
     }
-    if (!found.isEmpty() && !found.equals(lossyDestinations)) {
+    if (!droppingDestinations.isEmpty() && !droppingDestinations.equals(lossyDestinations)) {
       LOG.warn(
           "The broker confirms and drops messages to "
-              + found
+              + droppingDestinations
               + " when they are full. Replace its policy DROP by PAGE, BLOCK or FAIL");
     }
-    lossyDestinations = List.copyOf(found);
+    lossyDestinations = List.copyOf(droppingDestinations);
     return true;
   }
 }

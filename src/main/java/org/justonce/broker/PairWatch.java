@@ -31,12 +31,12 @@ public class PairWatch {
 
   private static final Log LOG = Log.of(PairWatch.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-  private static final Duration SPLIT_INTERVAL = Duration.ofSeconds(3);
+  private static final Duration SPLIT_BRAIN_INTERVAL = Duration.ofSeconds(3);
   private static final long RECEIVE_TIMEOUT_MS = 200;
   private static final int MAX_MESSAGES_PER_RUN = 500;
 
   @Inject @Any private Instance<QueueReader> readers;
-  @Inject private BrokerTerms terms;
+  @Inject private BrokerTerms activePeriods;
   @Inject private Database database;
   @Inject private Figures gauges;
 
@@ -80,7 +80,7 @@ public class PairWatch {
         new SplitDetector(
             List.copyOf(detectorProbes.keySet()),
             address -> detectorProbes.get(address).ping().isPresent(),
-            terms,
+            activePeriods,
             database::time);
     // Failover has its own probes, because the detector's probes wait for the database.
     activeBroker =
@@ -94,7 +94,7 @@ public class PairWatch {
       jobs.every(INTERVAL, "Reading " + broker.address(), () -> readDuringSplit(broker));
     }
     probes.addAll(detectorProbes.values());
-    jobs.every(SPLIT_INTERVAL, "Watch for a split of the brokers", detector::check);
+    jobs.every(SPLIT_BRAIN_INTERVAL, "Watch for a split of the brokers", detector::check);
   }
 
   /** The split that any node has detected. It lasts until one broker has been gone for 30 s. */

@@ -34,7 +34,7 @@ import org.justonce.setting.Setting;
  * thrown, as ActiveMQ Classic's does outside of XA.
  *
  * <p>Transaction: a local JMS transaction for each message, committed after the database's. A crash
- * between the two commits causes a redelivery, which the inbox recognises.
+ * between the two commits causes a redelivery, which is detected as a duplicate.
  */
 @ApplicationScoped
 public class QueuePoller {

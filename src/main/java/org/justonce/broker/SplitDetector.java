@@ -30,7 +30,7 @@ final class SplitDetector {
 
   private final List<String> addresses;
   private final Predicate<String> responds;
-  private final BrokerTerms terms;
+  private final BrokerTerms terms; // A term is a period in which one broker is active.
   private final InstantSource databaseClock;
   private final Set<String> respondingBrokers = new HashSet<>();
 

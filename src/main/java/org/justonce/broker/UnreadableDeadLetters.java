@@ -49,16 +49,16 @@ public class UnreadableDeadLetters {
             .filter(number -> letters.find(queue, new DeadLetterId(null, number, "")).isEmpty())
             .collect(Collectors.toSet());
     // Query again: a message that an operator has just removed would also seem unreadable.
-    Map<Long, String> found = broker.deadLetterIds(queue);
-    found.keySet().retainAll(unreadableIds);
-    letters.stepOver(queue, found.keySet());
-    idsByQueue.put(queue, found);
-    if (!previousIds.keySet().containsAll(found.keySet())) {
+    Map<Long, String> brokerIdsByOriginalId = broker.deadLetterIds(queue);
+    brokerIdsByOriginalId.keySet().retainAll(unreadableIds);
+    letters.stepOver(queue, brokerIdsByOriginalId.keySet());
+    idsByQueue.put(queue, brokerIdsByOriginalId);
+    if (!previousIds.keySet().containsAll(brokerIdsByOriginalId.keySet())) {
       LOG.warn(
           "Only the broker can show these dead letters of "
               + queue.queue()
               + ", by messageID: "
-              + found.values());
+              + brokerIdsByOriginalId.values());
     }
     return true;
   }

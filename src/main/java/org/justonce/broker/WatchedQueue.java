@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.platform.Log;
 
-/** Tracks this node's consumers of a queue and replaces lost ones. Check from one thread. */
+/** Tracks this node's consumers of a queue and replaces lost ones. Only one thread may check. */
 final class WatchedQueue {
 
   private static final Log LOG = Log.of(WatchedQueue.class);

@@ -1,7 +1,7 @@
 package org.justonce.catalogue;
 
 /**
- * The change of one product in a bulk update. A null field leaves the product's value unchanged.
+ * One product's change from an import file. A null field leaves the product's value unchanged.
  *
  * @param sku 1 to 64 characters
  * @param currency the currency of the price; a product in another currency keeps its price

@@ -13,8 +13,9 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 
-/** Applies each imported stocktake count once, as a movement. The caller locks the products. */
+/** Sets stock to the counts in an uploaded file, once per count. The caller locks the products. */
 record StockCounts(Database database) {
+  /** {@code correctionSum} is the net number of units that all earlier counts have added. */
   private record StockRow(
       String sku, int available, long correctionSum, Integer lastCount, Instant countedAt) {
     StockRow(ResultSet row) throws SQLException {

@@ -22,13 +22,13 @@ public class StockMovement {
 
   @Id private String sku;
 
-  @Id private String reference;
+  @Id private String reference; // The sender's id of the movement, such as a delivery number.
 
   private String id;
 
-  private int quantity;
+  private int quantity; // The units added; negative if units were removed.
 
-  private int available;
+  private int available; // The units in stock after this movement.
 
   private String reason;
 
@@ -40,7 +40,6 @@ public class StockMovement {
   /** For JPA. */
   protected StockMovement() {}
 
-  /** Creates a movement after which {@code available} units are in stock. */
   StockMovement(MoveStock command, int available, String actor, Instant occurredAt) {
     this.sku = command.sku();
     this.reference = command.reference();

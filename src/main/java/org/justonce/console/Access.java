@@ -50,8 +50,8 @@ public class Access {
   private static final Map<String, String> ROLE_BY_FORM =
       Map.ofEntries(
           entry("session", Roles.VIEWER),
-          entry("live", Roles.VIEWER),
-          entry("ask", Roles.SUPPORT),
+          entry("live", Roles.VIEWER), // Refreshes the page automatically.
+          entry("ask", Roles.SUPPORT), // Looks up an order's payments at the provider.
           entry("attempt", Roles.SUPPORT),
           entry("refund", Roles.SUPPORT),
           entry("capture", Roles.SUPPORT),
@@ -60,15 +60,15 @@ public class Access {
           entry("erasure", Roles.SUPPORT),
           entry("rejection", Roles.SUPPORT),
           entry("payment", Roles.FINANCE),
-          entry("candidates", Roles.FINANCE),
+          entry("candidates", Roles.FINANCE), // Applies a payment to a suggested order.
           entry("resolution", Roles.FINANCE),
           entry("dismissal", Roles.FINANCE),
-          entry("sendBack", Roles.FINANCE),
-          entry("return", Roles.FINANCE),
-          entry("decision", Roles.FINANCE),
+          entry("sendBack", Roles.FINANCE), // Refunds a payment through the provider.
+          entry("return", Roles.FINANCE), // Marks a payment as refunded.
+          entry("decision", Roles.FINANCE), // Records the result of a refund.
           entry("approval", Roles.FINANCE));
 
-  @Inject private Ownership ownership;
+  @Inject private Ownership tenantOwnership;
 
   /** Returns true if the request is allowed. Otherwise sends a 403 or 404 page. */
   boolean authorize(HttpServletRequest request, HttpServletResponse response) throws IOException {
@@ -86,7 +86,7 @@ public class Access {
     if (!caller.scope().isAll()
         && rowType != null
         && id != null
-        && !ownership.owns(caller.scope(), rowType, id)) {
+        && !tenantOwnership.owns(caller.scope(), rowType, id)) {
       ConsoleAnswer.page(
           request,
           response,

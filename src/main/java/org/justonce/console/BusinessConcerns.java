@@ -24,7 +24,7 @@ import org.justonce.order.value.RefundView;
 import org.justonce.security.CurrentCaller;
 
 /**
- * Finds the pending work of support and finance operators. {@link OrderList} and {@link
+ * Finds the concerns (pending tasks) of support and finance operators. {@link OrderList} and {@link
  * PaymentList} restrict their pages to the caller's tenant themselves.
  */
 @ApplicationScoped

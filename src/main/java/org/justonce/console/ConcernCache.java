@@ -12,7 +12,7 @@ class ConcernCache {
 
   private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
-  @Inject private ConcernFinder concerns;
+  @Inject private ConcernFinder finder;
 
   private record Snapshot(List<Concern> concerns, long takenAtNanos) {}
 
@@ -26,7 +26,7 @@ class ConcernCache {
   }
 
   List<Concern> refresh() {
-    Snapshot snapshot = new Snapshot(concerns.find(), System.nanoTime());
+    Snapshot snapshot = new Snapshot(finder.find(), System.nanoTime());
     lastSnapshot = snapshot;
     return snapshot.concerns();
   }

@@ -39,27 +39,27 @@ import org.justonce.recovery.Recovery;
 @ApplicationScoped
 class ConcernFinder {
 
-  /** An event or work item that waits longer than this is reported as delayed. */
+  /** An event or a queued provider call that waits longer than this is reported as delayed. */
   private static final Duration DELAY_THRESHOLD = Duration.ofMinutes(1);
 
-  private static final int COUNT_LIMIT = DeadLetterFigures.MOST;
+  private static final int MAX_COUNTED_DEAD_LETTERS = DeadLetterFigures.MOST;
 
-  @EJB private OutboxRelay relay;
+  @EJB private OutboxRelay outboxPublisher;
   @Inject private DeadLetterFigures deadLetters;
   @Inject private BusinessConcerns businessConcerns;
   @Inject private FailFastSwitch failFast;
-  @Inject private IdempotencyRecords records;
+  @Inject private IdempotencyRecords idempotencyRecords;
   @Inject private Figures gauges;
-  @Inject private UnresolvedPayments unresolvedMoney;
+  @Inject private UnresolvedPayments unresolvedPayments;
   @Inject private Backlogs backlogs;
   @Inject private PaymentProviders providers;
-  @Inject private WorkItemStore workItems;
+  @Inject private WorkItemStore providerCalls;
   @Inject private QueuesPage queues;
   @Inject private Recoveries recoveries;
   @Inject private Database database;
 
   /**
-   * Returns the current concerns, most urgent first. Broker figures may be a few seconds old. An
+   * Returns the current concerns, most urgent first. Broker metrics may be a few seconds old. An
    * unavailable database is reported as a concern.
    */
   List<Concern> find() {
@@ -126,7 +126,7 @@ class ConcernFinder {
     long unsentCount = (long) gauges.now("justonce_outbox_waiting");
     Duration oldestAge =
         Duration.ofSeconds((long) gauges.now("justonce_outbox_oldest_waiting_seconds"));
-    boolean isBrokerDown = !relay.reachesBroker().orElse(true);
+    boolean isBrokerDown = !outboxPublisher.reachesBroker().orElse(true);
     if (!isBrokerDown && oldestAge.compareTo(DELAY_THRESHOLD) < 0) {
       return Optional.empty();
     }
@@ -145,7 +145,7 @@ class ConcernFinder {
     return new Concern(
         "%s%s of %s"
             .formatted(
-                backlog.count() < COUNT_LIMIT ? "" : "At least ",
+                backlog.count() < MAX_COUNTED_DEAD_LETTERS ? "" : "At least ",
                 Concern.countWithNoun(backlog.count(), "dead letter"),
                 backlog.queue().consumer()),
         backlog.count(),
@@ -158,7 +158,7 @@ class ConcernFinder {
   /** Reads this node's memory, because the record of an uncommitted request cannot be queried. */
   private Optional<Concern> stuckRequestsConcern() {
     List<RunningKey> stuckKeys =
-        records.running().stream()
+        idempotencyRecords.running().stream()
             .filter(key -> !key.leased() && key.elapsed().compareTo(Backlogs.STUCK_KEY_AGE) > 0)
             .toList();
     return stuckKeys.stream()
@@ -176,12 +176,12 @@ class ConcernFinder {
 
   private Stream<Concern> moneyConcerns() {
     Backlog unapplied = backlogs.unappliedPayments();
-    List<Instant> refunds = unresolvedMoney.unresolvedRefundTimes();
+    List<Instant> refunds = unresolvedPayments.unresolvedRefundTimes();
     return Stream.of(
         new Concern(
             Concern.countWithNoun(unapplied.count(), "unapplied payment")
                 + ": "
-                + formatTotals(unresolvedMoney.unappliedTotals()),
+                + formatTotals(unresolvedPayments.unappliedTotals()),
             unapplied.count(),
             unapplied.since(),
             "Apply the money to an order, or refund it.",
@@ -228,7 +228,7 @@ class ConcernFinder {
   }
 
   private Stream<Concern> workQueueConcernsOf(String provider) {
-    WorkItemStore.Backlog backlog = workItems.backlog(provider);
+    WorkItemStore.Backlog backlog = providerCalls.backlog(provider);
     String page = PageUrls.of("provider", "id", provider);
     long delayedCount = backlog.oldestWait().compareTo(DELAY_THRESHOLD) < 0 ? 0 : backlog.due();
     return Stream.of(
@@ -276,7 +276,7 @@ class ConcernFinder {
             "Show the tenant the last response. Enable an endpoint that works again.",
             "endpoints.xhtml?troubled=true"),
         concern(
-            backlogs.parkedEvents(),
+            backlogs.parkedEvents(), // An operator has suspended the sending of these events.
             "parked event",
             "Later events of their orders wait. Retry them when subscribers are ready.",
             "outbox.xhtml?state=PARKED"),

@@ -57,24 +57,24 @@ public class HoursPage {
     return List.of(chart(HourlyStatistic.ORDERS_PLACED), chart(HourlyStatistic.PAYMENTS_RECEIVED));
   }
 
-  private Chart chart(HourlyStatistic figure) {
-    return charts.computeIfAbsent(figure, this::buildChart);
+  private Chart chart(HourlyStatistic statistic) {
+    return charts.computeIfAbsent(statistic, this::buildChart);
   }
 
-  private Chart buildChart(HourlyStatistic figure) {
+  private Chart buildChart(HourlyStatistic statistic) {
     boolean isToday = day.equals(BusinessTime.today());
     return Chart.ofDays(
-        new Labels().of(figure),
+        new Labels().of(statistic),
         List.of(
-            series(isToday ? "Today" : "This day", figure, 0),
-            series(isToday ? "Yesterday" : "Day before", figure, 1),
-            series("Week before", figure, DAYS_PER_WEEK)),
+            series(isToday ? "Today" : "This day", statistic, 0),
+            series(isToday ? "Yesterday" : "Day before", statistic, 1),
+            series("Week before", statistic, DAYS_PER_WEEK)),
         isToday);
   }
 
-  private Chart.Line series(String name, HourlyStatistic figure, int daysBack) {
+  private Chart.Line series(String name, HourlyStatistic statistic, int daysBack) {
     return new Chart.Line(
         name,
-        store.ofDay(figure, day.minusDays(daysBack)).stream().map(Long::doubleValue).toList());
+        store.ofDay(statistic, day.minusDays(daysBack)).stream().map(Long::doubleValue).toList());
   }
 }

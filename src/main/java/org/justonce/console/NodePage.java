@@ -17,19 +17,19 @@ import org.justonce.platform.Outcomes;
 public class NodePage {
 
   @Inject private RecentFigures recentMetrics;
-  @Inject private Outcomes outcomes;
-  @Inject private IdempotencyRecords records;
-  @Inject private NodeName node;
+  @Inject private Outcomes requestOutcomes;
+  @Inject private IdempotencyRecords idempotencyRecords;
+  @Inject private NodeName nodeName;
 
   private List<Chart> charts;
 
   /** Returns the count of each request outcome, such as a replay, that has occurred. */
   public List<Outcomes.Count> getOutcomes() {
-    return outcomes.counts().stream().filter(outcome -> outcome.count() > 0).toList();
+    return requestOutcomes.counts().stream().filter(outcome -> outcome.count() > 0).toList();
   }
 
   public List<RunningKey> getRunningRequests() {
-    return records.running();
+    return idempotencyRecords.running();
   }
 
   /** Returns the charts of the last ten minutes. */
@@ -41,7 +41,7 @@ public class NodePage {
   }
 
   public String getName() {
-    return node.text();
+    return nodeName.text();
   }
 
   public String getVersion() {

@@ -30,11 +30,11 @@ import org.justonce.security.Roles;
 @RequestScoped
 public class SearchPage {
 
-  private static final int MAX_SCANNED_LETTERS = DeadLetterFigures.MOST;
+  private static final int MAX_SCANNED_DEAD_LETTERS = DeadLetterFigures.MOST;
   private static final String BROKER_UNAVAILABLE =
       "The broker does not respond, so dead letters were not searched.";
 
-  @Inject private DeadLetterFigures deadLetterFigures;
+  @Inject private DeadLetterFigures deadLetterCounts;
   @Inject private Search search;
   @Inject private DeadLetters letters;
   @Inject private OrderList orderList;
@@ -44,7 +44,7 @@ public class SearchPage {
   private String allOrdersUrl;
 
   /**
-   * A {@link SearchHit} with the URL of its page.
+   * A {@link SearchHit} with the URL ({@code address}) of its page.
    *
    * @param kind the display label of the hit's type
    */
@@ -104,25 +104,25 @@ public class SearchPage {
    * skipped. The database search still finds the failure records of skipped dead letters.
    */
   private List<ResultRow> findDeadLetters(String messageId) {
-    if (!deadLetterFigures.isKnown()) {
+    if (!deadLetterCounts.isKnown()) {
       ConsolePage.warn(BROKER_UNAVAILABLE);
       return List.of();
     }
     try {
-      return deadLetterFigures.queues().stream()
-          .filter(backlog -> backlog.count() < MAX_SCANNED_LETTERS)
+      return deadLetterCounts.queues().stream()
+          .filter(backlog -> backlog.count() < MAX_SCANNED_DEAD_LETTERS)
           .flatMap(
               backlog -> letters.list(backlog.queue(), messageId, null, Search.MAX_HITS).stream())
           .map(
-              letter ->
+              deadLetter ->
                   new ResultRow(
                       "Dead letter",
                       messageId,
-                      letter.message().queue(),
-                      letter.failure().map(DeadLetter.Failure::reason).orElse(null),
+                      deadLetter.message().queue(),
+                      deadLetter.failure().map(DeadLetter.Failure::reason).orElse(null),
                       null,
-                      letter.message().sentAt(),
-                      DeadLettersPage.detailUrlOf(letter)))
+                      deadLetter.message().sentAt(),
+                      DeadLettersPage.detailUrlOf(deadLetter)))
           .toList();
     } catch (ProblemException e) {
       ConsolePage.warn(BROKER_UNAVAILABLE);

@@ -19,9 +19,9 @@ public class Accounts {
 
   /** Merges the account, and returns the balance that was stored before. */
   public int save(Account account) {
-    int before = find(account.getId()).getBalance();
+    int balanceBefore = find(account.getId()).getBalance();
     entityManager.merge(account);
-    return before;
+    return balanceBefore;
   }
 
   /** Adds to the balance without a merge, so the change is saved only for a managed entity. */
@@ -46,9 +46,9 @@ public class Accounts {
   }
 
   @Transactional(dontRollbackOn = WrongPinException.class)
-  public void recordWrongPin(String customer, int status) {
+  public void recordWrongPin(String customer, int httpStatus) {
     book(customer, "wrong PIN");
-    throw new WrongPinException(status);
+    throw new WrongPinException(httpStatus);
   }
 
   @Transactional(dontRollbackOn = WrongPinException.class)

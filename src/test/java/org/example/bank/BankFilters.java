@@ -24,11 +24,11 @@ import org.example.notes.WriterFilter;
 public final class BankFilters {
   private BankFilters() {}
 
-  private static boolean isAskedFor(String name, ContainerRequestContext request) {
+  private static boolean isSelectedByHeader(String name, ContainerRequestContext request) {
     return name.equals(request.getHeaderString("Filter"));
   }
 
-  private static String customer(ContainerRequestContext request) {
+  private static String customerFromIdempotencyKey(ContainerRequestContext request) {
     return request.getHeaderString("Idempotency-Key");
   }
 
@@ -38,13 +38,13 @@ public final class BankFilters {
     @Override
     public void filter(ContainerRequestContext request) {
 
-      if (isAskedFor("login", request)) {
+      if (isSelectedByHeader("login", request)) {
         request.setSecurityContext(new WriterFilter.Writer("ann"));
       }
     }
   }
 
-  /** Books a fee or checks a version after other filters. It must not run again for a replay. */
+  /** Runs after other filters, and books a fee or checks a version. A replay must skip it. */
   @Provider
   @ApplicationScoped
   @Priority(Priorities.USER + 100)
@@ -53,10 +53,10 @@ public final class BankFilters {
 
     @Override
     public void filter(ContainerRequestContext request) {
-      if (isAskedFor("fee", request)) {
-        accounts.book(customer(request), "fee");
-      } else if (isAskedFor("if-match", request)
-          && accounts.find(customer(request) + "-a").getVersion() != 1) {
+      if (isSelectedByHeader("fee", request)) {
+        accounts.book(customerFromIdempotencyKey(request), "fee");
+      } else if (isSelectedByHeader("if-match", request)
+          && accounts.find(customerFromIdempotencyKey(request) + "-a").getVersion() != 1) {
         request.abortWith(Response.status(412).build());
       }
     }
@@ -72,15 +72,15 @@ public final class BankFilters {
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
       request.setProperty("filter", String.valueOf(request.getHeaderString("Filter")));
-      if (isAskedFor("envelope", request)) {
+      if (isSelectedByHeader("envelope", request)) {
         response.setEntity(
             Map.of("data", response.getEntity()),
             new Annotation[0],
             MediaType.APPLICATION_JSON_TYPE);
-      } else if (isAskedFor("accepted", request)) {
+      } else if (isSelectedByHeader("accepted", request)) {
         response.setStatus(202);
-      } else if (isAskedFor("audit", request)) {
-        accounts.book(customer(request), "audit " + response.getStatus());
+      } else if (isSelectedByHeader("audit", request)) {
+        accounts.book(customerFromIdempotencyKey(request), "audit " + response.getStatus());
       }
     }
   }

@@ -27,7 +27,7 @@ import org.justonce.messaging.IdempotentReceiver;
     })
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 public class DepositListener implements MessageListener {
-  private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
+  private static final Set<String> CUSTOMERS_WITH_CAUGHT_FAILURE = ConcurrentHashMap.newKeySet();
 
   @Inject private IdempotentReceiver receiver;
   @Inject private Accounts accounts;
@@ -41,7 +41,7 @@ public class DepositListener implements MessageListener {
 
   private void deposit(String customer) {
     accounts.book(customer, "deposit");
-    if (customer.contains("catches") && SEEN.add(customer)) {
+    if (customer.contains("catches") && CUSTOMERS_WITH_CAUGHT_FAILURE.add(customer)) {
       try {
         accounts.fail();
       } catch (IllegalStateException e) {

@@ -12,26 +12,24 @@ public final class Rejections {
   /** Rejects a PIN without a rollback, so that the booking of the failed attempt is committed. */
   @ApplicationException(rollback = false)
   public static class WrongPinException extends RuntimeException {
-    private final int status;
+    private final int httpStatus;
 
-    WrongPinException(int status) {
-      this.status = status;
+    WrongPinException(int httpStatus) {
+      this.httpStatus = httpStatus;
     }
   }
 
   /** Signals an overdraft. It is a checked exception without {@code @ApplicationException}. */
   public static class OverdrawnException extends Exception {}
 
-  /** Responds with the exception's status. */
   @Provider
   public static class WrongPinMapper implements ExceptionMapper<WrongPinException> {
     @Override
     public Response toResponse(WrongPinException thrown) {
-      return Response.status(thrown.status).type("text/plain").entity("wrong PIN").build();
+      return Response.status(thrown.httpStatus).type("text/plain").entity("wrong PIN").build();
     }
   }
 
-  /** Responds with 402. */
   @Provider
   public static class OverdrawnMapper implements ExceptionMapper<OverdrawnException> {
     @Override

@@ -51,83 +51,83 @@ public class Teller {
 
   /** Runs the action on the customer's accounts. Both start at 100; "a" is the partner of "b". */
   public Response perform(Action action, String customer) throws OverdrawnException {
-    String a = customer + "-a";
-    String b = customer + "-b";
-    String text = "done";
+    String accountIdA = customer + "-a";
+    String accountIdB = customer + "-b";
+    String responseBody = "done";
     switch (action) {
       case BOOK -> accounts.book(customer, "entry");
       case TRANSFER -> {
-        Account from = accounts.find(a);
-        Account to = accounts.find(b);
+        Account from = accounts.find(accountIdA);
+        Account to = accounts.find(accountIdB);
         from.add(-30);
         accounts.save(from);
         accounts.add(to, 30);
-        text = from.getBalance() + "/" + to.getBalance();
+        responseBody = from.getBalance() + "/" + to.getBalance();
       }
       case BEAN_PERSIST_COUNT -> {
-        accounts.find(a);
+        accounts.find(accountIdA);
         entityManager.persist(new Booking(customer, "entry"));
-        text = "count " + count(customer);
+        responseBody = "count " + countBookings(customer);
       }
-      case DEBIT -> find(a).add(-30);
+      case DEBIT -> find(accountIdA).add(-30);
       case DEBIT_THEN_BOOK -> {
-        find(a).add(-30);
+        find(accountIdA).add(-30);
         accounts.book(customer, "entry");
       }
       case DEBIT_THEN_BEAN_LABELS -> {
-        find(a).add(-30);
-        accounts.label(a, "checked");
+        find(accountIdA).add(-30);
+        accounts.label(accountIdA, "checked");
       }
       case DEBIT_THEN_BEAN_CREDITS -> {
-        find(a).add(-30);
-        accounts.addById(a, 5);
+        find(accountIdA).add(-30);
+        accounts.addById(accountIdA, 5);
       }
       case DEBIT_THEN_SAVE -> {
-        Account account = find(a);
+        Account account = find(accountIdA);
         account.add(-30);
-        text = "was " + accounts.save(account);
+        responseBody = "was " + accounts.save(account);
       }
       case DEBIT_THEN_REJECT -> {
-        find(a).add(-30);
-        accounts.find(b);
+        find(accountIdA).add(-30);
+        accounts.find(accountIdB);
         return Response.status(402).build();
       }
       case DEBIT_RETURNED_THEN_BOOK -> {
-        accounts.find(a).add(-30);
+        accounts.find(accountIdA).add(-30);
         accounts.book(customer, "entry");
       }
       case DEBIT_RETURNED_THEN_APPEND -> {
-        accounts.find(a).add(-30);
-        append(customer);
+        accounts.find(accountIdA).add(-30);
+        appendOutboxEvent(customer);
       }
       case DEBIT_TWO_COPIES_THEN_APPEND -> {
-        accounts.find(a).add(-30);
-        accounts.find(a).add(-30);
-        append(customer);
+        accounts.find(accountIdA).add(-30);
+        accounts.find(accountIdA).add(-30);
+        appendOutboxEvent(customer);
       }
       case BOOK_THEN_APPEND -> {
         accounts.book(customer, "entry");
-        append(customer);
+        appendOutboxEvent(customer);
       }
-      case LINK_RETURNED -> accounts.find(a).setPartner(accounts.find(b));
+      case LINK_RETURNED -> accounts.find(accountIdA).setPartner(accounts.find(accountIdB));
       case LINK_THEN_BOOK -> {
-        find(a).setPartner(find(b));
+        find(accountIdA).setPartner(find(accountIdB));
         accounts.book(customer, "entry");
       }
       case READ_LINKS_THEN_APPEND -> {
-        text =
+        responseBody =
             "followers "
-                + find(a).getFollowers().size()
+                + find(accountIdA).getFollowers().size()
                 + ", partner "
-                + accounts.find(b).getPartner().getId().equals(a);
-        append(customer);
+                + accounts.find(accountIdB).getPartner().getId().equals(accountIdA);
+        appendOutboxEvent(customer);
       }
       case WRONG_PIN -> accounts.recordWrongPin(customer, 422);
       case WRONG_PIN_403 -> accounts.recordWrongPin(customer, 403);
-      case WRONG_PIN_BY_QUERY -> accounts.chargeWrongPinByQuery(a);
+      case WRONG_PIN_BY_QUERY -> accounts.chargeWrongPinByQuery(accountIdA);
       case WRONG_PIN_BY_EJB -> cards.recordWrongPin(customer);
-      case REJECT_WITHOUT_WRITING -> accounts.rejectWithoutWriting(a);
-      case DECLARED_CHECKED -> accounts.chargeOverdraft(a);
+      case REJECT_WITHOUT_WRITING -> accounts.rejectWithoutWriting(accountIdA);
+      case DECLARED_CHECKED -> accounts.chargeOverdraft(accountIdA);
       case UNDECLARED_CHECKED -> {
         accounts.book(customer, "entry");
         throw new OverdrawnException();
@@ -137,21 +137,21 @@ public class Teller {
         throw new ProblemException(CommonProblem.BUSY, "Try again.");
       }
     }
-    return Response.ok(text, "text/plain").build();
+    return Response.ok(responseBody, "text/plain").build();
   }
 
   private Account find(String id) {
     return entityManager.find(Account.class, id);
   }
 
-  private long count(String customer) {
+  private long countBookings(String customer) {
     return entityManager
         .createQuery("SELECT COUNT(b) FROM Booking b WHERE b.customer = :customer", Long.class)
         .setParameter("customer", customer)
         .getSingleResult();
   }
 
-  private void append(String customer) {
+  private void appendOutboxEvent(String customer) {
     outbox.append(customer, 1, "booked", Instant.now(), JsonValue.EMPTY_JSON_OBJECT);
   }
 }

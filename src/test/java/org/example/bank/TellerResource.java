@@ -19,7 +19,7 @@ import org.justonce.idempotency.Idempotent;
 @Named("tellerResource")
 @RequestScoped
 public class TellerResource {
-  private static final String ARCHIVE =
+  private static final String DEPLOYMENT_NAME =
       ConfigProvider.getConfig().getValue("bank.archive", String.class);
 
   @Inject private Teller teller;
@@ -59,9 +59,8 @@ public class TellerResource {
     accounts.book(customer, "opened");
   }
 
-  /** Returns the name that the test gave to this deployment. */
   @GET
   public String archive() {
-    return ARCHIVE;
+    return DEPLOYMENT_NAME;
   }
 }

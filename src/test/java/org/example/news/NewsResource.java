@@ -36,13 +36,13 @@ public class NewsResource {
   @POST
   @Transactional
   public void publish() {
-    String stream = UUID.randomUUID().toString();
-    outbox.append(stream, 1, topic, Instant.now(), JsonValue.EMPTY_JSON_OBJECT);
+    String eventStreamId = UUID.randomUUID().toString();
+    outbox.append(eventStreamId, 1, topic, Instant.now(), JsonValue.EMPTY_JSON_OBJECT);
     database.executeTogether(
         List.of(
             outbox.appending(
                 Outbox.event(
-                    stream + "-2", 1, topic, Instant.now(), JsonValue.EMPTY_JSON_OBJECT))));
+                    eventStreamId + "-2", 1, topic, Instant.now(), JsonValue.EMPTY_JSON_OBJECT))));
   }
 
   /** Returns the events received since the last call, one per line. The first call subscribes. */

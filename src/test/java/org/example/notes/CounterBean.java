@@ -2,7 +2,7 @@ package org.example.notes;
 
 import jakarta.ejb.Singleton;
 
-/** An EJB with a final method, which fails to deploy if the library intercepts its class. */
+/** An EJB with a final method. It cannot deploy if the idempotency library intercepts it. */
 @Singleton
 public class CounterBean implements Counter {
 

@@ -24,29 +24,28 @@ public class NoteResource {
   }
 
   @PersistenceContext private EntityManager entityManager;
-  @Inject private Pad pad;
+  @Inject private Pad sessionScopedBean;
 
   @GET
   public String hello() {
-    return pad.greeting();
+    return sessionScopedBean.greeting();
   }
 
   @POST
   @Idempotent
   @Transactional
   public Response write(Draft draft) {
-    return keep(draft);
+    return insertThenFailIfRequested(draft);
   }
 
   @POST
   @Path("unprotected")
   @Transactional
   public Response writeUnprotected(Draft draft) {
-    return keep(draft);
+    return insertThenFailIfRequested(draft);
   }
 
-  /** Inserts the note, then fails if its first word asks for a failure. */
-  private Response keep(Draft draft) {
+  private Response insertThenFailIfRequested(Draft draft) {
     Note note = new Note(draft.text);
     entityManager.persist(note);
     entityManager.flush();

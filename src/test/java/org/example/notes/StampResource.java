@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.Path;
 import org.justonce.idempotency.Idempotent;
 
-/** An idempotent resource that inherits its {@code @POST} annotation from an interface. */
+/** Returns a new number (a "stamp") per idempotency key. It inherits {@code @POST}. */
 @Path("stamps")
 @RequestScoped
 @Idempotent

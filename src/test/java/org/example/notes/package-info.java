@@ -1,2 +1,2 @@
-/** The smallest application that uses {@code justonce-layers}: no login, no tenant, no web.xml. */
+/** The smallest application on the idempotency and messaging libraries. It has no web.xml. */
 package org.example.notes;

@@ -36,7 +36,7 @@ public class ShopResource {
 
   @Inject
   @ConfigProperty(name = "justonce/mp-rest/url")
-  private String server;
+  private String serverUrl;
 
   /** A client interface without registered providers; the caller registers them on the builder. */
   @Path("/api/v1/orders")
@@ -51,16 +51,16 @@ public class ShopResource {
   @POST
   @Path("microprofile/{sku}")
   public String byMicroProfile(@PathParam("sku") String sku, @QueryParam("key") String key) {
-    return told(() -> key == null ? orders.place(one(sku)) : orders.place(key, one(sku)));
+    return describeOutcome(() -> key == null ? orders.place(orderForOneUnit(sku)) : orders.place(key, orderForOneUnit(sku)));
   }
 
   @POST
   @Path("async/{sku}")
   public String asynchronously(@PathParam("sku") String sku) {
-    return told(
+    return describeOutcome(
         () -> {
           try {
-            return orders.placeLater(one(sku)).toCompletableFuture().join();
+            return orders.placeLater(orderForOneUnit(sku)).toCompletableFuture().join();
           } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
           }
@@ -71,13 +71,13 @@ public class ShopResource {
   @Path("rest/{sku}")
   public String byJakartaRest(@PathParam("sku") String sku, @QueryParam("key") String key) {
     try (Client client = ClientBuilder.newClient().register(JustonceFilter.class)) {
-      var request = client.register(new Login()).target(server).path("/api/v1/orders").request();
+      var request = client.register(new Login()).target(serverUrl).path("/api/v1/orders").request();
       if (key != null) {
         request.header("Idempotency-Key", key);
       }
-      return told(
+      return describeOutcome(
           () -> {
-            try (Response response = request.post(Entity.json(one(sku)))) {
+            try (Response response = request.post(Entity.json(orderForOneUnit(sku)))) {
               if (response.getStatus() >= 400) {
                 throw new Refusals().toThrowable(response);
               }
@@ -91,13 +91,13 @@ public class ShopResource {
   @POST
   @Path("patient/{sku}")
   public String patiently(@PathParam("sku") String sku, @QueryParam("port") int port) {
-    try (BareOrders bare =
+    try (BareOrders ordersClient =
         RestClientBuilder.newBuilder()
             .baseUri(URI.create("http://127.0.0.1:" + port))
             .register(PatientFilter.class)
             .register(Login.class)
             .build(BareOrders.class)) {
-      return told(() -> bare.place(one(sku)));
+      return describeOutcome(() -> ordersClient.place(orderForOneUnit(sku)));
     }
   }
 
@@ -112,7 +112,7 @@ public class ShopResource {
   @Path("raw")
   public String raw() {
     try (Client client = ClientBuilder.newClient().register(JustonceFilter.class);
-        Response response = client.target(server).request().delete()) {
+        Response response = client.target(serverUrl).request().delete()) {
       return response.getStatus()
           + " "
           + response.getHeaderString("Idempotent-Replayed")
@@ -134,13 +134,11 @@ public class ShopResource {
     return Response.status(Response.Status.UNAUTHORIZED).build();
   }
 
-  /** Returns an order for one unit of the product. */
-  private static NewOrder one(String sku) {
+  private static NewOrder orderForOneUnit(String sku) {
     return new NewOrder("EUR", List.of(new Orders.Line(sku, 1)));
   }
 
-  /** Makes the call, and describes its outcome as text. */
-  private static String told(Supplier<Order> call) {
+  private static String describeOutcome(Supplier<Order> call) {
     try {
       return "placed " + call.get().id();
     } catch (OutcomeUnknownException e) {

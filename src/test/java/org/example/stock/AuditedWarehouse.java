@@ -19,12 +19,12 @@ public class AuditedWarehouse {
 
   public static class Audit {
 
-    @Inject private Finder finder;
+    @Inject private Finder itemStore;
 
     @AroundInvoke
     Object note(InvocationContext call) throws Exception {
       Object result = call.proceed();
-      finder.persist(
+      itemStore.persist(
           new Item((String) call.getParameters()[0], "journal " + call.getParameters()[1]));
       return result;
     }

@@ -15,6 +15,7 @@ public class Finder {
     return entityManager.find(Item.class, id);
   }
 
+  /** Counts the shelf's items, without the audit ("journal") rows that share their table. */
   public long count(String shelf) {
     return entityManager
         .createQuery(

@@ -22,7 +22,7 @@ public class Item {
   private String shelf;
 
   private String name;
-  private String secret = "secret";
+  private String secret = "secret"; // Tests change it to see whether a change is saved.
 
   protected Item() {}
 

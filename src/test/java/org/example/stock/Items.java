@@ -18,7 +18,7 @@ public class Items {
   @PersistenceContext(unitName = "stock")
   private EntityManager entityManager;
 
-  @Inject private Event<Journal.Added> added;
+  @Inject private Event<Journal.Added> addedEvent;
 
   public Item add(String shelf, String name) {
     Item item = new Item(shelf, name);
@@ -28,7 +28,7 @@ public class Items {
 
   public Item addAndAnnounce(String shelf, String name) {
     Item item = add(shelf, name);
-    added.fire(new Journal.Added(shelf, name, item));
+    addedEvent.fire(new Journal.Added(shelf, name, item));
     return item;
   }
 

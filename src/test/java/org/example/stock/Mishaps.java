@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.logging.Logger;
 import org.justonce.platform.Database;
 
-/** Injects a fault ("mishap") that keeps the transaction from committing, without throwing. */
+/** Injects a fault ("mishap") that silently keeps the current transaction from committing. */
 @ApplicationScoped
 public class Mishaps {
 
@@ -36,10 +36,9 @@ public class Mishaps {
   @Inject private Items items;
   @Inject private Database database;
 
-  /** Injects the fault into the current transaction. */
-  public void suffer(Mishap mishap) {
+  public void suffer(Mishap fault) {
     try {
-      switch (mishap) {
+      switch (fault) {
         case NONE -> {}
         case CATCH_FAILED_BEAN -> items.addAndFail("none", UUID.randomUUID().toString());
         case CATCH_FAILED_QUERY -> entityManager.createNativeQuery("SELECT 1 / 0").getResultList();

@@ -48,7 +48,7 @@ import org.justonce.messaging.ConsumerActivity;
 import org.justonce.platform.Proxies;
 
 /** Tests JMS consumers on two in-process brokers, of which the first dies, hangs or stalls. */
-@Tag("proof")
+@Tag("proof") // This test belongs to the nightly suite.
 @Tag("not-per-server")
 class WatchedQueueIT {
   private static final String QUEUE = "orders";
@@ -82,7 +82,7 @@ class WatchedQueueIT {
           (packet, connection) -> packet.getType() != packetType || calls.incrementAndGet() < 3;
       first.getRemotingService().addIncomingInterceptor(dropRequests);
       BrokerQueries queries = new BrokerQueries(activate());
-      await("the third call").until(() -> calls.get() >= 3);
+      await("the broker drops the third setup call").until(() -> calls.get() >= 3);
       first.stop();
       second.start();
 
@@ -98,36 +98,36 @@ class WatchedQueueIT {
     ActiveMQServer first = broker(firstPort);
     // The client fails over only to a backup, or to the same address.
     ActiveMQServer second = broker(firstPort);
-    Semaphore endpoints = new Semaphore(SESSIONS - 1);
+    Semaphore endpointPermits = new Semaphore(SESSIONS - 1);
     AtomicReference<Thread> activationThread = new AtomicReference<>();
     beforeCreateEndpoint =
         () -> {
           activationThread.set(Thread.currentThread());
-          endpoints.acquireUninterruptibly();
+          endpointPermits.acquireUninterruptibly();
         };
     try {
       first.start();
       ConnectionFactory outbound = activate();
-      await("the last endpoint").until(endpoints::hasQueuedThreads);
+      await("the creation of the last endpoint blocks").until(endpointPermits::hasQueuedThreads);
       first.stop();
       ArtemisActivation activation = ArtemisActivation.allOf(outbound).orElseThrow().get(0);
-      await("a failover")
+      await("all consumers are disconnected")
           .during(Duration.ofSeconds(1))
           .until(() -> activation.activeConsumers() == 0);
-      endpoints.release(Short.MAX_VALUE);
-      await("a start that waits for it")
+      endpointPermits.release(Short.MAX_VALUE);
+      await("the session start waits for the failover")
           .until(
               () ->
                   Arrays.toString(activationThread.get().getStackTrace()).contains("sessionStart"));
       second.start();
-      await("its end")
+      await("the failover ends")
           .atMost(Duration.ofMinutes(1))
           .until(() -> second.locateQueue(QUEUE).getConsumerCount() == SESSIONS);
 
       List<String> orders = IntStream.range(0, 4 * SESSIONS).mapToObj(i -> "order " + i).toList();
       assertConsumedAt(second, firstPort, new BrokerQueries(outbound), orders);
     } finally {
-      endpoints.release(Short.MAX_VALUE);
+      endpointPermits.release(Short.MAX_VALUE);
       stop(first, second);
     }
   }
@@ -168,7 +168,7 @@ class WatchedQueueIT {
 
       active.release();
       probes.forEach(BrokerProbe::close);
-      assertThat(ArtemisPair.of(outbound)).as("for the next deployment").isPresent();
+      assertThat(ArtemisPair.of(outbound)).as("both broker addresses are restored").isPresent();
       assertThat(ArtemisPair.of(senders)).isPresent();
     } finally {
       stop(first, second);
@@ -193,7 +193,7 @@ class WatchedQueueIT {
         }
         await().until(() -> broker.locateQueue(QUEUE).getScheduledCount() == 1);
         BrokerQueries queries = new BrokerQueries(activate());
-        assertThat(faultAfter(queries, () -> {})).as("a redelivery delay").isNull();
+        assertThat(faultAfter(queries, () -> {})).as("no stall during a redelivery delay").isNull();
 
         activity.during(
             QUEUE, () -> assertThat(faultAfter(queries, () -> {})).contains("do not finish"));
@@ -203,11 +203,11 @@ class WatchedQueueIT {
         jms.commit();
         assertThat(faultAfter(queries, () -> {})).contains("A message waits");
         assertThat(faultAfter(queries, () -> activity.during(QUEUE, () -> {})))
-            .as("others are consumed")
+            .as("no stall while other messages are consumed")
             .isNull();
         broker.locateQueue(QUEUE).resume();
         await().until(() -> received.contains("it waits"));
-        assertThat(faultAfter(queries, () -> {})).as("an idle queue").isNull();
+        assertThat(faultAfter(queries, () -> {})).as("no stall on an idle queue").isNull();
       }
     } finally {
       stop(broker, broker);
@@ -234,7 +234,7 @@ class WatchedQueueIT {
       messages.forEach(message -> jms.createProducer().send(jms.createQueue(QUEUE), message));
     }
     WatchedQueue watchedQueue = new WatchedQueue(new ConsumedQueue(QUEUE, QUEUE));
-    await("all consumers")
+    await("all consumers are connected and have received the messages")
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(
             () -> {

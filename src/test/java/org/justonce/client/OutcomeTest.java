@@ -34,7 +34,7 @@ class OutcomeTest {
       Map.ofEntries(
           Map.entry("created", created()),
           Map.entry("lost", hangUp()),
-          Map.entry("torn", partialResponse(hangUp())),
+          Map.entry("torn", partialResponse(hangUp())), // The response body is cut off.
           Map.entry("overloaded", overloaded()),
           Map.entry("busy", problem(503, "busy", true, "reuse")),
           Map.entry("switched-off", problem(503, "idempotency-unavailable", true, "reuse")),
@@ -202,7 +202,7 @@ class OutcomeTest {
     "no-stock, REFUSED, REFUSED",
     "created, DONE, DONE"
   })
-  void aCallersKeyMayHaveBeenSentBefore(String response, Kind ifSentBefore, Kind ifNewKey) {
+  void aCallersKeyCountsAsPossiblySentBeforeExceptWithSendFirst(String response, Kind ifSentBefore, Kind ifNewKey) {
     fixture.server.setScript(script(response));
     JustonceClient client = fixture.client().build();
     assertThat(client.send(fixture.post().build(), "mine").kind()).isEqualTo(ifSentBefore);

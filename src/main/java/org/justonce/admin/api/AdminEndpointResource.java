@@ -34,7 +34,7 @@ import org.justonce.security.Roles;
 public class AdminEndpointResource {
 
   @Inject private EndpointQueries queries;
-  @Inject private EndpointLists lists;
+  @Inject private EndpointLists listResponses;
   @Inject private AuditedEndpoints endpoints;
 
   @Context private HttpServletRequest request;
@@ -45,7 +45,7 @@ public class AdminEndpointResource {
       @QueryParam("tenant") String tenant,
       @QueryParam("troubled") String failingOnly,
       @BeanParam PageQuery page) {
-    return lists.endpoints(
+    return listResponses.endpoints(
         TenantScope.ofFilter(QueryParameter.text("tenant", tenant)), failingOnly, page);
   }
 
@@ -77,7 +77,7 @@ public class AdminEndpointResource {
       @QueryParam("state") String state,
       @QueryParam("orderId") String orderId,
       @BeanParam PageQuery page) {
-    return lists.deliveries(queries.get(TenantScope.ALL, id), state, orderId, page);
+    return listResponses.deliveries(queries.get(TenantScope.ALL, id), state, orderId, page);
   }
 
   /** Responds 200 with a page of delivery attempts and their responses. Errors: 400, 404. */
@@ -87,6 +87,6 @@ public class AdminEndpointResource {
       @PathParam("id") String id,
       @QueryParam("eventId") String eventId,
       @BeanParam PageQuery page) {
-    return lists.attempts(queries.get(TenantScope.ALL, id), eventId, page);
+    return listResponses.attempts(queries.get(TenantScope.ALL, id), eventId, page);
   }
 }

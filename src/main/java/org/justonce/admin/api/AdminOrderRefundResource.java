@@ -30,7 +30,7 @@ import org.justonce.security.Roles;
 @Path("/v1/admin/orders/{id}/refunds")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-@OfOrder
+@OfOrder // The path parameter "id" is an order id.
 @RolesAllowed(Roles.OPS)
 @TenantChecked(TenantTable.CUSTOMER_ORDER)
 public class AdminOrderRefundResource {
@@ -47,7 +47,7 @@ public class AdminOrderRefundResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response requestRefund(@PathParam("id") String orderId, RequestDocument body) {
-    body.text("reason");
+    body.text("reason"); // Records a validation error if the reason is missing.
     RefundOrder command = RefundOrder.read(body).withIdempotencyKey(keyHeader.fields(request));
     return dualControl
         .refund(orderId, command)

@@ -56,7 +56,7 @@ import org.justonce.security.Roles;
 @Path("/v1/admin/orders")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-@OfOrder
+@OfOrder // The path parameter "id" is an order id.
 @RolesAllowed(Roles.OPS)
 @TenantChecked(TenantTable.CUSTOMER_ORDER)
 public class AdminOrderResource {
@@ -130,7 +130,7 @@ public class AdminOrderResource {
   public Response endAttempt(
       @PathParam("id") String id, @PathParam("provider") String provider, RequestDocument body) {
     EndAttempt command = EndAttempt.read(body);
-    Decision decision = decision(command.reason());
+    Decision decision = operatorDecision(command.reason());
     Optional<OrderView> order = orders.find(TenantScope.ALL, id);
     if (order.isEmpty()) {
       return Refusals.orderNotFound(id);
@@ -151,7 +151,7 @@ public class AdminOrderResource {
   @POST
   @Path("{id}/payments")
   @Idempotent
-  @PaymentDoor(Door.OPERATOR)
+  @PaymentDoor(Door.OPERATOR) // The channel under which the order's history records a replay.
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response pay(@PathParam("id") String id, RequestDocument body) {
@@ -170,7 +170,7 @@ public class AdminOrderResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
   public Response cancel(@PathParam("id") String id, RequestDocument body) {
-    return toResponse(dualControl.cancel(id, decision(Reason.read(body).reason())));
+    return toResponse(dualControl.cancel(id, operatorDecision(Reason.read(body).reason())));
   }
 
   /** Responds 200 with the order, or 202 if approval is needed. Errors: 404, 409, 422. */
@@ -183,7 +183,7 @@ public class AdminOrderResource {
     Reason reason = new Reason(body.text("reason"));
     body.check(reason);
     CapturePayment command = CapturePayment.read(body);
-    return toResponse(dualControl.capture(id, command, decision(reason.reason())));
+    return toResponse(dualControl.capture(id, command, operatorDecision(reason.reason())));
   }
 
   private static Response toResponse(ResultOrApproval<ChangeResult> outcome) {
@@ -209,7 +209,7 @@ public class AdminOrderResource {
     return read(id);
   }
 
-  private Decision decision(String reason) {
+  private Decision operatorDecision(String reason) {
     return new Decision(request.getUserPrincipal().getName(), reason);
   }
 

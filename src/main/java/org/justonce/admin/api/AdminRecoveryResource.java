@@ -43,7 +43,7 @@ public class AdminRecoveryResource {
     return Response.ok(JSON.createObjectBuilder().add("items", items).build()).build();
   }
 
-  /** Marks a recovery as checked. Responds 200, even for a repeat. Errors: 404, 422. */
+  /** Marks a recovery as checked for lost data. Responds 200, even if repeated; else 404, 422. */
   @POST
   @Path("{id}/check")
   @Idempotent

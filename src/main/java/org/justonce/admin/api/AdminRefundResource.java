@@ -64,10 +64,13 @@ public class AdminRefundResource {
         uri, found, page.limit(), RefundView::jsonForOperators, last -> last.cursor().encode());
   }
 
-  /** Responds 200, even for a repeat, or 202 for approval. Errors: 404, 409, 422, 502, 504. */
+  /**
+   * Marks a pending refund as done or failed. Responds 200, even for a repeat, or 202 if a second
+   * person must approve. Errors: 404, 409, 422, 502, 504.
+   */
   @POST
   @Path("{id}/resolution")
-  @Idempotent(hold = Idempotent.Hold.LEASED)
+  @Idempotent(hold = Idempotent.Hold.LEASED) // The key is leased, as this may call the provider.
   @Consumes(MediaType.APPLICATION_JSON)
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response decide(@PathParam("id") String id, RequestDocument body) {

@@ -28,7 +28,7 @@ import org.justonce.security.Roles;
 @RolesAllowed(Roles.OPS)
 public class AdminResendResource {
 
-  @Inject private EndpointLists lists;
+  @Inject private EndpointLists listResponses;
   @Inject private AuditedEndpoints endpoints;
 
   @Context private HttpServletRequest request;
@@ -36,7 +36,7 @@ public class AdminResendResource {
   /** Responds 200 with a page of resends, newest first. Errors: 400. */
   @GET
   public Response list(@BeanParam PageQuery page) {
-    return lists.resends(null, page);
+    return listResponses.resends(null, page);
   }
 
   /** Responds 202 with the new resend. Errors: 404, 409, 422. */

@@ -38,7 +38,7 @@ public record Approval(
   /** The amount at risk. Order and tenant are null for a payment that names no order. */
   public record Stake(String orderId, String tenant, long amountMinor, String currency) {}
 
-  /** Whether the caller could be the person who made the request. */
+  /** Whether the caller could be the requester, as the initial admin (bootstrap) key always can. */
   public boolean mayHaveBeenRequestedBy(ApiClient caller) {
     return caller.isBootstrap()
         || caller.isSamePersonAs(requesterId)

@@ -56,44 +56,44 @@ class ApprovalGate {
   /** Submits an action. With {@code requestsApproval}, it awaits approval even below the limits. */
   <T> ResultOrApproval<T> submit(MoneyAction<T> action, boolean requestsApproval) {
     ApiClient caller = CurrentCaller.get();
-    Optional<MoneyAtRisk> stake = action.stake().get();
-    if (stake.filter(known -> requestsApproval || needsSecondPerson(caller, known)).isPresent()) {
+    Optional<MoneyAtRisk> risk = action.stake().get();
+    if (risk.filter(known -> requestsApproval || needsSecondPerson(caller, known)).isPresent()) {
       return ResultOrApproval.waitingFor(
           approvals.findWaiting(action.request().targetId()).stream()
               .filter(earlier -> earlier.isRepeatedBy(action.request(), caller))
-              .filter(earlier -> earlier.stake().amountMinor() >= stake.get().atRiskMinor())
+              .filter(earlier -> earlier.stake().amountMinor() >= risk.get().atRiskMinor())
               .findFirst()
-              .orElseGet(() -> requestApproval(action.request(), stake.get(), caller)));
+              .orElseGet(() -> requestApproval(action.request(), risk.get(), caller)));
     }
-    T result = execute(action, stake);
+    T result = execute(action, risk);
     if (tookEffect(result) && thresholds.hasDailyLimits()) {
-      dailyTotals.add(caller, stake.orElseThrow());
+      dailyTotals.add(caller, risk.orElseThrow());
     }
     return ResultOrApproval.done(result);
   }
 
   /** A payment whose amount could not be parsed counts as above every threshold. */
-  private boolean needsSecondPerson(ApiClient caller, MoneyAtRisk stake) {
-    if (!stake.isAmountKnown()) {
+  private boolean needsSecondPerson(ApiClient caller, MoneyAtRisk risk) {
+    if (!risk.isAmountKnown()) {
       return thresholds.isEnabled();
     }
-    long minor = stake.atRiskMinor();
+    long minor = risk.atRiskMinor();
     return minor > 0
-        && (thresholds.isExceeded(minor, stake.earlierMinor(), stake.currency())
+        && (thresholds.isExceeded(minor, risk.earlierMinor(), risk.currency())
             || (thresholds.hasDailyLimits()
                 && thresholds.isOverDailyLimit(
-                    minor, dailyTotals.lockAndSum(caller, stake.currency()), stake.currency())));
+                    minor, dailyTotals.lockAndSum(caller, risk.currency()), risk.currency())));
   }
 
   /** Returns the largest amount, in minor units, that the operator can move without approval. */
-  long approvalFreeMinor(MoneyAtRisk stake) {
+  long approvalFreeMinor(MoneyAtRisk risk) {
     long dailyTotal =
-        thresholds.hasDailyLimits() ? dailyTotals.sum(CurrentCaller.get(), stake.currency()) : 0;
-    return thresholds.maxMinorWithoutApproval(stake.earlierMinor(), dailyTotal, stake.currency());
+        thresholds.hasDailyLimits() ? dailyTotals.sum(CurrentCaller.get(), risk.currency()) : 0;
+    return thresholds.maxMinorWithoutApproval(risk.earlierMinor(), dailyTotal, risk.currency());
   }
 
-  private Approval requestApproval(MoneyRequest request, MoneyAtRisk stake, ApiClient caller) {
-    if (caller.isBootstrap()) {
+  private Approval requestApproval(MoneyRequest request, MoneyAtRisk risk, ApiClient caller) {
+    if (caller.isBootstrap()) { // The initial admin key identifies no person.
       throw new ProblemException(
           ApprovalProblem.SECOND_PERSON_REQUIRED,
           "The bootstrap key has made the keys of others. Use a key of your own.");
@@ -102,23 +102,23 @@ class ApprovalGate {
         approvals.add(
             request,
             new Approval.Stake(
-                stake.orderId(), stake.tenant(), stake.atRiskMinor(), stake.currency()),
+                risk.orderId(), risk.tenant(), risk.atRiskMinor(), risk.currency()),
             caller);
     auditApproval(added, AuditAction.APPROVAL_REQUESTED, request.reason(), Outcome.WAITING);
     return added;
   }
 
   /**
-   * Executes an approved action, unless its stake has grown beyond the approved amount.
+   * Executes an approved action, unless its amount at risk now exceeds the approved amount.
    *
    * @return the reason why the action was not executed; empty on success
    */
   Optional<String> executeApproved(Approval approval, MoneyAction<?> action) {
-    Optional<MoneyAtRisk> stake = action.stake().get();
+    Optional<MoneyAtRisk> risk = action.stake().get();
     Optional<String> failure =
-        stake.filter(current -> current.atRiskMinor() > approval.stake().amountMinor()).isPresent()
+        risk.filter(current -> current.atRiskMinor() > approval.stake().amountMinor()).isPresent()
             ? Optional.of("More money is at stake than when it was requested.")
-            : failureOf(execute(action, stake));
+            : failureOf(execute(action, risk));
     auditApproval(
         approval,
         AuditAction.APPROVAL_GRANTED,
@@ -134,12 +134,12 @@ class ApprovalGate {
     auditApproval(approval, AuditAction.APPROVAL_REJECTED, reason, Outcome.REJECTED);
   }
 
-  private <T> T execute(MoneyAction<T> action, Optional<MoneyAtRisk> stake) {
+  private <T> T execute(MoneyAction<T> action, Optional<MoneyAtRisk> risk) {
     T result = action.execution().get();
     if (tookEffect(result)) {
       MoneyRequest request = action.request();
       MoneyAtRisk moved =
-          stake.orElseThrow(() -> new IllegalStateException(request.kind() + " has no stake"));
+          risk.orElseThrow(() -> new IllegalStateException(request.kind() + " has no stake"));
       audit.recordMoneyDecision(
           action.operator(),
           request.kind().auditAction(),
@@ -153,13 +153,13 @@ class ApprovalGate {
 
   private void auditApproval(
       Approval approval, AuditAction action, String reason, Outcome outcome) {
-    Approval.Stake stake = approval.stake();
+    Approval.Stake risk = approval.stake();
     audit.recordMoneyDecision(
         CurrentCaller.get().name(),
         action,
         approval.id(),
         reason,
-        auditedAmount(stake.orderId(), stake.amountMinor(), stake.currency(), outcome));
+        auditedAmount(risk.orderId(), risk.amountMinor(), risk.currency(), outcome));
   }
 
   private static AuditedMoney auditedAmount(

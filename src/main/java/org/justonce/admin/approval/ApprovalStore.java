@@ -38,7 +38,7 @@ public class ApprovalStore {
   }
 
   /** Stores a new request with the status {@code WAITING}. */
-  Approval add(MoneyRequest request, Approval.Stake stake, ApiClient operator) {
+  Approval add(MoneyRequest request, Approval.Stake amountAtRisk, ApiClient operator) {
     String id = Identifiers.next();
     database.execute(
         """
@@ -47,10 +47,10 @@ public class ApprovalStore {
         id,
         request.kind().name(),
         request.targetId(),
-        stake.orderId(),
-        stake.tenant(),
-        stake.amountMinor(),
-        stake.currency(),
+        amountAtRisk.orderId(),
+        amountAtRisk.tenant(),
+        amountAtRisk.amountMinor(),
+        amountAtRisk.currency(),
         request.details().toString(),
         request.reason(),
         operator.name(),

@@ -31,7 +31,7 @@ class DailyLimitStore {
     this.database = database;
   }
 
-  /** Returns {@link #sum}, and blocks the person's other decisions until the transaction ends. */
+  /** Returns {@link #sum}, and blocks the person's other commands until the transaction ends. */
   long lockAndSum(ApiClient caller, String currency) {
     for (String person : caller.personIds().stream().sorted().toList()) {
       database.insertIfAbsent("INSERT INTO daily_stake (person, id) VALUES (?, ?)", person, "lock");
@@ -51,13 +51,13 @@ class DailyLimitStore {
         "SELECT id, stake_minor FROM daily_stake WHERE person = ? AND currency = ? AND decided_at >= "
             + database.nowPlus(DAY.negated())
             + database.withoutWaiting();
-    Map<String, Long> byDecision = new HashMap<>();
+    Map<String, Long> amountsByDecisionId = new HashMap<>();
     for (String person : caller.personIds()) {
       database
           .read(sql, row -> Map.entry(row.getString(1), row.getLong(2)), person, currency)
-          .forEach(decision -> byDecision.put(decision.getKey(), decision.getValue()));
+          .forEach(decision -> amountsByDecisionId.put(decision.getKey(), decision.getValue()));
     }
-    return byDecision.values().stream().mapToLong(Long::longValue).sum();
+    return amountsByDecisionId.values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** Adds an amount to the person's total. Call {@link #lockAndSum} first. */

@@ -39,8 +39,8 @@ public class DualControl {
   private MoneyActions actions;
   private PaymentQueries payments;
   private PaymentProviders providers;
-  private OnDemandLookups inquiries;
-  private Ownership ownership;
+  private OnDemandLookups providerLookups;
+  private Ownership tenantOwnership;
 
   /** For the container. */
   public DualControl() {}
@@ -52,15 +52,15 @@ public class DualControl {
       MoneyActions actions,
       PaymentQueries payments,
       PaymentProviders providers,
-      OnDemandLookups inquiries,
-      Ownership ownership) {
+      OnDemandLookups providerLookups,
+      Ownership tenantOwnership) {
     this.gate = gate;
     this.riskCalculator = riskCalculator;
     this.actions = actions;
     this.payments = payments;
     this.providers = providers;
-    this.inquiries = inquiries;
-    this.ownership = ownership;
+    this.providerLookups = providerLookups;
+    this.tenantOwnership = tenantOwnership;
   }
 
   /**
@@ -105,20 +105,20 @@ public class DualControl {
     return gate.submit(actions.forManualPayment(command), requestsApproval);
   }
 
-  /** Submits {@link UnappliedPayments#refund}. Transaction: required. */
+  /** Submits the refund of a payment that is credited to no order. Transaction: required. */
   public ResultOrApproval<RefundResult> refundUnapplied(String paymentId, Decision decision) {
     return gate.submit(actions.forUnappliedRefund(paymentId, decision));
   }
 
-  /** Submits the commands of {@link PaymentResolutionService}. Transaction: required. */
+  /** Submits a decision on a payment that is credited to no order. Transaction: required. */
   @Transactional
   public ResultOrApproval<ResolutionResult> resolve(String paymentId, ResolvePayment command) {
     for (String order : command.orderIds()) {
-      if (!ownership.owns(CurrentCaller.scope(), TenantTable.CUSTOMER_ORDER, order)) {
+      if (!tenantOwnership.owns(CurrentCaller.scope(), TenantTable.CUSTOMER_ORDER, order)) {
         return ResultOrApproval.done(new ResolutionResult.Refused(Refusal.orderNotFound(order)));
       }
     }
-    if (command.found() != null) {
+    if (command.found() != null) { // The operator has entered an unreadable payment's data.
       payments
           .providerOf(paymentId)
           .ifPresent(provider -> providers.checkReference(provider, command.found().providerRef()));
@@ -136,7 +136,7 @@ public class DualControl {
    */
   public ResultOrApproval<RefundResult> resolveRefund(
       String refundId, boolean succeeded, String refundRef, Decision decision) {
-    if (!succeeded && inquiries.isPendingAtProvider(refundId)) {
+    if (!succeeded && providerLookups.isPendingAtProvider(refundId)) {
       return ResultOrApproval.done(
           MoneyActions.refundConflict(
               "The provider is still working on this refund. Cancel it there, or wait."));

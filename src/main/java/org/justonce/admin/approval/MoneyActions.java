@@ -94,12 +94,12 @@ class MoneyActions {
   }
 
   MoneyAction<RefundResult> forRefund(String orderId, RefundOrder command, String operator) {
-    Arrival arrival = Arrival.byOperator(new Decision(operator, command.reason()));
+    Arrival origin = Arrival.byOperator(new Decision(operator, command.reason()));
     return new MoneyAction<>(
         MoneyRequest.of(orderId, command),
         operator,
         () -> risks.ofRefund(orderId, command, operator),
-        () -> refunds.request(TenantScope.ALL, orderId, command, arrival));
+        () -> refunds.request(TenantScope.ALL, orderId, command, origin));
   }
 
   MoneyAction<PaymentResult> forManualPayment(MarkOrderPaid command) {
@@ -115,6 +115,7 @@ class MoneyActions {
                 command.acceptDifference()));
   }
 
+  /** Refunds an unapplied payment, which is one that is credited to no order. */
   MoneyAction<RefundResult> forUnappliedRefund(String paymentId, Decision decision) {
     return new MoneyAction<>(
         new MoneyRequest(

@@ -86,15 +86,15 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
   }
 
   static MoneyRequest of(MarkOrderPaid command) {
-    PaymentFact fact = command.fact();
+    PaymentFact payment = command.fact();
     JsonObjectBuilder details =
-        paymentJson(fact.providerRef(), fact.amountMinor(), fact.currency())
-            .add("provider", fact.provider());
+        paymentJson(payment.providerRef(), payment.amountMinor(), payment.currency())
+            .add("provider", payment.provider());
     if (command.acceptDifference()) {
       details.add("acceptDifference", true);
     }
     return new MoneyRequest(
-        Kind.MANUAL_PAYMENT, fact.orderId(), details.build(), command.decision().note());
+        Kind.MANUAL_PAYMENT, payment.orderId(), details.build(), command.decision().note());
   }
 
   static MoneyRequest of(String orderId, CapturePayment command, Decision decision) {
@@ -107,12 +107,12 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
 
   static MoneyRequest of(String paymentId, ResolvePayment command) {
     if (command.action() == ResolutionAction.SPLIT) {
-      JsonArrayBuilder shares =
+      JsonArrayBuilder amountsPerOrder =
           JSON.createArrayBuilder(command.shares().stream().map(PaymentShare::json).toList());
       return new MoneyRequest(
           Kind.SPLIT_PAYMENT,
           paymentId,
-          JSON.createObjectBuilder().add("shares", shares).build(),
+          JSON.createObjectBuilder().add("shares", amountsPerOrder).build(),
           command.decision().note());
     }
     if (command.action() != ResolutionAction.APPLY) {
@@ -124,11 +124,11 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
           JsonValue.EMPTY_JSON_OBJECT,
           command.decision().note());
     }
-    FoundData found = command.found();
+    FoundData entered = command.found();
     JsonObjectBuilder details =
-        found == null
+        entered == null
             ? JSON.createObjectBuilder()
-            : paymentJson(found.providerRef(), found.amountMinor(), found.currency());
+            : paymentJson(entered.providerRef(), entered.amountMinor(), entered.currency());
     return new MoneyRequest(
         Kind.APPLY_PAYMENT,
         paymentId,

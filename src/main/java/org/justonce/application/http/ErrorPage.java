@@ -43,6 +43,7 @@ public class ErrorPage extends HttpServlet {
   @Override
   protected void service(HttpServletRequest request, HttpServletResponse response) {
     ProblemType type = CommonProblem.ofStatus(status(request));
+    // A request that may already have taken effect must not be reported as safe to retry.
     if (type.retryable() && !effectCheck.isRepeatable(request)) {
       type = CommonProblem.EFFECT_UNKNOWN;
     }

@@ -11,7 +11,7 @@ import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.RequestBody;
 
-/** The body of a {@link FileBody} operation, in a temporary file. */
+/** Keeps the request body of a {@link FileBody} resource method in a temporary file. */
 public final class FileUpload {
 
   public static final long MAX_BYTES = 100L * 1024 * 1024;

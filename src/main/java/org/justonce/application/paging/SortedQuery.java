@@ -21,19 +21,19 @@ public final class SortedQuery {
 
   private final ListQuery query;
   private final String timeColumn;
-  private final String amount;
+  private final String amountSql;
 
   /**
    * Starts a query without conditions.
    *
    * @param select the SQL before WHERE; the table must have the column {@code id}
    * @param timeColumn the timestamp column to sort and filter by
-   * @param amount SQL for the amount to sort by, never NULL
+   * @param amountSql SQL for the amount to sort by, never NULL
    */
-  public SortedQuery(String select, String timeColumn, String amount) {
+  public SortedQuery(String select, String timeColumn, String amountSql) {
     this.query = new ListQuery(select);
     this.timeColumn = timeColumn;
-    this.amount = amount;
+    this.amountSql = amountSql;
   }
 
   /** Adds a condition, unless it is null. */
@@ -66,7 +66,7 @@ public final class SortedQuery {
                           minor -> {
                             conditions.add(
                                 "%s = ? AND currency IN ('%s')"
-                                    .formatted(amount, String.join("', '", codes)));
+                                    .formatted(amountSql, String.join("', '", codes)));
                             values.add(minor);
                           }));
       query.andAll(conditions.toString(), values);
@@ -106,10 +106,10 @@ public final class SortedQuery {
    * @throws ProblemException 400 {@code invalid-parameter} for an invalid cursor
    */
   public <T> List<T> read(Database database, Paging page, SqlQuery.RowReader<T> reader) {
-    database.limitStatements();
+    database.limitStatements(); // Sets a statement timeout for this transaction.
     String direction = page.sort().isDescending() ? " DESC" : "";
     return query
-        .orderBy((page.sort().isByTime() ? timeColumn : amount) + direction, "id" + direction)
+        .orderBy((page.sort().isByTime() ? timeColumn : amountSql) + direction, "id" + direction)
         .after(
             QueryParameter.cursor(page.after(), page.sort()::parseCursor),
             last -> List.of(last.value(), last.id()))

@@ -18,7 +18,7 @@ final class DatabaseEncoding {
 
   /** Throws {@link IllegalStateException} with instructions if the encoding is not UTF-8. */
   static void check(Connection connection) throws SQLException {
-    if (!SqlDialect.of(connection).isRemote()) {
+    if (!SqlDialect.of(connection).isRemote()) { // The database is the embedded Derby.
       return;
     }
     try (Statement statement = connection.createStatement();

@@ -58,7 +58,7 @@ final class SchemaUpgrade {
       DataSource dataSource, String location, String historyTable) {
     SqlDialect dialect = dialect(dataSource);
     if (!dialect.isRemote()) {
-      // Flyway would warn on each connection that this Derby version is untested.
+      // On the embedded Derby, mute Flyway's warning on each connection about an untested version.
       Log.leaveOut("org.flywaydb.core.internal.database.base.Database");
     }
     FluentConfiguration configuration =

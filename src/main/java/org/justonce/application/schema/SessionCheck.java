@@ -13,7 +13,7 @@ import org.justonce.platform.SqlDialect;
  */
 final class SessionCheck {
 
-  private static final int SAMPLES = 5;
+  private static final int PID_COMPARISONS = 5;
 
   private SessionCheck() {}
 
@@ -25,7 +25,7 @@ final class SessionCheck {
   static void verify(DataSource dataSource) throws SQLException {
     try (Connection first = dataSource.getConnection()) {
       DatabaseEncoding.check(first);
-      if (SqlDialect.of(first).isRemote()) {
+      if (SqlDialect.of(first).isRemote()) { // The database is PostgreSQL, not the embedded Derby.
         DistributedEngine.warnIfUsed(first);
         MissingPrivilege.requireSchema(first);
         requireDedicatedSession(first, dataSource);
@@ -37,7 +37,7 @@ final class SessionCheck {
       throws SQLException {
     try (Connection second = dataSource.getConnection()) {
       int firstPid = backendPid(first);
-      for (int i = 0; i < SAMPLES; i++) {
+      for (int i = 0; i < PID_COMPARISONS; i++) {
         if (backendPid(second) == firstPid || backendPid(first) != firstPid) {
           throw new IllegalStateException(
               "A pooler in front of PostgreSQL shares sessions between connections. Set pool_mode = session in PgBouncer, or connect to PostgreSQL itself");

@@ -1,2 +1,2 @@
-/** Migration of the schema, and the checks of the database at the start. */
+/** Migrates the schema, checks the database at startup, and monitors its replication and disk. */
 package org.justonce.application.schema;

@@ -130,7 +130,7 @@ public class DeadLetterActions extends ReasonForm {
     try {
       ConsumedQueue queue = ConsumedQueues.named(page.getQueue());
       action.accept(queue);
-      deadLetterCounts.count();
+      deadLetterCounts.count(); // Refreshes the cached counts.
       return ConsolePage.redirectTo(PageUrls.of("dead-letters", "queue", queue.queue()));
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e.problem().detail());

@@ -33,8 +33,8 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
   /** Limits a search by order, which has to read each dead letter from the broker. */
   public static final int MAX_SEARCHED = 1000;
 
-  @Inject private OrderNames orderNames;
-  @Inject private DeadLetters letters;
+  @Inject private OrderNames orderIdResolver;
+  @Inject private DeadLetters deadLetters;
   @Inject private ClosedMessages closedMessages;
 
   private String id;
@@ -48,7 +48,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
   public void load() {
     String orderId =
         ConsolePage.searchOrShowError(
-            () -> orderNames.idOf(QueryParameter.text("order", orderFilter), TenantScope.ALL),
+            () -> orderIdResolver.idOf(QueryParameter.text("order", orderFilter), TenantScope.ALL),
             null);
     if (orderId != null) {
       showOnOnePage(findByOrder(orderId));
@@ -58,7 +58,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
   }
 
   private List<DeadLetter> readLetters(String cursor, int limit) {
-    return letters.list(
+    return deadLetters.list(
         ConsumedQueues.named(queue),
         QueryParameter.text("messageId", messageId),
         QueryParameter.cursor(cursor, DeadLetterId::decode),
@@ -92,7 +92,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
                 id == null
                     ? null
                     : DeadLetterId.decode(id)
-                        .flatMap(name -> letters.find(ConsumedQueues.named(queue), name))
+                        .flatMap(name -> deadLetters.find(ConsumedQueues.named(queue), name))
                         .orElse(null),
             null);
   }
@@ -165,7 +165,7 @@ public class DeadLettersPage extends PagedList<DeadLetter> {
       queues = new ArrayList<>();
       for (ConsumedQueue candidate : ConsumedQueues.all()) {
         OptionalInt count =
-            brokerResponds ? letters.count(candidate, MAX_COUNTED + 1) : OptionalInt.empty();
+            brokerResponds ? deadLetters.count(candidate, MAX_COUNTED + 1) : OptionalInt.empty();
         brokerResponds = count.isPresent();
         queues.add(
             new QueueOption(

@@ -8,8 +8,8 @@ import org.example.notes.NoteResource;
 import org.justonce.idempotency.AnswerRecorder;
 
 /**
- * A misconfigured application: it lists an idempotent resource but only one of the library's
- * providers, and turns off provider discovery.
+ * A misconfigured application: it lists an idempotent resource and turns off provider discovery,
+ * but of the idempotency library's providers it lists only the one that records responses.
  */
 @ApplicationPath("listed")
 public class ForgetfulApplication extends Application {

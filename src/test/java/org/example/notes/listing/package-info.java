@@ -1,2 +1,2 @@
-/** An application whose list of JAX-RS classes leaves out providers of the library. */
+/** An application whose list of JAX-RS classes leaves out providers of the idempotency library. */
 package org.example.notes.listing;

@@ -31,11 +31,11 @@ public class MailResource {
   @Inject private OutboxEvents events;
 
   @POST
-  public String take(@PathParam("id") String id, String letter) {
-    return inbox.once(new Delivery("mail", id, letter), () -> announce(id)).orElse("duplicate");
+  public String take(@PathParam("id") String id, String body) {
+    return inbox.once(new Delivery("mail", id, body), () -> appendEvent(id)).orElse("duplicate");
   }
 
-  private String announce(String id) {
+  private String appendEvent(String id) {
     outbox.append(id, 1, "letter.taken", Instant.now(), JsonValue.EMPTY_JSON_OBJECT);
     return "taken";
   }
@@ -49,11 +49,11 @@ public class MailResource {
   /** Counts the message's inbox entries ("taken"), failures and outbox events ("told"). */
   @GET
   public String story(@PathParam("id") String id) {
-    MessageFilter letter = new MessageFilter("mail", id, null, null);
+    MessageFilter byMessageId = new MessageFilter("mail", id, null, null);
     return "%d taken, %d failed, %d told"
         .formatted(
-            messages.taken(letter, null, 10).size(),
-            messages.failed(letter, null, 10).size(),
+            messages.taken(byMessageId, null, 10).size(),
+            messages.failed(byMessageId, null, 10).size(),
             events
                 .list(new EventFilter(null, id, null), OutboxEvents.Order.OLDEST, null, 10)
                 .size());

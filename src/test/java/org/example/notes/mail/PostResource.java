@@ -46,16 +46,16 @@ public class PostResource {
   @Idempotent
   @Transactional
   public void send(String text) {
-    keepAndSend(text);
+    insertNoteAndSend(text);
   }
 
   @POST
   @Path("inbox")
   public void sendOnce(String text) {
-    inbox.once(new Delivery("post", text, text), () -> keepAndSend(text), () -> {});
+    inbox.once(new Delivery("post", text, text), () -> insertNoteAndSend(text), () -> {});
   }
 
-  private void keepAndSend(String text) {
+  private void insertNoteAndSend(String text) {
     keep(text);
     try (JMSContext jms = connect()) {
       jms.createProducer()
@@ -73,7 +73,6 @@ public class PostResource {
         .executeUpdate();
   }
 
-  /** Returns the number of queued messages with this text. */
   @GET
   @Path("{text}")
   public String waiting(@PathParam("text") String text) throws JMSException {

@@ -6,7 +6,7 @@ import jakarta.inject.Inject;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 
-/** Passes each delivery message to {@link Mail}, in the default container-managed transaction. */
+/** Passes each JMS message to {@link Mail} for processing, in a container-managed transaction. */
 @MessageDriven(
     activationConfig = {
       @ActivationConfigProperty(

@@ -29,15 +29,15 @@ import org.justonce.messaging.Outbox;
 
 /**
  * Processes delivery messages. For the tests, it also sends such messages and reads the events that
- * the outbox relay publishes.
+ * the outbox publishes.
  */
 @ApplicationScoped
 public class Mail {
 
-  private final AtomicInteger received = new AtomicInteger();
+  private final AtomicInteger receivedCount = new AtomicInteger();
 
   /** If set, handles the next message in place of the normal processing. */
-  private final AtomicReference<Consumer<Message>> next = new AtomicReference<>();
+  private final AtomicReference<Consumer<Message>> nextMessageHandler = new AtomicReference<>();
 
   @Inject private IdempotentReceiver receiver;
   @Inject private Items items;
@@ -45,22 +45,22 @@ public class Mail {
 
   /** Adds one item for each distinct message, and appends an outbox event for the item. */
   public void take(Message message) {
-    Consumer<Message> handler = next.getAndSet(null);
+    Consumer<Message> handler = nextMessageHandler.getAndSet(null);
     if (handler != null) {
       handler.accept(message);
       return;
     }
-    receiver.receive("deliveries", message, delivery -> stock(delivery.body()));
-    received.incrementAndGet();
+    receiver.receive("deliveries", message, delivery -> addItemAndAppendEvent(delivery.body()));
+    receivedCount.incrementAndGet();
   }
 
-  private void stock(String shelf) {
+  private void addItemAndAppendEvent(String shelf) {
     Item item = items.add(shelf, UUID.randomUUID().toString());
     JsonObject data = Json.createObjectBuilder().add("name", item.getName()).build();
     outbox.append(shelf, 1, "item.stocked", Instant.now(), data);
   }
 
-  /** Sends the same message several times, and returns the next event. */
+  /** Sends the same message several times, and returns the next event that the outbox publishes. */
   public String deliver(String shelf, int copies) throws JMSException, NamingException {
     ConnectionFactory broker = InitialContext.doLookup("java:app/env/jms/justonce");
     String topic = ConfigProvider.getConfig().getValue("justonce.outbox.topic", String.class);
@@ -81,7 +81,7 @@ public class Mail {
    */
   public boolean deliverOnce(String id, Runnable effect) throws NamingException {
     CompletableFuture<Boolean> acknowledged = new CompletableFuture<>();
-    next.set(
+    nextMessageHandler.set(
         message -> {
           try {
             receiver.receive("deliveries", message, delivery -> effect.run());
@@ -100,6 +100,6 @@ public class Mail {
 
   /** Returns the number of messages that were processed or dropped as duplicates. */
   public int received() {
-    return received.get();
+    return receivedCount.get();
   }
 }

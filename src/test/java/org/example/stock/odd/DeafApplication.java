@@ -10,7 +10,7 @@ import org.example.stock.web.ItemResource;
 
 /**
  * An application that lists only its own classes and turns off provider discovery, so the server
- * does not add the library's filters.
+ * does not add the idempotency library's filters.
  */
 @ApplicationPath("api")
 public class DeafApplication extends Application {

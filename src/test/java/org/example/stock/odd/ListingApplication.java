@@ -9,7 +9,7 @@ import org.example.stock.web.ItemResource;
 import org.example.stock.web.MailResource;
 import org.example.stock.web.Mappers;
 
-/** An application that lists its own JAX-RS classes and none of the library's providers. */
+/** An application that lists its own JAX-RS classes and none of the idempotency library's. */
 @ApplicationPath("api")
 public class ListingApplication extends Application {
 

@@ -19,15 +19,15 @@ import org.example.stock.Warehouse;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
-/** Runs a {@link Script} on behalf of a REST operation. It starts no transaction of its own. */
+/** Runs a test's {@link Script} of steps for a REST operation. It starts no transaction itself. */
 @ApplicationScoped
 public class Clerk {
 
   @Inject private Items items;
   @Inject private Instance<Warehouse> warehouse;
-  @Inject private Instance<AuditedWarehouse> audited;
-  @Inject private Finder finder;
-  @Inject private Event<Journal.Seen> seen;
+  @Inject private Instance<AuditedWarehouse> auditedWarehouse;
+  @Inject private Finder itemStore;
+  @Inject private Event<Journal.Seen> seenEvent;
 
   /**
    * Runs the script on a shelf that already holds two items, named "taken" and "first".
@@ -42,7 +42,7 @@ public class Clerk {
   /** Runs the script in the caller's transaction, where a new item has no id until a flush. */
   public Response followInATransaction(String scriptText, String shelf, long firstItemId)
       throws ComplaintException {
-    return follow(scriptText, shelf, firstItemId, finder::flush);
+    return follow(scriptText, shelf, firstItemId, itemStore::flush);
   }
 
   private Response follow(String scriptText, String shelf, long firstItemId, Runnable assignIds)
@@ -55,18 +55,18 @@ public class Clerk {
       switch (script.steps().get(i)) {
         case ADD -> item = items.add(shelf, name);
         case ADD_BY_EJB -> item = warehouse.get().add(shelf, name);
-        case ADD_BY_AUDITED_EJB -> item = audited.get().add(shelf, name);
+        case ADD_BY_AUDITED_EJB -> item = auditedWarehouse.get().add(shelf, name);
         case ADD_AND_ANNOUNCE -> item = items.addAndAnnounce(shelf, name);
         case RENAME -> {
           assignIds.run();
           item = items.rename(item.getId(), name);
         }
         case READ -> item = items.read(firstItemId);
-        case FIND_WITHOUT_TRANSACTION -> item = finder.find(firstItemId);
-        case COUNT_WITHOUT_TRANSACTION -> notes.append(' ').append(finder.count(shelf));
+        case FIND_WITHOUT_TRANSACTION -> item = itemStore.find(firstItemId);
+        case COUNT_WITHOUT_TRANSACTION -> notes.append(' ').append(itemStore.count(shelf));
         case HIDE_SECRET -> item.setSecret(null);
         case SAVE -> item = items.save(item);
-        case ANNOUNCE -> seen.fire(new Journal.Seen(shelf, name));
+        case ANNOUNCE -> seenEvent.fire(new Journal.Seen(shelf, name));
         case CATCH_CHECKED -> notes.append(failureOf(() -> items.addAndComplain(shelf, name)));
         case CATCH_UNCHECKED -> notes.append(failureOf(() -> items.addAndFail(shelf, name)));
         case TRANSLATE_UNCHECKED ->
@@ -79,7 +79,7 @@ public class Clerk {
         }
       }
     }
-    return end(script.ending(), item, notes.toString());
+    return respondOrThrow(script.ending(), item, notes.toString());
   }
 
   private interface Work {
@@ -95,7 +95,7 @@ public class Clerk {
     }
   }
 
-  private static Response end(Script.Ending ending, Item item, String notes)
+  private static Response respondOrThrow(Script.Ending ending, Item item, String notes)
       throws ComplaintException {
     URI location = URI.create("/items/" + item.getId());
     return switch (ending) {

@@ -29,17 +29,17 @@ import org.justonce.messaging.Inbox;
 @RequestScoped
 public class EffectResource {
 
-  @Inject private Clerk clerk;
-  @Inject private Mishaps mishaps;
+  @Inject private Clerk scriptRunner;
+  @Inject private Mishaps faultInjector;
   @Inject private Inbox inbox;
-  @Inject private Mail mail;
+  @Inject private Mail messaging;
 
   @POST
   @Idempotent
   @Transactional
   public Response operation(@Context UriInfo uri, String script) throws Items.ComplaintException {
-    Response response = clerk.followInATransaction(script, shelf(uri), first(uri));
-    mishaps.suffer(mishap(uri));
+    Response response = scriptRunner.followInATransaction(script, shelf(uri), initialItemId(uri));
+    faultInjector.suffer(requestedFault(uri));
     return response;
   }
 
@@ -57,9 +57,10 @@ public class EffectResource {
   @POST
   @Path("listener")
   public String listener(@Context UriInfo uri, String script) throws NamingException {
-    return mail.deliverOnce(shelf(uri), effect(uri, script)) ? "acknowledged" : "failed";
+    return messaging.deliverOnce(shelf(uri), effect(uri, script)) ? "acknowledged" : "failed";
   }
 
+  /** Returns a token that only the first response shows, and that a replay omits. */
   @POST
   @Path("secret")
   @Idempotent
@@ -71,15 +72,15 @@ public class EffectResource {
 
   private Runnable effect(UriInfo uri, String script) {
     String shelf = shelf(uri);
-    long firstItemId = first(uri);
-    Mishaps.Mishap mishap = mishap(uri);
+    long firstItemId = initialItemId(uri);
+    Mishaps.Mishap fault = requestedFault(uri);
     return () -> {
       try {
-        clerk.followInATransaction(script, shelf, firstItemId);
+        scriptRunner.followInATransaction(script, shelf, firstItemId);
       } catch (Items.ComplaintException e) {
         throw new IllegalStateException(e);
       }
-      mishaps.suffer(mishap);
+      faultInjector.suffer(fault);
     };
   }
 
@@ -87,12 +88,11 @@ public class EffectResource {
     return uri.getPathParameters().getFirst("shelf");
   }
 
-  /** Returns the id of the item on which the script starts. */
-  private static long first(UriInfo uri) {
+  private static long initialItemId(UriInfo uri) {
     return Long.parseLong(uri.getQueryParameters().getFirst("first"));
   }
 
-  private static Mishaps.Mishap mishap(UriInfo uri) {
+  private static Mishaps.Mishap requestedFault(UriInfo uri) {
     return Mishaps.Mishap.valueOf(
         Objects.requireNonNullElse(uri.getQueryParameters().getFirst("mishap"), "NONE"));
   }

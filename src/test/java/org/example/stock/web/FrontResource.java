@@ -17,7 +17,7 @@ public class FrontResource {
   @Inject private ItemResource resource;
   @Inject private Instance<EjbResource> ejb;
 
-  /** Returns the name that the test gave to this archive's layout. */
+  /** Returns the test's name for the way in which this deployment is packaged. */
   @GET
   public String layout() {
     return ConfigProvider.getConfig().getValue("stock.layout", String.class);

@@ -20,17 +20,17 @@ import org.justonce.idempotency.Idempotent;
 @RequestScoped
 public class ItemResource {
 
-  @Inject private Clerk clerk;
+  @Inject private Clerk scriptRunner;
   @Inject private Items items;
-  @Inject private Finder finder;
+  @Inject private Finder nonTransactionalStore;
 
-  /** Runs the {@link Script} in the request body. */
+  /** Runs the test steps ({@link Script}) in the request body, starting on the given item. */
   @POST
   @Idempotent
   public Response follow(
       @PathParam("shelf") String shelf, @QueryParam("first") long firstItemId, String script)
       throws Items.ComplaintException {
-    return clerk.follow(script, shelf, firstItemId);
+    return scriptRunner.follow(script, shelf, firstItemId);
   }
 
   @POST
@@ -39,7 +39,7 @@ public class ItemResource {
   public Response followWithAKey(
       @PathParam("shelf") String shelf, @QueryParam("first") long firstItemId, String script)
       throws Items.ComplaintException {
-    return clerk.follow(script, shelf, firstItemId);
+    return scriptRunner.follow(script, shelf, firstItemId);
   }
 
   /** Adds an item under a new name each time that it runs. */
@@ -70,9 +70,9 @@ public class ItemResource {
   @Path("direct-insert")
   @Idempotent
   public void insertDirectly(@PathParam("shelf") String shelf) {
-    finder.persist(new Item(shelf, "before"));
+    nonTransactionalStore.persist(new Item(shelf, "before"));
     items.add(shelf, "between");
-    finder.persist(new Item(shelf, "after"));
+    nonTransactionalStore.persist(new Item(shelf, "after"));
   }
 
   /** Inserts in the idempotency filter's transaction, after a bean's entities were detached. */
@@ -81,7 +81,7 @@ public class ItemResource {
   @Idempotent
   public void insertLate(@PathParam("shelf") String shelf) {
     items.add(shelf, "before").setSecret("changed");
-    finder.persist(new Item(shelf, "after"));
+    nonTransactionalStore.persist(new Item(shelf, "after"));
   }
 
   /** Updates outside a transactional bean, relying on the idempotency filter's transaction. */
@@ -89,6 +89,6 @@ public class ItemResource {
   @Path("direct-update")
   @Idempotent(keyRequired = true)
   public void renameDirectly(@QueryParam("first") long firstItemId) {
-    finder.find(firstItemId).setName("renamed");
+    nonTransactionalStore.find(firstItemId).setName("renamed");
   }
 }

@@ -35,7 +35,6 @@ public final class Logins {
     }
   }
 
-  /** Runs at the last possible priority. */
   @Provider
   @Priority(Integer.MAX_VALUE)
   public static class Last implements ContainerRequestFilter {

@@ -16,17 +16,17 @@ import org.example.stock.jms.Mail;
 @RequestScoped
 public class MailResource {
 
-  @Inject private Mail mail;
+  @Inject private Mail messaging;
 
   @POST
   @Path("{shelf}")
   public String deliver(@PathParam("shelf") String shelf, @QueryParam("copies") int copies)
       throws JMSException, NamingException {
-    return mail.deliver(shelf, copies);
+    return messaging.deliver(shelf, copies);
   }
 
   @GET
   public String received() {
-    return String.valueOf(mail.received());
+    return String.valueOf(messaging.received());
   }
 }

@@ -20,14 +20,14 @@ import org.justonce.idempotency.Idempotent;
 public class ManualResource {
 
   @Inject private Items items;
-  @Inject private Finder finder;
+  @Inject private Finder itemStore;
   @Resource private UserTransaction transaction;
 
   @POST
   @Path("own-transaction")
   public void addInItsOwnTransaction(@PathParam("shelf") String shelf) throws Exception {
     transaction.begin();
-    finder.persist(new Item(shelf, "own"));
+    itemStore.persist(new Item(shelf, "own"));
     transaction.commit();
   }
 
@@ -37,7 +37,7 @@ public class ManualResource {
     if (transaction.getStatus() == Status.STATUS_NO_TRANSACTION) {
       transaction.begin();
     }
-    finder.persist(new Item(shelf, "any"));
+    itemStore.persist(new Item(shelf, "any"));
     transaction.commit();
   }
 

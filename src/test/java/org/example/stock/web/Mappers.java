@@ -13,7 +13,6 @@ public final class Mappers {
 
   public static class SoldOutException extends RuntimeException {}
 
-  /** Maps an unchecked exception to 410. */
   @Provider
   public static class SoldOut implements ExceptionMapper<SoldOutException> {
     @Override
@@ -22,7 +21,6 @@ public final class Mappers {
     }
   }
 
-  /** Maps a checked exception to 422. */
   @Provider
   public static class Complaint implements ExceptionMapper<Items.ComplaintException> {
     @Override

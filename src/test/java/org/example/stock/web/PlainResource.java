@@ -15,19 +15,19 @@ import org.justonce.idempotency.Idempotent;
 @RequestScoped
 public class PlainResource {
 
-  @Inject private Clerk clerk;
+  @Inject private Clerk scriptRunner;
 
   @Path("")
   public Operations operations() {
-    return new Operations(clerk);
+    return new Operations(scriptRunner);
   }
 
   public static final class Operations {
 
-    private final Clerk clerk;
+    private final Clerk scriptRunner;
 
-    Operations(Clerk clerk) {
-      this.clerk = clerk;
+    Operations(Clerk scriptRunner) {
+      this.scriptRunner = scriptRunner;
     }
 
     @POST
@@ -35,7 +35,7 @@ public class PlainResource {
     public Response follow(
         @PathParam("shelf") String shelf, @QueryParam("first") long firstItemId, String script)
         throws Items.ComplaintException {
-      return clerk.follow(script, shelf, firstItemId);
+      return scriptRunner.follow(script, shelf, firstItemId);
     }
   }
 }

@@ -19,7 +19,7 @@ public class SignResource {
 
   @Inject private Signs signs;
   @Inject private Items items;
-  @Inject private Finder finder;
+  @Inject private Finder itemStore;
 
   /** Loads the shelf's sign, and runs the space-separated steps in the request body. */
   @POST
@@ -32,9 +32,9 @@ public class SignResource {
         case "title" -> sign.setTitle("new");
         case "story" -> sign.setStory("new");
         case "title-from-story" -> sign.setTitle(sign.getStory());
-        case "query" -> finder.count(shelf);
+        case "query" -> itemStore.count(shelf);
         case "bean" -> items.add(shelf, "added");
-        case "persist" -> finder.persist(new Item(shelf, "added"));
+        case "persist" -> itemStore.persist(new Item(shelf, "added"));
         case "merge" -> signs.merge(sign);
         case "save" -> signs.mergeInATransaction(sign);
         default -> throw new IllegalArgumentException(step);

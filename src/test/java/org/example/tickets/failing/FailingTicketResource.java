@@ -18,9 +18,9 @@ public class FailingTicketResource {
 
   private static final long RETRY_AFTER_SECONDS = 7;
 
-  @Inject private Tills tills;
-  @Inject private EjbTill ejb;
-  @Inject private BeanManagedTill beanManaged;
+  @Inject private Tills cdiSeller;
+  @Inject private EjbTill ejbSeller;
+  @Inject private BeanManagedTill beanManagedSeller;
 
   /** The transaction in which the ticket is sold. */
   public enum Till {
@@ -43,15 +43,15 @@ public class FailingTicketResource {
   @POST
   @Idempotent
   public Response sell(
-      @PathParam("till") Till till, @PathParam("failure") Failure failure, String holder)
+      @PathParam("till") Till transactionKind, @PathParam("failure") Failure failure, String holder)
       throws Exception {
-    switch (till) {
-      case JOINED -> tills.sell(holder);
-      case APART -> tills.sellApart(holder);
-      case EJB -> ejb.sell(holder);
-      case BEAN_MANAGED -> beanManaged.sell(holder);
-      case AT_ONCE -> tills.sellAtOnce(holder);
-      default -> throw new IllegalArgumentException(till.name());
+    switch (transactionKind) {
+      case JOINED -> cdiSeller.sell(holder);
+      case APART -> cdiSeller.sellApart(holder);
+      case EJB -> ejbSeller.sell(holder);
+      case BEAN_MANAGED -> beanManagedSeller.sell(holder);
+      case AT_ONCE -> cdiSeller.sellAtOnce(holder);
+      default -> throw new IllegalArgumentException(transactionKind.name());
     }
     return switch (failure) {
       case DEFECT -> throw new IllegalStateException("a defect");

@@ -29,13 +29,11 @@ public class Tills {
     sell(entityManager, holder);
   }
 
-  /** Sells in a new transaction. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void sellApart(String holder) {
     sell(entityManager, holder);
   }
 
-  /** Sells outside any transaction, in auto-commit mode. */
   @Transactional(Transactional.TxType.NOT_SUPPORTED)
   public void sellAtOnce(String holder) throws SQLException {
     try (Connection connection = dataSource.getConnection();

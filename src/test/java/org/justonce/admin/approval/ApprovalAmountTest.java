@@ -54,7 +54,7 @@ class ApprovalAmountTest {
   }
 
   @BeforeDatabase
-  void wire(DataSource emptyDatabase) {
+  void createServices(DataSource emptyDatabase) {
     shop = new TestedShop(emptyDatabase);
     services =
         TestedApprovalServices.of(shop.services, shop.providers, shop.inquiries, "5 EUR", null);
@@ -63,7 +63,7 @@ class ApprovalAmountTest {
 
   @BeforeEach
   void reset() {
-    shop.reset(List.of("plain"));
+    shop.reset(List.of("plain")); // "plain" is a simulated provider without a lookup API.
     provider = shop.genericAccounts.get("plain");
   }
 
@@ -72,8 +72,7 @@ class ApprovalAmountTest {
     shop.close();
   }
 
-  /** Returns the id of the payment. */
-  private String receivePayment(String order, long amount) {
+  private String receivePaymentAndGetId(String order, long amount) {
     String ref =
         provider.receivePayment(new GenericAccount.Payment(Identifiers.next(), order, amount));
     shop.deliverWebhooks();
@@ -82,7 +81,7 @@ class ApprovalAmountTest {
 
   private String paidOrder() {
     String order = shop.placeOrder(false);
-    receivePayment(order, TestedShop.ORDER_TOTAL);
+    receivePaymentAndGetId(order, TestedShop.ORDER_TOTAL);
     return order;
   }
 
@@ -91,8 +90,8 @@ class ApprovalAmountTest {
     return runAs(ANN, command).approval().map(Approval::id);
   }
 
-  private Approval approve(Optional<String> request) {
-    return runAs(BEN, () -> services.approvals().approve(request.orElseThrow()));
+  private Approval approve(Optional<String> approvalId) {
+    return runAs(BEN, () -> services.approvals().approve(approvalId.orElseThrow()));
   }
 
   private static RefundOrder refundOf(long amount) {
@@ -139,10 +138,10 @@ class ApprovalAmountTest {
   void resolvingALargeRefundNeedsApproval(boolean succeeded, String status, String outcome) {
     shop.refund(paidOrder(), 600, null, null);
     String refund = pendingRefund();
-    Optional<String> request =
+    Optional<String> approvalId =
         runAsAnn(() -> dualControl.resolveRefund(refund, succeeded, null, DECISION));
     assertThat(shop.services.queryStrings("SELECT status FROM refund")).containsExactly("PENDING");
-    approve(request);
+    approve(approvalId);
     assertThat(shop.services.queryStrings("SELECT status FROM refund")).containsExactly(status);
     assertThat(
             shop.services.queryStrings(
@@ -156,16 +155,16 @@ class ApprovalAmountTest {
     provider.injectFaults(() -> Fault.STAYS_PENDING);
     String refund = pendingRefund();
     shop.clock.database.execute("UPDATE refund SET back_ref = NULL");
-    Optional<String> request =
+    Optional<String> approvalId =
         runAsAnn(() -> dualControl.resolveRefund(refund, false, null, DECISION));
     shop.deliverWebhooks();
-    assertThat(approve(request).status()).isEqualTo(Approval.Status.FAILED);
+    assertThat(approve(approvalId).status()).isEqualTo(Approval.Status.FAILED);
   }
 
   @Test
   void aPaymentAppliedToAnotherOrderOrMarkedRefundedCountsInFull() {
     String other = shop.placeOrder(false);
-    String payment = receivePayment(paidOrder(), TestedShop.ORDER_TOTAL);
+    String payment = receivePaymentAndGetId(paidOrder(), TestedShop.ORDER_TOTAL);
     assertThat(resolve(payment, ResolutionAction.REFUND, null, false)).isPresent();
     assertThat(
             approve(resolve(payment, ResolutionAction.APPLY, other, false)).stake().amountMinor())
@@ -178,7 +177,7 @@ class ApprovalAmountTest {
   void applyingAPaymentToItsOwnOrderCountsOnlyTheDifference(long amount, boolean needsApproval) {
     String order = shop.placeOrder(false);
     assertThat(
-            resolve(receivePayment(order, amount), ResolutionAction.APPLY, order, true).isPresent())
+            resolve(receivePaymentAndGetId(order, amount), ResolutionAction.APPLY, order, true).isPresent())
         .isEqualTo(needsApproval);
   }
 
@@ -210,14 +209,14 @@ class ApprovalAmountTest {
   @Test
   void aRequestFailsWhenItsAmountAtRiskHasGrownAndCanBeMadeAgain() {
     String order = shop.placeOrder(false);
-    String payment = receivePayment(order, 700);
-    Optional<String> request = resolve(payment, ResolutionAction.APPLY, order, true);
+    String payment = receivePaymentAndGetId(order, 700);
+    Optional<String> approvalId = resolve(payment, ResolutionAction.APPLY, order, true);
     provider.refundByStaff(provider.payments.get(0).ref(), 399);
     shop.deliverWebhooks();
-    Optional<String> again = resolve(payment, ResolutionAction.APPLY, order, true);
-    assertThat(approve(request).status()).isEqualTo(Approval.Status.FAILED);
+    Optional<String> secondApprovalId = resolve(payment, ResolutionAction.APPLY, order, true);
+    assertThat(approve(approvalId).status()).isEqualTo(Approval.Status.FAILED);
     assertThat(shop.services.orderJson(order).getString("status")).isEqualTo("INVENTORY_RESERVED");
-    assertThat(approve(again).stake().amountMinor()).isEqualTo(999);
+    assertThat(approve(secondApprovalId).stake().amountMinor()).isEqualTo(999);
     assertThat(shop.services.orderJson(order).getString("status")).isEqualTo("PAID");
   }
 

@@ -64,7 +64,7 @@ class DualControlTest {
   }
 
   @BeforeDatabase
-  void wire(TestDatabase database) {
+  void createServices(TestDatabase database) {
     shop = new TestedOrders(database);
     TestedApprovalServices services = servicesWith("5 EUR", null);
     dualControl = services.dualControl();
@@ -85,8 +85,7 @@ class DualControlTest {
     return new PaymentFact("bank", Identifiers.next(), order, amount, "EUR");
   }
 
-  /** Returns the id of the payment. */
-  private String receivePayment(long amount) {
+  private String receivePaymentAndGetId(long amount) {
     PaymentFact fact = bankPayment(amount);
     shop.orders.markPaid(TenantScope.ALL, fact, new Arrival(Door.QUEUE, "delivery", "{}"));
     return shop.queryStrings("SELECT id FROM payment WHERE provider_ref = ?", fact.providerRef())
@@ -113,7 +112,7 @@ class DualControlTest {
 
   @Test
   void concurrentRequestsAndApprovalsRefundOnceAndAuditBothPeople() {
-    receivePayment(2000);
+    receivePaymentAndGetId(2000);
     List<Optional<String>> requests = threads.race(4, () -> refund(600, null));
     assertThat(Set.copyOf(requests)).hasSize(1);
     assertThat(refundAmounts()).isEmpty();
@@ -132,13 +131,13 @@ class DualControlTest {
   @CsvSource({"5 EUR,,300", ",4 EUR,200", "5 EUR,9 EUR,300", "5 USD,,0"})
   void thePreviewNamesTheLargestRefundThatNeedsNoApproval(
       String threshold, String dailyLimit, long allowanceMinor) {
-    receivePayment(2000);
+    receivePaymentAndGetId(2000);
     DualControl limited = servicesWith(threshold, dailyLimit).dualControl();
-    ApiClient clerk = operator(order, order, Roles.SUPPORT);
+    ApiClient supportOperator = operator(order, order, Roles.SUPPORT);
     LongPredicate needsApproval =
         minor ->
             runAs(
-                    clerk,
+                    supportOperator,
                     () ->
                         limited.refund(
                             order,
@@ -147,7 +146,7 @@ class DualControlTest {
                 .isPresent();
     long refundableMinor = needsApproval.test(200) ? 2000 : 1800;
 
-    assertThat(runAs(clerk, () -> limited.limitsFor(order)))
+    assertThat(runAs(supportOperator, () -> limited.limitsFor(order)))
         .contains(new DualControl.AmountLimits(refundableMinor, allowanceMinor));
     assertThat(needsApproval.test(allowanceMinor + 1)).isTrue();
     assertThat(allowanceMinor > 0 && needsApproval.test(allowanceMinor)).isFalse();
@@ -160,14 +159,14 @@ class DualControlTest {
                 () ->
                     dualControl.markPaid(new MarkOrderPaid(bankPayment(1), false, DECISION), true)))
         .isPresent();
-    receivePayment(2000);
+    receivePaymentAndGetId(2000);
 
-    Optional<String> request =
+    Optional<String> approvalId =
         submitForApprovalId(
             () -> dualControl.refund(order, new RefundOrder(1, "goodwill", "a", List.of()), true));
 
     assertThat(refundAmounts()).isEmpty();
-    assertThat(approve(BEN, request)).isEqualTo(Approval.Status.APPROVED);
+    assertThat(approve(BEN, approvalId)).isEqualTo(Approval.Status.APPROVED);
     assertThat(refundAmounts()).containsExactly("1");
   }
 
@@ -183,7 +182,7 @@ class DualControlTest {
                                 new MarkOrderPaid(bankPayment(250), false, DECISION)))))
         .filteredOn(Optional::isEmpty)
         .hasSize(2);
-    receivePayment(1500);
+    receivePaymentAndGetId(1500);
 
     threads.race(4, () -> refund(250, Identifiers.next()));
 
@@ -193,17 +192,17 @@ class DualControlTest {
   @ParameterizedTest
   @CsvSource({"ann,ann", "ben,ann", "Ann,other", "bootstrap,key:bootstrap"})
   void nobodyApprovesTheirOwnRequest(String name, String person) {
-    receivePayment(2000);
-    Optional<String> request = refund(600, "a");
+    receivePaymentAndGetId(2000);
+    Optional<String> approvalId = refund(600, "a");
 
-    assertThatThrownBy(() -> approve(operator(name, person, Roles.OPS), request))
+    assertThatThrownBy(() -> approve(operator(name, person, Roles.OPS), approvalId))
         .isInstanceOf(ProblemException.class);
     assertThat(refundAmounts()).isEmpty();
   }
 
   @Test
   void aRejectedOrNoLongerPossibleRequestMovesNoMoney() {
-    receivePayment(2000);
+    receivePaymentAndGetId(2000);
     List<Optional<String>> requests =
         Stream.of("a", "b", "c").map(reference -> refund(1500, reference)).toList();
     Supplier<Approval> rejection = () -> approvals.reject(requests.get(0).orElseThrow(), "no");
@@ -211,7 +210,7 @@ class DualControlTest {
         .isInstanceOf(ProblemException.class);
     runAs(BEN, rejection);
 
-    assertThat(requests.stream().map(request -> approve(BEN, request)))
+    assertThat(requests.stream().map(approvalId -> approve(BEN, approvalId)))
         .containsExactly(
             Approval.Status.REJECTED, Approval.Status.APPROVED, Approval.Status.FAILED);
     assertThat(
@@ -219,7 +218,7 @@ class DualControlTest {
                 "SELECT reason FROM audit_entry WHERE target = ?", requests.get(2).orElseThrow()))
         .anyMatch(reason -> reason.contains("Not carried out"));
     assertThat(List.of(refund(1500, "b"), refund(1500, "d")))
-        .as("a repeat, and too much")
+        .as("neither a repeated refund nor an excessive refund creates an approval request")
         .allMatch(Optional::isEmpty);
     assertThat(refundAmounts()).containsExactly("1500");
   }
@@ -230,7 +229,7 @@ class DualControlTest {
         BEN,
         submitForApprovalId(
             () -> dualControl.markPaid(new MarkOrderPaid(bankPayment(2000), false, DECISION))));
-    String unappliedId = receivePayment(1999);
+    String unappliedId = receivePaymentAndGetId(1999);
 
     approve(BEN, submitForApprovalId(() -> dualControl.refundUnapplied(unappliedId, DECISION)));
 
@@ -242,7 +241,7 @@ class DualControlTest {
   @Test
   void acceptingALargeShortfallNeedsApproval() {
     order = shop.placeOrder(shop.createProduct(20), 20, false);
-    String oneCentPayment = receivePayment(1);
+    String oneCentPayment = receivePaymentAndGetId(1);
 
     approve(
         BEN,
@@ -258,7 +257,7 @@ class DualControlTest {
 
   @Test
   void aRefundByAnotherPersonOrForAnotherReasonIsANewRequest() {
-    receivePayment(2000);
+    receivePaymentAndGetId(2000);
     RefundOrder same = new RefundOrder(600, "goodwill", null, List.of());
     RefundOrder other = new RefundOrder(600, "second parcel", null, List.of());
 

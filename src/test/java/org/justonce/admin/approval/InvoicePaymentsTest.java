@@ -74,7 +74,7 @@ class InvoicePaymentsTest {
   private String invoice;
 
   @BeforeDatabase
-  void wire(DataSource emptyDatabase) {
+  void createServices(DataSource emptyDatabase) {
     shop = new TestedShop(emptyDatabase);
     services =
         TestedApprovalServices.of(shop.services, shop.providers, shop.inquiries, "5 EUR", null);
@@ -82,6 +82,7 @@ class InvoicePaymentsTest {
 
   @BeforeEach
   void reset() {
+    // These are simulated payment providers. "of-globex" serves only the tenant "globex".
     shop.reset(List.of("plain", "of-globex"));
     bank = shop.genericAccounts.get("plain");
     invoice = shop.placeInvoice(PAYMENT_TERM);
@@ -92,14 +93,13 @@ class InvoicePaymentsTest {
     shop.close();
   }
 
-  /** Returns the id of the payment. */
-  private String receivePayment(String order, long amount) {
+  private String receivePaymentAndGetId(String order, long amount) {
     String ref = bank.receivePayment(new GenericAccount.Payment(Identifiers.next(), order, amount));
     shop.deliverWebhooks();
     return shop.services.queryStrings("SELECT id FROM payment WHERE provider_ref = ?", ref).get(0);
   }
 
-  private String state(String order) {
+  private String statusAndPaidAmount(String order) {
     JsonObject json = shop.services.orderJson(order);
     return json.getString("status")
         + " "
@@ -117,7 +117,7 @@ class InvoicePaymentsTest {
         .toList();
   }
 
-  private ChangeResult extend(String order, Duration dueIn, Duration expiresIn) {
+  private ChangeResult extendOrder(String order, Duration dueIn, Duration expiresIn) {
     Instant now = StoredInstant.now();
     return shop.services.deadlines.extend(
         TenantScope.of(TENANT),
@@ -137,6 +137,7 @@ class InvoicePaymentsTest {
         .isEqualTo(Approval.Status.APPROVED);
   }
 
+  /** Splits a payment among orders. Each share is the amount that one order gets. */
   private ResultOrApproval<ResolutionResult> split(String payment, PaymentShare... shares) {
     return services
         .dualControl()
@@ -148,17 +149,17 @@ class InvoicePaymentsTest {
 
   @Test
   void aPartlyPaidInvoiceBecomesOverdueAndALatePaymentSettlesIt() {
-    receivePayment(invoice, 800);
+    receivePaymentAndGetId(invoice, 800);
     shop.advanceTime(1, Duration.ofDays(29));
-    assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 800");
+    assertThat(statusAndPaidAmount(invoice)).isEqualTo("INVENTORY_RESERVED 800");
     assertThat(overdueOrderIds()).isEmpty();
 
     shop.advanceTime(3, Duration.ofDays(200));
-    assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 800 overdue");
+    assertThat(statusAndPaidAmount(invoice)).isEqualTo("INVENTORY_RESERVED 800 overdue");
     assertThat(overdueOrderIds()).containsExactly(invoice);
-    receivePayment(invoice, 500);
+    receivePaymentAndGetId(invoice, 500);
 
-    assertThat(state(invoice)).isEqualTo("PAID 1300");
+    assertThat(statusAndPaidAmount(invoice)).isEqualTo("PAID 1300");
     assertThat(overdueOrderIds()).isEmpty();
     assertThat(shop.services.eventTypes(invoice))
         .containsExactly("order.placed", "order.overdue", "order.paid");
@@ -166,7 +167,7 @@ class InvoicePaymentsTest {
 
   @Test
   void anInvoicePaidInTimeIsNeverOverdue() {
-    receivePayment(invoice, 1300);
+    receivePaymentAndGetId(invoice, 1300);
 
     shop.advanceTime(2, PAYMENT_TERM);
 
@@ -174,32 +175,32 @@ class InvoicePaymentsTest {
   }
 
   @Test
-  void anExtensionMovesEitherDateAndEachDueDateIsAnnouncedOnce() {
+  void anExtensionMovesTheDueOrExpiryDateAndEachMissedDueDateEmitsOneEvent() {
     shop.advanceTime(2, PAYMENT_TERM);
-    extend(invoice, PAYMENT_TERM, PAYMENT_TERM.multipliedBy(3));
-    assertThat(state(invoice)).isEqualTo("INVENTORY_RESERVED 0");
+    extendOrder(invoice, PAYMENT_TERM, PAYMENT_TERM.multipliedBy(3));
+    assertThat(statusAndPaidAmount(invoice)).isEqualTo("INVENTORY_RESERVED 0");
 
     shop.advanceTime(2, PAYMENT_TERM.plusDays(1));
-    assertThat(extend(invoice, PAYMENT_TERM.multipliedBy(2), null))
+    assertThat(extendOrder(invoice, PAYMENT_TERM.multipliedBy(2), null))
         .isInstanceOf(ChangeResult.Invalid.class);
     shop.advanceTime(1, PAYMENT_TERM);
 
     assertThat(shop.services.eventTypes(invoice))
         .containsExactly("order.placed", "order.overdue", "order.overdue", "order.expired");
-    assertThat(extend(invoice, null, PAYMENT_TERM)).isInstanceOf(ChangeResult.Refused.class);
+    assertThat(extendOrder(invoice, null, PAYMENT_TERM)).isInstanceOf(ChangeResult.Refused.class);
   }
 
   @Test
   void anOrderWithStockIsExtendedOnlyWithinTheReservationLimitAndHasNoDueDate() {
     String stockOrder = shop.placeOrder(false);
-    assertThat(extend(stockOrder, null, Duration.ofDays(10)))
+    assertThat(extendOrder(stockOrder, null, Duration.ofDays(10)))
         .isInstanceOf(ChangeResult.Changed.class);
     shop.advanceTime(1, Duration.ofDays(9));
 
-    assertThat(state(stockOrder)).isEqualTo("INVENTORY_RESERVED 0");
-    assertThat(extend(stockOrder, null, Duration.ofDays(6)))
+    assertThat(statusAndPaidAmount(stockOrder)).isEqualTo("INVENTORY_RESERVED 0");
+    assertThat(extendOrder(stockOrder, null, Duration.ofDays(6)))
         .isInstanceOf(ChangeResult.Invalid.class);
-    assertThat(extend(stockOrder, Duration.ofHours(1), null))
+    assertThat(extendOrder(stockOrder, Duration.ofHours(1), null))
         .isInstanceOf(ChangeResult.Invalid.class);
     String withStock =
         "{'currency':'EUR','dueAt':'2020-01-01T00:00:00Z','lines':[{'sku':'%s','quantity':1}]}"
@@ -212,11 +213,11 @@ class InvoicePaymentsTest {
 
   @Test
   void cancellingAnInvoiceNeedsApprovalAndUnappliesItsPartialPayments() {
-    receivePayment(invoice, 300);
+    receivePaymentAndGetId(invoice, 300);
 
     approve(1300, () -> services.dualControl().cancel(invoice, DECISION));
 
-    assertThat(state(invoice)).isEqualTo("CANCELLED 0");
+    assertThat(statusAndPaidAmount(invoice)).isEqualTo("CANCELLED 0");
     assertThat(shop.services.queryStrings("SELECT reason FROM payment WHERE status = 'UNAPPLIED'"))
         .containsExactly("order-cancelled");
     assertThat(
@@ -234,7 +235,7 @@ class InvoicePaymentsTest {
         approvalMinor,
         () -> services.dualControl().markPaid(new MarkOrderPaid(fact, true, DECISION)));
 
-    assertThat(state(invoice)).isEqualTo("PAID " + amount);
+    assertThat(statusAndPaidAmount(invoice)).isEqualTo("PAID " + amount);
     assertThat(
             shop.services.queryStrings(
                 "SELECT amount_minor FROM order_note WHERE type = 'difference-accepted'"))
@@ -258,14 +259,14 @@ class InvoicePaymentsTest {
         .isEmpty();
     shop.advanceTime(1, Duration.ofSeconds(5));
 
-    assertThat(List.of(state(invoice), state(other))).containsExactly("PAID 799", "PAID 1300");
+    assertThat(List.of(statusAndPaidAmount(invoice), statusAndPaidAmount(other))).containsExactly("PAID 799", "PAID 1300");
   }
 
   @Test
   void oneTransferPaysThreeInvoicesOnceAndItsRemainderStaysUnapplied() {
     String second = shop.placeInvoice(PAYMENT_TERM);
     String third = shop.placeInvoice(PAYMENT_TERM);
-    String transfer = receivePayment("INV-1 INV-2 INV-3", 3500);
+    String transfer = receivePaymentAndGetId("INV-1 INV-2 INV-3", 3500);
     PaymentShare[] shares = {
       new PaymentShare(invoice, 1300, false),
       new PaymentShare(second, 1274, true),
@@ -279,7 +280,7 @@ class InvoicePaymentsTest {
     assertThat(runAs(ANN, () -> split(transfer, shares)).result().orElseThrow())
         .isInstanceOfSatisfying(
             ResolutionResult.Resolved.class, again -> assertThat(again.alreadyResolved()).isTrue());
-    assertThat(Stream.of(invoice, second, third).map(this::state))
+    assertThat(Stream.of(invoice, second, third).map(this::statusAndPaidAmount))
         .containsExactly("PAID 1300", "PAID 1274", "INVENTORY_RESERVED 700");
     assertThat(
             shop.services.queryStrings(
@@ -301,7 +302,7 @@ class InvoicePaymentsTest {
   void sharesThatExceedThePaymentOrFitNoOrderChangeNothing(
       long first, long second, String problem) {
     String other = second == 0 ? "unknown" : shop.placeInvoice(PAYMENT_TERM);
-    String transfer = receivePayment("INV-1", 2000);
+    String transfer = receivePaymentAndGetId("INV-1", 2000);
 
     ResultOrApproval<ResolutionResult> result =
         runAs(
@@ -321,7 +322,7 @@ class InvoicePaymentsTest {
 
   @Test
   void onlyOneOfSeveralConcurrentSplitsSucceeds() {
-    String transfer = receivePayment("INV-1", 2000);
+    String transfer = receivePaymentAndGetId("INV-1", 2000);
 
     try (Rivals callers = new Rivals()) {
       assertThat(
@@ -341,7 +342,7 @@ class InvoicePaymentsTest {
   @CsvSource({"1300,500,800", "1500,200,1300", "1500,700,800"})
   void aBankRefundOfASplitTransferReducesTheRemainderBeforeTheShares(
       long amount, long refundedMinor, long refundableMinor) {
-    String transfer = receivePayment("INV-1", amount);
+    String transfer = receivePaymentAndGetId("INV-1", amount);
     shop.services.splits.split(transfer, List.of(new PaymentShare(invoice, 1300, false)), DECISION);
 
     bank.refundByStaff(bank.payments.get(0).ref(), refundedMinor);
@@ -365,7 +366,7 @@ class InvoicePaymentsTest {
   void aPaymentWithoutAnOrderBelongsToItsProvidersOnlyTenant(
       String provider, String tenant, boolean isVisible) {
     bank = shop.genericAccounts.get(provider);
-    String payment = receivePayment("INV-2027-1", 400);
+    String payment = receivePaymentAndGetId("INV-2027-1", 400);
     shop.services.unappliedPayments.refund(payment, DECISION);
     TenantScope scope = TenantScope.of(tenant);
     Transactions transactions = shop.services.transactions;

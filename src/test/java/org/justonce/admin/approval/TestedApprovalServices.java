@@ -15,12 +15,12 @@ public record TestedApprovalServices(
 
   /** Wires the services. Threshold and daily limit are values such as {@code 5 EUR}, or null. */
   public static TestedApprovalServices of(
-      TestedOrders shop,
+      TestedOrders orderServices,
       PaymentProviders providers,
-      OnDemandLookups inquiries,
+      OnDemandLookups providerLookups,
       String threshold,
       String dailyLimit) {
-    Transactions transactions = shop.transactions;
+    Transactions transactions = orderServices.transactions;
     ApprovalStore store =
         transactions.proxyOf(ApprovalStore.class, new ApprovalStore(transactions.database));
     ApprovalGate gate =
@@ -34,24 +34,24 @@ public record TestedApprovalServices(
                 TestedAudit.on(transactions)));
     MoneyActions actions =
         new MoneyActions(
-            shop.risks,
-            shop.orders,
-            shop.captures,
-            shop.refunds,
-            shop.refundOutcomes,
-            shop.unappliedPayments,
-            shop.resolutions,
-            shop.splits);
+            orderServices.risks,
+            orderServices.orders,
+            orderServices.captures,
+            orderServices.refunds,
+            orderServices.refundOutcomes,
+            orderServices.unappliedPayments,
+            orderServices.resolutions,
+            orderServices.splits);
     DualControl dualControl =
         transactions.proxyOf(
             DualControl.class,
             new DualControl(
                 gate,
-                shop.risks,
+                orderServices.risks,
                 actions,
-                shop.paymentQueries,
+                orderServices.paymentQueries,
                 providers,
-                inquiries,
+                providerLookups,
                 new Ownership(transactions.database)));
     return new TestedApprovalServices(
         dualControl,

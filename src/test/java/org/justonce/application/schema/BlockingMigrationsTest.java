@@ -116,20 +116,20 @@ class BlockingMigrationsTest {
   private static List<String> blockingStatements(String migration) throws SQLException {
     MigrationScript script =
         MigrationScript.fromSource(migration, SchemaUpgrade.placeholders(postgres()));
-    List<String> all = script.statements();
+    List<String> statements = script.statements();
     if (!script.concurrentIndexes().isEmpty()) {
-      return all.stream().filter(sql -> !sql.contains(" CONCURRENTLY ")).toList();
+      return statements.stream().filter(sql -> !sql.contains(" CONCURRENTLY ")).toList();
     }
-    List<String> newTables = all.stream().flatMap(sql -> table(NEW_TABLE, sql)).toList();
+    List<String> newTables = statements.stream().flatMap(sql -> table(NEW_TABLE, sql)).toList();
     List<String> onOldTables =
-        all.stream()
+        statements.stream()
             .filter(
                 sql -> !NEW_TABLE.matcher(sql).matches() && !INSERT_VALUES.matcher(sql).matches())
             .filter(sql -> table(ALTERED_TABLE, sql).noneMatch(newTables::contains))
             .toList();
     boolean takesLock =
         onOldTables.stream().anyMatch(TABLE_SCAN.asMatchPredicate().negate())
-            || all.stream().anyMatch(sql -> sql.matches("(?i).* REFERENCES .*"));
+            || statements.stream().anyMatch(sql -> sql.matches("(?i).* REFERENCES .*"));
     return onOldTables.stream()
         .filter(sql -> !CATALOG_CHANGE.matcher(outline(sql)).matches())
         .filter(sql -> takesLock || !TABLE_SCAN.matcher(sql).matches())

@@ -28,7 +28,7 @@ class OnlineMigrationTest {
   private static final String WAITING_BUILDS =
       " FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query LIKE 'CREATE%CONCURRENTLY%'";
 
-  @AutoClose private final Rivals nodes = new Rivals();
+  @AutoClose private final Rivals nodeThreads = new Rivals();
   private PGSimpleDataSource database;
 
   @BeforeEach
@@ -43,8 +43,8 @@ class OnlineMigrationTest {
         .load();
   }
 
-  private Future<Boolean> start(Flyway migrations) {
-    return nodes.start(
+  private Future<Boolean> startMigration(Flyway migrations) {
+    return nodeThreads.start(
         () -> {
           SchemaUpgrade.apply(migrations);
           return true;
@@ -61,7 +61,7 @@ class OnlineMigrationTest {
   }
 
   /** Opens a transaction that holds a writer's lock, so that an index build waits for it. */
-  private Connection writerOf(String table) throws SQLException {
+  private Connection openWriteTransaction(String table) throws SQLException {
     Connection writer = database.getConnection();
     writer.setAutoCommit(false);
     try (Statement statement = writer.createStatement()) {
@@ -72,28 +72,28 @@ class OnlineMigrationTest {
   }
 
   private void awaitBlockedIndexBuild(String condition) {
-    await("a build that waits").until(() -> sql("SELECT pid" + WAITING_BUILDS + condition) != null);
+    await("an index build waits for a lock").until(() -> sql("SELECT pid" + WAITING_BUILDS + condition) != null);
   }
 
-  private String indexes() throws SQLException {
+  private String indexNamesAndValidity() throws SQLException {
     return sql(
         """
         SELECT string_agg(indexrelid::regclass || ' ' || indisvalid, ', ' ORDER BY indexrelid)
         FROM pg_index WHERE indrelid = 'item'::regclass""");
   }
 
-  private String history() throws SQLException {
+  private String versionsAndSuccess() throws SQLException {
     return sql("SELECT string_agg(version || ' ' || success, ', ' ORDER BY version) FROM history");
   }
 
   @Test
   void anIndexBuildBlocksASecondNodeButNoWriter() throws Exception {
     flywayUpTo("1").migrate();
-    try (Connection writer = writerOf("item")) {
-      Future<Boolean> first = start(flywayUpTo("2"));
+    try (Connection writer = openWriteTransaction("item")) {
+      Future<Boolean> first = startMigration(flywayUpTo("2"));
       awaitBlockedIndexBuild("");
-      Future<Boolean> second = start(flywayUpTo("2"));
-      await("the second node")
+      Future<Boolean> second = startMigration(flywayUpTo("2"));
+      await("the second node waits for Flyway's lock")
           .until(
               () ->
                   sql(
@@ -103,27 +103,27 @@ class OnlineMigrationTest {
       writer.commit();
       assertThat(Rivals.result(first) && Rivals.result(second)).isTrue();
     }
-    assertThat(indexes()).isEqualTo("item_name true, item_id true");
-    assertThat(history()).isEqualTo("1 true, 2 true");
+    assertThat(indexNamesAndValidity()).isEqualTo("item_name true, item_id true");
+    assertThat(versionsAndSuccess()).isEqualTo("1 true, 2 true");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"pg_cancel_backend", "pg_terminate_backend"})
   void theNextStartRepairsAnInterruptedBuild(String interrupt) throws Exception {
     flywayUpTo("1").migrate();
-    try (Connection writer = writerOf("item")) {
-      Future<Boolean> first = start(flywayUpTo("2"));
+    try (Connection writer = openWriteTransaction("item")) {
+      Future<Boolean> first = startMigration(flywayUpTo("2"));
       awaitBlockedIndexBuild("");
       sql("SELECT " + interrupt + "(pid)" + WAITING_BUILDS);
       assertThatThrownBy(() -> Rivals.result(first)).hasStackTraceContaining("due to");
       writer.commit();
     }
-    assertThat(indexes()).isEqualTo("item_name false");
-    assertThat(history()).isEqualTo("1 true");
+    assertThat(indexNamesAndValidity()).isEqualTo("item_name false");
+    assertThat(versionsAndSuccess()).isEqualTo("1 true");
 
     SchemaUpgrade.apply(flywayUpTo("2"));
-    assertThat(indexes()).isEqualTo("item_name true, item_id true");
-    assertThat(history()).isEqualTo("1 true, 2 true");
+    assertThat(indexNamesAndValidity()).isEqualTo("item_name true, item_id true");
+    assertThat(versionsAndSuccess()).isEqualTo("1 true, 2 true");
   }
 
   @Test
@@ -135,7 +135,7 @@ class OnlineMigrationTest {
     sql("DELETE FROM item WHERE name = 'again'");
 
     SchemaUpgrade.apply(flywayUpTo("2"));
-    assertThat(indexes()).isEqualTo("item_name true, item_id true");
+    assertThat(indexNamesAndValidity()).isEqualTo("item_name true, item_id true");
     assertThat(sql("SELECT 'item_name'::regclass::oid")).isEqualTo(finishedIndexOid);
   }
 
@@ -145,8 +145,8 @@ class OnlineMigrationTest {
         .target("38")
         .load()
         .migrate();
-    try (Connection writer = writerOf("order_line")) {
-      Future<Boolean> node = start(SchemaMigration.schema(database));
+    try (Connection writer = openWriteTransaction("order_line")) {
+      Future<Boolean> node = startMigration(SchemaMigration.schema(database));
       awaitBlockedIndexBuild(" AND query LIKE '%order_line_product%'");
       sql("DELETE FROM order_line");
       writer.commit();
@@ -165,7 +165,7 @@ class OnlineMigrationTest {
     try {
       sql("ALTER SYSTEM SET autovacuum_naptime = 1");
       sql("SELECT pg_reload_conf()");
-      await("autovacuum")
+      await("autovacuum runs on the table")
           .until(
               () ->
                   sql(
@@ -175,8 +175,8 @@ class OnlineMigrationTest {
       sql("ALTER SYSTEM RESET autovacuum_naptime");
       sql("SELECT pg_reload_conf()");
     }
-    assertThat(Rivals.result(start(flywayUpTo("3")))).isTrue();
-    assertThat(history()).endsWith("3 true");
+    assertThat(Rivals.result(startMigration(flywayUpTo("3")))).isTrue();
+    assertThat(versionsAndSuccess()).endsWith("3 true");
   }
 
   @Test
@@ -225,12 +225,12 @@ class OnlineMigrationTest {
     database.setOptions(
         "-c lock_timeout=3s -c statement_timeout=3s -c transaction_timeout=3s -c idle_in_transaction_session_timeout=3s");
     Future<Boolean> node;
-    try (Connection writer = writerOf("item")) {
-      node = start(flywayUpTo("4"));
+    try (Connection writer = openWriteTransaction("item")) {
+      node = startMigration(flywayUpTo("4"));
       awaitBlockedIndexBuild(" AND query_start < now() - interval '3.5 s'");
       writer.commit();
     }
     assertThat(Rivals.result(node)).isTrue();
-    assertThat(history()).isEqualTo("1 true, 2 true, 3 true, 4 true");
+    assertThat(versionsAndSuccess()).isEqualTo("1 true, 2 true, 3 true, 4 true");
   }
 }

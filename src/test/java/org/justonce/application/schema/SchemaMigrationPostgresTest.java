@@ -46,7 +46,7 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
 
   /** The lock stands for a long transaction on a node that is not upgraded yet. */
   @Test
-  void aTableThatIsInUseIsWaitedFor(DataSource dataSource) throws Exception {
+  void startupWaitsForALockedTable(DataSource dataSource) throws Exception {
     SchemaMigration.migrate(dataSource, false);
     ((PGSimpleDataSource) dataSource).setOptions("-c lock_timeout=1s -c timezone=UTC");
     try (EntityManagerFactory unit = TestDatabase.persistenceUnit(dataSource);
@@ -59,8 +59,8 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
       SchemaMigration migration =
           new SchemaMigration(dataSource, entityManager, Duration.ofMinutes(1));
       Future<Boolean> startup = threads.start(Executors.callable(migration::prepare, true));
-      await("it waits for the table").until(() -> hasLockWaiter(statement));
-      await("its time is over").until(() -> !hasLockWaiter(statement));
+      await("the migration is blocked").until(() -> hasLockWaiter(statement));
+      await("the migration's lock wait times out").until(() -> !hasLockWaiter(statement));
       lockHolder.rollback();
       assertThat(Rivals.result(startup)).isTrue();
     }
@@ -94,10 +94,10 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
       SchemaMigration migration = new SchemaMigration(dataSource, entityManager, Duration.ZERO);
       Future<Boolean> startup = threads.start(Executors.callable(migration::prepare, true));
       for (int attempt = 0; attempt < 3; attempt++) {
-        await("it waits for the table").pollInterval(FAST_POLL).until(() -> hasLockWaiter(dump));
+        await("the migration is blocked").pollInterval(FAST_POLL).until(() -> hasLockWaiter(dump));
         assertThatCode(() -> write.execute("DELETE FROM customer_order"))
             .doesNotThrowAnyException();
-        await("writers have a pause").pollInterval(FAST_POLL).until(() -> !hasLockWaiter(dump));
+        await("the migration backs off").pollInterval(FAST_POLL).until(() -> !hasLockWaiter(dump));
       }
       assertThat(startup).isNotDone();
       assertThat(logRecords)
