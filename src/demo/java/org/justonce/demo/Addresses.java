@@ -3,11 +3,11 @@ package org.justonce.demo;
 import java.net.URI;
 import java.util.Map;
 
-/** The addresses that the demo connects to. The defaults match {@code liberty:run}. */
+/** The addresses of the demo's server, payment provider and JMS broker. */
 record Addresses(
     URI server, URI provider, String brokerUrl, String brokerUser, String brokerPassword) {
 
-  /** Reads the same environment variables as the examples in the manual. */
+  /** Reads environment variables. The defaults match the server of {@code liberty:run}. */
   static Addresses of(Map<String, String> environment) {
     return new Addresses(
         loopback(environment, "JUSTONCE_HTTP_PORT", "9080"),

@@ -20,7 +20,7 @@ final class Api {
   private static final String OPERATOR_API_KEY = "demo-key-ops";
   private static final Pattern NEXT_PAGE = Pattern.compile("<([^>]+)>; rel=\"next\"");
 
-  /** The timeout is long, because a hidden retry would be reported as a duplicate. */
+  /** The timeout is long, since the demo would count an automatic retry as an extra duplicate. */
   private final JustonceClient client =
       JustonceClient.builder().deadline(Wait.TIMEOUT).tryTimeout(Wait.TIMEOUT).build();
 

@@ -54,7 +54,10 @@ final class CardProvider implements AutoCloseable {
     }
   }
 
-  /** Pays as the customer would. Each call makes the provider send the same webhook again. */
+  /**
+   * Pays as the customer would, and returns whether the provider's webhook took effect or was a
+   * duplicate. Each call sends the same webhook again.
+   */
   Disposition payAndDeliverWebhook(String paymentId) {
     String[] statusAndBody = get("/pay/" + paymentId).text().strip().split(" ", 2);
     if (!statusAndBody[0].equals("200")) {

@@ -67,6 +67,7 @@ final class ExpectedTotals {
     paidByTransferMinor += amountMinor;
   }
 
+  /** Expects money that arrives but pays no order, and so waits for an operator. */
   void expectUnapplied(long amountMinor) {
     unappliedMinor += amountMinor;
   }

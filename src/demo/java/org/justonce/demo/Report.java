@@ -26,9 +26,10 @@ final class Report {
   }
 
   /**
-   * Prints how many copies of a request took effect, and which layers stopped the others.
+   * Prints how many copies of a request took effect, and which deduplication layers (API, domain
+   * or message) stopped the others.
    *
-   * @param expected the expected dispositions in any order, since copies may be sent concurrently
+   * @param expected the outcome of each copy, in any order, since copies may be sent concurrently
    */
   void printStep(
       String reference, String description, List<Disposition> actual, Disposition... expected) {

@@ -29,7 +29,7 @@ record Response(int status, boolean isReplay, String text) {
     return json().getJsonArray("items").getValuesAs(JsonObject.class);
   }
 
-  /** The status is 201 for a new effect, and 200 if the domain layer recognized a duplicate. */
+  /** Tells a new effect (201) from a duplicate by idempotency key (API) or reference (DOMAIN). */
   Disposition disposition() {
     if (isReplay) {
       return Disposition.API;

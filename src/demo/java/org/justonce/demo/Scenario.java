@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 /**
  * The demo's script: a coffee roaster's orders, payments and refunds, sent with duplicates. Each
  * step reports the server's responses, and adds its intended effect to the {@link ExpectedTotals}.
+ * A request takes EFFECT, or is stopped as a duplicate by its idempotency key (API), its message id
+ * (MESSAGE) or its business reference (DOMAIN).
  */
 final class Scenario {
 
@@ -45,11 +47,11 @@ final class Scenario {
     totals.recordInitialStock();
     report.printHeader();
     retriedOrderAndRepeatedWebhook("W-" + (firstNumber + 1));
-    doubleClickAndTwoChannels("W-" + (firstNumber + 2));
+    doubleClickAndPaymentReportedTwice("W-" + (firstNumber + 2));
     wholesaleOrderByJms("PO-" + (firstNumber + 3));
     underpaidInvoice("INV-" + (firstNumber + 4));
     // Otherwise the server would keep polling the provider, which stops with the demo.
-    cardOrderIds.forEach(this::awaitReconciliation);
+    cardOrderIds.forEach(this::awaitPaymentAttemptsEnded);
   }
 
   /** Restocks the products, and returns how often the demo has now run on this server. */
@@ -100,7 +102,7 @@ final class Scenario {
     totals.expectSold(3);
   }
 
-  private void doubleClickAndTwoChannels(String reference) {
+  private void doubleClickAndPaymentReportedTwice(String reference) {
     String key = newId();
     String body = webOrder(reference, "ben@example.org", ESPRESSO.line(1), KETTLE.line(1));
     CompletableFuture<Response> secondClick =
@@ -167,7 +169,7 @@ final class Scenario {
             .formatted(ExpectedTotals.TENANT, reference, ESPRESSO.line(12));
     Response firstReply = broker.placeOrder(id, body);
     Response secondReply = broker.placeOrder(id, body);
-    // Only the inbox repeats a 201; the domain layer would reply with 200.
+    // A duplicate message id gets the first reply (201) again; a duplicate reference gets 200.
     Disposition resendResult = secondReply.equals(firstReply) ? MESSAGE : secondReply.disposition();
     report.printStep(
         reference,
@@ -189,7 +191,7 @@ final class Scenario {
     totals.expectSold(12);
   }
 
-  /** An underpayment is stored once as an unapplied payment, despite the duplicate. */
+  /** An underpayment that is sent twice is stored once, as "unapplied": it pays no order. */
   private void underpaidInvoice(String reference) {
     Response invoice =
         api.post(
@@ -264,7 +266,7 @@ final class Scenario {
     };
   }
 
-  private void awaitReconciliation(String orderId) {
+  private void awaitPaymentAttemptsEnded(String orderId) {
     Wait.until(
         "the server to look a payment up at its provider",
         () ->

@@ -1,9 +1,8 @@
 package org.justonce.endpoint;
 
 /**
- * A webhook delivery that this node has claimed for one attempt, with the data to send it.
- *
- * @param delivery the state of the delivery before the claim
+ * A webhook delivery that this node has claimed (leased) for one attempt, with the data to send it.
+ * The {@code delivery} shows the state before the claim.
  */
 record ClaimedDelivery(
     String endpointId, String url, Secrets secrets, EndpointHeaders headers, Delivery delivery) {

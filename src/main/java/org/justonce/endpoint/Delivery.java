@@ -12,7 +12,7 @@ import org.justonce.application.json.NullableText;
  * The delivery of one event to one webhook endpoint.
  *
  * @param stream the id of the event's order; for a test event, the id of the event
- * @param payload the body that is sent
+ * @param sequence the position of the event among its order's events, from 1
  * @param tries the number of attempts started since the event was last queued
  * @param dueAt the earliest time of the next attempt
  * @param waitingSince when the event was queued; null once the delivery has ended

@@ -29,7 +29,7 @@ public class DeliveryJob {
   /** These threads, plus one for failing endpoints, limit the dispatcher's database connections. */
   private static final int DATABASE_THREADS = 3;
 
-  private static final Metadata ATTEMPTS =
+  private static final Metadata ATTEMPT_METRIC =
       Metadata.builder()
           .withName("justonce_endpoint_tries")
           .withDescription("Tries of this node to send an event to a webhook endpoint.")
@@ -47,10 +47,10 @@ public class DeliveryJob {
 
   void schedule(@Observes JobSchedule jobs) {
     DeliveryRules rules = settings.rules();
-    ScheduledThreadPoolExecutor deadlines =
+    ScheduledThreadPoolExecutor timeoutTimer =
         registerForStop(new ScheduledThreadPoolExecutor(1, jobs.threads()));
-    deadlines.setRemoveOnCancelPolicy(true);
-    client = new EndpointClient(settings.targetPolicy(), rules.timeout(), deadlines, proxy);
+    timeoutTimer.setRemoveOnCancelPolicy(true);
+    client = new EndpointClient(settings.targetPolicy(), rules.timeout(), timeoutTimer, proxy);
     Stream.of("taken", "refused", "unanswered").forEach(this::counter);
     dispatcher =
         new Dispatcher(
@@ -90,7 +90,7 @@ public class DeliveryJob {
   }
 
   private LongConsumer counter(String outcome) {
-    return meters.counter(ATTEMPTS, new Tag("outcome", outcome));
+    return meters.counter(ATTEMPT_METRIC, new Tag("outcome", outcome));
   }
 
   private void stop() {

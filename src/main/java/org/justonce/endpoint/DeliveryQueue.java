@@ -11,7 +11,9 @@ import org.justonce.platform.Database;
 import org.justonce.platform.SqlQuery;
 
 /**
- * The queue of deliveries to one webhook endpoint, in the table {@code webhook_delivery}.
+ * The queue of deliveries to one webhook endpoint, in the table {@code webhook_delivery}. A
+ * delivery's "stream" is its order id. Its state is NEW (ready), TRIED (being sent, or in backoff)
+ * or BEHIND (blocked by an earlier event of its order) until it ends.
  *
  * <p>Transaction: mandatory, and it must have locked the endpoint. Only {@link Subscribers} adds
  * rows without that lock.

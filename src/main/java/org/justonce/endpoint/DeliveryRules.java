@@ -19,13 +19,13 @@ record DeliveryRules(
   /** An endpoint is down after this many consecutive failures, if the last suggests an outage. */
   private static final int OUTAGE_THRESHOLD = 8;
 
-  /** The threshold after other failures. It is high, as just one event type may be rejected. */
+  /** The same limit for other failures. It is high, as the endpoint may accept other events. */
   private static final int REJECTION_THRESHOLD = 1000;
 
   private static final Duration MAX_ENDPOINT_BACKOFF = Duration.ofSeconds(30);
   private static final Duration TIME_TO_RECORD_ATTEMPT = Duration.ofSeconds(10);
 
-  /** How long other nodes leave an event alone that this node is sending. */
+  /** How long an event is reserved for the node that sends it, before another node may retry. */
   Duration claimDuration() {
     return timeout.plus(TIME_TO_RECORD_ATTEMPT);
   }

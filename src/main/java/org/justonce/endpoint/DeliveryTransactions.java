@@ -15,7 +15,7 @@ import org.justonce.platform.Log;
 
 /**
  * The database transactions of webhook delivery. One transaction per endpoint records its finished
- * attempts and claims its next deliveries.
+ * attempts and claims (leases to this node) its next deliveries.
  *
  * <p>An event is claimed only if no earlier event of its order is pending, so events stay in
  * sequence across nodes. The claim of a crashed node expires by the database's clock.
@@ -160,7 +160,10 @@ class DeliveryTransactions {
         Collections.max(List.of(rules.eventBackoff(attemptNumber), result.attempt().retryAfter())));
   }
 
-  /** Claims retries, then new events: newest first when down, in case only older events fail. */
+  /**
+   * Claims retries, then new events. An endpoint that is down gets its newest event first, in case
+   * only the older events fail.
+   */
   private static List<Delivery> claim(
       DeliveryQueue queue, DeliveryWindow window, boolean isDown, DeliveryRules rules) {
     List<Delivery> claimed = new ArrayList<>();

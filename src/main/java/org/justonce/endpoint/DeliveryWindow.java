@@ -11,13 +11,13 @@ package org.justonce.endpoint;
 record DeliveryWindow(int size, int running, int runningRetries) {
 
   /** The window size while an endpoint is down: one retry and one new event. */
-  private static final int PROBES = 2;
+  private static final int SIZE_WHILE_DOWN = 2;
 
   int freeSlots(boolean isDown) {
-    return Math.max(0, (isDown ? PROBES : size) - running);
+    return Math.max(0, (isDown ? SIZE_WHILE_DOWN : size) - running);
   }
 
   int freeRetrySlots(boolean isDown) {
-    return Math.max(0, Math.min(freeSlots(isDown), (isDown ? PROBES : size) / 2 - runningRetries));
+    return Math.max(0, Math.min(freeSlots(isDown), (isDown ? SIZE_WHILE_DOWN : size) / 2 - runningRetries));
   }
 }

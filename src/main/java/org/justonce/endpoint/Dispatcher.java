@@ -24,7 +24,7 @@ final class Dispatcher {
 
   private static final Log LOG = Log.of(Dispatcher.class);
 
-  /** A lane's initial concurrency limit. Successes raise the limit, and failures lower it again. */
+  /** A lane's window is its concurrency limit. Successes raise it, and failures lower it again. */
   private static final int INITIAL_WINDOW = 4;
 
   /** With this many requests in flight, each lane gets the lowest limit, to save resources. */
@@ -40,7 +40,7 @@ final class Dispatcher {
     RUNNING
   }
 
-  /** Runs a turn; see {@link DeliveryTransactions#recordAndClaim}. */
+  /** Runs one turn, which stores finished attempts and reserves the next deliveries to send. */
   interface Turns {
     Optional<List<ClaimedDelivery>> recordAndClaim(
         String endpointId, List<ClaimedDelivery.Result> results, DeliveryWindow capacity);
@@ -55,7 +55,7 @@ final class Dispatcher {
   private final int maxWindow;
   private final Map<String, Lane> lanes = new HashMap<>();
   private final AtomicInteger requestsInFlight = new AtomicInteger();
-  private final AtomicBoolean isStoreFailing = new AtomicBoolean();
+  private final AtomicBoolean isDatabaseFailing = new AtomicBoolean();
 
   /** The client must not throw, and {@code threads} must provide a thread for each request. */
   Dispatcher(
@@ -152,9 +152,9 @@ final class Dispatcher {
             .recordAndClaim(endpointId, toRecord, capacity)
             .ifPresentOrElse(
                 claimed -> startRequests(toRecord.size(), claimed), () -> deferToNextPoll(false));
-        isStoreFailing.set(false);
+        isDatabaseFailing.set(false);
       } catch (RuntimeException | Error e) {
-        if (!isStoreFailing.getAndSet(true)) {
+        if (!isDatabaseFailing.getAndSet(true)) {
           LOG.warn("Deliveries to webhook endpoint " + endpointId + " failed; retrying", e);
         }
         deferToNextPoll(true);

@@ -26,8 +26,8 @@ public record EndpointChange(
    *
    * @throws ProblemException 422 {@code validation-failed}
    */
-  static EndpointChange parseCreation(RequestDocument document, TargetPolicy targets) {
-    String url = url(document, targets);
+  static EndpointChange parseCreation(RequestDocument document, TargetPolicy urlPolicy) {
+    String url = url(document, urlPolicy);
     List<String> events = document.has("events") ? events(document) : WebhookEventQueue.TYPES;
     return requireValid(document, new EndpointChange(url, events, true, headers(document)));
   }
@@ -37,11 +37,11 @@ public record EndpointChange(
    *
    * @throws ProblemException 422 {@code validation-failed}
    */
-  static EndpointChange parseUpdate(RequestDocument document, TargetPolicy targets) {
+  static EndpointChange parseUpdate(RequestDocument document, TargetPolicy urlPolicy) {
     return requireValid(
         document,
         new EndpointChange(
-            document.has("url") ? url(document, targets) : null,
+            document.has("url") ? url(document, urlPolicy) : null,
             document.has("events") ? events(document) : null,
             document.has("enabled") ? document.truth("enabled") : null,
             headers(document)));
@@ -53,10 +53,10 @@ public record EndpointChange(
     return change;
   }
 
-  private static String url(RequestDocument document, TargetPolicy targets) {
+  private static String url(RequestDocument document, TargetPolicy urlPolicy) {
     String url = document.text("url");
     if (document.errors().isEmpty()) {
-      targets.validateUrl(url).ifPresent(message -> document.note("url", "form", message));
+      urlPolicy.validateUrl(url).ifPresent(message -> document.note("url", "form", message));
     }
     return url;
   }

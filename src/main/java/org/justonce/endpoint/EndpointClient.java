@@ -52,7 +52,7 @@ final class EndpointClient implements AutoCloseable {
   private final TargetPolicy targetPolicy;
   private final Resolver resolver;
   private final Duration timeout;
-  private final ScheduledExecutorService deadlines;
+  private final ScheduledExecutorService timeoutTimer;
   private final List<PoolingHttpClientConnectionManager> pools = new ArrayList<>();
   private final CloseableHttpClient httpClient;
   private final CloseableHttpClient httpsClient;
@@ -63,12 +63,12 @@ final class EndpointClient implements AutoCloseable {
   EndpointClient(
       TargetPolicy targetPolicy,
       Duration timeout,
-      ScheduledExecutorService deadlines,
+      ScheduledExecutorService timeoutTimer,
       OutboundProxy proxy) {
     this(
         targetPolicy,
         timeout,
-        deadlines,
+        timeoutTimer,
         proxy,
         InetAddress::getAllByName,
         DefaultClientTlsStrategy.createDefault());
@@ -77,14 +77,14 @@ final class EndpointClient implements AutoCloseable {
   EndpointClient(
       TargetPolicy targetPolicy,
       Duration timeout,
-      ScheduledExecutorService deadlines,
+      ScheduledExecutorService timeoutTimer,
       OutboundProxy proxy,
       Resolver resolver,
       TlsSocketStrategy tls) {
     this.targetPolicy = targetPolicy;
     this.resolver = resolver;
     this.timeout = timeout;
-    this.deadlines = deadlines;
+    this.timeoutTimer = timeoutTimer;
     this.proxy = proxy;
     this.httpClient = client(new PermittedAddresses(false), tls, OutboundProxy.none());
     this.httpsClient = client(new PermittedAddresses(true), tls, OutboundProxy.none());
@@ -148,6 +148,7 @@ final class EndpointClient implements AutoCloseable {
         id, eventId, now, millis, outcome.status(), outcome.text(), outcome.retryAfter());
   }
 
+  /** Without a response, the status is null and the text describes the failure. */
   private record Outcome(Integer status, String text, Duration retryAfter) {}
 
   private static HttpPost request(ClaimedDelivery claim, Instant now) {
@@ -166,7 +167,7 @@ final class EndpointClient implements AutoCloseable {
   /** Sends the request. The response's status counts even if its body cannot be read. */
   private Outcome exchange(HttpPost post) {
     Future<?> deadline =
-        deadlines.schedule(post::cancel, timeout.toMillis(), TimeUnit.MILLISECONDS);
+        timeoutTimer.schedule(post::cancel, timeout.toMillis(), TimeUnit.MILLISECONDS);
     Integer status = null;
     Duration retryAfter = Duration.ZERO;
     byte[] body = new byte[0];

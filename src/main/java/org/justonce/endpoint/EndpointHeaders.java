@@ -10,9 +10,8 @@ import java.util.regex.Pattern;
 import org.justonce.application.json.RequestDocument;
 
 /**
- * The custom HTTP headers that a webhook endpoint gets with each event. Their values are secrets.
- *
- * @param stored one header per line, as {@code name:value}
+ * The custom HTTP headers that a webhook endpoint gets with each event, stored as one {@code
+ * name:value} per line. Their values are secrets.
  */
 record EndpointHeaders(String stored) {
   static final EndpointHeaders NONE = new EndpointHeaders("");
@@ -31,9 +30,9 @@ record EndpointHeaders(String stored) {
     stored = Objects.requireNonNullElse(stored, "");
   }
 
-  /** Parses the field {@code headers}. Errors are added to the document, and show no values. */
-  static EndpointHeaders read(RequestDocument endpoint) {
-    RequestDocument headers = endpoint.object("headers");
+  /** Parses the field {@code headers}. Notes errors on the body, without header values. */
+  static EndpointHeaders read(RequestDocument requestBody) {
+    RequestDocument headers = requestBody.object("headers");
     Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     StringJoiner stored = new StringJoiner("\n");
     for (String name : headers.names()) {
@@ -48,7 +47,7 @@ record EndpointHeaders(String stored) {
       stored.add(name + ":" + value);
     }
     if (names.size() > MAX_HEADERS || stored.length() > MAX_LENGTH) {
-      endpoint.note(
+      requestBody.note(
           "headers",
           "size",
           "must have at most %d headers and %d characters".formatted(MAX_HEADERS, MAX_LENGTH));

@@ -34,7 +34,7 @@ class EndpointMaintenance {
   /**
    * The state of all endpoints, for metrics and maintenance.
    *
-   * @param overdueIds the endpoints for which {@link EndpointMaintenance#giveUp} has work
+   * @param overdueIds the endpoints to disable or unsubscribe, or whose events waited too long
    */
   record Summary(
       long oldestWaitingSeconds,
@@ -137,15 +137,15 @@ class EndpointMaintenance {
   /** Finds the endpoints whose secrets use an old key. Throws if this node lacks such a key. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   List<String> findIdsToReencrypt() {
-    SecretCipher keys = SecretCipher.configured();
+    SecretCipher cipher = SecretCipher.configured();
     SqlQuery<Optional<String>> query =
         new SqlQuery<>(
             "SELECT id, secrets, headers FROM webhook_endpoint" + database.withoutWaiting(),
             row -> {
               List<String> stale =
                   Stream.of(row.getString(2), row.getString(3))
-                      .filter(stored -> !keys.isCurrent(stored))
-                      .map(keys::decrypt)
+                      .filter(stored -> !cipher.isCurrent(stored))
+                      .map(cipher::decrypt)
                       .toList();
               return stale.isEmpty() ? Optional.empty() : Optional.of(row.getString(1));
             });

@@ -37,7 +37,7 @@ import org.justonce.security.Roles;
 @RolesAllowed(Roles.ORDERS)
 public class EndpointResource {
 
-  private static final String SECRET = "secret";
+  private static final String SECRET_FIELD = "secret";
   private static final Duration DEFAULT_SECRET_OVERLAP = Duration.ofDays(1);
 
   @Inject private EndpointService endpoints;
@@ -63,12 +63,13 @@ public class EndpointResource {
         .build();
   }
 
+  /** Builds a response body whose secret is not stored, so that a replay does not show it. */
   private static ShownOnce shownOnce(EndpointService.WithSecret result) {
     return ShownOnce.of(
         JSON.createObjectBuilder(result.endpoint().json())
-            .add(SECRET, result.secrets().newest())
+            .add(SECRET_FIELD, result.secrets().newest())
             .build(),
-        SECRET);
+        SECRET_FIELD);
   }
 
   /** 200 with a page of endpoints, newest first; 400. */
@@ -104,7 +105,7 @@ public class EndpointResource {
     return Response.noContent().build();
   }
 
-  /** 200 with the endpoint and its new secret, which is shown once; 409, 422. */
+  /** 200 with a new secret, shown once; 409, 422. Old secrets stay valid for the "overlap". */
   @POST
   @Path("{id}/rotation")
   @Idempotent

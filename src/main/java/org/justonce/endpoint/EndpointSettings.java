@@ -10,7 +10,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.application.Configured;
 import org.justonce.setting.Setting;
 
-/** The settings of outbound webhooks. An invalid setting prevents the start. */
+/** The settings of outbound webhooks. An invalid setting makes application startup fail. */
 @ApplicationScoped
 class EndpointSettings {
 
@@ -44,6 +44,7 @@ class EndpointSettings {
     return new DeliveryRules(timeout, maxBackoff, giveUpAfter, maxConcurrent);
   }
 
+  /** Returns the policy that decides to which IP addresses webhooks may be sent. */
   TargetPolicy targetPolicy() {
     List<Network> networks = new ArrayList<>(isDevelopment ? TargetPolicy.LOOPBACK : List.of());
     try {

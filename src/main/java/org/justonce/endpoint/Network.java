@@ -21,11 +21,7 @@ final class Network {
     this.prefixLength = prefixLength;
   }
 
-  /**
-   * Reads a range in CIDR notation, or one address.
-   *
-   * @throws IllegalArgumentException when it is neither
-   */
+  /** Parses a CIDR range or one address; throws {@link IllegalArgumentException} otherwise. */
   static Network parse(String text) {
     String[] parts = text.split("/", 2);
     Optional<InetAddress> address = parseLiteral(parts[0]);

@@ -14,7 +14,7 @@ import org.justonce.messaging.WaitingEvent;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 
-/** Reads past events from the outbox, in order to resend them. Transaction: mandatory. */
+/** Reads outbox events to resend them. A "stream" is an order id. Transaction: mandatory. */
 final class PastEvents {
 
   static final int PAGE_SIZE = 200;
@@ -40,11 +40,7 @@ final class PastEvents {
   /** An event, the tenant of its order, and whether it was published to the JMS topic. */
   record PastEvent(WaitingEvent event, String tenant, boolean isSent) {}
 
-  /**
-   * One page of the events of a time span.
-   *
-   * @param cursor the event id after which the next page begins; null on the last page
-   */
+  /** A page of events. The next page begins after the event id {@code cursor}; null at the end. */
   record Page(List<PastEvent> events, String cursor) {}
 
   /**

@@ -29,7 +29,7 @@ public class ResendJob {
     jobs.every(INTERVAL, "Resend of events", this::processResends);
   }
 
-  /** Processes all due resends. A failed resend stays claimed, so the next run takes the others. */
+  /** Processes all due resends. A failed one keeps its lease, so the next run skips it. */
   private void processResends() {
     while (!Thread.currentThread().isInterrupted()) {
       Resend resend = resends.claim().orElse(null);

@@ -25,7 +25,7 @@ public class ResendService {
 
   static final int MAX_RUNNING = 5;
 
-  /** A claim must outlast the processing of a page. This is also the backoff after a failure. */
+  /** How long a node reserves a resend to process one page; also the backoff after a failure. */
   private static final Duration CLAIM_DURATION = Duration.ofSeconds(30);
 
   @Inject private Database database;

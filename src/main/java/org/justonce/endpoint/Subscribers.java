@@ -10,6 +10,7 @@ import org.justonce.platform.SqlChange;
 @NodeSingleton
 class Subscribers implements WebhookEventQueue {
 
+  /** Inserts one delivery per subscribed endpoint. An event's "stream" is its order id. */
   private static final String ENQUEUE =
       DeliveryQueue.INSERT
           + """

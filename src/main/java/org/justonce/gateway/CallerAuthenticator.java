@@ -19,8 +19,9 @@ import org.justonce.security.ApiLogin;
 import org.justonce.security.Roles;
 
 /**
- * Authenticates the gateway's callers, by API key or by the service's own login check. Nothing is
- * cached: a retry may carry a newer token, and a revoked caller must not get a stored response.
+ * Authenticates the gateway's callers, by API key or by a "login check": a request to the upstream
+ * service's auth URL. Nothing is cached: a retry may carry a newer token, and a revoked caller must
+ * not get a stored response.
  */
 @NodeSingleton
 class CallerAuthenticator {
@@ -30,7 +31,7 @@ class CallerAuthenticator {
   /** A login check's response with one of these statuses is passed on to the caller. */
   private static final Set<Integer> REJECTION_STATUSES = Set.of(401, 403, 429);
 
-  @Inject private ApiLogin login;
+  @Inject private ApiLogin apiKeyLogin;
 
   /** The routes whose login check is failing, so that each outage is logged once. */
   private final Set<String> failingRoutes = ConcurrentHashMap.newKeySet();
@@ -52,7 +53,7 @@ class CallerAuthenticator {
       return Optional.of(new Caller(null, null, CallerTenant.scopeOf(route.name() + "/")));
     }
     if (route.authUrl().isEmpty()) {
-      return login
+      return apiKeyLogin
           .authenticate(request, response.errorResponse())
           .map(CallerAuthenticator::fromApiKey);
     }

@@ -20,7 +20,7 @@ import org.justonce.idempotency.StoredAnswer.Header;
 import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
-/** Writes a service's response to the gateway's caller, with filtered and rewritten headers. */
+/** Writes an upstream service's response to the gateway's caller, with rewritten headers. */
 final class CallerResponse {
 
   private static final Log LOG = Log.of(CallerResponse.class);
@@ -84,7 +84,7 @@ final class CallerResponse {
    * @throws ProblemException 502 {@code service-answer-lost}
    */
   void write(StoredAnswer serviceResponse) {
-    writeHead(serviceResponse);
+    writeStatusAndHeaders(serviceResponse);
     if (!request.getMethod().equals("HEAD")
         && serviceResponse.status() != 204
         && serviceResponse.status() != 304) {
@@ -97,7 +97,7 @@ final class CallerResponse {
     }
   }
 
-  /** Sends the rejection from a login check, and adds CORS headers if it has none. */
+  /** Sends the rejection from the service's auth URL, and adds CORS headers if it has none. */
   void writeRejection(StoredAnswer rejection) {
     if (!HeaderFields.has(rejection.headers(), "Access-Control-Allow-Origin")) {
       errorResponse().setStatus(rejection.status());
@@ -113,7 +113,7 @@ final class CallerResponse {
    */
   void stream(StoredAnswer head, ServiceResponse body, Consumer<Optional<StoredAnswer>> beforeEnd)
       throws NoResponseException {
-    writeHead(head);
+    writeStatusAndHeaders(head);
     if (body.contentLength() >= 0) {
       response.setContentLengthLong(body.contentLength());
     }
@@ -127,7 +127,7 @@ final class CallerResponse {
   }
 
   /** Sets status and headers. A CSP sandbox protects the admin console, on the same origin. */
-  private void writeHead(StoredAnswer head) {
+  private void writeStatusAndHeaders(StoredAnswer head) {
     try {
       response.setStatus(head.status());
       crossOrigin
@@ -162,6 +162,7 @@ final class CallerResponse {
     };
   }
 
+  /** Reports the wait limit, if the request waited for another with the same idempotency key. */
   private void addPreferenceApplied() {
     Patience.waitedSeconds(request)
         .ifPresent(seconds -> response.addHeader("Preference-Applied", "wait=" + seconds));

@@ -8,10 +8,12 @@ import org.justonce.idempotency.StoredAnswer;
 import org.justonce.idempotency.StoredAnswer.Header;
 
 /**
- * The gateway's CORS handling. The service decides which origins may call; this class lets those
- * origins use the gateway's own headers and read its errors.
+ * The gateway's CORS handling. The upstream service decides which origins may call; this class lets
+ * those origins use the gateway's own headers and read its errors.
  *
  * <p>Source: Fetch Standard, section 3.3 (CORS protocol).
+ *
+ * @param keyHeaders the names of the headers that may carry an idempotency key
  */
 record CrossOrigin(HttpServletRequest request, List<String> keyHeaders) {
 
@@ -32,13 +34,13 @@ record CrossOrigin(HttpServletRequest request, List<String> keyHeaders) {
   }
 
   /** Reduces the service's preflight response to CORS headers, and allows the gateway's headers. */
-  StoredAnswer preflightResponse(StoredAnswer head, Route route) {
+  StoredAnswer preflightResponse(StoredAnswer upstream, Route route) {
     StoredAnswer corsResponse =
         HeaderFields.withHeaders(
-            head,
-            head.headers().stream()
+            upstream,
+            upstream.headers().stream()
                 .filter(header -> header.name().matches("(?i)access-control-.*|vary|allow|via")));
-    return HeaderFields.has(head.headers(), ALLOW_ORIGIN)
+    return HeaderFields.has(upstream.headers(), ALLOW_ORIGIN)
         ? HeaderFields.withAddedHeader(
             corsResponse,
             "Access-Control-Allow-Headers",

@@ -16,7 +16,7 @@ import org.justonce.idempotency.StoredAnswer;
 final class DatabaseStore implements GatewayStore {
 
   /** Short, because concurrent requests lock a key only while they claim or complete it. */
-  private static final Duration CLAIM_WAIT = Duration.ofMillis(500);
+  private static final Duration LOCK_TIMEOUT = Duration.ofMillis(500);
 
   /** Runs each store operation in its own transaction. */
   interface Transactions {
@@ -38,7 +38,7 @@ final class DatabaseStore implements GatewayStore {
   @Override
   public ClaimResult claim(KeyClaim claim) {
     return transactions.run(
-        store -> store.claim(claim, CLAIM_WAIT), ClaimResult.Claimed.class::isInstance);
+        store -> store.claim(claim, LOCK_TIMEOUT), ClaimResult.Claimed.class::isInstance);
   }
 
   @Override

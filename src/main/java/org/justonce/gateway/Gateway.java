@@ -24,7 +24,7 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
 import org.justonce.setting.Setting;
 
-/** Holds the gateway's routes and idempotency store on this node while the application runs. */
+/** The routes and idempotency store of the gateway, a reverse proxy that deduplicates requests. */
 @NodeSingleton
 class Gateway {
 
@@ -32,7 +32,7 @@ class Gateway {
 
   @Inject private OutboundProxy proxy;
   @Inject private Config config;
-  @Inject private KeyRules rules;
+  @Inject private KeyRules keyRules;
   @Inject private JtaTransactions transactions;
   @Inject private FailFastSwitch failFast;
   @Inject private Meters meters;
@@ -44,10 +44,10 @@ class Gateway {
 
   @Inject
   @Configured(Setting.ADMISSION_WAIT)
-  private Duration admissionWait;
+  private Duration maxPermitWait;
 
   private final Map<String, UpstreamService> services = new ConcurrentHashMap<>();
-  private volatile ScheduledThreadPoolExecutor deadlines;
+  private volatile ScheduledThreadPoolExecutor timeoutTimer;
   private volatile GatewayStore store;
   private volatile HeldKeys heldKeys;
   private volatile boolean isStopping;
@@ -59,7 +59,7 @@ class Gateway {
 
   void schedule(@Observes JobSchedule jobs) {
     if (open(jobs.threads())) {
-      // One second is a third of the shortest lease.
+      // One second is a third of the shortest lease on an idempotency key.
       jobs.every(Duration.ofSeconds(1), "Lease renewal of the gateway", heldKeys::renewAndRetry);
       jobs.every(Duration.ofSeconds(5), "Check of the gateway's store", this::checkStore);
     }
@@ -88,13 +88,13 @@ class Gateway {
     if (settings.routes().isEmpty()) {
       return false;
     }
-    deadlines = new ScheduledThreadPoolExecutor(1, threads);
-    deadlines.setRemoveOnCancelPolicy(true);
-    deadlines.prestartCoreThread();
+    timeoutTimer = new ScheduledThreadPoolExecutor(1, threads);
+    timeoutTimer.setRemoveOnCancelPolicy(true);
+    timeoutTimer.prestartCoreThread();
     store =
         settings
             .redis()
-            .<GatewayStore>map(redis -> new RedisStore(redis, rules.tombstones()))
+            .<GatewayStore>map(redis -> new RedisStore(redis, keyRules.tombstones()))
             .orElseGet(() -> new DatabaseStore(transactions));
     heldKeys = new HeldKeys(store);
     Runtime.getRuntime().addShutdownHook(shutdownHook);
@@ -108,11 +108,11 @@ class Gateway {
         "Answers of services that wait for the store.",
         heldKeys::pendingResponseCount);
     for (Route route : settings.routes()) {
-      ServiceClient client = new ServiceClient(route, maxResponseBytes, deadlines, proxy);
+      ServiceClient client = new ServiceClient(route, maxResponseBytes, timeoutTimer, proxy);
       services.put(
           route.name(),
           new UpstreamService(
-              route, client, new RouteMetrics(route, meters), admissionWait, streamPermits));
+              route, client, new RouteMetrics(route, meters), maxPermitWait, streamPermits));
       LOG.info("The gateway forwards " + route.prefix() + "/ to " + route.url() + "/");
       if (route.delivery().isEmpty()) {
         LOG.warn(
@@ -144,14 +144,14 @@ class Gateway {
     storeHealth.check(store);
   }
 
-  /** Returns null if no route is configured. */
+  /** Returns the idempotency keys that this node has leased; null if no route is configured. */
   HeldKeys heldKeys() {
     return heldKeys;
   }
 
   /**
-   * Rejects the request if the node is stopping or failing fast. With Redis, only manual fail-fast
-   * applies, because a database failure does not affect Redis.
+   * Rejects the request if the node is stopping or its fail-fast switch blocks writes. With Redis,
+   * only an operator's manual block applies, because a database failure does not affect Redis.
    *
    * @throws ProblemException 503 {@code idempotency-unavailable}
    */
@@ -170,7 +170,7 @@ class Gateway {
     if (store != null) {
       heldKeys.flushBeforeStop();
       services.values().forEach(UpstreamService::close);
-      deadlines.shutdownNow();
+      timeoutTimer.shutdownNow();
       store.close();
       try {
         Runtime.getRuntime().removeShutdownHook(shutdownHook);

@@ -22,7 +22,7 @@ import org.justonce.platform.ProblemException;
  *
  * <p>The service and the store share no transaction. If the effect at the service is unknown, the
  * key is abandoned: it stays bound to the request, and only a successful response completes it. The
- * route's delivery setting decides whether a retry is forwarded.
+ * route's delivery setting decides whether a retry may take the key over and be forwarded again.
  */
 final class GatewayCall {
 
@@ -32,8 +32,8 @@ final class GatewayCall {
   private static final String INCOMPLETE_BODY = "did not arrive whole";
   private static final String TOO_LARGE = "is larger than justonce.idempotency.max-response-bytes";
 
-  private final KeyRules rules;
-  private final HeldKeys keys;
+  private final KeyRules keyRules;
+  private final HeldKeys heldKeys;
   private final ResponseStreamer streamer;
   private final Route route;
   private final HttpServletRequest request;
@@ -42,9 +42,9 @@ final class GatewayCall {
   private boolean holdsKey;
 
   GatewayCall(
-      KeyRules rules, HeldKeys keys, ResponseStreamer streamer, HttpServletRequest request) {
-    this.rules = rules;
-    this.keys = keys;
+      KeyRules keyRules, HeldKeys heldKeys, ResponseStreamer streamer, HttpServletRequest request) {
+    this.keyRules = keyRules;
+    this.heldKeys = heldKeys;
     this.streamer = streamer;
     this.route = streamer.service().route();
     this.request = request;
@@ -61,7 +61,7 @@ final class GatewayCall {
     try {
       return replayOrForward(requestedClaim, serviceRequest);
     } catch (ProblemException e) {
-      rules.note(requestedClaim, e);
+      keyRules.note(requestedClaim, e);
       throw e;
     }
   }
@@ -77,12 +77,12 @@ final class GatewayCall {
       result = claim(claim);
     }
     if (result instanceof ClaimResult.Completed completed) {
-      rules.requireSame(completed.fingerprint(), claim.fingerprint());
+      keyRules.requireSame(completed.fingerprint(), claim.fingerprint());
       return Optional.of(replay(completed.answer()));
     }
     if (result instanceof ClaimResult.Running running) {
       throw running.otherRequest()
-          ? rules.reused()
+          ? keyRules.reused()
           : new ProblemException(
               IdempotencyProblem.REQUEST_IN_PROGRESS,
               "The first request with this key is still running.");
@@ -96,11 +96,12 @@ final class GatewayCall {
     return forward(claim, serviceRequest);
   }
 
+  /** Claims the key. Polls while an identical request, {@code Running(false)}, holds it. */
   private ClaimResult claim(KeyClaim claim) {
-    try (Patience waitBudget = rules.patience(request)) {
-      ClaimResult result = keys.claim(claim);
+    try (Patience waitBudget = keyRules.patience(request)) {
+      ClaimResult result = heldKeys.claim(claim);
       while (result.equals(new ClaimResult.Running(false)) && waitBudget.pause()) {
-        result = keys.claim(claim);
+        result = heldKeys.claim(claim);
       }
       return result;
     }
@@ -122,7 +123,7 @@ final class GatewayCall {
 
   /** An error is not stored after a key takeover, as the earlier attempt may have caused it. */
   private boolean shouldStore(int status, KeyClaim claim) {
-    return rules.isStored(status)
+    return keyRules.isStored(status)
         && !route.harmlessStatuses().contains(status)
         && !(claim.takesOver() && status >= 400);
   }
@@ -146,9 +147,9 @@ final class GatewayCall {
   /** Frees the key or, if the service may have acted, leaves it bound to this request. */
   private void relinquishKey(KeyClaim claim, boolean mayHaveActed) {
     if (holdsKey && mayHaveActed) {
-      keys.abandon(claim);
+      heldKeys.abandon(claim);
     } else if (holdsKey) {
-      keys.release(claim);
+      heldKeys.release(claim);
     }
     holdsKey = false;
   }
@@ -215,7 +216,7 @@ final class GatewayCall {
 
   private void storeAsOwner(KeyClaim claim, StoredAnswer response) {
     holdsKey = false;
-    if (keys.complete(claim, withReplayableHeaders(response)).isPresent()) {
+    if (heldKeys.complete(claim, withReplayableHeaders(response)).isPresent()) {
       throw new ProblemException(
           IdempotencyProblem.REQUEST_IN_PROGRESS, "Another request has taken the key over.");
     }
@@ -224,7 +225,7 @@ final class GatewayCall {
   private StoredAnswer complete(KeyClaim claim, StoredAnswer response, Outcome outcome) {
     holdsKey = false;
     Optional<StoredAnswer> successorResponse =
-        keys.complete(claim, withReplayableHeaders(response));
+        heldKeys.complete(claim, withReplayableHeaders(response));
     if (successorResponse.isPresent()) {
       return replay(successorResponse.get());
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
 
-/** The problem types for failures between the gateway and a service. */
+/** The problem types for failures between the gateway (a reverse proxy) and its upstreams. */
 enum GatewayProblem implements ProblemType {
   SERVICE_UNREACHABLE(
       "service-unreachable",

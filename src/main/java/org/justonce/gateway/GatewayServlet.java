@@ -36,7 +36,7 @@ public class GatewayServlet extends HttpServlet {
 
   @Inject private transient Gateway gateway;
   @Inject private transient CallerAuthenticator authenticator;
-  @Inject private transient KeyRules rules;
+  @Inject private transient KeyRules keyRules;
   @Inject private transient KeyHeader keyHeader;
   @Inject private transient RequestBody requestBody;
 
@@ -110,8 +110,8 @@ public class GatewayServlet extends HttpServlet {
       service.metrics().count(RouteMetrics.Outcome.REFUSED);
       return Optional.empty();
     }
-    boolean isSafe = KeyHeader.isSafe(request.getMethod());
-    if (!isSafe) {
+    boolean isReadOnly = KeyHeader.isSafe(request.getMethod());
+    if (!isReadOnly) {
       gateway.requireAcceptingWrites();
     }
     try (Upload body =
@@ -121,20 +121,23 @@ public class GatewayServlet extends HttpServlet {
             service.route().maxRequestBytes(),
             gateway.streamPermits())) {
       Optional<KeyClaim> claim =
-          isSafe ? Optional.empty() : claimOf(service.route(), caller.get(), request, body);
+          isReadOnly ? Optional.empty() : claimOf(service.route(), caller.get(), request, body);
       ServiceRequest serviceRequest = requests.request(caller.get(), claim.map(KeyClaim::id), body);
       try (UpstreamService.Permit permit = service.acquirePermit()) {
         ResponseStreamer streamer =
             new ResponseStreamer(service, permit, response, request.getMethod());
         return claim.isPresent()
-            ? new GatewayCall(rules, gateway.heldKeys(), streamer, request)
+            ? new GatewayCall(keyRules, gateway.heldKeys(), streamer, request)
                 .respond(claim.get(), serviceRequest)
             : streamer.forward(serviceRequest);
       }
     }
   }
 
-  /** Builds the key's claim. Anonymous callers share keys, so their credentials are hashed too. */
+  /**
+   * Builds the claim on the request's idempotency key; empty without a key. Anonymous callers share
+   * one key namespace, so their credentials are hashed with the request.
+   */
   private Optional<KeyClaim> claimOf(
       Route route, Caller caller, HttpServletRequest request, Upload body) throws IOException {
     boolean isAnonymous = caller.name() == null;
@@ -152,12 +155,12 @@ public class GatewayServlet extends HttpServlet {
       if (!headers.isEmpty()) {
         digests.add(ContentDigest.withHeaders(bodyDigest, headers));
       }
-      // The body digest alone also matches keys stored before the route had fingerprint headers.
+      // The body digest alone also matches keys stored before the route hashed any headers.
       digests.add(bodyDigest);
     } else if (isAnonymous) {
       return Optional.empty();
     }
-    return rules.claimOf(request, caller.scope(), digests, body.bytes(), route.keyRequired());
+    return keyRules.claimOf(request, caller.scope(), digests, body.bytes(), route.keyRequired());
   }
 
   private Stream<String> credentialHeaderNames(HttpServletRequest request) {

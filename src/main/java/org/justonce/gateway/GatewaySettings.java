@@ -18,9 +18,9 @@ import org.justonce.setting.Setting;
 /**
  * The validated {@code justonce.gateway.*} settings.
  *
- * @param redis empty when the records are in the database
- * @param checksPersistence whether a Redis that could lose keys in a crash degrades the gateway
- * @param maxStreams the node's limit on open streams, across all routes
+ * @param redis empty when the idempotency records are in the database
+ * @param checksPersistence whether health reports "degraded" if Redis could lose keys in a crash
+ * @param maxStreams the node's limit on concurrent large uploads, downloads and event streams
  */
 record GatewaySettings(
     List<Route> routes, Optional<RedisSettings> redis, boolean checksPersistence, int maxStreams) {

@@ -25,21 +25,13 @@ interface GatewayStore extends AutoCloseable {
   /** Returns the key's stored response, unless it has expired. */
   Optional<ClaimResult.Completed> find(RecordId key);
 
-  /**
-   * Stores the response.
-   *
-   * @return false, with no change, if another claim holds the key or has completed it
-   */
+  /** Stores the response, or returns false if another claim holds or has completed the key. */
   boolean complete(KeyClaim claim, StoredAnswer response);
 
   /** Frees the key for any request, if the claim still holds it. */
   void release(KeyClaim claim);
 
-  /**
-   * Restarts the lease of each claim, with the claim's lease duration.
-   *
-   * @return the claims that have lost their keys
-   */
+  /** Restarts each claim's lease at its own duration. Returns the claims that lost their keys. */
   List<KeyClaim> renew(Collection<KeyClaim> claims);
 
   /** Checks whether the store rejects new keys or could lose keys. Never throws. */

@@ -19,7 +19,7 @@ import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
 /**
- * The idempotency keys that this node holds in the store. This class renews their leases and
+ * The idempotency keys that this gateway node has leased. This class renews their leases and
  * retries failed store operations. It keeps each response in memory until it is stored, so that a
  * store outage does not make the service process a request twice.
  */

@@ -28,7 +28,7 @@ final class NoResponseException extends Exception {
     return kind;
   }
 
-  /** Converts this failure to the problem that the gateway's caller receives. */
+  /** Returns the caller's error; "effect unknown" if a sent request may not be repeated. */
   ProblemException asProblem(boolean mayBeRepeated) {
     if (kind == Kind.UNREACHABLE) {
       return new ProblemException(

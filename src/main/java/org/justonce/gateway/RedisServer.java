@@ -52,11 +52,11 @@ record RedisServer(Map<String, String> info, String fsync) {
   }
 
   /** Returns the reason, if any, why the server cannot accept new keys or could lose keys. */
-  Optional<StoreFault> fault(int replicas) {
-    return reasonUnusable(replicas).map(StoreFault::failure).or(this::dataLossRisk);
+  Optional<StoreFault> fault(int minReplicas) {
+    return reasonUnusable(minReplicas).map(StoreFault::failure).or(this::dataLossRisk);
   }
 
-  private Optional<String> reasonUnusable(int replicas) {
+  private Optional<String> reasonUnusable(int minReplicas) {
     long maxMemory = Long.parseLong(info.getOrDefault("maxmemory", "0"));
     if (isReplica()) {
       return Optional.of("Redis is a read-only replica");
@@ -67,8 +67,8 @@ record RedisServer(Map<String, String> info, String fsync) {
     if (maxMemory > 0 && Long.parseLong(info.getOrDefault("used_memory", "0")) > maxMemory) {
       return Optional.of("Redis is full");
     }
-    return Integer.parseInt(info.getOrDefault("connected_slaves", String.valueOf(replicas)))
-            < replicas
+    return Integer.parseInt(info.getOrDefault("connected_slaves", String.valueOf(minReplicas)))
+            < minReplicas
         ? Optional.of("Redis has fewer replicas than justonce.gateway.redis.replicas")
         : Optional.empty();
   }

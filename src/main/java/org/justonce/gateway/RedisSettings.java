@@ -55,11 +55,7 @@ record RedisSettings(
   private static final Pattern NODE =
       Pattern.compile("(?:([\\w.-]+)|\\[([0-9A-Fa-f:.]+)])(?::([0-9]{1,5}))?");
 
-  /**
-   * Parses a Redis URL.
-   *
-   * @throws IllegalArgumentException if the URL has none of the {@link #URL_FORMATS}
-   */
+  /** Parses a URL in one of the {@link #URL_FORMATS}, or throws IllegalArgumentException. */
   static RedisSettings of(String text, Optional<String> sentinelPassword, int replicas) {
     Matcher url = requireMatch(URL, text);
     Topology topology =

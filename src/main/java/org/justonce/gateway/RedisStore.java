@@ -18,7 +18,7 @@ import org.justonce.idempotency.StoredAnswer;
 
 /**
  * Stores the gateway's idempotency records in Redis. Each idempotency key has up to three expiring
- * Redis keys: the record (fingerprint, owner, response), the lease, and a tombstone that rejects
+ * Redis keys: the record (request hash, owner, response), the lease, and a tombstone that rejects
  * late retries. Each operation is one atomic, idempotent Lua script.
  *
  * <p>When out of memory, Redis rejects a script only if its first write needs memory. A claim

@@ -11,7 +11,8 @@ import org.justonce.platform.KeyHeader;
 /**
  * Relays a service's response to one caller. A small, quick response is buffered and returned, so
  * that a slow caller does not hold one of the route's concurrency permits. Any other response is
- * streamed, and the methods then return empty.
+ * streamed under one of the node's separate stream permits, and the methods then return empty. A
+ * response's "head" is its status and headers.
  */
 record ResponseStreamer(
     UpstreamService service, UpstreamService.Permit permit, CallerResponse caller, String method) {

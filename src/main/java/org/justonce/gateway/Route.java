@@ -11,17 +11,17 @@ import java.util.Set;
  *
  * @param name 1 to 32 of {@code a-z}, {@code 0-9} and {@code -}
  * @param url the base URL of the service, without a trailing slash
- * @param authUrl the service's own login check; empty when callers have API keys of Justonce
- * @param authHeader the response header in which the login check names the caller
+ * @param authUrl the service's URL that authenticates callers; empty if they use Justonce API keys
+ * @param authHeader the response header in which {@code authUrl} names the caller
  * @param secret authenticates the gateway to the service
  * @param timeout the time from connecting to the end of the response, or to the headers of a stream
  * @param delivery {@code at-most-once} or {@code at-least-once}; empty means at least once
- * @param keyRequired whether a request that changes something must have a key
+ * @param keyRequired whether a request that changes something must have an idempotency key
  * @param maxConcurrent the limit on one node's concurrent requests to the service
  * @param harmlessStatuses the HTTP statuses that mean that the request had no effect
  * @param fingerprintHeaders the headers that must be equal in a request and its retries
  * @param openPaths the paths that need no login, such as {@code POST /login}; may end in a wildcard
- * @param replaysCookies whether a replay has {@code Set-Cookie}
+ * @param replaysCookies whether a response that is replayed to a retry keeps {@code Set-Cookie}
  * @param maxRequestBytes the size limit of a request body
  */
 record Route(

@@ -23,19 +23,21 @@ final class RouteMetrics {
   enum Outcome {
     /** The service responded, and the response was stored. */
     FIRST,
-    /** The key's stored response was replayed. */
+    /** The idempotency key's stored response was replayed. */
     REPLAYED,
     /** The service responded to a request with a safe method or without a key. */
     UNKEYED,
     /** The service responded with a status that is not stored. */
     NOT_STORED,
+    /** An earlier request with the same idempotency key is still running. */
     IN_PROGRESS,
+    /** The idempotency key was already used for a different request. */
     REUSED,
     EXPIRED,
-    /** The store is down, or the node is failing fast. */
+    /** The idempotency store is down, or the node rejects all writes. */
     UNAVAILABLE,
     OVERLOADED,
-    /** The service or its login check sent no complete response. */
+    /** The service or its authentication URL sent no complete response. */
     SERVICE_FAILED,
     /** The caller was told that the effect at the service is unknown. */
     EFFECT_UNKNOWN,

@@ -19,8 +19,8 @@ import org.justonce.outbound.OutboundClients;
 import org.justonce.outbound.OutboundProxy;
 
 /**
- * The HTTP client of one route. It sends each request once and unchanged, and does not follow
- * redirects, keep cookies or decompress.
+ * The HTTP client for the upstream service of one gateway route. It sends each request once and
+ * unchanged, and does not follow redirects, keep cookies or decompress.
  */
 final class ServiceClient implements AutoCloseable {
 
@@ -31,14 +31,14 @@ final class ServiceClient implements AutoCloseable {
 
   private final Route route;
   private final int maxBufferedBytes;
-  private final ScheduledExecutorService deadlines;
+  private final ScheduledExecutorService timeoutTimer;
   private final CloseableHttpClient http;
 
   ServiceClient(
-      Route route, int maxBufferedBytes, ScheduledExecutorService deadlines, OutboundProxy proxy) {
+      Route route, int maxBufferedBytes, ScheduledExecutorService timeoutTimer, OutboundProxy proxy) {
     this.route = route;
     this.maxBufferedBytes = maxBufferedBytes;
-    this.deadlines = deadlines;
+    this.timeoutTimer = timeoutTimer;
     HttpClientBuilder builder =
         OutboundClients.builder(
                 OutboundClients.pool(CONNECT_TIMEOUT, route.timeout().plus(EXTRA_IDLE_TIME))
@@ -66,7 +66,7 @@ final class ServiceClient implements AutoCloseable {
 
     HttpClientContext context = HttpClientContext.create();
     ScheduledFuture<?> deadline =
-        deadlines.schedule(call::cancel, route.timeout().toMillis(), TimeUnit.MILLISECONDS);
+        timeoutTimer.schedule(call::cancel, route.timeout().toMillis(), TimeUnit.MILLISECONDS);
     try {
       if (request.body().length() > 0) {
         call.setEntity(new InputStreamEntity(request.body().open(), request.body().length(), null));

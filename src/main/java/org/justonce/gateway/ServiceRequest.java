@@ -3,9 +3,5 @@ package org.justonce.gateway;
 import java.util.List;
 import org.justonce.idempotency.StoredAnswer.Header;
 
-/**
- * An HTTP request from the gateway to a service.
- *
- * @param target path and query, percent-encoded
- */
+/** An HTTP request to an upstream service. The target is its percent-encoded path and query. */
 record ServiceRequest(String method, String target, List<Header> headers, Upload body) {}

@@ -23,7 +23,7 @@ import org.justonce.platform.RequestContext;
 import org.justonce.platform.TraceContext;
 import org.justonce.security.ApiKeyText;
 
-/** Builds the requests to a service from one caller's request, filtering and adding headers. */
+/** Builds the gateway's upstream requests from a caller's request, with filtered headers. */
 final class ServiceRequestFactory {
 
   static final String CLIENT_HEADER = "Justonce-Client";
@@ -47,19 +47,19 @@ final class ServiceRequestFactory {
 
   private final Route route;
   private final RequestTarget target;
-  private final List<String> keyHeaders;
+  private final List<String> idempotencyKeyHeaders;
   private final HttpServletRequest request;
   private final HttpServletResponse response;
 
   ServiceRequestFactory(
       Route route,
       RequestTarget target,
-      List<String> keyHeaders,
+      List<String> idempotencyKeyHeaders,
       HttpServletRequest request,
       HttpServletResponse response) {
     this.route = route;
     this.target = target;
-    this.keyHeaders = keyHeaders;
+    this.idempotencyKeyHeaders = idempotencyKeyHeaders;
     this.request = request;
     this.response = response;
   }
@@ -88,7 +88,7 @@ final class ServiceRequestFactory {
         "OPTIONS", target.resolveAgainst(route.url().getRawPath()), headers, Upload.EMPTY);
   }
 
-  /** Builds the login check's request: the caller's headers, method and URI, but no body. */
+  /** Builds the request that authenticates the caller: its headers, method and URI, but no body. */
   ServiceRequest loginCheck(URI authUrl) {
     List<Header> headers = forwardedHeaders();
     headers.removeIf(header -> normalizeName(header.name()).matches("content-.*|if-.*|range"));
@@ -163,7 +163,7 @@ final class ServiceRequestFactory {
     return !RESERVED_HEADERS.contains(name)
         && RESERVED_HEADER_PREFIXES.stream().noneMatch(name::startsWith)
         && !name.equals(normalizeName(route.authHeader()))
-        && keyHeaders.stream().noneMatch(header.name()::equalsIgnoreCase);
+        && idempotencyKeyHeaders.stream().noneMatch(header.name()::equalsIgnoreCase);
   }
 
   private static Stream<Header> withoutConsoleCookie(Header header) {

@@ -20,14 +20,14 @@ import org.justonce.idempotency.StoredAnswer.Header;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Log;
 
-/** A service's response whose headers have arrived. Reading buffers the body up to a limit. */
+/** An upstream response whose headers have arrived. Reading buffers the body up to a limit. */
 final class ServiceResponse implements AutoCloseable {
 
   private static final int CHUNK_BYTES = 1 << 16;
 
   private final HttpUriRequestBase call;
   private final ClassicHttpResponse response;
-  private final ScheduledFuture<?> deadline;
+  private final ScheduledFuture<?> timeoutTask;
   private final int maxBytes;
   private final StoredAnswer head;
   private final TimedBody body;
@@ -41,11 +41,11 @@ final class ServiceResponse implements AutoCloseable {
       HttpUriRequestBase call,
       ClassicHttpResponse response,
       TimedBody body,
-      ScheduledFuture<?> deadline,
+      ScheduledFuture<?> timeoutTask,
       int maxBytes) {
     this.call = call;
     this.response = response;
-    this.deadline = deadline;
+    this.timeoutTask = timeoutTask;
     this.maxBytes = maxBytes;
     this.body = body;
     this.chunk =
@@ -71,14 +71,14 @@ final class ServiceResponse implements AutoCloseable {
     return response.getEntity() == null ? 0 : response.getEntity().getContentLength();
   }
 
-  /** Whether the body is known to be within the limit. */
+  /** Whether the body is known to be at most {@code maxBytes} long. */
   boolean fitsInBuffer() {
     return contentLength() >= 0 && contentLength() <= maxBytes;
   }
 
   /** Cancels the route's timeout, so that only the idle timeout still applies. */
   void cancelDeadline() {
-    deadline.cancel(false);
+    timeoutTask.cancel(false);
   }
 
   /**
@@ -87,7 +87,7 @@ final class ServiceResponse implements AutoCloseable {
    */
   boolean arrivesWithin(Duration time) throws NoResponseException {
     long endNanos =
-        System.nanoTime() + Math.min(time.toNanos(), deadline.getDelay(TimeUnit.NANOSECONDS) / 2);
+        System.nanoTime() + Math.min(time.toNanos(), timeoutTask.getDelay(TimeUnit.NANOSECONDS) / 2);
     while (isBuffering()) {
       long remainingMs = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
       if (remainingMs <= 0) {
@@ -162,7 +162,7 @@ final class ServiceResponse implements AutoCloseable {
 
   @Override
   public void close() {
-    deadline.cancel(false);
+    timeoutTask.cancel(false);
     if (!hasEnded || hasReadTimedOut) {
       // Drop the connection: closing would read the rest, and a timeout may leave trailers unread.
       call.cancel();

@@ -19,8 +19,8 @@ import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
 /**
- * A request body, received completely before the key is claimed. It is held in memory and, if
- * large, in a temporary file. It can be read repeatedly, but not concurrently.
+ * A request body, received completely before its idempotency key is claimed. It is held in memory
+ * and, if large, in a temporary file. It can be read repeatedly, but not concurrently.
  */
 final class Upload implements AutoCloseable {
 

@@ -18,7 +18,7 @@ final class UpstreamService implements AutoCloseable {
   private final Route route;
   private final ServiceClient client;
   private final RouteMetrics metrics;
-  private final Duration admissionWait;
+  private final Duration maxPermitWait;
   private final Semaphore requestPermits;
   private final Semaphore streamPermits;
   private final AtomicBoolean isFailing = new AtomicBoolean();
@@ -27,13 +27,13 @@ final class UpstreamService implements AutoCloseable {
       Route route,
       ServiceClient client,
       RouteMetrics metrics,
-      Duration admissionWait,
+      Duration maxPermitWait,
       Semaphore streamPermits) {
     this.route = route;
     this.client = client;
     this.metrics = metrics;
     this.streamPermits = streamPermits;
-    this.admissionWait = admissionWait;
+    this.maxPermitWait = maxPermitWait;
     this.requestPermits = new Semaphore(route.maxConcurrent(), true);
   }
 
@@ -88,7 +88,7 @@ final class UpstreamService implements AutoCloseable {
 
   private boolean tryAcquirePermit() {
     Duration wait =
-        requestPermits.getQueueLength() < route.maxConcurrent() ? admissionWait : Duration.ZERO;
+        requestPermits.getQueueLength() < route.maxConcurrent() ? maxPermitWait : Duration.ZERO;
     try {
       return requestPermits.tryAcquire(wait.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
@@ -116,6 +116,7 @@ final class UpstreamService implements AutoCloseable {
     }
   }
 
+  /** Asks the service to authenticate a caller. A response body that is too large is dropped. */
   StoredAnswer sendLoginCheck(URI authUrl, ServiceRequest request) throws NoResponseException {
     try (ServiceResponse response = client.send(authUrl, request)) {
       return response.readFully().orElse(response.head());

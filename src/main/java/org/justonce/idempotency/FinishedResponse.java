@@ -11,9 +11,9 @@ import org.justonce.platform.Log;
 import org.justonce.platform.Problem;
 
 /**
- * A response that the application must not change: a replay, or the error of a failed commit. The
- * application's response filters and writer interceptors still run, because they add headers that
- * are not stored. Their changes to the status, the stored headers and the body are undone.
+ * A response that the application must not change: a stored response replayed to a retry, or the
+ * error of a failed commit. The application's response filters and writer interceptors still run,
+ * to add headers that are not stored. Their changes to status, stored headers and body are undone.
  *
  * @param verbatim false if version 1.1.0 or earlier stored the response, before the outer filters
  *     and interceptors ran. Their changes are then kept, unless they replace the entity

@@ -19,16 +19,16 @@ import org.justonce.it.rig.TestBed;
 /** Tests the demo. Two tests run it on the same server, which shows that it can be repeated. */
 class DemoIT {
 
-  private final Site site;
+  private final Site deployment;
   private final Map<String, String> environment = new HashMap<>();
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
-  DemoIT(TestBed bed) {
-    site = bed.onPostgres();
-    environment.put("JUSTONCE_HTTP_PORT", String.valueOf(site.server().setup().httpPort()));
-    environment.put("JUSTONCE_BROKER_URL", site.server().setup().brokerUrl());
+  DemoIT(TestBed testBed) {
+    deployment = testBed.onPostgres();
+    environment.put("JUSTONCE_HTTP_PORT", String.valueOf(deployment.server().setup().httpPort()));
+    environment.put("JUSTONCE_BROKER_URL", deployment.server().setup().brokerUrl());
     environment.put("JUSTONCE_BROKER_PASSWORD", ServerSetup.BROKER_PASSWORD);
-    environment.put("DEMO_PROVIDER_PORT", String.valueOf(bed.demoProviderPort()));
+    environment.put("DEMO_PROVIDER_PORT", String.valueOf(testBed.demoProviderPort()));
   }
 
   private int run() {
@@ -55,7 +55,7 @@ class DemoIT {
           @Override
           public PrintStream printf(String format, Object... values) {
             if (List.of(values).contains("order by JMS, resent")) {
-              assertThat(site.globex().order(Product.KETTLE.sku, 1).send().status()).isEqualTo(201);
+              assertThat(deployment.globex().order(Product.KETTLE.sku, 1).send().status()).isEqualTo(201);
             }
             return super.printf(format, values);
           }

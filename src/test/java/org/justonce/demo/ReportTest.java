@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the demo's report: one request must take effect, and its duplicate must be stopped. */
+/** Tests the demo's report. API and DOMAIN name the check that stopped a duplicate request. */
 class ReportTest {
 
   @ParameterizedTest

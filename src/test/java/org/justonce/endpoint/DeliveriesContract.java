@@ -15,7 +15,11 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.Rivals;
 
-/** Tests the queueing, ordering and retries of webhook deliveries on a real database. */
+/**
+ * Tests the queueing, ordering and retries of webhook deliveries on a real database. The call
+ * {@code publish("a", 1)} queues event 1 of order "a", with the body "a1". A node claims (leases) a
+ * delivery before sending it.
+ */
 abstract class DeliveriesContract extends ResendsContract {
 
   private static final Duration THREE_DAYS = Duration.ofDays(3);
@@ -63,8 +67,8 @@ abstract class DeliveriesContract extends ResendsContract {
   @Test
   void nodesThatClaimAtOnceNeverGetTheSameEvent() throws Exception {
     IntStream.range(0, 40).forEach(i -> webhook.publish("o" + i + "-", 1));
-    try (Rivals nodes = new Rivals()) {
-      assertThat(nodes.race(4, this::claimAll).stream().flatMap(List::stream))
+    try (Rivals threads = new Rivals()) {
+      assertThat(threads.race(4, this::claimAll).stream().flatMap(List::stream))
           .hasSize(40)
           .doesNotHaveDuplicates();
     }
@@ -112,7 +116,7 @@ abstract class DeliveriesContract extends ResendsContract {
   }
 
   @Test
-  void anEndpointThatIsDownGetsTwoProbesOfWhichOneIsItsNewestEvent() {
+  void anEndpointThatIsDownGetsOnlyOneRetryAndItsNewestEvent() {
     IntStream.range(0, 30).forEach(i -> webhook.publish("old" + i + "-", 1));
     assertThat(webhook.recordAndClaim(resultsWithStatus(webhook.claim(), 503))).isEmpty();
     assertThat(webhook.hasDueDeliveries()).isFalse();
@@ -186,7 +190,7 @@ abstract class DeliveriesContract extends ResendsContract {
     assertThat(webhook.delivery(rejectedEvent).state()).isEqualTo(Delivery.State.FAILED);
     assertThat(bodies(webhook.claim())).containsExactly("a2");
     webhook.giveUpOverdue();
-    assertThat(webhook.endpoint().oldestWaitingSince()).as("its try may end").isNotNull();
+    assertThat(webhook.endpoint().oldestWaitingSince()).as("still being sent").isNotNull();
   }
 
   @Test

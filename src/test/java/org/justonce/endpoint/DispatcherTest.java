@@ -25,8 +25,8 @@ class DispatcherTest {
   private final Deque<Runnable> requests = new ArrayDeque<>();
   private final List<Attempt> recordedAttempts = new ArrayList<>();
   private final AtomicInteger eventCounter = new AtomicInteger();
-  private final AtomicBoolean failsOnce = new AtomicBoolean();
-  private final AtomicBoolean isStoreDown = new AtomicBoolean();
+  private final AtomicBoolean failNextSend = new AtomicBoolean();
+  private final AtomicBoolean isDatabaseDown = new AtomicBoolean();
   private final Dispatcher dispatcher =
       new Dispatcher(
           this::recordAndClaim,
@@ -37,7 +37,7 @@ class DispatcherTest {
   /** Stands in for the database, with an endless backlog of events. */
   private Optional<List<ClaimedDelivery>> recordAndClaim(
       String endpoint, List<ClaimedDelivery.Result> results, DeliveryWindow window) {
-    if (isStoreDown.get()) {
+    if (isDatabaseDown.get()) {
       throw new IllegalStateException("the database is down");
     }
     results.forEach(result -> recordedAttempts.add(result.attempt()));
@@ -52,7 +52,7 @@ class DispatcherTest {
   }
 
   private Attempt send(ClaimedDelivery claim) {
-    boolean accepts = claim.endpointId().equals("good") && !failsOnce.getAndSet(false);
+    boolean accepts = claim.endpointId().equals("good") && !failNextSend.getAndSet(false);
     return new Attempt("a", claim.delivery().eventId(), Instant.EPOCH, 0, accepts ? 200 : 500, "");
   }
 
@@ -94,7 +94,7 @@ class DispatcherTest {
   void oneFailureDoesNotQueueAHealthyEndpointBehindFailingEndpoints() {
     dispatchTo("good");
     runQueued(healthyTurns);
-    failsOnce.set(true);
+    failNextSend.set(true);
     runQueued(requests);
     runQueued(healthyTurns);
     assertThat(recordedAttempts).hasSize(4);
@@ -115,13 +115,13 @@ class DispatcherTest {
   @Test
   void successesRaiseTheConcurrencyLimitUpToTheMaximum() {
     dispatchTo("good");
-    List<Integer> windows = new ArrayList<>();
+    List<Integer> requestCounts = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       runQueued(healthyTurns);
-      windows.add(requests.size());
+      requestCounts.add(requests.size());
       runQueued(requests);
     }
-    assertThat(windows).containsExactly(4, 8, 16, 16);
+    assertThat(requestCounts).containsExactly(4, 8, 16, 16);
   }
 
   @Test
@@ -129,10 +129,10 @@ class DispatcherTest {
     dispatchTo("good");
     runQueued(healthyTurns);
     runQueued(requests);
-    isStoreDown.set(true);
+    isDatabaseDown.set(true);
     runQueued(healthyTurns);
     assertThat(healthyTurns.size() + failingTurns.size()).isZero();
-    isStoreDown.set(false);
+    isDatabaseDown.set(false);
     dispatchTo();
     runQueued(failingTurns);
     assertThat(recordedAttempts).hasSize(4);

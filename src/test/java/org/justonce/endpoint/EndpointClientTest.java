@@ -37,7 +37,7 @@ class EndpointClientTest {
   private static final Duration LONG_TIMEOUT = Duration.ofSeconds(50);
   private static final String BODY = "{\"reference\":\"Bär 李\"}";
 
-  private final ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor();
+  private final ScheduledExecutorService timeoutTimer = Executors.newSingleThreadScheduledExecutor();
   private final Receiver receiver = new Receiver();
   private final Secrets secrets = Secrets.generate();
   private final Queue<String> dnsResults = new ConcurrentLinkedQueue<>();
@@ -45,7 +45,7 @@ class EndpointClientTest {
   @AfterEach
   void tearDown() {
     receiver.close();
-    deadlines.shutdownNow();
+    timeoutTimer.shutdownNow();
   }
 
   private InetAddress[] resolve(String host) throws UnknownHostException {
@@ -58,11 +58,11 @@ class EndpointClientTest {
         .toArray(InetAddress[]::new);
   }
 
-  private EndpointClient client(TargetPolicy targets, Duration timeout) {
+  private EndpointClient client(TargetPolicy policy, Duration timeout) {
     return new EndpointClient(
-        targets,
+        policy,
         timeout,
-        deadlines,
+        timeoutTimer,
         OutboundProxy.none(),
         this::resolve,
         DefaultClientTlsStrategy.createDefault());
@@ -84,7 +84,7 @@ class EndpointClientTest {
   }
 
   @Test
-  void theEventArrivesAsItIsWithItsIdAndSignature() {
+  void theEventArrivesUnchangedWithItsIdAndSignature() {
     assertThat(send(LONG_TIMEOUT).isSuccessful()).isTrue();
     Receiver.Request request = receiver.requests().get(0);
     assertThat(request.path()).isEqualTo("/events?a=b%2Fc");
@@ -146,9 +146,9 @@ class EndpointClientTest {
 
   @Test
   void aTimeoutHasTheSameMessageWhenTheDeadlineThreadIsLate() {
-    deadlines.execute(
+    timeoutTimer.execute(
         () -> {
-          while (!deadlines.isShutdown()) {
+          while (!timeoutTimer.isShutdown()) {
             LockSupport.park();
           }
         });
@@ -170,7 +170,7 @@ class EndpointClientTest {
               changed -> assertThat(changed).contains("private address"),
               mixed -> assertThat(mixed).containsAnyOf("refused", "No connection"),
               mapped -> assertThat(mapped).contains("private address"),
-              gone -> assertThat(gone).contains("unknown"));
+              unresolvable -> assertThat(unresolvable).contains("unknown"));
     }
     assertThat(receiver.requests()).isEmpty();
   }
@@ -179,7 +179,7 @@ class EndpointClientTest {
   void anIpAddressInTheUrlIsAlsoCheckedWhenConnecting() {
     try (EndpointClient client =
         new EndpointClient(
-            new TargetPolicy(List.of()), LONG_TIMEOUT, deadlines, OutboundProxy.none())) {
+            new TargetPolicy(List.of()), LONG_TIMEOUT, timeoutTimer, OutboundProxy.none())) {
       assertThat(client.send(deliveryTo(receiver.url())).response()).contains("private address");
     }
     assertThat(receiver.requests()).isEmpty();
@@ -196,7 +196,7 @@ class EndpointClientTest {
             new EndpointClient(
                 LOOPBACK_ONLY,
                 LONG_TIMEOUT,
-                deadlines,
+                timeoutTimer,
                 OutboundProxy.none(),
                 this::resolve,
                 trustingTls);

@@ -23,12 +23,12 @@ class EndpointHeadersTest {
       })
   void anInvalidOrReservedHeaderIsRejectedWithoutShowingItsValue(String headers)
       throws StrictJson.Malformed {
-    RequestDocument endpoint =
+    RequestDocument requestBody =
         new RequestDocument(StrictJson.object("{\"headers\":" + headers.replace('\'', '"') + "}"));
 
-    EndpointHeaders.read(endpoint);
+    EndpointHeaders.read(requestBody);
 
-    assertThat(endpoint.errors())
+    assertThat(requestBody.errors())
         .singleElement()
         .asString()
         .contains("headers")

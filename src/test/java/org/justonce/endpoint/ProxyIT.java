@@ -37,12 +37,12 @@ class ProxyIT {
 
   private static Attempt deliver(
       String url, String allowedNetwork, OutboundProxy proxy, TestCertificate trusted) {
-    ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor();
+    ScheduledExecutorService timeoutTimer = Executors.newSingleThreadScheduledExecutor();
     try (EndpointClient client =
         new EndpointClient(
             new TargetPolicy(TargetPolicy.networks(allowedNetwork)),
             LONG_TIMEOUT,
-            deadlines,
+            timeoutTimer,
             proxy,
             host -> new InetAddress[] {InetAddress.getLoopbackAddress()},
             new DefaultClientTlsStrategy(TestCertificate.trusting(trusted.keystore())))) {
@@ -54,7 +54,7 @@ class ProxyIT {
               new EndpointHeaders("A:b"),
               WebhookFixture.newDelivery("event-1", "{}")));
     } finally {
-      deadlines.shutdownNow();
+      timeoutTimer.shutdownNow();
     }
   }
 
@@ -95,7 +95,7 @@ class ProxyIT {
   }
 
   @Test
-  void aRejectionByTheProxyIsNotTakenForTheTargetsResponse() throws Exception {
+  void aRejectionByTheProxyThrowsInsteadOfReturningAResponse() throws Exception {
     try (Receiver target = new Receiver();
         ForwardProxy proxy = new ForwardProxy(folder, Ports.free())) {
       assertThat(

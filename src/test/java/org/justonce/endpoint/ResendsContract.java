@@ -50,7 +50,7 @@ abstract class ResendsContract {
     return id;
   }
 
-  /** Inserts a published event, and returns its id. Both times count from {@code start}. */
+  /** Inserts a sent event; its creation time and its id's time are seconds after {@code start}. */
   private String insertEvent(
       String order, int sequence, String type, int createdSecond, int idSecond, String body) {
     String id =
@@ -123,7 +123,7 @@ abstract class ResendsContract {
     assertThat(tryEnqueueNextBatch()).isTrue();
     assertThat(bodies(webhook.claim())).doesNotContain("second", "last");
     assertThat(database.number("SELECT COUNT(*) FROM event_resend WHERE place = ''"))
-        .as("a node of 1.0.0, which goes by ids, would skip none")
+        .as("the cursor column of release 1.0.0 stays empty, so an old node skips no event")
         .isOne();
     assertThat(tryEnqueueNextBatch()).isTrue();
     Resend done =

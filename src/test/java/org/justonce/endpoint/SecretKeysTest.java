@@ -12,7 +12,7 @@ import org.justonce.platform.OnDerby;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.TestDatabase;
 
-/** Tests the rotation of encryption keys. It is isolated because the keys are static. */
+/** Tests rotating the keys that encrypt webhook secrets. Runs alone, since the keys are static. */
 @OnDerby
 @Isolated
 class SecretKeysTest {

@@ -13,9 +13,8 @@ class SecretsTest {
   private static final Instant NOW = Instant.ofEpochSecond(1_614_265_330);
   private static final byte[] BODY = "{\"test\": 2432232314}".getBytes(UTF_8);
 
-  /** Uses the test vector of the Standard Webhooks libraries. */
   @Test
-  void signsAsTheStandardSays() {
+  void theSignatureMatchesTheStandardWebhooksTestVector() {
     Secrets secrets = new Secrets("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw@" + Long.MAX_VALUE);
     assertThat(secrets.sign("msg_p5jXN8AQM9LWM0D4loKWxJek", NOW, BODY))
         .isEqualTo("v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");

@@ -39,20 +39,20 @@ final class WebhookFixture {
     return database.commit(entityManager -> work.apply(new Database(entityManager)));
   }
 
-  /** Queues an order event for its subscribers, and returns the event's id. */
-  String publish(String order, int sequence) {
-    return publish(tenant, order, sequence, sequence == 1 ? "order.placed" : "order.paid");
+  /** Queues an event whose body is order id plus sequence, such as "a1", and returns its id. */
+  String publish(String orderId, int sequence) {
+    return publish(tenant, orderId, sequence, sequence == 1 ? "order.placed" : "order.paid");
   }
 
-  String publish(String orderTenant, String order, int sequence, String type) {
+  String publish(String orderTenant, String orderId, int sequence, String type) {
     WaitingEvent event =
-        new WaitingEvent(Identifiers.next(), order, sequence, type, order + sequence, null);
+        new WaitingEvent(Identifiers.next(), orderId, sequence, type, orderId + sequence, null);
     SqlChange insert = new Subscribers().enqueueStatement(orderTenant, event);
     commit(db -> db.execute(insert.sql(), insert.values().toArray()));
     return event.id();
   }
 
-  /** Records the attempts, and claims deliveries like a node with no requests in flight. */
+  /** Records the attempts, and leases due deliveries like a node with no requests in flight. */
   List<ClaimedDelivery> recordAndClaim(List<ClaimedDelivery.Result> results) {
     return recordAndClaim(results, new DeliveryWindow(16, 0, 0));
   }

@@ -35,7 +35,7 @@ class ContentDigestTest {
           false | ["\u00e4"]                            | ["\u00f6"]
           false | {"a":                                 | {"b":
           """)
-  void jsonIsTheSameOnlyIfNoReaderCouldTellItApart(boolean isSame, String one, String other)
+  void aJsonDigestIgnoresOnlyFieldOrderWhitespaceAndEscapes(boolean isSame, String one, String other)
       throws IOException {
     assertThat(
             Arrays.equals(

@@ -9,7 +9,7 @@ import org.justonce.idempotency.TestStoreFactory;
 import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.TestDatabase;
 
-/** Runs the store contract on a database, with local transactions in place of JTA. */
+/** Runs the gateway's idempotency store tests on a database, with local transactions, not JTA. */
 @OnEachDatabase
 class DatabaseStoreTest extends GatewayStoreContract {
 

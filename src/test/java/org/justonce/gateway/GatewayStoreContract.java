@@ -19,7 +19,11 @@ import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.platform.Rivals;
 
-/** The tests that every {@link GatewayStore} must pass. A tombstone marks an expired key. */
+/**
+ * The tests that every store of the gateway's idempotency keys must pass. A request claims a key
+ * under a lease, which a retry may take over once it ends. {@code Running(true)} means that a
+ * different request holds the key. A tombstone marks an expired key.
+ */
 abstract class GatewayStoreContract {
 
   static final Duration ONE_HOUR = Duration.ofHours(1);
@@ -139,7 +143,7 @@ abstract class GatewayStoreContract {
   }
 
   @Test
-  void aRenewalBringsBackALeaseThatNobodyHasTaken() {
+  void anEndedLeaseCanBeRenewedIfNoRetryHasTakenItOver() {
     KeyClaim owner = claimKey();
     endLease(owner);
     assertThat(store().renew(List.of(owner))).isEmpty();

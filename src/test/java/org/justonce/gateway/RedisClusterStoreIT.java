@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.justonce.it.rig.RedisProcess;
 
-/** Runs the store contract on a Redis cluster, which the store discovers from one node. */
+/** Runs the gateway's idempotency store tests on a Redis cluster, discovered from one node. */
 @Tag("proof")
 @Tag("not-per-server")
 class RedisClusterStoreIT extends GatewayStoreContract {

@@ -29,7 +29,10 @@ import org.justonce.it.rig.RedisProcess;
 import org.justonce.platform.ProblemException;
 import redis.clients.jedis.Jedis;
 
-/** Tests that no request passes unchecked and no response is lost while a real Redis fails. */
+/**
+ * Tests that the gateway's idempotency store admits no duplicate and loses no response while Redis
+ * fails. A request claims (leases) its key; a pending response waits in memory to be stored.
+ */
 @Tag("proof")
 @Tag("not-per-server")
 class RedisFailuresIT {
@@ -83,7 +86,7 @@ class RedisFailuresIT {
   }
 
   @Test
-  void aNodeStartsBeforeItsRedis() {
+  void aStoreOpenedWhileTheSentinelIsDownWorksOnceItIsUp() {
     RedisProcess redis = closeLater(RedisProcess.start());
     RedisProcess replica = closeLater(redis.startReplica());
     RedisProcess sentinel = closeLater(redis.startSentinel());
@@ -172,7 +175,7 @@ class RedisFailuresIT {
   }
 
   @Test
-  void aClockThatJumpsBeyondALeaseGivesNoKeyTwoResponses() {
+  void aKeyKeepsOneResponseWhenTheClockJumpsPastItsLease() {
     RedisProcess redis = closeLater(RedisProcess.startWithSettableClock());
     openWithKeys(redis.url("redis"), 0);
     redis.skew(LEASE.multipliedBy(2));

@@ -24,7 +24,7 @@ import org.justonce.it.rig.TcpProxy;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.params.MigrateParams;
 
-/** Tests the gateway's store with various configurations and maintenance steps of a real Redis. */
+/** Tests the gateway's idempotency store under various Redis configurations and maintenance. */
 @Tag("proof")
 @Tag("not-per-server")
 class RedisOperationsIT {
@@ -126,7 +126,7 @@ class RedisOperationsIT {
   }
 
   @Test
-  void aSwitchOverBehindOneAddressIsFollowed() {
+  void theStoreReconnectsToANewPrimaryAtTheSameAddress() {
     try (RedisProcess oldPrimary = RedisProcess.start();
         RedisProcess newPrimary = oldPrimary.startReplica();
         TcpProxy proxy = TcpProxy.to(oldPrimary.port());
@@ -142,7 +142,7 @@ class RedisOperationsIT {
   }
 
   @Test
-  void aKeyIsFollowedWhileItsSlotMoves() {
+  void aKeyIsFoundWhileItsClusterSlotMigrates() {
     List<RedisProcess> nodes = RedisProcess.startCluster(2);
     try (RedisStore store = open(nodes.get(0).url("redis-cluster"))) {
       store.claim(claim(key, REQUEST));

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.justonce.it.rig.RedisProcess;
 
-/** Runs the store contract on a single Redis server. */
+/** Runs the gateway's idempotency store tests on a single Redis server. */
 @Tag("proof")
 @Tag("not-per-server")
 class RedisStoreIT extends GatewayStoreContract {

@@ -51,7 +51,7 @@ class RequestTargetTest {
         "/gateway/shop@host/a",
         "/gateway;a/shop"
       })
-  void otherPathsNameNoRoute(String path) {
+  void aPathWithoutAValidRouteNameHasNoTarget(String path) {
     assertThat(RequestTarget.parse(path, null)).isEmpty();
   }
 }

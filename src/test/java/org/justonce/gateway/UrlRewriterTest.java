@@ -31,7 +31,7 @@ class UrlRewriterTest {
           /api | Set-Cookie         | a=/api; Domain=shop; Path=/api/cart     | a=/api; Path=/gateway/s/cart
           ''   | Set-Cookie         | a=1; Path=/; Secure                     | a=1; Path=/; Secure
           """)
-  void onlyUrlsBelowTheRouteAreRewritten(
+  void onlyUrlsUnderTheUpstreamBaseUrlAreRewrittenToTheGateway(
       String base, String header, String value, String expected) {
     assertThat(
             new UrlRewriter(URI.create("http://shop" + base), "https://front", "/gateway/s")

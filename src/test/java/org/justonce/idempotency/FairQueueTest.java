@@ -16,18 +16,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.justonce.idempotency.FairQueue.Permit;
 
-/** Tests that tenants share permits fairly under random floods. The oldest request ends first. */
+/** Tests that tenants share the permits to run requests fairly while some flood the queue. */
 class FairQueueTest {
 
   private static final int PERMITS = 18;
   private static final int QUEUE_CAPACITY = 40;
 
-  private final FairQueue.Lane lane = new FairQueue(QUEUE_CAPACITY).addLane(PERMITS);
+  private final FairQueue.Lane permitPool = new FairQueue(QUEUE_CAPACITY).addLane(PERMITS);
   private final Deque<Permit> running = new ArrayDeque<>();
   private final List<Permit> waiting = new ArrayList<>();
 
   private Permit send(String tenant, Set<String> rowsToLock) {
-    Permit permit = lane.request(tenant, rowsToLock);
+    Permit permit = permitPool.request(tenant, rowsToLock);
     waiting.add(permit);
     startGrantedRequests();
     return permit;
@@ -39,9 +39,9 @@ class FairQueueTest {
   }
 
   private void startGrantedRequests() {
-    List<Permit> decided = waiting.stream().filter(permit -> !permit.isWaiting()).toList();
-    waiting.removeAll(decided);
-    decided.stream().filter(permit -> permit.await(Duration.ZERO)).forEach(running::add);
+    List<Permit> grantedOrRejected = waiting.stream().filter(permit -> !permit.isWaiting()).toList();
+    waiting.removeAll(grantedOrRejected);
+    grantedOrRejected.stream().filter(permit -> permit.await(Duration.ZERO)).forEach(running::add);
     assertThat(running).hasSizeLessThanOrEqualTo(PERMITS);
   }
 
@@ -55,10 +55,10 @@ class FairQueueTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aQuietTenantWaitsAtMostOneRoundOfPermitsDuringAFlood(int seed) {
+  void aQuietTenantIsNotStarvedByFloodingTenants(int seed) {
     Random random = new Random(seed * 7919L);
     int products = 1 + seed % 20;
-    int lines = 1 + random.nextInt(3);
+    int orderLines = 1 + random.nextInt(3);
     int floodingTenants = 1 + random.nextInt(2);
     Runnable flood =
         () ->
@@ -67,7 +67,7 @@ class FairQueueTest {
                     i ->
                         send(
                             "flood" + random.nextInt(floodingTenants),
-                            randomProducts(random, lines, products)));
+                            randomProducts(random, orderLines, products)));
     IntStream.range(0, QUEUE_CAPACITY).forEach(i -> flood.run());
 
     for (int order = 0; order < 10; order++) {

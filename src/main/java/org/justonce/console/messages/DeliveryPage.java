@@ -34,7 +34,7 @@ public class DeliveryPage extends PagedList<Attempt> {
     }
   }
 
-  /** Returns the delivery, or null if it does not exist. */
+  /** Returns the delivery, or null if it or its endpoint does not exist. */
   public Delivery getDelivery() {
     return delivery;
   }

@@ -24,11 +24,11 @@ import org.justonce.platform.ProblemException;
 @RequestScoped
 public class EndpointPage extends PagedList<Delivery> {
 
-  private static final int MAX_COUNTED = 10_000;
+  private static final int COUNT_LIMIT = 10_000;
 
   @Inject private OrderNames orderNames;
   @Inject private EndpointQueries queries;
-  @Inject private AuditedEndpoints auditedActions;
+  @Inject private AuditedEndpoints auditedEndpoints;
 
   private String id;
   private String stateFilter;
@@ -41,7 +41,7 @@ public class EndpointPage extends PagedList<Delivery> {
   public void load() {
     endpoint = queries.find(id).orElse(null);
     if (endpoint != null) {
-      waitingCount = queries.countWaiting(endpoint, MAX_COUNTED);
+      waitingCount = queries.countWaiting(endpoint, COUNT_LIMIT);
       lastAttempt = queries.attempts(endpoint, null, null, 1);
       loadPage(
           limit ->
@@ -62,7 +62,7 @@ public class EndpointPage extends PagedList<Delivery> {
   }
 
   public String getWaitingCountText() {
-    return waitingCount < MAX_COUNTED ? String.valueOf(waitingCount) : MAX_COUNTED + " or more";
+    return waitingCount < COUNT_LIMIT ? String.valueOf(waitingCount) : COUNT_LIMIT + " or more";
   }
 
   /** Returns the latest delivery attempt, or null. */
@@ -104,7 +104,7 @@ public class EndpointPage extends PagedList<Delivery> {
       return null;
     }
     try {
-      auditedActions.setEnabled(id, enabled, reason, ConsolePage.operatorName());
+      auditedEndpoints.setEnabled(id, enabled, reason, ConsolePage.operatorName());
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e, Map.of());
       return null;

@@ -14,7 +14,7 @@ import org.justonce.messaging.MessageFilter;
 import org.justonce.messaging.MessageQueries;
 import org.justonce.messaging.TakenMessage;
 
-/** The console's list of successfully processed messages. */
+/** The console's list of the inbox: messages that a consumer has processed ("taken"). */
 @Named("inbox")
 @RequestScoped
 public class InboxPage extends ListPage<TakenMessage> {
@@ -27,14 +27,14 @@ public class InboxPage extends ListPage<TakenMessage> {
         filter("received"), QueryParameter.cursor(after, MessageCursor::decode), limit);
   }
 
-  /** Reads the filter from the URL, whose time parameters are the prefix + "After" or "Before". */
+  /** Reads the URL's filter. The prefix "failed" selects failedAfter and failedBefore. */
   static MessageFilter filter(String timePrefix) {
-    TimeRange span = PageParameters.timeRange(timePrefix);
+    TimeRange timeRange = PageParameters.timeRange(timePrefix);
     return new MessageFilter(
         PageParameters.text("consumer"),
         PageParameters.text("messageId"),
-        span.after(),
-        span.before());
+        timeRange.after(),
+        timeRange.before());
   }
 
   @Override

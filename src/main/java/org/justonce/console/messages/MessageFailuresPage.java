@@ -22,7 +22,7 @@ import org.justonce.messaging.MessageQueries;
 public class MessageFailuresPage extends ListPage<FailedMessage> {
 
   @Inject private MessageQueries messages;
-  @Inject private ClosedMessages closedMessages;
+  @Inject private ClosedMessages acknowledgements;
 
   private String reason;
 
@@ -73,7 +73,7 @@ public class MessageFailuresPage extends ListPage<FailedMessage> {
     int acknowledgedCount = 0;
     for (MessageCursor failure : selection) {
       acknowledgedCount +=
-          closedMessages.acknowledge(failure, reason, ConsolePage.operatorName()) ? 1 : 0;
+          acknowledgements.acknowledge(failure, reason, ConsolePage.operatorName()) ? 1 : 0;
     }
     ConsolePage.showBulkResult("Failures acknowledged", acknowledgedCount, selection.size());
     return ConsolePage.redirectTo(new PageUrls().afterCursor(null));

@@ -17,7 +17,7 @@ import org.justonce.console.page.PageParameters;
 import org.justonce.messaging.OutboxEvents;
 import org.justonce.messaging.StoredEvent;
 
-/** The console's list of outbox events. */
+/** The console's list of outbox events. An event's "stream" is the id of its order. */
 @Named("outbox")
 @RequestScoped
 public class OutboxPage extends ListPage<StoredEvent> {

@@ -23,16 +23,16 @@ import org.justonce.reply.UndeliverableReplies;
 @ApplicationScoped
 public class QueuesPage {
   private static final String PAGE_URL = "queues.xhtml";
-  private static final int MAX_DESTINATIONS = 100;
-  private static final int MAX_COUNTED = 1000;
+  private static final int MAX_REPLY_QUEUES = 100;
+  private static final int MAX_DEPTH = 1000;
 
-  @Inject private DestinationWatch destinations;
-  @EJB private OutboxRelay relay;
-  @Inject private PairWatch brokerPair;
-  @Inject private ReplyRelay replies;
+  @Inject private DestinationWatch queueMonitor;
+  @EJB private OutboxRelay outboxRelay;
+  @Inject private PairWatch failoverPairWatch;
+  @Inject private ReplyRelay replyRelay;
   @Inject private UnreadableDeadLetters unreadableLetters;
 
-  /** Returns a concern for each queue with dead letters that cannot be read through JMS. */
+  /** Returns an alert for each queue with dead letters that cannot be read through JMS. */
   public List<Concern> getUnreadableLetterConcerns() {
     return getItems().stream()
         .map(QueueState::queue)
@@ -52,9 +52,9 @@ public class QueuesPage {
         true);
   }
 
-  /** Returns a concern while both brokers of a failover pair are active (split brain). */
+  /** Returns an alert while both brokers of a failover pair are active (split brain). */
   public List<Concern> getSplitBrainConcerns() {
-    return brokerPair.splitBrain().stream()
+    return failoverPairWatch.splitBrain().stream()
         .map(
             split ->
                 new Concern(
@@ -63,12 +63,12 @@ public class QueuesPage {
   }
 
   public List<QueueState> getItems() {
-    return destinations.queues();
+    return queueMonitor.queues();
   }
 
   /** Returns the status code to display for a queue. */
   public String status(QueueState state) {
-    if (!relay.reachesBroker().orElse(true)) {
+    if (!outboxRelay.reachesBroker().orElse(true)) {
       return "BROKER_UNAVAILABLE";
     }
     if (state.fault() != null || Integer.valueOf(0).equals(state.consumers())) {
@@ -80,20 +80,20 @@ public class QueuesPage {
   /** Returns the number of messages in a queue, or a dash if the broker does not report it. */
   public String depth(QueueState state) {
     int depth =
-        relay.reachesBroker().orElse(true)
-            ? destinations.depth(state.queue(), MAX_COUNTED).orElse(-1)
+        outboxRelay.reachesBroker().orElse(true)
+            ? queueMonitor.depth(state.queue(), MAX_DEPTH).orElse(-1)
             : -1;
     return depth < 0
         ? "–"
-        : String.format(Locale.ENGLISH, depth < MAX_COUNTED ? "%,d" : "%,d+", depth);
+        : String.format(Locale.ENGLISH, depth < MAX_DEPTH ? "%,d" : "%,d+", depth);
   }
 
   public List<String> getQueuesWithDropPolicy() {
-    return destinations.lossyDestinations();
+    return queueMonitor.lossyDestinations();
   }
 
   public List<UndeliverableReplies> getUndeliverableReplies() {
-    return replies.undeliverable().stream().limit(MAX_DESTINATIONS).toList();
+    return replyRelay.undeliverable().stream().limit(MAX_REPLY_QUEUES).toList();
   }
 
   /** Returns the queue and broker problems that need an operator. */
@@ -110,7 +110,7 @@ public class QueuesPage {
       String advice = "Replace its policy DROP by PAGE, BLOCK or FAIL.";
       concerns.add(new Concern("The broker may drop messages", 1, null, advice, PAGE_URL, true));
     }
-    List<UndeliverableReplies> undeliveredReplies = replies.undeliverable();
+    List<UndeliverableReplies> undeliveredReplies = replyRelay.undeliverable();
     if (!undeliveredReplies.isEmpty()) {
       concerns.add(
           new Concern(

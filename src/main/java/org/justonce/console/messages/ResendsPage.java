@@ -19,7 +19,7 @@ import org.justonce.endpoint.EndpointQueries;
 import org.justonce.endpoint.Resend;
 import org.justonce.platform.ProblemException;
 
-/** The console page that starts and lists resends of events to a webhook endpoint or the topic. */
+/** The console page that resends past events to a webhook endpoint or the JMS event topic. */
 @Named("resends")
 @RequestScoped
 public class ResendsPage extends PagedList<Resend> {
@@ -87,7 +87,7 @@ public class ResendsPage extends PagedList<Resend> {
         isToTopic() ? "resends.xhtml" : "resends.xhtml?endpoint=" + endpoint.id());
   }
 
-  /** Converts a browser's date and time input, which has no zone, from business time to UTC. */
+  /** Converts a local time in the console's zone to UTC. Invalid input is returned unchanged. */
   private static String inUtc(String input) {
     try {
       return input == null

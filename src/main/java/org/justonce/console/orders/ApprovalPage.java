@@ -25,7 +25,10 @@ import org.justonce.order.value.RefundView;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 
-/** The console page on which an operator approves or rejects an approval request. */
+/**
+ * The console page on which a second operator approves or rejects a request to move money. The
+ * request's "stake" holds its amount and its order id.
+ */
 @Named("approval")
 @RequestScoped
 public class ApprovalPage extends ReasonForm {

@@ -15,7 +15,10 @@ import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.security.ApprovalThresholds;
 
-/** The console's list of approval requests. */
+/**
+ * The console's list of requests to move money that need a second operator's approval. A request's
+ * "stake" holds its amount, currency and order id.
+ */
 @Named("approvals")
 @RequestScoped
 public class ApprovalsPage extends ListPage<Approval> {
@@ -78,7 +81,7 @@ public class ApprovalsPage extends ListPage<Approval> {
   }
 
   /** Returns the waiting requests about a payment or refund; EL passes null as an empty id. */
-  public List<Approval> waitingFor(String subjectId) {
-    return subjectId == null || subjectId.isEmpty() ? List.of() : store.findWaiting(subjectId);
+  public List<Approval> waitingFor(String targetId) {
+    return targetId == null || targetId.isEmpty() ? List.of() : store.findWaiting(targetId);
   }
 }

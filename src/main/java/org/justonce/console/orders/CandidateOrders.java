@@ -24,7 +24,7 @@ public class CandidateOrders {
   /**
    * A suggested order, which is awaiting payment.
    *
-   * @param isNamed whether the payment contains the order's id or reference
+   * @param isNamed whether the payment names this order, by its id or the shop's reference
    * @param differenceMinor the payment minus the amount due; 0 for an allowed partial payment
    */
   public record Candidate(
@@ -68,8 +68,8 @@ public class CandidateOrders {
   }
 
   private static Candidate candidate(OrderList.Row order, boolean isNamed, long amount) {
-    long due = order.amountMinor() - order.paidMinor();
+    long dueMinor = order.amountMinor() - order.paidMinor();
     return new Candidate(
-        order, isNamed, due, order.partialPayments() && amount < due ? 0 : amount - due);
+        order, isNamed, dueMinor, order.partialPayments() && amount < dueMinor ? 0 : amount - dueMinor);
   }
 }

@@ -10,7 +10,7 @@ import org.justonce.order.Payment;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 
-/** The form on the page of an order that erases its personal data. */
+/** The form on the console's order page that erases the order's personal data. */
 @Named("erasure")
 @RequestScoped
 public class ErasureForm {

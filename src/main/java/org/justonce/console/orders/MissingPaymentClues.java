@@ -27,18 +27,18 @@ import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** The section of the order page that suggests where a missing payment may be. */
+/** Hints on the order page at where a missing payment is. An unapplied payment pays no order. */
 @Named("missingMoney")
 @RequestScoped
 public class MissingPaymentClues {
 
   private static final int MAX_CLUES_PER_KIND = 3;
 
-  @EJB private OutboxRelay relay;
+  @EJB private OutboxRelay outboxRelay;
   @Inject private OrderPage orderPage;
   @Inject private PaymentList payments;
   @Inject private Backlogs backlogs;
-  @Inject private DeadLetters letters;
+  @Inject private DeadLetters deadLetterQueues;
 
   private List<Clue> clues;
 
@@ -48,19 +48,19 @@ public class MissingPaymentClues {
   /** Returns the hints, most certain first. The list is empty until the order is loaded. */
   public List<Clue> getClues() {
     if (clues == null && orderPage.getOrder() != null) {
-      boolean isOps = CurrentCaller.get().isAtLeast(Roles.OPS);
+      boolean hasOpsRole = CurrentCaller.get().isAtLeast(Roles.OPS);
       Stream<Clue> otherClues =
           orderPage.isPaid()
               ? Stream.empty()
               : Stream.of(
                       paymentsWithReference(),
-                      isOps
+                      hasOpsRole
                           ? Stream.concat(deadLetters(), ignoredProviderEvents())
                           : Stream.<Clue>empty(),
                       paymentsOfSameAmount())
                   .flatMap(found -> found);
       clues = Stream.concat(unappliedPayments(), otherClues).toList();
-      if (isOps && clues.isEmpty() && orderPage.isAwaitingPayment()) {
+      if (hasOpsRole && clues.isEmpty() && orderPage.isAwaitingPayment()) {
         clues = Stream.concat(rejectedWebhooks(), failedMessages()).toList();
       }
     }
@@ -134,11 +134,11 @@ public class MissingPaymentClues {
             "The broker is unavailable. A payment result may be waiting there, and is processed when it is back.",
             "See what needs attention",
             "index.xhtml");
-    if (!relay.reachesBroker().orElse(true)) {
+    if (!outboxRelay.reachesBroker().orElse(true)) {
       return Stream.of(brokerUnavailable);
     }
     try {
-      return letters
+      return deadLetterQueues
           .list(ConsumedQueues.named(null), null, null, DeadLettersPage.MAX_SEARCHED)
           .stream()
           .filter(

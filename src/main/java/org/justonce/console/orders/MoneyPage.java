@@ -29,13 +29,13 @@ public class MoneyPage {
   @Inject private ReconciliationReport dailyReport;
   @Inject private ReconciliationExport exports;
 
-  private ReportPeriod days;
-  private List<DailyTotals> items = List.of();
-  private List<ReconciliationCheck> checks;
+  private ReportPeriod period;
+  private List<DailyTotals> dailyTotals = List.of();
+  private List<ReconciliationCheck> comparisons;
 
-  /** Loads the daily totals, or sends totals or movements as a file if the URL asks for one. */
+  /** Loads the daily totals, or exports them or each payment, refund and dispute ("movement"). */
   public void load() throws IOException {
-    days =
+    period =
         ConsolePage.searchOrShowError(
             () ->
                 ReportPeriod.read(
@@ -43,16 +43,16 @@ public class MoneyPage {
                     PageParameters.text("to"),
                     PageParameters.tenant()),
             null);
-    if (days == null) {
+    if (period == null) {
       return;
     }
     Optional<TableFormat> format = PageParameters.exportFormat();
     if (format.isPresent() && sendFile(format.get())) {
       return;
     }
-    items = days.dailyTotals(dailyReport);
+    dailyTotals = period.dailyTotals(dailyReport);
     if (isCheckable() && isFlagSet("check")) {
-      checks = days.check(dailyReport);
+      comparisons = period.check(dailyReport);
     }
   }
 
@@ -62,15 +62,15 @@ public class MoneyPage {
         ? ConsolePage.trySendFile(
             () ->
                 exports.exportMovements(
-                    new ReconciliationExport.MovementSelection(days, null, null, true),
+                    new ReconciliationExport.MovementSelection(period, null, null, true),
                     format,
                     language),
             format,
-            ReconciliationExport.fileNameOf(days) + "-movements")
+            ReconciliationExport.fileNameOf(period) + "-movements")
         : ConsolePage.trySendFile(
-            () -> exports.exportDailyTotals(days, format, language),
+            () -> exports.exportDailyTotals(period, format, language),
             format,
-            ReconciliationExport.fileNameOf(days));
+            ReconciliationExport.fileNameOf(period));
   }
 
   private static boolean isFlagSet(String name) {
@@ -79,27 +79,27 @@ public class MoneyPage {
 
   /** Returns the selected date range, or null if the URL parameters are invalid. */
   public ReportPeriod getDays() {
-    return days;
+    return period;
   }
 
   /** Returns this page's URL with only the date range and the tenant as parameters. */
   public String getUrl() {
-    return PageUrls.of("money", "from", days.from())
+    return PageUrls.of("money", "from", period.from())
         + "&"
-        + PageUrls.parameter("to", days.to())
-        + days.tenant()
+        + PageUrls.parameter("to", period.to())
+        + period.tenant()
             .singleTenant()
             .map(name -> "&" + PageUrls.parameter("tenant", name))
             .orElse("");
   }
 
   public List<DailyTotals> getItems() {
-    return items;
+    return dailyTotals;
   }
 
   /** Returns one total per currency. */
   public List<DailyTotals> getTotals() {
-    return DailyTotals.totals(items);
+    return DailyTotals.totals(dailyTotals);
   }
 
   public ReportColumn[] getColumns() {
@@ -108,21 +108,21 @@ public class MoneyPage {
 
   /** Returns the comparison of the totals with the orders, or null if it was not requested. */
   public List<ReconciliationCheck> getChecks() {
-    return checks;
+    return comparisons;
   }
 
   /** Whether the orders of these days agree with their payments, refunds and disputes. */
   public boolean isBalanced() {
-    return checks.stream().map(ReconciliationCheck::difference).allMatch(BigInteger.ZERO::equals);
+    return comparisons.stream().map(ReconciliationCheck::difference).allMatch(BigInteger.ZERO::equals);
   }
 
   /** Returns the selected tenant, or null for all tenants. */
   public String getTenant() {
-    return days.tenant().singleTenant().orElse(null);
+    return period.tenant().singleTenant().orElse(null);
   }
 
   /** Whether the comparison is available: it needs the ops role and no tenant filter. */
   public boolean isCheckable() {
-    return days.tenant().isAll() && CurrentCaller.get().isAtLeast(Roles.OPS);
+    return period.tenant().isAll() && CurrentCaller.get().isAtLeast(Roles.OPS);
   }
 }

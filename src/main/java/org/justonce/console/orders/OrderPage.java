@@ -43,7 +43,7 @@ public class OrderPage extends ReasonForm {
 
   @Inject private OrderQueries orders;
   @Inject private PaymentQueries paymentQueries;
-  @Inject private DualControl dualControl;
+  @Inject private DualControl moneyCommands;
   @Inject private ApprovalStore approvals;
   @Inject private KnownProviders providers;
 
@@ -93,7 +93,7 @@ public class OrderPage extends ReasonForm {
     return loadedOrder.map(OrderView::tenant).orElse(null);
   }
 
-  /** Returns the largest amount that needs no approval, or null if there is no limit. */
+  /** Returns the largest amount that needs no second operator's approval; null if unlimited. */
   public String getApprovalLimit() {
     return operatorLimits()
         .map(DualControl.AmountLimits::approvalFreeMinor)
@@ -110,7 +110,7 @@ public class OrderPage extends ReasonForm {
   /** Returns the operator's amount limits for this order; empty until the order is loaded. */
   Optional<DualControl.AmountLimits> operatorLimits() {
     if (operatorLimits.isEmpty()) {
-      operatorLimits = loadedOrder.flatMap(order -> dualControl.limitsFor(order.id()));
+      operatorLimits = loadedOrder.flatMap(order -> moneyCommands.limitsFor(order.id()));
     }
     return operatorLimits;
   }
@@ -120,7 +120,7 @@ public class OrderPage extends ReasonForm {
     return loadedOrder.map(OrderView::currency).orElse(null);
   }
 
-  /** Returns the earliest payments that refer to the order, whether applied or not. */
+  /** Returns the earliest payments that refer to the order, even any that it rejected. */
   public List<PaymentView> getPayments() {
     return payments.stream().limit(PAGE_SIZE).toList();
   }
@@ -177,7 +177,7 @@ public class OrderPage extends ReasonForm {
           formFields()
               .read(document -> MarkOrderPaid.read(document, id, ConsolePage.operatorName()));
       ResultOrApproval<PaymentResult> resultOrApproval =
-          dualControl.markPaid(command, requestsApproval());
+          moneyCommands.markPaid(command, requestsApproval());
       if (resultOrApproval.approval().isPresent()) {
         return ApprovalPage.redirectTo(resultOrApproval.approval().get());
       }

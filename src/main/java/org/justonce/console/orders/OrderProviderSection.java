@@ -18,7 +18,7 @@ import org.justonce.provider.reconcile.OnDemandLookups;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 
-/** The section of the order page that shows disputes and refreshes the order from its providers. */
+/** The order page's section that shows disputes and asks payment providers for updates. */
 @Named("atProvider")
 @RequestScoped
 public class OrderProviderSection {

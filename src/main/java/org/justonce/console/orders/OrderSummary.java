@@ -24,10 +24,10 @@ public class OrderSummary {
 
   private static final int MAX_RELATED = 5;
 
-  @Inject private OrderPage page;
+  @Inject private OrderPage orderPage;
   @Inject private ProductQueries products;
   @Inject private OrderList orders;
-  @Inject private MetadataIndex index;
+  @Inject private MetadataIndex metadataIndex;
 
   private Map<String, Product> productsBySku;
   private List<OrderList.Row> relatedOrders;
@@ -43,14 +43,14 @@ public class OrderSummary {
       return line.name();
     }
     if (productsBySku == null) {
-      Stream<String> skus = page.getOrder().lines().stream().map(OrderView.Line::sku);
+      Stream<String> skus = orderPage.getOrder().lines().stream().map(OrderView.Line::sku);
       productsBySku = products.findBySkus(skus.filter(Objects::nonNull).toList());
     }
     return Optional.ofNullable(productsBySku.get(line.sku())).map(Product::name).orElse(line.sku());
   }
 
   public List<Sum> getSums() {
-    return page.getOrder() == null ? List.of() : sums(page.getOrder());
+    return orderPage.getOrder() == null ? List.of() : sums(orderPage.getOrder());
   }
 
   /** Builds the totals. Subtotal, refunded and disputed amounts appear only where they apply. */
@@ -94,7 +94,7 @@ public class OrderSummary {
 
   /** Returns the order's first searchable metadata field, or null. */
   public MetadataField getSearchableField() {
-    return index
+    return metadataIndex
         .firstKeyIn(metadata())
         .map(key -> new MetadataField(key, metadata().get(key)))
         .orElse(null);
@@ -104,11 +104,11 @@ public class OrderSummary {
   public List<OrderList.Row> getRelatedOrders() {
     MetadataField sharedField = getSearchableField();
     if (relatedOrders == null && sharedField != null) {
-      String id = page.getOrder().id();
+      String id = orderPage.getOrder().id();
       relatedOrders =
           orders
               .withMetadata(
-                  page.getTenant(), sharedField.key(), sharedField.value(), MAX_RELATED + 1)
+                  orderPage.getTenant(), sharedField.key(), sharedField.value(), MAX_RELATED + 1)
               .stream()
               .filter(order -> !order.id().equals(id))
               .limit(MAX_RELATED)
@@ -118,6 +118,6 @@ public class OrderSummary {
   }
 
   private Map<String, String> metadata() {
-    return page.getOrder() == null ? Map.of() : page.getOrder().metadata();
+    return orderPage.getOrder() == null ? Map.of() : orderPage.getOrder().metadata();
   }
 }

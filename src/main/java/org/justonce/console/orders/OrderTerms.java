@@ -21,15 +21,13 @@ import org.justonce.order.value.Decision;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 
-/**
- * The section of the order page with deadlines, the authorization, and capture and cancel forms.
- */
+/** The order page's section for expiry, card authorization, capture and cancellation. */
 @Named("terms")
 @RequestScoped
 public class OrderTerms {
 
   @Inject private OrderPage orderPage;
-  @Inject private DualControl dualControl;
+  @Inject private DualControl moneyCommands;
   @Inject private PageUrls urls;
 
   private String captureAmount;
@@ -85,7 +83,7 @@ public class OrderTerms {
     }
     return runCommand(
         (id, decision) ->
-            dualControl.capture(
+            moneyCommands.capture(
                 id,
                 new FormFields()
                     .withAmount("amountMinor", captureAmount, orderPage.currencyOfOrder())
@@ -97,7 +95,7 @@ public class OrderTerms {
 
   public String cancel() {
     return runCommand(
-        dualControl::cancel, "The order is cancelled.", "The order was already cancelled.");
+        moneyCommands::cancel, "The order is cancelled.", "The order was already cancelled.");
   }
 
   private String runCommand(

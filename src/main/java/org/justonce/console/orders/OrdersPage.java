@@ -22,7 +22,7 @@ import org.justonce.order.search.MetadataIndex;
 public class OrdersPage extends ListPage<OrderList.Row> {
 
   @Inject private OrderList orders;
-  @Inject private MetadataIndex index;
+  @Inject private MetadataIndex metadataIndex;
 
   @Override
   protected List<OrderList.Row> readRows(String after, int limit) {
@@ -38,20 +38,20 @@ public class OrdersPage extends ListPage<OrderList.Row> {
     String reference = PageParameters.text("reference");
     String providerRef = PageParameters.text("providerRef");
     BigDecimal total = PageParameters.amount("total");
-    boolean isSelectiveFilter =
+    boolean matchesFewOrders =
         reference != null
             || providerRef != null
             || metadata != null
             || (status != null && status.isUnpaid());
     boolean filtersByTotalAndRareStatus = total != null && status != null && status.isSelective();
-    TimeRange span =
+    TimeRange createdRange =
         PageParameters.timeRange(
             "created",
-            !isSelectiveFilter
+            !matchesFewOrders
                 && (filtersByTotalAndRareStatus || !PageParameters.sort().isByTime()));
     TenantScope tenant = TenantScope.ofFilter(PageParameters.text("tenant"));
     return orders.page(
-        new OrderList.Filter(tenant, status, reference, providerRef, total, metadata, span),
+        new OrderList.Filter(tenant, status, reference, providerRef, total, metadata, createdRange),
         PageParameters.paging(after, limit));
   }
 
@@ -80,7 +80,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
 
   /** Returns the searchable metadata keys, separated by commas. */
   public String getSearchableKeys() {
-    return String.join(", ", index.searchableKeys());
+    return String.join(", ", metadataIndex.searchableKeys());
   }
 
   public Sort[] getSorts() {

@@ -32,7 +32,7 @@ public class PaymentAttemptsSection extends ReasonForm {
   private static final Pattern PROVIDER_AND_NUMBER =
       Pattern.compile("([a-z0-9-]{1,32}):([1-9][0-9]{0,8})");
 
-  /** The result to display for each end reason of an attempt. */
+  /** Maps the reason why an attempt ended to the text that the page shows. */
   private static final Map<String, String> RESULT_LABELS =
       Map.ofEntries(
           entry("paid", "Paid"),
@@ -48,11 +48,7 @@ public class PaymentAttemptsSection extends ReasonForm {
   @Inject private PaymentAttempts attempts;
   @Inject private OrderPage orderPage;
 
-  /**
-   * A row of the table of attempts.
-   *
-   * @param name identifies the attempt within its order, as in {@code stripe:2}
-   */
+  /** A table row. Its name is the provider and the attempt's number, as in {@code stripe:2}. */
   public record Attempt(String name, PaymentAttemptView view, String result, boolean isUnderWay) {}
 
   /** Returns the order's attempts, oldest first. */
@@ -73,14 +69,14 @@ public class PaymentAttemptsSection extends ReasonForm {
 
   /** Describes the result of the newest attempt, for an unpaid order. */
   public String getLastResult() {
-    Optional<HistoryView> report =
+    Optional<HistoryView> lastFailure =
         orderPage.historyPage().stream()
             .filter(entry -> entry.type().matches("payment-(failed|expired|cancelled)"))
             .reduce((earlier, later) -> later);
     Optional<Attempt> last =
         getItems().stream().max(Comparator.comparing(attempt -> attempt.view().begunAt()));
     if (last.isEmpty()) {
-      return report
+      return lastFailure
           .map(
               entry ->
                   "Last report of the provider: %s%s."
@@ -90,7 +86,7 @@ public class PaymentAttemptsSection extends ReasonForm {
     Attempt attempt = last.get();
     String paymentId = attempt.view().providerPaymentId();
     String reasonText =
-        report
+        lastFailure
             .filter(entry -> paymentId != null && paymentId.equals(entry.providerRef()))
             .map(PaymentAttemptsSection::reasonSuffix)
             .orElse("");
@@ -121,7 +117,7 @@ public class PaymentAttemptsSection extends ReasonForm {
         && payment.providerRef().equals(attempt.providerPaymentId());
   }
 
-  /** Returns the name of the selected attempt, or null before the form is submitted. */
+  /** Returns the selected attempt, such as {@code stripe:2}; null until the form is submitted. */
   public String getSelectedName() {
     return ConsolePage.request().getParameter("which");
   }

@@ -42,7 +42,7 @@ public class PaymentPage extends ReasonForm {
   @Inject private CandidateOrders candidateFinder;
   @Inject private OrderList orderList;
   @Inject private OrderQueries orders;
-  @Inject private DualControl dualControl;
+  @Inject private DualControl moneyCommands;
 
   private String id;
   private String orderId;
@@ -99,6 +99,7 @@ public class PaymentPage extends ReasonForm {
     return payment != null && payment.status() == Payment.Status.UNAPPLIED;
   }
 
+  /** Whether the payment belongs to another application that uses the same provider account. */
   public boolean isOfOtherApplication() {
     return isUnapplied() && Payment.OTHER_APPLICATION.equals(payment.reason());
   }
@@ -218,7 +219,7 @@ public class PaymentPage extends ReasonForm {
     }
     Decision decision = new Decision(ConsolePage.operatorName(), getReason());
     try {
-      return dualControl
+      return moneyCommands
           .resolve(
               id,
               new ResolvePayment(

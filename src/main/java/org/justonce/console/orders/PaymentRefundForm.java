@@ -12,15 +12,16 @@ import org.justonce.order.value.Decision;
 import org.justonce.platform.ProblemException;
 import org.justonce.provider.PaymentProviders;
 
-/** The console form that asks the provider to refund an unapplied payment. */
+/** The console form that asks the provider to refund an unapplied payment, which pays no order. */
 @Named("paymentRefund")
 @RequestScoped
 public class PaymentRefundForm {
 
   @Inject private PaymentPage paymentPage;
   @Inject private PaymentProviders providers;
-  @Inject private DualControl dualControl;
+  @Inject private DualControl moneyCommands;
 
+  /** Whether the payment is ours and unapplied, with complete data and a configured provider. */
   public boolean isPossible() {
     return paymentPage.isUnapplied()
         && paymentPage.isReadable()
@@ -34,7 +35,7 @@ public class PaymentRefundForm {
       return null;
     }
     try {
-      return dualControl
+      return moneyCommands
           .refundUnapplied(
               paymentPage.getId(),
               new Decision(ConsolePage.operatorName(), paymentPage.getReason()))

@@ -18,7 +18,7 @@ import org.justonce.order.PaymentView;
 import org.justonce.order.query.PaymentList;
 import org.justonce.security.CurrentCaller;
 
-/** The console's list of payments. */
+/** The console's list of payments. An unapplied payment is money that pays no order. */
 @Named("payments")
 @RequestScoped
 public class PaymentsPage extends ListPage<PaymentView> {
@@ -38,24 +38,24 @@ public class PaymentsPage extends ListPage<PaymentView> {
     String order = PageParameters.text("order");
     BigDecimal amount = PageParameters.amount("amount");
     boolean isOtherApplication = PageParameters.enumValue("owner", Owner.class) != null;
-    boolean isSelectiveFilter =
+    boolean matchesFewRows =
         providerRef != null
             || order != null
             || (status == Payment.Status.UNAPPLIED && !isOtherApplication);
     boolean listsResolvedOfOneTenant =
         !CurrentCaller.scope().isAll()
             && (status == Payment.Status.REFUNDED || status == Payment.Status.DISMISSED);
-    boolean hasIndex =
+    boolean isIndexed =
         provider == null
             && amount == null
             && !isOtherApplication
             && PageParameters.sort().isByTime();
-    TimeRange span =
+    TimeRange receivedRange =
         PageParameters.timeRange(
-            "received", !isSelectiveFilter && (!hasIndex || listsResolvedOfOneTenant));
+            "received", !matchesFewRows && (!isIndexed || listsResolvedOfOneTenant));
     return payments.page(
         new PaymentList.Filter(
-            status, provider, providerRef, order, amount, span, isOtherApplication),
+            status, provider, providerRef, order, amount, receivedRange, isOtherApplication),
         PageParameters.paging(after, limit));
   }
 

@@ -21,7 +21,7 @@ import org.justonce.provider.reconcile.WorkItemStore;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
 
-/** The console's list and detail pages of providers, with their webhook and polling status. */
+/** The console's pages of payment providers, with their webhook and polling status. */
 @Named("providers")
 @RequestScoped
 public class ProvidersPage {

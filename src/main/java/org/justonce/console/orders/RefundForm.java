@@ -34,7 +34,7 @@ public class RefundForm extends ReasonForm {
   /** The field with a product's returned quantity is named by this prefix and the SKU. */
   private static final String RETURNED_PREFIX = "returned:";
 
-  @Inject private DualControl dualControl;
+  @Inject private DualControl moneyCommands;
   @Inject private RefundService refunds;
   @Inject private OrderPage orderPage;
 
@@ -87,7 +87,7 @@ public class RefundForm extends ReasonForm {
         return null;
       }
       ResultOrApproval<RefundResult> resultOrApproval =
-          dualControl.refund(orderId, command, OrderPage.requestsApproval());
+          moneyCommands.refund(orderId, command, OrderPage.requestsApproval());
       if (resultOrApproval.approval().isPresent()) {
         return ApprovalPage.redirectTo(resultOrApproval.approval().get());
       }

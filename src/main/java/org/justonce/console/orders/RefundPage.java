@@ -24,7 +24,7 @@ public class RefundPage extends ReasonForm {
   private static final int MAX_REFERENCE_LENGTH = 255;
 
   @Inject private RefundService refunds;
-  @Inject private DualControl dualControl;
+  @Inject private DualControl moneyCommands;
 
   private String id;
   private String providerRefundId;
@@ -84,7 +84,7 @@ public class RefundPage extends ReasonForm {
       return showError("The provider's refund id is not valid. Nothing was changed.");
     }
     try {
-      return dualControl
+      return moneyCommands
           .resolveRefund(
               id, succeeded, reference, new Decision(ConsolePage.operatorName(), getReason()))
           .map(this::showResult, ApprovalPage::redirectTo);

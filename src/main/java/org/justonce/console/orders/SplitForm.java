@@ -19,12 +19,12 @@ import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.StoredText;
 
-/** The console form that splits an unapplied payment among several orders. */
+/** The console form that splits a payment that pays no order into shares, one per order. */
 @Named("split")
 @RequestScoped
 public class SplitForm {
 
-  private static final int ROWS = 6;
+  private static final int FORM_ROW_COUNT = 6;
 
   @Inject private PaymentPage paymentPage;
   @Inject private PaymentQueries payments;
@@ -36,7 +36,7 @@ public class SplitForm {
   }
 
   public List<Integer> getRowNumbers() {
-    return IntStream.rangeClosed(1, ROWS).boxed().toList();
+    return IntStream.rangeClosed(1, FORM_ROW_COUNT).boxed().toList();
   }
 
   /** Returns the submitted value of a field in a row, or an empty string. */

@@ -47,7 +47,7 @@ public final class Timeline {
           Map.entry("payment-refused", "Payment request rejected by the provider"),
           Map.entry("payment-attempt-ended", "Payment attempt closed"));
 
-  /** How each deduplication layer recognizes a duplicate. */
+  /** How each deduplication layer (API, message, domain) recognizes a duplicate. */
   private static final Map<AttemptOutcome, String> DUPLICATE_REASONS =
       Map.of(
           AttemptOutcome.REPLAYED, "same idempotency key",

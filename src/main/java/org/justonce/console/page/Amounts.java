@@ -19,22 +19,17 @@ import org.justonce.order.value.MoneyAtRisk;
 @ApplicationScoped
 public class Amounts {
 
-  private static final String NONE = "–";
+  private static final String DASH = "–";
 
   private static final Pattern INPUT_FORMAT = Pattern.compile("([0-9]{1,18})(?:[.,]([0-9]+))?");
 
-  private static final Pattern IN_MINOR_UNITS = Pattern.compile("\\b([0-9]+) ([A-Z]{3})\\b");
+  private static final Pattern AMOUNT_WITH_CODE = Pattern.compile("\\b([0-9]+) ([A-Z]{3})\\b");
 
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
 
   private static final int DEFAULT_DIGITS = 2;
 
-  /**
-   * The EL form of {@link #format}, which gives {@code €50.69} or {@code CHF 1,290.00}; null gives
-   * a dash.
-   *
-   * @param minor an integer of any type, in minor units
-   */
+  /** Formats an integer of minor units as {@code €50.69}, for EL. Null gives a dash. */
   public String text(Object minor, String currency) {
     return format(minor, currency);
   }
@@ -42,7 +37,7 @@ public class Amounts {
   public static String format(Object minor, String currency) {
     BigDecimal amount = decimal(minor, currency);
     if (amount == null) {
-      return NONE;
+      return DASH;
     }
     if (currency.equals(MoneyAtRisk.UNKNOWN_CURRENCY)) {
       return "Unknown amount";
@@ -65,9 +60,10 @@ public class Amounts {
         : new BigDecimal(new BigInteger(minor.toString()), fractionDigits(currency));
   }
 
+  /** Formats minor units without a currency symbol, as in {@code 50.69}. Null gives a dash. */
   public static String formatNumber(Object minor, String currency) {
     BigDecimal amount = decimal(minor, currency);
-    return amount == null ? NONE : amount.toPlainString();
+    return amount == null ? DASH : amount.toPlainString();
   }
 
   /**
@@ -102,7 +98,7 @@ public class Amounts {
     if (sentence == null || !sentence.contains("in minor units")) {
       return sentence;
     }
-    return IN_MINOR_UNITS
+    return AMOUNT_WITH_CODE
         .matcher(sentence.replaceAll(",? in minor units", ""))
         .replaceAll(
             amount ->

@@ -18,7 +18,7 @@ import org.justonce.application.BusinessTime;
  *
  * @param figures the summary values, such as the peak
  * @param axis the title of the x-axis
- * @param lines the lines, main line first; none has more values than there are labels
+ * @param lines the data series, main series first; each has at most one value per x-axis label
  */
 public record Chart(
     String title, List<Figure> figures, String axis, List<String> labels, List<Line> lines) {
@@ -27,11 +27,7 @@ public record Chart(
 
   public record Figure(String label, String value) {}
 
-  /**
-   * One line of a chart.
-   *
-   * @param values {@code NaN} marks a missing value
-   */
+  /** One line of a chart, in which {@code NaN} marks a missing value. */
   public record Line(String name, List<Double> values) {
 
     private String textAt(int index) {

@@ -21,9 +21,7 @@ import org.justonce.platform.StoredText;
 import org.justonce.spreadsheet.TableFormat;
 import org.justonce.spreadsheet.TooManyRowsException;
 
-/**
- * Gives console pages access to the current Faces request: input, messages, redirects and files.
- */
+/** Static access to the console's Faces request: input, messages, redirects and downloads. */
 public final class ConsolePage {
 
   /** Matches the status code at the end of a sentence such as "The order is PAID." */
@@ -184,7 +182,7 @@ public final class ConsolePage {
     return request().getAttribute("refusedSearch") != null;
   }
 
-  /** Returns the names of the rows selected in the submitted form. */
+  /** Returns the checkbox values of the rows selected in the submitted form. */
   public static List<String> selectedRows() {
     String[] selection = request().getParameterValues("ticked");
     return selection == null ? List.of() : List.of(selection);
@@ -194,7 +192,7 @@ public final class ConsolePage {
     return FacesContext.getCurrentInstance().isPostback();
   }
 
-  /** Returns true if the operator's reason is valid, and shows an error otherwise. */
+  /** Whether the reason that the operator gave for an action is valid. Shows an error if not. */
   public static boolean validateReason(String reason) {
     return validateReason(reason, MAX_REASON_LENGTH);
   }

@@ -86,9 +86,9 @@ public final class FormFields {
    *
    * @throws ProblemException 422 {@code validation-failed}, with amounts formatted as decimals
    */
-  public <T> T read(Function<RequestDocument, T> command) {
+  public <T> T read(Function<RequestDocument, T> parser) {
     try {
-      return command.apply(document());
+      return parser.apply(document());
     } catch (ProblemException e) {
       List<FieldError> errors = e.problem().errors();
       throw errors.isEmpty()

@@ -89,7 +89,7 @@ public class Labels {
     return words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1);
   }
 
-  /** Returns the label of a deduplication layer, such as "Domain layer" for {@code domain}. */
+  /** Labels the layer that stopped a duplicate: {@code api}, {@code message} or {@code domain}. */
   public String ofLayer(String layer) {
     return of(layerOf(layer).toUpperCase(Locale.ROOT)) + " layer";
   }
@@ -119,7 +119,7 @@ public class Labels {
     return badges;
   }
 
-  /** How a state is coloured: {@code good}, {@code bad}, {@code open} or {@code plain}. */
+  /** Returns a state's colour category: good, bad, open (still in progress) or plain. */
   public String tone(Object state) {
     return switch (String.valueOf(state)) {
       case "PAID",

@@ -12,11 +12,7 @@ import org.justonce.platform.ProblemException;
 import org.justonce.spreadsheet.TableFormat;
 import org.justonce.spreadsheet.TableWriter;
 
-/**
- * The superclass of console lists that URL parameters filter and that can be exported as a file.
- *
- * @param <T> the type of a row
- */
+/** A console list with rows of type {@code T}, filtered by URL parameters and exportable. */
 public abstract class ListPage<T> extends PagedList<T> {
 
   private static final int EXPORT_BATCH_SIZE = 1000;
@@ -41,11 +37,7 @@ public abstract class ListPage<T> extends PagedList<T> {
     return Optional.empty();
   }
 
-  /**
-   * A column of the exported file.
-   *
-   * @param cell extracts a value of a type that {@link TableWriter#write} accepts
-   */
+  /** An export column. Its {@code cell} must return a type that {@link TableWriter} accepts. */
   public record FileColumn<T>(String title, Function<T, Object> cell) {}
 
   /** Loads a page of the list, or sends the whole list as a file if the URL asks for one. */

@@ -90,7 +90,7 @@ public final class PageParameters {
   }
 
   /**
-   * Reads the time range from {@code from} and {@code to}, or else from {@code hours}. The API's
+   * Reads the days {@code from} and {@code to}, or else the last {@code hours}. The REST API's
    * two timestamp parameters narrow the range further.
    *
    * @param prefix "created" selects the parameters {@code createdAfter} and {@code createdBefore}

@@ -13,18 +13,18 @@ public class PageTrail implements Serializable {
   private static final int MAX_ENTRIES = 200;
 
   /** Maps the URL of a page to the URL of the page before it. */
-  private final Map<String, String> previous = new LinkedHashMap<>();
+  private final Map<String, String> previousUrls = new LinkedHashMap<>();
 
-  synchronized void add(String page, String next) {
-    previous.remove(next);
-    previous.put(next, page);
-    if (previous.size() > MAX_ENTRIES) {
-      previous.remove(previous.keySet().iterator().next());
+  synchronized void add(String pageUrl, String nextUrl) {
+    previousUrls.remove(nextUrl);
+    previousUrls.put(nextUrl, pageUrl);
+    if (previousUrls.size() > MAX_ENTRIES) {
+      previousUrls.remove(previousUrls.keySet().iterator().next());
     }
   }
 
   /** Returns the previous page's URL, or null if this session has not recorded one. */
-  synchronized String before(String page) {
-    return previous.get(page);
+  synchronized String before(String pageUrl) {
+    return previousUrls.get(pageUrl);
   }
 }

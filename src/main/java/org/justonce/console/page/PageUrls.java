@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 @RequestScoped
 public class PageUrls {
 
-  @Inject private PageTrail trail;
+  @Inject private PageTrail previousPages;
 
-  /** The EL form of {@link #of}: the URL of a page, named without extension, with a parameter. */
+  /** Returns {@code page.xhtml?name=value}. EL calls this instead of the static {@link #of}. */
   public String to(String page, String name, Object value) {
     return of(page, name, value);
   }
@@ -64,13 +64,13 @@ public class PageUrls {
 
   /** Returns the URL of the next list page, and remembers the way back for {@link #getPrevious}. */
   public String next(String cursor) {
-    trail.add(currentListUrl(), afterCursor(cursor));
+    previousPages.add(currentListUrl(), afterCursor(cursor));
     return afterCursor(cursor);
   }
 
   /** Returns the URL of the previous list page, or null if it is unknown. */
   public String getPrevious() {
-    return trail.before(currentListUrl());
+    return previousPages.before(currentListUrl());
   }
 
   private String currentListUrl() {
@@ -103,7 +103,7 @@ public class PageUrls {
         && (request.getParameter(form + "_SUBMIT") != null || request.getParameter(form) != null);
   }
 
-  /** Whether the list row with this name was selected in the submitted form. */
+  /** Whether the list row with this checkbox value was selected in the submitted form. */
   public boolean isRowSelected(String name) {
     return ConsolePage.selectedRows().contains(name);
   }

@@ -4,18 +4,14 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
-/**
- * The superclass of console beans that show a list one page at a time.
- *
- * @param <T> the type of a row
- */
+/** The superclass of console beans that show rows of type {@code T} one page at a time. */
 public abstract class PagedList<T> {
 
   public static final int PAGE_SIZE = 25;
 
   private List<T> items = List.of();
-  private String next;
-  private String after;
+  private String nextCursor;
+  private String currentCursor;
 
   /**
    * Loads a page. If the query is rejected, shows the error and leaves the page empty.
@@ -27,12 +23,12 @@ public abstract class PagedList<T> {
     List<T> rows = ConsolePage.searchOrShowError(() -> query.apply(PAGE_SIZE + 1), List.of());
     boolean hasMore = rows.size() > PAGE_SIZE;
     items = hasMore ? rows.subList(0, PAGE_SIZE) : rows;
-    next = hasMore ? cursor.apply(rows.get(PAGE_SIZE - 1)) : null;
+    nextCursor = hasMore ? cursor.apply(rows.get(PAGE_SIZE - 1)) : null;
   }
 
   protected void showOnOnePage(List<T> rows) {
     items = rows;
-    next = null;
+    nextCursor = null;
   }
 
   public List<T> getItems() {
@@ -41,15 +37,15 @@ public abstract class PagedList<T> {
 
   /** The cursor of the next page; null on the last. */
   public String getNext() {
-    return next;
+    return nextCursor;
   }
 
   /** The cursor of the current page, if the view binds it with {@code f:viewParam}. */
   public String getAfter() {
-    return after;
+    return currentCursor;
   }
 
-  public void setAfter(String after) {
-    this.after = after;
+  public void setAfter(String currentCursor) {
+    this.currentCursor = currentCursor;
   }
 }

@@ -11,12 +11,12 @@ import java.util.Locale;
 import org.justonce.application.BusinessTime;
 import org.justonce.platform.StoredInstant;
 
-/** Formats absolute and relative times for the console, in the business time zone. */
+/** Formats absolute and relative times for the console, in its configured time zone. */
 @Named("times")
 @ApplicationScoped
 public class Times {
 
-  private static final String NONE = "–";
+  private static final String DASH = "–";
   private static final DateTimeFormatter EXACT = formatter("uuuu-MM-dd HH:mm:ss z");
   private static final DateTimeFormatter DATE_AND_TIME = formatter("d MMM uuuu, HH:mm");
 
@@ -26,7 +26,7 @@ public class Times {
 
   /** Whether the value holds a time, rather than null, an empty string or a dash. */
   public boolean isTime(Object time) {
-    return time != null && !time.equals(NONE) && !time.equals("");
+    return time != null && !time.equals(DASH) && !time.equals("");
   }
 
   /** Formats a time like {@code 2030-12-31 23:59:59 UTC}. */
@@ -54,7 +54,7 @@ public class Times {
 
   /** Formats a time like {@link #exact}. Null gives a dash. */
   public static String formatExact(Instant time) {
-    return time == null ? NONE : EXACT.format(time.atZone(BusinessTime.zone()));
+    return time == null ? DASH : EXACT.format(time.atZone(BusinessTime.zone()));
   }
 
   private static Instant instant(Object time) {

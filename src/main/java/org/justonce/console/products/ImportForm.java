@@ -70,6 +70,7 @@ public class ImportForm implements Serializable {
     }
   }
 
+  /** Whether this session still has the uploaded file of the import with this id. */
   synchronized boolean hasFileOf(String id) {
     return id != null && id.equals(importId) && Files.exists(Path.of(uploadPath));
   }

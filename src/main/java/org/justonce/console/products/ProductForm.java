@@ -26,11 +26,7 @@ public final class ProductForm {
     price = Amounts.formatNumber(product.priceMinor(), currency);
   }
 
-  /**
-   * Builds the command that saves the form's values.
-   *
-   * @throws ProblemException 422 {@code validation-failed}
-   */
+  /** Builds the command that saves the form. Invalid input throws {@link ProblemException} 422. */
   PutProduct command(String sku) {
     return new FormFields()
         .with("name", name)

@@ -116,11 +116,7 @@ public class ProductImportPage {
     return form.startPreview();
   }
 
-  /**
-   * A product field to which a column of the file can be mapped.
-   *
-   * @param title the title of the mapped column, or null
-   */
+  /** A product field, and the title of the file's column that is mapped to it (null if none). */
   public record Field(String key, String label, String title) {}
 
   public List<Field> getFields() {

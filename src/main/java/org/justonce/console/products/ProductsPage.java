@@ -23,6 +23,8 @@ public class ProductsPage extends PagedList<ProductView> {
   @Inject private AuditedCatalogue catalogue;
 
   private String searchText;
+
+  /** "true" lists only products withdrawn from sale, "false" only the others, and null all. */
   private String withdrawnFilter;
 
   private String sku;

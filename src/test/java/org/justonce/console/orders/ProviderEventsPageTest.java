@@ -10,7 +10,7 @@ import org.justonce.provider.ProviderEventStore;
 class ProviderEventsPageTest {
 
   @Test
-  void thereIsAnAdviceForEachReason() {
+  void everyReasonForListingAWebhookHasAdviceForOperators() {
     assertThat(ProviderEventsPage.ADVICE.keySet())
         .containsExactlyInAnyOrderElementsOf(
             Arrays.stream(ProviderEventStore.Reason.values())

@@ -50,7 +50,7 @@ class TimelineTest {
   }
 
   @Test
-  void eachOutcomeReadsDifferently() {
+  void eachPaymentOutcomeHasItsOwnTextWithTheAmount() {
     assertThat(
             Stream.of(AttemptOutcome.values())
                 .map(outcome -> entry("paid", outcome, null, null))
@@ -73,7 +73,7 @@ class TimelineTest {
   }
 
   @Test
-  void anOperatorIsNamedWithTheReason() {
+  void anOperatorsEntryShowsTheirNameAndNote() {
     assertThat(entry("refund-requested", null, "night-shift", "too small"))
         .isEqualTo(
             new Timeline.Entry(

@@ -32,13 +32,13 @@ class LabelsTest {
   }
 
   @Test
-  void layersAreNamedAsInTheManual() {
+  void aDeduplicationLayerIsLabelledWithItsNameAndTheWordLayer() {
     assertThat(labels.ofLayer("api")).isEqualTo("API layer");
     assertThat(labels.ofLayer("message")).isEqualTo("Message layer");
   }
 
   @Test
-  void onlyAnIdOfJustonceIsShortened() {
+  void aUuidIsShortenedButAProvidersIdIsNot() {
     assertThat(labels.shortId("01a22de3-c260-7cf1-8c2c-5849bda900df")).isEqualTo("…bda900df");
     assertThat(labels.shortId("pi_3NxLongerThanEight")).isEqualTo("pi_3NxLongerThanEight");
   }
