@@ -24,7 +24,7 @@ class FormerScope {
    *
    * <p>Transaction: a new one, which is rolled back.
    *
-   * @return the result of the claim; empty if the key is to be claimed as usual
+   * @return {@code Running} if the first attempt still runs; empty to claim the key as usual
    * @throws ProblemException 503 {@code effect-unknown} if it ran only in the former scope
    */
   Optional<ClaimResult> check(HttpServletRequest request, KeyClaim claim) {
@@ -32,14 +32,14 @@ class FormerScope {
     if (scope == null) {
       return Optional.empty();
     }
-    ClaimResult formerResult = probe(new RecordId(scope, claim.id().key()), claim);
+    ClaimResult formerResult = claimAndRollBack(new RecordId(scope, claim.id().key()), claim);
     boolean isRunning =
         formerResult instanceof ClaimResult.Running holder && !holder.otherRequest();
     boolean hasRun =
         formerResult instanceof ClaimResult.Abandoned
             || (formerResult instanceof ClaimResult.Completed completed
                 && completed.fingerprint().isSameAs(claim.fingerprint()));
-    if ((!isRunning && !hasRun) || !(probe(claim.id(), claim) instanceof ClaimResult.Claimed)) {
+    if ((!isRunning && !hasRun) || !(claimAndRollBack(claim.id(), claim) instanceof ClaimResult.Claimed)) {
       return Optional.empty();
     }
     if (isRunning) {
@@ -51,7 +51,7 @@ class FormerScope {
   }
 
   /** Unlike a query, a claim also notices a request that is still running on another node. */
-  private ClaimResult probe(RecordId key, KeyClaim claim) {
+  private ClaimResult claimAndRollBack(RecordId key, KeyClaim claim) {
     try {
       return transaction.claim(
           KeyClaim.of(key, claim.fingerprint(), null, claim.retention()).takingNothingOver(),

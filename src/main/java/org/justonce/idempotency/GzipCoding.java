@@ -41,7 +41,7 @@ final class GzipCoding {
     }
   }
 
-  /** Compresses the body if the application's own output is compressed. */
+  /** Compresses {@code body} only if the bytes that the application wrote are compressed. */
   static byte[] encodeLike(byte[] applicationOutput, byte[] body) throws IOException {
     if (!isCompressed(applicationOutput)) {
       return body;

@@ -2,7 +2,7 @@ package org.justonce.idempotency;
 
 import jakarta.servlet.http.HttpServletRequest;
 
-/** Lets the library configure idempotency for a request of the application that embeds it. */
+/** Sets idempotency options on a request of the host, the application that embeds the library. */
 public final class HostRequest {
 
   private HostRequest() {}

@@ -12,8 +12,8 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
 
 /**
- * Exposes this server's rules for idempotency keys to the gateway, which has its own store and no
- * resource methods. This type is not part of the library's supported API.
+ * Exposes this server's rules for idempotency keys to the gateway, a reverse proxy that adds
+ * idempotency to other services. This type is not part of the library's supported API.
  */
 @NodeSingleton
 public class KeyRules {
@@ -27,7 +27,7 @@ public class KeyRules {
   @Inject private Tombstones tombstones;
 
   /**
-   * Builds a leased claim for the request's key, with a new owner token.
+   * Builds a claim that reserves the request's key for a limited time, under a new owner token.
    *
    * @param scope the namespace of the key, 1 to 64 characters
    * @param body the raw request body
@@ -55,22 +55,22 @@ public class KeyRules {
     ProtectedOperation operation =
         new ProtectedOperation(
             "gateway", Idempotent.Hold.LEASED, required, Optional.empty(), Optional.empty());
-    List<String> fields = keyHeader.fields(request);
-    if (fields.isEmpty()) {
+    List<String> keyHeaderValues = keyHeader.fields(request);
+    if (keyHeaderValues.isEmpty()) {
       operations.requireKeyOptional(operation);
       return Optional.empty();
     }
-    RecordId key = new RecordId(scope, IdempotencyKey.require(fields).value());
+    RecordId key = new RecordId(scope, IdempotencyKey.require(keyHeaderValues).value());
     CallContext.current().tenant(key.tenant()).key(key.key());
     String method = request.getMethod();
     String path = request.getRequestURI();
     String query = request.getQueryString();
-    List<String> values = new ArrayList<>();
+    List<String> hashes = new ArrayList<>();
     contentDigests.forEach(
-        content -> values.add(Fingerprint.ofContent(method, path, query, content)));
-    body.ifPresent(bytes -> values.addAll(fingerprints.of(method, path, query, bytes).values()));
+        content -> hashes.add(Fingerprint.ofContent(method, path, query, content)));
+    body.ifPresent(bytes -> hashes.addAll(fingerprints.of(method, path, query, bytes).values()));
     return Optional.of(
-        operations.claim(operation, key, new Fingerprint(List.copyOf(values)), method, path));
+        operations.claim(operation, key, new Fingerprint(List.copyOf(hashes)), method, path));
   }
 
   /** Reports a rejection to operators, if an earlier use of the key caused it. */
@@ -92,7 +92,7 @@ public class KeyRules {
     return conflicts.reused();
   }
 
-  /** Returns the time budget to wait for a concurrent request. The caller closes it. */
+  /** Returns the time budget to wait for another request with the key. The caller closes it. */
   public Patience patience(HttpServletRequest request) {
     return waitingCallers.patience(request);
   }

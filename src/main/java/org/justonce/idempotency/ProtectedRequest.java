@@ -8,7 +8,7 @@ final class ProtectedRequest {
 
   private static final String ATTRIBUTE = ProtectedRequest.class.getName();
 
-  /** Whether the request passed {@link ProtectedCallGuard}, which not every deployment runs. */
+  /** Whether the servlet filter {@link ProtectedCallGuard} ran; some deployments lack it. */
   boolean isGuarded;
 
   /** The {@link Idempotent} method that the request was routed to; null for other requests. */
@@ -29,10 +29,10 @@ final class ProtectedRequest {
   /** The concurrency permit of a request without idempotency protection; null for none. */
   FairQueue.Permit unprotectedPermit;
 
-  /** Whether the request was rejected while its tenant was flooding the queue. */
+  /** Whether the request was rejected for overload while its tenant sent far too many requests. */
   boolean isRejectedInFlood;
 
-  /** The time limit of the wait for a concurrent request; empty if there was no wait. */
+  /** The time limit of the wait for another request with the key; empty if there was no wait. */
   OptionalInt waitedSeconds = OptionalInt.empty();
 
   static ProtectedRequest of(ServletRequest request) {

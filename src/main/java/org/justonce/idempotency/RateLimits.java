@@ -15,20 +15,20 @@ import org.justonce.platform.ProblemException;
 
 /**
  * Optionally limits each tenant's idempotent requests per second on this node. It is a token bucket
- * that allows a burst of one second's requests.
+ * with a burst of one second's requests. The setting "10, acme=3" allows acme 3 and others 10.
  */
 @NodeSingleton
 class RateLimits {
 
-  private static final String ENTRY = " *([^,]+=)?[1-9][0-9]{0,5} *";
-  static final Pattern SETTING_FORMAT = Pattern.compile(ENTRY + "(," + ENTRY + ")*");
+  private static final String ENTRY_REGEX = " *([^,]+=)?[1-9][0-9]{0,5} *";
+  static final Pattern SETTING_FORMAT = Pattern.compile(ENTRY_REGEX + "(," + ENTRY_REGEX + ")*");
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
   private static final String DEFAULT_TENANT = "";
 
-  private final Map<String, Integer> limits = new HashMap<>();
+  private final Map<String, Integer> limitsByTenant = new HashMap<>();
 
-  /** When each tenant's bucket is full again. */
-  private final Cache<String, Long> fullAt =
+  /** The {@link System#nanoTime} at which each tenant's bucket is full again. */
+  private final Cache<String, Long> fullAtNanosByTenant =
       Caffeine.newBuilder().expireAfterWrite(Duration.ofMinutes(1)).executor(Runnable::run).build();
 
   @Inject
@@ -37,12 +37,12 @@ class RateLimits {
       String limit = entry.strip();
       int separator = limit.lastIndexOf('=');
       String tenant = separator < 0 ? DEFAULT_TENANT : limit.substring(0, separator).strip();
-      limits.put(tenant, Integer.valueOf(limit.substring(separator + 1)));
+      limitsByTenant.put(tenant, Integer.valueOf(limit.substring(separator + 1)));
     }
   }
 
   boolean isEnabled() {
-    return !limits.isEmpty();
+    return !limitsByTenant.isEmpty();
   }
 
   /**
@@ -51,9 +51,9 @@ class RateLimits {
    * @throws ProblemException 429 {@code rate-limited}; the request does not count then
    */
   void acquire(String tenant, long nowNanos) {
-    Integer limit = limits.getOrDefault(tenant, limits.get(DEFAULT_TENANT));
+    Integer limit = limitsByTenant.getOrDefault(tenant, limitsByTenant.get(DEFAULT_TENANT));
     if (limit != null) {
-      fullAt
+      fullAtNanosByTenant
           .asMap()
           .compute(
               tenant,

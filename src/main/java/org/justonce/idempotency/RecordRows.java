@@ -25,15 +25,15 @@ final class RecordRows {
       "SELECT fingerprint, state, owner, lease_until, expires_at, status, headers, body,"
           + " CURRENT_TIMESTAMP AS read_at"
           + FROM_WHERE_KEY;
-  private static final SqlQuery<byte[]> BODY =
+  private static final SqlQuery<byte[]> SELECT_BODY =
       new SqlQuery<>(
           "SELECT body" + FROM_WHERE_KEY + " AND body IS NOT NULL", row -> row.getBytes(1));
 
-  private static final SqlQuery<String> HEADERS =
+  private static final SqlQuery<String> SELECT_HEADERS =
       new SqlQuery<>(
           "SELECT headers" + FROM_WHERE_KEY + " AND headers IS NOT NULL", row -> row.getString(1));
 
-  private static final SqlQuery<String> REQUEST =
+  private static final SqlQuery<String> SELECT_REQUEST =
       new SqlQuery<>(
           "SELECT first_request" + FROM_WHERE_KEY + " AND first_request IS NOT NULL",
           row -> row.getString(1));
@@ -55,8 +55,8 @@ final class RecordRows {
   }
 
   /**
-   * Sends the operation's postponed writes and the completed record in one round trip. Returns
-   * whether the claim still held the key.
+   * Stores the response, in one round trip with the business writes that were postponed for this
+   * batch. Returns false if the request has lost its claim on the idempotency key.
    */
   static boolean update(
       Database database,
@@ -86,7 +86,7 @@ final class RecordRows {
     }
   }
 
-  /** Returns whether the claim still held the key. */
+  /** Frees the idempotency key. Returns false if the request has lost its claim on it. */
   static boolean delete(Database database, KeyClaim claim) {
     String sql = "DELETE" + FROM_WHERE_KEY + " AND owner = ?";
     return database.execute(sql, claim.id().tenant(), claim.id().key(), claim.owner()) == 1;
@@ -94,17 +94,17 @@ final class RecordRows {
 
   /** Method and path of the request that has claimed the key; empty if they were not kept. */
   static Optional<String> methodAndPath(Database database, RecordId id) {
-    return first(database, REQUEST, id);
+    return first(database, SELECT_REQUEST, id);
   }
 
   /** The body of the stored response; empty if there is none. */
   static Optional<byte[]> body(Database database, RecordId id) {
-    return first(database, BODY, id);
+    return first(database, SELECT_BODY, id);
   }
 
   /** The headers of the response, as they are stored; empty if there is no response yet. */
   static Optional<String> headers(Database database, RecordId id) {
-    return first(database, HEADERS, id);
+    return first(database, SELECT_HEADERS, id);
   }
 
   private static <T> Optional<T> first(Database database, SqlQuery<T> query, RecordId id) {

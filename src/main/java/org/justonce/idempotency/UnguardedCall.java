@@ -4,7 +4,7 @@ import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 
-/** Cleans up an idempotent call after its request, if the layer's servlet filter did not run. */
+/** Ends an idempotent call when the servlet filter {@link ProtectedCallGuard} did not run. */
 @RequestScoped
 class UnguardedCall {
 

@@ -14,23 +14,23 @@ import org.justonce.platform.Outcomes;
 public class UnprotectedCalls {
 
   private final Permits permits;
-  private final Outcomes outcomes;
+  private final Outcomes outcomeCounters;
 
   @Inject
-  UnprotectedCalls(Permits permits, Outcomes outcomes) {
+  UnprotectedCalls(Permits permits, Outcomes outcomeCounters) {
     this.permits = permits;
-    this.outcomes = outcomes;
+    this.outcomeCounters = outcomeCounters;
   }
 
   /**
    * Waits for a permit, unless the request has one. Anonymous requests take no permit, because
-   * strangers could otherwise use up the permits of provider webhooks and the login page.
+   * attackers could otherwise use up the permits of provider webhooks and the login page.
    *
    * @throws ProblemException 503 {@code overloaded}
    */
   public void begin(HttpServletRequest request) {
     if (!tryBegin(request)) {
-      outcomes.count(ApiOutcome.OVERLOADED);
+      outcomeCounters.count(ApiOutcome.OVERLOADED);
       throw permits.rejection(request);
     }
   }

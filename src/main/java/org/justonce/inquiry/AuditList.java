@@ -25,7 +25,7 @@ public class AuditList {
 
   @Inject private Database database;
 
-  /** An audit entry. The fields after {@code action} may be null. */
+  /** An operator's action on the item {@code target}. Fields after {@code action} may be null. */
   public record Row(
       String id,
       Instant at,

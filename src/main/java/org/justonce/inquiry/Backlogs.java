@@ -24,7 +24,7 @@ public class Backlogs {
   /** A request that holds its idempotency key for longer counts as stuck. */
   public static final Duration STUCK_KEY_AGE = Duration.ofMinutes(2);
 
-  private static final String ONLY_IGNORED =
+  private static final String AND_EVENT_WAS_IGNORED =
       " AND reason NOT IN ('webhook-missed', 'refund-doubled')";
 
   private Database database;
@@ -37,7 +37,7 @@ public class Backlogs {
     this.database = database;
   }
 
-  /** Counts unapplied payments, except those of other applications. */
+  /** Counts payments not applied to an order, except those made for other applications. */
   public Backlog unappliedPayments() {
     return count("recorded_at", "payment WHERE " + PaymentList.NEEDS_OPERATOR);
   }
@@ -66,7 +66,7 @@ public class Backlogs {
         Timestamp.from(since));
   }
 
-  /** Counts the provider events that were stored for this reason since the given time. */
+  /** Counts recent payment provider events with a reason code such as {@code webhook-missed}. */
   public Backlog providerEventsWithReason(String reason, Instant since) {
     return count(
         "received_at",
@@ -80,7 +80,7 @@ public class Backlogs {
     return count("failed_at", "message_failure");
   }
 
-  /** Counts payment results and inbound webhooks that failed after {@code since}, unresolved. */
+  /** Counts payment messages and webhooks that failed after {@code since} and are unresolved. */
   public Backlog failedPayments(Instant since) {
     return count(
         "failed_at",
@@ -88,7 +88,7 @@ public class Backlogs {
         Timestamp.from(since));
   }
 
-  /** Counts idempotency keys that have been leased for more than {@link #STUCK_KEY_AGE}. */
+  /** Counts idempotency keys that a request has held for more than {@link #STUCK_KEY_AGE}. */
   public Backlog stuckKeys() {
     Instant now = StoredInstant.now();
     return count(
@@ -98,7 +98,7 @@ public class Backlogs {
         Timestamp.from(now.minus(STUCK_KEY_AGE)));
   }
 
-  /** Counts unsent outbox events that an operator has parked. */
+  /** Counts unsent outbox events that an operator has parked, which means held back. */
   public Backlog parkedEvents() {
     return count(
         "parked_at",
@@ -116,7 +116,7 @@ public class Backlogs {
   public Backlog ignoredProviderEvents(Instant since) {
     return count(
         "received_at",
-        "provider_event WHERE repeated_at > ?" + ONLY_IGNORED,
+        "provider_event WHERE repeated_at > ?" + AND_EVENT_WAS_IGNORED,
         Timestamp.from(since));
   }
 
@@ -132,7 +132,7 @@ public class Backlogs {
   public List<String> ignoredEventIdsOfOrder(String orderId, Instant since, int limit) {
     String sql =
         "SELECT id FROM provider_event WHERE received_at >= ? AND body LIKE ?"
-            + ONLY_IGNORED
+            + AND_EVENT_WAS_IGNORED
             + " ORDER BY received_at FETCH FIRST "
             + limit
             + " ROWS ONLY";

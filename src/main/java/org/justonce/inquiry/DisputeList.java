@@ -20,7 +20,7 @@ import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 import org.justonce.security.CurrentCaller;
 
-/** Lists the disputes of all providers for the console. */
+/** Lists payment disputes for the console. They share the table money_back with refunds. */
 @ApplicationScoped
 @Transactional(dontRollbackOn = ProblemException.class)
 public class DisputeList {
@@ -42,7 +42,7 @@ public class DisputeList {
     LOST
   }
 
-  /** A dispute, first reported {@code at}. Order id, due date and reason are null if unknown. */
+  /** A dispute; {@code at} is its first report. Order id, due date and reason may be null. */
   public record Row(
       String id,
       Instant at,
@@ -92,10 +92,10 @@ public class DisputeList {
     return TenantTable.MONEY_BACK.page(
         database,
         tenant,
-        ownership ->
+        tenantCondition ->
             query
                 .get()
-                .and(ownership, tenant.singleTenant())
+                .and(tenantCondition, tenant.singleTenant())
                 .read(database, page, DisputeList::row),
         page.sort().comparator(),
         page.limit());

@@ -4,7 +4,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.platform.Outcomes;
 
-/** An hourly count of a table's rows, or of request and message outcomes such as duplicates. */
+/**
+ * An hourly count of a table's rows, or of request and message outcomes. Duplicates are counted in
+ * total and by what caught them: an idempotency key (API), a business rule or a message id.
+ */
 public enum HourlyStatistic {
   ORDERS_PLACED("customer_order WHERE created_at >= ? AND created_at < ?"),
   PAYMENTS_RECEIVED("payment WHERE recorded_at >= ? AND recorded_at < ?"),

@@ -25,7 +25,7 @@ public class HourlyStatisticsJobs {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final int PURGE_BATCH_SIZE = 1000;
 
-  @Inject private Outcomes outcomes;
+  @Inject private Outcomes outcomeCounters;
   @Inject private HourlyStatisticsStore statistics;
   @Inject private Purge purge;
 
@@ -48,7 +48,7 @@ public class HourlyStatisticsJobs {
 
   private void saveIncrements() {
     Map<HourlyStatistic, Long> totals = new EnumMap<>(HourlyStatistic.class);
-    outcomes
+    outcomeCounters
         .counts()
         .forEach(
             outcome ->

@@ -66,7 +66,7 @@ public class HourlyStatisticsStore {
           counts.get(localHour)
               + (storedCounts.containsKey(hour)
                   ? storedCounts.get(hour)
-                  : count(statistic, hour, now)));
+                  : countTableRows(statistic, hour, now)));
     }
     return counts;
   }
@@ -85,7 +85,7 @@ public class HourlyStatisticsStore {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  private long count(HourlyStatistic statistic, Instant hour, Instant now) {
+  private long countTableRows(HourlyStatistic statistic, Instant hour, Instant now) {
     if (statistic.fromClause().isEmpty()) {
       return 0;
     }

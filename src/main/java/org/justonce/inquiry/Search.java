@@ -61,7 +61,7 @@ public class Search {
       Pattern.compile("^[\\s\\p{Z}\\p{Cf}\"'`“„‘<(\\[#….]+|[\\s\\p{Z}\\p{Cf}\"'`”“’>)\\],;:….]+$");
 
   /** An email address with a display name or "mailto:". */
-  private static final Pattern MAILBOX =
+  private static final Pattern WRAPPED_EMAIL =
       Pattern.compile("(?i)(?:.*<|mailto:)([^<>\\s]+@[^<>\\s]+)>?");
 
   @Inject private Database database;
@@ -91,9 +91,9 @@ public class Search {
     String trimmed = PADDING.matcher(input).replaceAll("");
     String lowerCase = Nfc.normalize(trimmed).toLowerCase(Locale.ROOT);
     List<SearchHit> hits = new ArrayList<>(findExact(input, trimmed));
-    Matcher mailbox = MAILBOX.matcher(input);
+    Matcher email = WRAPPED_EMAIL.matcher(input);
     for (String value :
-        new LinkedHashSet<>(List.of(input, mailbox.matches() ? mailbox.group(1) : trimmed))) {
+        new LinkedHashSet<>(List.of(input, email.matches() ? email.group(1) : trimmed))) {
       if (hits.addAll(findOrders(null, value))) {
         return new Result(distinct(hits.stream()), true, value, null);
       }
@@ -145,7 +145,7 @@ public class Search {
         : hits;
   }
 
-  /** Finds unapplied payments, since a customer who paid a wrong amount quotes that amount. */
+  /** Finds payments not applied to an order: a customer who paid a wrong amount quotes it. */
   private Stream<SearchHit> findUnapplied(BigDecimal amount) {
     return payments
         .page(
@@ -209,13 +209,13 @@ public class Search {
   }
 
   private Stream<SearchHit> findExact(SearchTable table, String text) {
-    Set<String> forms = new LinkedHashSet<>(Nfc.storedForms(text));
-    forms.add(Identifiers.inSmallLetters(text));
+    Set<String> spellings = new LinkedHashSet<>(Nfc.storedForms(text));
+    spellings.add(Identifiers.inSmallLetters(text));
     return table.exactConditions().stream()
         .flatMap(
             condition ->
-                forms.stream()
-                    .flatMap(form -> read(table, from -> from + " AND " + condition, form)));
+                spellings.stream()
+                    .flatMap(spelling -> read(table, from -> from + " AND " + condition, spelling)));
   }
 
   private static boolean isUuidPrefix(String text) {

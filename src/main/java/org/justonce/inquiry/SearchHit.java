@@ -19,6 +19,7 @@ public record SearchHit(Kind kind, String id, String owner, String name, String 
     IDEMPOTENCY_KEY,
     MESSAGE,
     FAILED_MESSAGE,
+    /** A failed message that an operator has discarded or acknowledged. */
     CLOSED_MESSAGE,
     EVENT,
     PROVIDER_EVENT,

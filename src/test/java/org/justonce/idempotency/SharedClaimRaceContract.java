@@ -54,6 +54,7 @@ abstract class SharedClaimRaceContract extends ClaimRaceContract {
             });
   }
 
+  /** Claims the key on another thread (a "rival"), in a transaction that is rolled back. */
   ClaimResult claimConcurrently(String request) {
     KeyClaim claim = inTransaction(key(), fingerprint(request));
     return Rivals.result(
@@ -103,7 +104,7 @@ abstract class SharedClaimRaceContract extends ClaimRaceContract {
   }
 
   @Test
-  void keysThatLookAlikeAreDifferent() {
+  void tenantsThatDifferOnlyInCaseAccentOrSpaceDoNotShareKeys() {
     for (String tenant : List.of("abc", "ABC", "\u00e4bc", "abc ")) {
       KeyClaim claim = inTransaction(new RecordId(tenant, key().key()), fingerprint("first"));
       assertThat(database().<ClaimResult>commit(em -> store(em).claim(claim, CLAIM_WAIT)))

@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.justonce.platform.TestDatabase;
 
-/** Tests lease renewal on a database that can skip locked rows. */
+/** Tests renewing leases (timed claims of idempotency keys) on databases with SKIP LOCKED. */
 abstract class SkippingLeaseContract extends LeaseContract {
 
   /** The node that was completing the locked record may have died during its commit. */

@@ -43,7 +43,7 @@ class MoneyCheckIT {
   @Inject private StockLevels stockLevels;
   @Inject private Bench fixture;
 
-  private final List<Future<?>> calls = new ArrayList<>();
+  private final List<Future<?>> concurrentCalls = new ArrayList<>();
   private Crowd threads;
   private String sku;
   private String orderId;
@@ -77,7 +77,7 @@ class MoneyCheckIT {
           return orders.cancel(TenantScope.of(TENANT), orderId, Arrival.byApi());
         });
 
-    assertThat(calls).allSatisfy(Crowd::result);
+    assertThat(concurrentCalls).allSatisfy(Crowd::result);
     assertThat(fixture.available(sku)).isEqualTo(10);
   }
 
@@ -117,7 +117,7 @@ class MoneyCheckIT {
    * would deadlock if the reconciliation locked orders while it waited for the uncommitted write.
    */
   private void assertNoDeadlockAfter(Runnable write) throws Exception {
-    DueResult due =
+    DueResult amountDue =
         fixture.commit(
             () -> {
               write.run();
@@ -125,8 +125,8 @@ class MoneyCheckIT {
               return orders.lockDue(TenantScope.of(TENANT), orderId);
             });
 
-    assertThat(due).isInstanceOf(DueResult.Due.class);
-    assertThat(calls).allSatisfy(Crowd::result);
+    assertThat(amountDue).isInstanceOf(DueResult.Due.class);
+    assertThat(concurrentCalls).allSatisfy(Crowd::result);
   }
 
   private PaymentFact payment(String claimedOrderId) {
@@ -139,7 +139,7 @@ class MoneyCheckIT {
 
   /** Starts a concurrent call, and waits until every call has finished or is blocked on a lock. */
   private void startConcurrently(Callable<?> call) throws Exception {
-    calls.add(threads.start(call));
-    threads.awaitEndedOrWaiting(calls, fixture);
+    concurrentCalls.add(threads.start(call));
+    threads.awaitEndedOrWaiting(concurrentCalls, fixture);
   }
 }

@@ -63,22 +63,22 @@ class RepeatedOrderIT {
 
   @Test
   void doesNotDeadlockWithTwoCancellations() throws Exception {
-    PlaceResult repeat =
+    PlaceResult result =
         repeatDuringTwoCalls(
             () -> null, () -> orders.cancel(TenantScope.of(TENANT), orderId, Arrival.byApi()));
 
-    assertThat(repeat).isInstanceOf(PlaceResult.PlacedBefore.class);
+    assertThat(result).isInstanceOf(PlaceResult.PlacedBefore.class);
     assertThat(fixture.events(orderId, "order.cancelled")).isOne();
     assertThat(fixture.available(sku)).isEqualTo(10);
   }
 
   @Test
   void doesNotDeadlockWithTwoExpiries() throws Exception {
-    PlaceResult repeat =
+    PlaceResult result =
         repeatDuringTwoCalls(
             () -> fixture.commit(this::makeOrderOverdue), () -> orders.expire(orderId));
 
-    assertThat(((PlaceResult.Refused) repeat).refusal().problem()).isEqualTo(CommonProblem.BUSY);
+    assertThat(((PlaceResult.Refused) result).refusal().problem()).isEqualTo(CommonProblem.BUSY);
     assertThat(fixture.events(orderId, "order.expired")).isOne();
     assertThat(fixture.available(sku)).isEqualTo(10);
   }
@@ -88,12 +88,12 @@ class RepeatedOrderIT {
     PaymentFact payment = new PaymentFact("bank", sku, orderId, 300, "EUR");
     RefundOrder oneUnit = new RefundOrder(100, null, null, List.of(new PlaceOrder.Line(sku, 1)));
 
-    PlaceResult repeat =
+    PlaceResult result =
         repeatDuringTwoCalls(
             () -> orders.markPaid(TenantScope.of(TENANT), payment, Arrival.byApi()),
             () -> refunds.request(TenantScope.of(TENANT), orderId, oneUnit, Arrival.byApi()));
 
-    assertThat(repeat).isInstanceOf(PlaceResult.PlacedBefore.class);
+    assertThat(result).isInstanceOf(PlaceResult.PlacedBefore.class);
     assertThat(fixture.available(sku)).isEqualTo(9);
   }
 
@@ -112,7 +112,7 @@ class RepeatedOrderIT {
   private PlaceResult repeatDuringTwoCalls(Callable<?> preparation, Callable<?> concurrentCall)
       throws Exception {
     List<Future<?>> calls = new ArrayList<>();
-    PlaceResult repeat =
+    PlaceResult result =
         fixture.commit(
             () -> {
               inventory.lock(List.of(sku));
@@ -125,6 +125,6 @@ class RepeatedOrderIT {
     for (Future<?> call : calls) {
       Crowd.result(call);
     }
-    return repeat;
+    return result;
   }
 }

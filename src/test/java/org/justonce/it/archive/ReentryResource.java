@@ -12,7 +12,7 @@ import jakarta.transaction.UserTransaction;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 
-/** A resource that nests two calls of one transactional bean, and then uses its UserTransaction. */
+/** Shows that a UserTransaction is still usable after nested calls of one transactional bean. */
 @Path("/v1/test/reentry")
 @RequestScoped
 public class ReentryResource {

@@ -32,8 +32,8 @@ class BrokerFailOverIT {
 
   @Test
   void paymentsAndEventsResumeSoonAfterEachTakeoverAndHappenOnce(TestBed bed) throws Exception {
-    try (ZooKeeper quorum = new ZooKeeper();
-        BrokerPair pair = BrokerPair.replicated(quorum)) {
+    try (ZooKeeper zooKeeper = new ZooKeeper();
+        BrokerPair pair = BrokerPair.replicated(zooKeeper)) {
       CampaignAudit audit =
           new CampaignRun(bed, "broker-fail-over", SEED, CLIENTS, false, Optional.empty())
               .onTwoServersWithPair(
@@ -51,11 +51,11 @@ class BrokerFailOverIT {
 
   private static void assertResumes(
       String fault, Runnable takeOver, BrokerPair pair, CampaignProbe client) {
-    List<Site> sites = client.sites();
-    Rows database = sites.get(0).rows();
-    await("healthy nodes").until(() -> sites.stream().allMatch(BrokerFailOverIT::isHealthy));
+    List<Site> nodes = client.sites();
+    Rows database = nodes.get(0).rows();
+    await("healthy nodes").until(() -> nodes.stream().allMatch(BrokerFailOverIT::isHealthy));
     long before = database.count("SELECT count(*) FROM inbox");
-    await("traffic").until(() -> database.count("SELECT count(*) FROM inbox") > before + 5);
+    await("more messages are processed").until(() -> database.count("SELECT count(*) FROM inbox") > before + 5);
     long faultNanos = System.nanoTime();
     takeOver.run();
     long takeoverNanos = System.nanoTime();
@@ -69,7 +69,7 @@ class BrokerFailOverIT {
     double eventSeconds =
         secondsUntil(takeoverNanos, () -> database.count(unsentCountSql, order) == 0);
     double healthSeconds =
-        secondsUntil(takeoverNanos, () -> sites.stream().allMatch(BrokerFailOverIT::isHealthy));
+        secondsUntil(takeoverNanos, () -> nodes.stream().allMatch(BrokerFailOverIT::isHealthy));
     System.out.printf(
         "Primary broker %s: takeover after %.1f s; then a JMS payment after %.1f s, its events after %.1f s, healthy nodes after %.1f s%n",
         fault, (takeoverNanos - faultNanos) / 1e9, paymentSeconds, eventSeconds, healthSeconds);
@@ -77,8 +77,8 @@ class BrokerFailOverIT {
     assertThat(eventSeconds).as("events, primary " + fault).isLessThan(MAX_RESUME_SECONDS);
   }
 
-  private static boolean isHealthy(Site site) {
-    String health = site.server().readiness();
+  private static boolean isHealthy(Site node) {
+    String health = node.server().readiness();
     return health.contains("\"degraded\":false") && !health.contains("consumers\":0");
   }
 

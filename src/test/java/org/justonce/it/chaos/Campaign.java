@@ -10,8 +10,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.ZooKeeper;
 
 /**
- * The long chaos tests ("campaigns"), which inject faults into ("strike") the servers and the
- * database, broker and provider ("parts"). See src/docs/contributing.md.
+ * The long chaos tests ("campaigns"). They inject faults ("blows", "strike") into the servers and
+ * into the database, broker and provider ("parts"). See src/docs/contributing.md.
  */
 @Tag("chaos")
 class Campaign {
@@ -49,8 +49,8 @@ class Campaign {
 
   @Test
   void onTwoServersWithAReplicatedPairOfBrokers() throws Exception {
-    try (ZooKeeper quorum = new ZooKeeper();
-        BrokerPair pair = BrokerPair.replicated(quorum)) {
+    try (ZooKeeper zooKeeper = new ZooKeeper();
+        BrokerPair pair = BrokerPair.replicated(zooKeeper)) {
       CampaignAudit audit = run.onTwoServersWithPair(pair, SERVER_PLAN, BACKEND_PLAN);
       assertThat(audit.breaches()).as("seed %d", SEED).isEmpty();
     }

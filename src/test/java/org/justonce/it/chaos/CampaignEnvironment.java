@@ -16,11 +16,11 @@ import org.justonce.it.rig.TcpProxy;
  *
  * @param nodes the application servers
  * @param backendFaults the faults that can be injected into the database, the broker and the
- *     provider
+ *     payment provider
  * @param proxies TCP proxies for network faults; JMS senders reach the broker through the first
  * @param brokerUrl the broker's URL
  * @param rows access to the current primary database
- * @param subscription a subscription to all events
+ * @param subscription a JMS subscription to all order events
  * @param inDoubtQueries queries that list the database's unfinished transactions and lock waits
  */
 record CampaignEnvironment(

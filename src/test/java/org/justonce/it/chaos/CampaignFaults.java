@@ -17,7 +17,7 @@ import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.SmallDisk;
 
-/** The faults that a chaos test can inject into the database, the broker and the provider. */
+/** The faults that a chaos test can inject into the database, broker and payment provider. */
 final class CampaignFaults {
 
   /** Longer than both the transaction timeout and the JDBC driver's socket timeout. */
@@ -114,9 +114,9 @@ final class CampaignFaults {
   /** The faults of a primary with standbys. Each fault waits for a healthy cluster first. */
   static List<CampaignSchedule.Named> ofCluster(PatroniCluster cluster) {
     return List.of(
-        takeover("kill primary", cluster, PatroniMember::kill, PatroniMember::start),
-        takeover("freeze primary", cluster, PatroniMember::freeze, PatroniMember::thaw),
-        takeover("switch over", cluster, primary -> cluster.switchOver(), primary -> {}),
+        failoverFault("kill primary", cluster, PatroniMember::kill, PatroniMember::start),
+        failoverFault("freeze primary", cluster, PatroniMember::freeze, PatroniMember::thaw),
+        failoverFault("switch over", cluster, primary -> cluster.switchOver(), primary -> {}),
         new CampaignSchedule.Named(
             "pause standbys",
             random -> {
@@ -127,7 +127,7 @@ final class CampaignFaults {
             }));
   }
 
-  private static CampaignSchedule.Named takeover(
+  private static CampaignSchedule.Named failoverFault(
       String name,
       PatroniCluster cluster,
       Consumer<PatroniMember> inject,

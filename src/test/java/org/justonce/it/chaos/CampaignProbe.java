@@ -20,7 +20,7 @@ import org.justonce.it.rig.Site;
 
 /**
  * A chaos test client that acts at a moment and on a node that the test chooses. Like the other
- * clients, it retries until it has a final response, which it records for the audit.
+ * clients, it retries until it has a final response, which it records for the exactly-once audit.
  */
 final class CampaignProbe {
 
@@ -47,7 +47,7 @@ final class CampaignProbe {
     return "probe-" + UUID.randomUUID();
   }
 
-  /** Places an order of one unit, and completes with its id. */
+  /** Places an order of one unit on the node with this index, and completes with the order id. */
   CompletableFuture<String> placeOrder(int node, String key) {
     return inThread(
         () -> {
@@ -82,9 +82,9 @@ final class CampaignProbe {
   }
 
   /** Reports a payment by JMS to the broker at this URL, and returns the id of the message. */
-  String payByJms(String broker, Settlement payment) {
+  String payByJms(String brokerUrl, Settlement payment) {
     String id = newKey();
-    try (PaymentQueue queue = PaymentQueue.at(broker)) {
+    try (PaymentQueue queue = PaymentQueue.at(brokerUrl)) {
       queue.send(id, payment.asEvent());
     }
     auditRecords.deliveries.add(id);

@@ -45,16 +45,16 @@ final class CampaignReceiver implements AutoCloseable {
   private final Map<String, String> firstAttempts = new HashMap<>();
 
   private final List<String> violations = new ArrayList<>();
-  private volatile Receiver.Responder behaviour = this::accept;
+  private volatile Receiver.Responder currentResponder = this::accept;
 
   /** Subscribes to all events of the test's tenant, and starts injecting faults. */
-  CampaignReceiver(Site site, long seed) {
+  CampaignReceiver(Site app, long seed) {
     receiver.setResponder(
         (request, exchange) -> {
           checkAttempt(request);
-          behaviour.respond(request, exchange);
+          currentResponder.respond(request, exchange);
         });
-    site.acme()
+    app.acme()
         .post(Subscriber.ENDPOINTS, "{\"url\":\"" + receiver.url() + "\"}")
         .send()
         .assertStatus(201);
@@ -87,9 +87,9 @@ final class CampaignReceiver implements AutoCloseable {
         awaitStop(pause(random));
         receiver.start();
       } else {
-        behaviour = faults.get(fault);
+        currentResponder = faults.get(fault);
         awaitStop(pause(random));
-        behaviour = this::accept;
+        currentResponder = this::accept;
       }
     }
   }

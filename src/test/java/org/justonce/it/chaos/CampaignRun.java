@@ -19,7 +19,7 @@ import org.justonce.it.rig.TcpProxy;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/** Starts the systems of a chaos test in one of several topologies, runs it and audits it. */
+/** Starts the systems of a chaos test ("campaign"), runs it, and checks each effect ran once. */
 final class CampaignRun {
 
   private static final int DELIVERY_ATTEMPTS = 15;

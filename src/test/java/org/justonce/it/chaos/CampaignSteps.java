@@ -104,6 +104,7 @@ final class CampaignSteps {
       receiver.ifPresent(webhooks -> records.attempt("the receiver", webhooks::stopFaults));
       awaitExpiry();
       awaitIdle();
+      // Check that each response is stored, send the forged messages, and repeat all requests.
       records.lookForRecords(rows);
       records.attempt("a forger", clients::forge);
       records.attempt("a second question", clients::askAgain);
@@ -153,7 +154,7 @@ final class CampaignSteps {
     }
   }
 
-  /** Waits for overdue orders to expire, and extends the rest so that none expires in the audit. */
+  /** Waits for overdue orders to expire, and extends the others so none expires in the audit. */
   private void awaitExpiry() {
     Rows rows = environment.rows();
     String overdue = "status = 'INVENTORY_RESERVED' AND expires_at < CURRENT_TIMESTAMP";

@@ -16,10 +16,10 @@ import org.justonce.it.rig.TestBed;
 class CrashOnPostgresIT extends CrashContract {
 
   CrashOnPostgresIT(TestBed bed) {
-    super(bed, site(bed));
+    super(bed, startServer(bed));
   }
 
-  private static Site site(TestBed bed) {
+  private static Site startServer(TestBed bed) {
     PostgresDatabase database = bed.postgres().create("crash");
     // With a stand-alone broker, each crash of a consumer uses up a delivery attempt.
     ServerSetup setup =

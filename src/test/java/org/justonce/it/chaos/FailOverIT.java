@@ -80,12 +80,12 @@ class FailOverIT {
     probe.sites().forEach(FailOverIT::assertNeedsNoOperator);
   }
 
-  private static void assertNeedsNoOperator(Site site) {
+  private static void assertNeedsNoOperator(Site node) {
     await("a healthy node")
-        .until(() -> site.server().readiness().contains("\"replication\":\"synchronous\""));
-    assertThat(site.server().console()).doesNotContain("standbys are asynchronous");
-    assertThat(site.rows().run("SELECT cause FROM recovery")).as("recoveries").isEmpty();
-    assertThat(site.rows().count("SELECT timeline FROM heartbeat")).isGreaterThan(1);
+        .until(() -> node.server().readiness().contains("\"replication\":\"synchronous\""));
+    assertThat(node.server().console()).doesNotContain("standbys are asynchronous");
+    assertThat(node.rows().run("SELECT cause FROM recovery")).as("failovers that may have lost commits").isEmpty();
+    assertThat(node.rows().count("SELECT timeline FROM heartbeat")).isGreaterThan(1);
   }
 
   private void freeze(PatroniMember primary) {
@@ -97,8 +97,8 @@ class FailOverIT {
       String order = probe.placeOrder(0, newKey()).join();
       primary.continuePostgres();
       assertThat(primary.isPrimary()).as("two primaries").isTrue();
-      for (Site site : probe.sites()) {
-        assertNoStaleRead(site, order, newPrimary);
+      for (Site node : probe.sites()) {
+        assertNoStaleRead(node, order, newPrimary);
       }
     } finally {
       primary.thaw();
@@ -112,9 +112,9 @@ class FailOverIT {
    * Makes the node reconnect until it reaches the former primary, which lacks the order. A write
    * that the former primary confirmed meanwhile would show up in the audit as lost.
    */
-  private static void assertNoStaleRead(Site site, String order, PatroniMember newPrimary) {
-    Call read = site.acme().get(Api.ORDERS + "/" + order);
-    await("the node meets the former primary")
+  private static void assertNoStaleRead(Site node, String order, PatroniMember newPrimary) {
+    Call read = node.acme().get(Api.ORDERS + "/" + order);
+    await("the node connects to the former primary")
         .pollInterval(Duration.ofSeconds(10))
         .atMost(PatroniCluster.CLUSTER_TIMEOUT)
         .until(
@@ -125,7 +125,7 @@ class FailOverIT {
                   .run(
                       "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ?",
                       PostgresDatabase.USER);
-              return site.as(null).get("/health/ready").send().text().contains("waiting-for");
+              return node.as(null).get("/health/ready").send().text().contains("waiting-for");
             });
   }
 
@@ -136,8 +136,8 @@ class FailOverIT {
   private void killDuringConcurrentRequests(PatroniMember primary) {
     List<Settlement> payments = paymentsForNewOrders();
     Settlement first = Settlement.of(probe.placeOrder(0, newKey()).join());
-    Site site = probe.sites().get(0);
-    site.rows()
+    Site node = probe.sites().get(0);
+    node.rows()
         .run(
             "UPDATE customer_order SET expires_at = now() + interval '1 hour' WHERE id = ?",
             first.orderId());
@@ -148,11 +148,11 @@ class FailOverIT {
     try (Gate gate = bed.gate()) {
       List<CompletableFuture<Answer>> pausedRequests =
           Stream.of(
-                  site.acme().order(CampaignProbe.SKU, 1).key(orderKey),
-                  site.acme().pay(first).key(paymentKey))
+                  node.acme().order(CampaignProbe.SKU, 1).key(orderKey),
+                  node.acme().pay(first).key(paymentKey))
               .map(call -> call.pausing("after-effect", gate.file()).sendWhileBusyAsync())
               .toList();
-      await("both are held")
+      await("both requests are paused before their commit")
           .pollInterval(POLL)
           .until(() -> primary.rows().count(IDLE_WRITERS_SQL) >= 2);
       List<CompletableFuture<String>> orders =
@@ -166,7 +166,7 @@ class FailOverIT {
       walReceivers.forEach(Signal.STOP::send);
       try {
         gate.open();
-        await("commits wait").until(() -> sessionsWaitingFor(primary, "SyncRep") >= 2);
+        await("both commits wait for a standby").until(() -> sessionsWaitingFor(primary, "SyncRep") >= 2);
         primary.kill();
       } finally {
         walReceivers.forEach(Signal.CONT::send);
@@ -218,7 +218,7 @@ class FailOverIT {
         new JdbcRows(PatroniCluster.superuser(List.of(newPrimary.port()), "campaign", "any"));
     String inboxCountSql =
         "SELECT count(*) FROM inbox WHERE message_id = ANY (string_to_array(?, ','))";
-    await("the payments")
+    await("all payment messages are processed")
         .atMost(PatroniCluster.CLUSTER_TIMEOUT)
         .pollInterval(POLL)
         .until(() -> rows.count(inboxCountSql, messageIds) == MESSAGES);

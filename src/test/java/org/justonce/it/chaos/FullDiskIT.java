@@ -58,7 +58,7 @@ class FullDiskIT {
   private static final String LARGE_BODY = "x".repeat(40_000);
 
   private final SmallDisk disk;
-  private final Site site;
+  private final Site app;
   private final String brokerUrl;
 
   FullDiskIT(TestBed bed) {
@@ -66,7 +66,7 @@ class FullDiskIT {
     PostgresDatabase database = bed.postgres().create("full_disk");
     ServerSetup setup =
         ServerSetup.postgres("full-disk", bed.testArchive(), database).givingUpSoon().on(disk);
-    this.site = new Site(bed.start(setup), database.rows());
+    this.app = new Site(bed.start(setup), database.rows());
     this.brokerUrl = setup.brokerUrl();
   }
 
@@ -77,7 +77,7 @@ class FullDiskIT {
 
   @AfterAll
   void tearDown() {
-    site.server().close();
+    app.server().close();
     disk.close();
   }
 
@@ -94,26 +94,26 @@ class FullDiskIT {
     List<String> laterOrders = placeOrders();
     orders.addAll(laterOrders);
     CompletableFuture<Void> sent = sender.send(payments(laterOrders));
-    await("noticed").until(() -> site.server().readiness().contains("\"degraded\":true"));
-    await("told").until(() -> site.server().console().contains("No room for the embedded broker"));
-    assertThat(site.server().status("/health/ready")).isEqualTo(200);
+    await("readiness reports a degraded node").until(() -> app.server().readiness().contains("\"degraded\":true"));
+    await("the full disk is logged").until(() -> app.server().console().contains("No room for the embedded broker"));
+    assertThat(app.server().status("/health/ready")).isEqualTo(200);
     assertThat(sent).isNotDone();
 
     disk.free();
     sent.join();
-    await("paid")
-        .until(() -> orders.stream().allMatch(id -> site.acme().statusOf(id).equals("PAID")));
+    await("all orders are paid")
+        .until(() -> orders.stream().allMatch(id -> app.acme().statusOf(id).equals("PAID")));
     await("all events are sent")
-        .until(() -> site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
+        .until(() -> app.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
     Map<String, List<String>> eventsByOrder = events.takeByOrder();
     assertThat(eventsByOrder).containsOnlyKeys(orders);
     assertThat(eventsByOrder.values()).allMatch(List.of("1 order.placed", "2 order.paid")::equals);
-    assertThat(orders).allMatch(id -> site.rows().payments(id) == 1);
-    assertThat(site.server().console()).containsOnlyOnce("Embedded broker failed; retrying");
+    assertThat(orders).allMatch(id -> app.rows().payments(id) == 1);
+    assertThat(app.server().console()).containsOnlyOnce("Embedded broker failed; retrying");
   }
 
   private List<String> placeOrders() {
-    return IntStream.range(0, ORDERS).mapToObj(i -> site.acme().newOrder()).toList();
+    return IntStream.range(0, ORDERS).mapToObj(i -> app.acme().newOrder()).toList();
   }
 
   private static List<InsistentSender.Letter> payments(List<String> orders) {
@@ -148,10 +148,10 @@ class FullDiskIT {
     }
     disk.fill(TOO_LITTLE_FOR_SENDERS);
     Answer rejection =
-        await("refused")
+        await("the redrive is rejected")
             .until(
                 () -> {
-                  await("dead").until(() -> deadLetter(id).isPresent());
+                  await("a dead letter").until(() -> deadLetter(id).isPresent());
                   // A crashed broker may free its deleted journal file at any time, so fill again.
                   disk.fill(TOO_LITTLE_FOR_SENDERS);
                   return redrive(id);
@@ -161,18 +161,18 @@ class FullDiskIT {
     assertThat(rejection.json().getString("detail")).contains("still a dead letter", "Make room");
     assertThat(rejection.header("Retry-After")).isPresent();
     JsonObject letter = deadLetter(id).orElseThrow();
-    Answer redriveAllResponse = site.as(Api.OPERATOR).post(Api.DEAD_LETTERS + "/redrive").send();
+    Answer redriveAllResponse = app.as(Api.OPERATOR).post(Api.DEAD_LETTERS + "/redrive").send();
     assertThat(redriveAllResponse.summary()).isEqualTo("503 broker-unavailable");
     assertThat(deadLetter(id)).contains(letter);
 
     disk.free();
-    await("sent again").until(() -> redrive(id).status() == 200);
-    await("dead again").until(() -> deadLetter(id).filter(now -> !now.equals(letter)).isPresent());
+    await("the redrive succeeds").until(() -> redrive(id).status() == 200);
+    await("redelivery fails").until(() -> deadLetter(id).filter(now -> !now.equals(letter)).isPresent());
     assertThat(deadLetters(id)).hasSize(1);
   }
 
   private Answer redrive(String messageId) {
-    return site.as(Api.OPERATOR)
+    return app.as(Api.OPERATOR)
         .redrive(deadLetter(messageId).orElseThrow().getString("id"))
         .send();
   }
@@ -182,7 +182,7 @@ class FullDiskIT {
   }
 
   private List<JsonObject> deadLetters(String messageId) {
-    return site.as(Api.OPERATOR)
+    return app.as(Api.OPERATOR)
         .get(Api.DEAD_LETTERS + "?messageId=" + messageId)
         .send()
         .assertStatus(200)

@@ -30,11 +30,11 @@ class FullDiskOnDerbyIT {
   private final String keyPrefix = UUID.randomUUID().toString();
   private final List<String> confirmedOrders = new ArrayList<>();
   private final SmallDisk disk;
-  private final Site site;
+  private final Site app;
 
   FullDiskOnDerbyIT(TestBed bed) {
     this.disk = bed.keep(SmallDisk.mount(DISK_BYTES));
-    this.site =
+    this.app =
         Site.onDerby(
             bed.start(
                 ServerSetup.derby("full-disk-derby", bed.testArchive()).givingUpSoon().on(disk)));
@@ -44,23 +44,23 @@ class FullDiskOnDerbyIT {
   void ordersGoOnWithoutARestartWhenThereIsRoomAgainAndNoneIsLost() {
     assertThat(placeOrder()).isEqualTo(201);
     disk.fill(0);
-    await("no more orders").pollInterval(Duration.ofMillis(1)).until(() -> placeOrder() == 503);
-    await("what was ordered can be read, and no more")
+    await("an order fails").pollInterval(Duration.ofMillis(1)).until(() -> placeOrder() == 503);
+    await("stored orders can be read while new orders fail")
         .until(() -> httpStatusOfGet(confirmedOrders.get(0)) == 200 && placeOrder() == 503);
 
     disk.free();
-    await("orders").until(() -> placeOrder() == 201);
+    await("an order succeeds again").until(() -> placeOrder() == 201);
     assertThat(confirmedOrders).allMatch(order -> httpStatusOfGet(order) == 200);
-    assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order"))
+    assertThat(app.rows().count("SELECT COUNT(*) FROM customer_order"))
         .isEqualTo(confirmedOrders.size());
-    site.server().close();
+    app.server().close();
     disk.close();
   }
 
   /** Places an order, remembers its id if it was confirmed, and returns the HTTP status. */
   private int placeOrder() {
     Answer response =
-        site.acme()
+        app.acme()
             .order(TestArchive.sku(0), 1)
             .key(keyPrefix + "-" + confirmedOrders.size())
             .send();
@@ -71,6 +71,6 @@ class FullDiskOnDerbyIT {
   }
 
   private int httpStatusOfGet(String order) {
-    return site.acme().get(Api.ORDERS + "/" + order).send().status();
+    return app.acme().get(Api.ORDERS + "/" + order).send().status();
   }
 }

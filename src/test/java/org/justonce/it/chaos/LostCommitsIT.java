@@ -32,7 +32,7 @@ import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.TestBed;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Tests a failover to a standby that lacks two payments, of which the provider repeats one. */
+/** Tests a failover to a standby database that lacks two payments; one is then reported again. */
 @OwnServers
 @Tag("proof")
 class LostCommitsIT {
@@ -43,7 +43,7 @@ class LostCommitsIT {
   private final PostgresProcess primary;
   private final PostgresProcess standby;
   private final AppServer server;
-  private final Site site;
+  private final Site app;
 
   LostCommitsIT(TestBed bed) {
     primary = bed.keep(PostgresProcess.start(bed.postgres(), "lost-1", Optional.empty()));
@@ -63,7 +63,7 @@ class LostCommitsIT {
     currentPrimary.setUrl(
         "jdbc:postgresql://127.0.0.1:%d,127.0.0.1:%d/lost?user=postgres&targetServerType=primary&hostRecheckSeconds=0"
             .formatted(primary.port(), standby.port()));
-    site = new Site(server, new JdbcRows(currentPrimary));
+    app = new Site(server, new JdbcRows(currentPrimary));
   }
 
   @AfterEach
@@ -78,11 +78,11 @@ class LostCommitsIT {
   void theFailoverIsDetectedExpiryWaitsAndARepeatedEventKeepsItsId() {
     EventSubscription topic =
         EventSubscription.openEmbedded(server.setup().brokerUrl(), "shipping");
-    Subscriber shop = new Subscriber(site);
+    Subscriber shop = new Subscriber(app);
     shop.subscribe(receiver);
     Settlement repeatedPayment = Settlement.of(shop.api.newOrder());
     Settlement lostPayment = Settlement.of(shop.api.newOrder());
-    await("a heartbeat").until(() -> site.rows().count("SELECT beat FROM heartbeat") > 0);
+    await("a heartbeat").until(() -> app.rows().count("SELECT beat FROM heartbeat") > 0);
     String walPosition = primary.rows().run("SELECT pg_current_wal_lsn()").get(0);
     await("the standby has the orders")
         .until(
@@ -102,7 +102,7 @@ class LostCommitsIT {
     primary.kill();
     standby.restart();
     standby.rows().run("SELECT pg_promote()");
-    site.rows().run("UPDATE customer_order SET expires_at = now() - interval '1 minute'");
+    app.rows().run("UPDATE customer_order SET expires_at = now() - interval '1 minute'");
     server.resume();
 
     await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(() -> recoveries().size() == 1);
@@ -127,7 +127,7 @@ class LostCommitsIT {
                 .toList())
         .hasSizeGreaterThanOrEqualTo(3)
         .containsOnly(
-            site.rows()
+            app.rows()
                 .run("SELECT id FROM outbox WHERE type = 'order.paid'")
                 .toArray(String[]::new));
 
@@ -141,26 +141,26 @@ class LostCommitsIT {
 
   private void awaitOutboxSent() {
     await()
-        .until(() -> site.rows().count("SELECT count(*) FROM outbox WHERE sent_at IS NULL") == 0);
+        .until(() -> app.rows().count("SELECT count(*) FROM outbox WHERE sent_at IS NULL") == 0);
   }
 
   /** Shows that the expiry job runs: an order placed after the failover still expires. */
   private void awaitAnExpiry(Subscriber shop) {
     String order = await().ignoreExceptions().until(shop.api::newOrder, Objects::nonNull);
-    site.rows().run("UPDATE customer_order SET expires_at = now() WHERE id = ?", order);
+    app.rows().run("UPDATE customer_order SET expires_at = now() WHERE id = ?", order);
     await().until(() -> shop.api.statusOf(order).equals("EXPIRED"));
   }
 
   /** Returns the detected failovers and restores, which an operator must check for lost data. */
   private JsonArray recoveries() {
-    return site.as(Api.OPERATOR).get(RECOVERIES).send().json().getJsonArray("items");
+    return app.as(Api.OPERATOR).get(RECOVERIES).send().json().getJsonArray("items");
   }
 
   private void markRecoveryCheckedInConsole() {
     JsonObject recovery = recoveries().getJsonObject(0);
     assertThat(recovery.getString("cause")).isEqualTo("FAILOVER");
-    await().until(() -> Metrics.of(site).value("justonce_recoveries_open") == 1);
-    ConsolePages console = ConsolePages.of(site, Api.OPERATOR);
+    await().until(() -> Metrics.of(app).value("justonce_recoveries_open") == 1);
+    ConsolePages console = ConsolePages.of(app, Api.OPERATOR);
     assertThat(console.read("index.xhtml")).contains("A failover may have lost commits");
     assertThat(console.read("recoveries.xhtml")).contains("API keys that were revoked");
     String id = recovery.getString("id");
@@ -169,13 +169,13 @@ class LostCommitsIT {
         "check",
         "do",
         Map.of("check:reason", "compared with the statement", "recovery", id));
-    assertThat(site.rows().run("SELECT target FROM audit_entry WHERE action = 'RECOVERY_CHECKED'"))
+    assertThat(app.rows().run("SELECT target FROM audit_entry WHERE action = 'RECOVERY_CHECKED'"))
         .containsExactly(id);
     Answer repeatedCheck =
-        site.as(Api.OPERATOR)
+        app.as(Api.OPERATOR)
             .post(RECOVERIES + "/" + id + "/check", "{\"reason\":\"again\"}")
             .send();
     assertThat(repeatedCheck.json().isNull("checkedAt")).isFalse();
-    await().until(() -> Metrics.of(site).value("justonce_recoveries_open") == 0);
+    await().until(() -> Metrics.of(app).value("justonce_recoveries_open") == 0);
   }
 }

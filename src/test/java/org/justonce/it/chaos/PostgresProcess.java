@@ -94,7 +94,7 @@ final class PostgresProcess implements AutoCloseable {
   private Process launch(String program, String... arguments) {
     List<String> command = new ArrayList<>(disk.map(SmallDisk::commandPrefix).orElse(List.of()));
     if (disk.isPresent() || isRoot()) {
-      // PostgreSQL refuses to run as root. In a user namespace without mappings, nobody is root.
+      // PostgreSQL refuses to run as root. In a user namespace without mappings, no user is root.
       command.addAll(List.of("unshare", "--user"));
     }
     command.add(binFolder.resolve(program).toString());

@@ -39,9 +39,9 @@ class RestoreIT {
       PostgresDatabase database = cluster.createDatabase("restored").viaPort(cluster.ports());
       try (AppServer server =
           bed.start(ServerSetup.postgres("restore", bed.testArchive(), database))) {
-        Site site = new Site(server, database.rows());
-        Api api = site.acme();
-        await("a heartbeat").until(() -> site.rows().count("SELECT beat FROM heartbeat") > 0);
+        Site app = new Site(server, database.rows());
+        Api api = app.acme();
+        await("a heartbeat").until(() -> app.rows().count("SELECT beat FROM heartbeat") > 0);
         PatroniMember standby = cluster.members().get(2);
         standby.rows().run("SELECT pg_wal_replay_pause()");
         Answer orderResponse = api.order(TestArchive.sku(0), 1).key("before").send();
@@ -53,22 +53,22 @@ class RestoreIT {
         restore(cluster);
         server.restart();
 
-        assertRestored(site, orderResponse, lostOrder);
+        assertRestored(app, orderResponse, lostOrder);
       }
     }
   }
 
-  private static void assertRestored(Site site, Answer orderResponse, String lostOrder) {
-    Api api = site.acme();
+  private static void assertRestored(Site app, Answer orderResponse, String lostOrder) {
+    Api api = app.acme();
     assertThat(api.statusOf(orderResponse.orderId())).isEqualTo("PAID");
     assertThat(api.order(TestArchive.sku(0), 1).key("before").send().body())
         .isEqualTo(orderResponse.body());
     assertThat(api.get(Api.ORDERS + "/" + lostOrder).send().status()).isEqualTo(404);
     assertThat(api.statusOf(api.newOrder())).isEqualTo("INVENTORY_RESERVED");
-    assertThat(site.server().readiness()).contains("\"replication\":\"synchronous\"");
+    assertThat(app.server().readiness()).contains("\"replication\":\"synchronous\"");
     await("the restore is noticed")
-        .until(() -> site.rows().count("SELECT count(*) FROM recovery") > 0);
-    assertThat(site.rows().run("SELECT cause FROM recovery")).containsExactly("RESTORE");
+        .until(() -> app.rows().count("SELECT count(*) FROM recovery") > 0);
+    assertThat(app.rows().run("SELECT cause FROM recovery")).containsExactly("RESTORE");
   }
 
   /** Lets the lagging standby catch up only after the backup commands have queried it twice. */

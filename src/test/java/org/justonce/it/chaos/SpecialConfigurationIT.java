@@ -56,7 +56,7 @@ class SpecialConfigurationIT {
   private final TestBed bed;
   private final PostgresDatabase database;
   private final StatementLog log;
-  private final Site site;
+  private final Site app;
 
   SpecialConfigurationIT(TestBed bed) {
     this.bed = bed;
@@ -70,21 +70,21 @@ class SpecialConfigurationIT {
             .with("justonce.idempotency.cache-bytes", "0")
             .with("justonce.payment.webhook-tolerance", "PT1H")
             .with("justonce.payment.webhook-max-concurrent", "1");
-    this.site = new Site(bed.start(setup), database.rows());
+    this.app = new Site(bed.start(setup), database.rows());
   }
 
   @AfterAll
   void tearDown() {
-    site.server().close();
+    app.server().close();
   }
 
   /** Each logged statement except BEGIN is a round trip to the database. */
   @Test
-  void aKeyAddsOneRoundTripToAnOrderAndAReplayIsOne() {
-    site.acme().order(TestArchive.sku(0), 1).key(id + "-first").send();
+  void anIdempotencyKeyAddsOneRoundTripAndAReplayTakesOnlyOne() {
+    app.acme().order(TestArchive.sku(0), 1).key(id + "-first").send();
     int before = orderTransactions().size();
-    site.acme().newOrder();
-    Call order = site.acme().order(TestArchive.sku(0), 1).key(id);
+    app.acme().newOrder();
+    Call order = app.acme().order(TestArchive.sku(0), 1).key(id);
     assertThat(order.send().isReplay()).isFalse();
     assertThat(order.send().isReplay()).isTrue();
 
@@ -114,26 +114,26 @@ class SpecialConfigurationIT {
         """
         {"currency":"EUR","reference":"%s","lines":[{"sku":"%s","quantity":1}]}"""
             .formatted(id, TestArchive.sku(0));
-    assertThat(site.acme().post("/api/v1/orders", order).send().status()).isEqualTo(201);
+    assertThat(app.acme().post("/api/v1/orders", order).send().status()).isEqualTo(201);
 
     assertThat(log.transactionsWith("INSERT INTO order_reference"))
         .singleElement()
         .satisfies(sent -> assertThat(sent).hasSize(1 + ROUND_TRIPS_PER_ORDER + 1 + 1));
   }
 
-  /** A claim that waited for the product would time out as if a concurrent request held its key. */
+  /** Claiming the idempotency key must not wait for the product lock, or the claim times out. */
   @Test
   void anOrderForALockedProductClaimsItsKeyOnce() throws SQLException {
     String sku = TestArchive.sku(0);
-    site.acme().order(sku, 1).key(id + "-warm").send();
+    app.acme().order(sku, 1).key(id + "-warm").send();
     int before = claimTransactions().size();
     CompletableFuture<Answer> response;
     try (Connection lockHolder = database.dataSource().getConnection();
         Statement lock = lockHolder.createStatement()) {
       lockHolder.setAutoCommit(false);
       lock.execute("SELECT sku FROM product WHERE sku = '" + sku + "' FOR UPDATE");
-      response = site.acme().order(sku, 1).key(id + "-waits").sendAsync();
-      await().until(() -> site.rows().count(PRODUCT_LOCK_WAITERS_SQL) == 1);
+      response = app.acme().order(sku, 1).key(id + "-waits").sendAsync();
+      await().until(() -> app.rows().count(PRODUCT_LOCK_WAITERS_SQL) == 1);
       lockHolder.rollback();
     }
     assertThat(response.join().status()).isEqualTo(201);
@@ -149,22 +149,22 @@ class SpecialConfigurationIT {
 
   @Test
   void aPaymentResultByMessageIsSixRoundTrips() {
-    String order = site.acme().newOrder();
-    try (PaymentQueue queue = site.queue()) {
+    String order = app.acme().newOrder();
+    try (PaymentQueue queue = app.queue()) {
       queue.send(id, Settlement.of(order).asEvent());
-      await().until(() -> site.rows().payments(order) == 1);
+      await().until(() -> app.rows().payments(order) == 1);
     }
 
     List<List<String>> messages = log.transactionsWith("DELETE FROM message_failure");
     List<String> payment = print("a payment result", messages.get(messages.size() - 1));
-    assertThat(payment).as("BEGIN goes with the first").hasSize(1 + 6);
+    assertThat(payment).as("BEGIN plus six round trips").hasSize(1 + 6);
     assertThat(payment.get(2)).contains("FROM customer_order", "FOR UPDATE");
     assertThat(payment.get(5)).contains("DELETE FROM message_failure", "INSERT INTO outbox");
   }
 
   @Test
   void eachSessionHasTheTimeoutsThatAreSet() {
-    Rows sessions = new HttpRows(site.as(Api.OPERATOR));
+    Rows sessions = new HttpRows(app.as(Api.OPERATOR));
     assertThat(sessions.run("SHOW lock_timeout")).containsExactly("20s");
     assertThat(sessions.run("SHOW idle_in_transaction_session_timeout")).containsExactly("2min");
   }
@@ -181,7 +181,7 @@ class SpecialConfigurationIT {
 
   @Test
   void aWebhookMayBeAsOldAsTheConfiguredTolerance() {
-    String body = Settlement.of(site.acme().newOrder()).asCallback();
+    String body = Settlement.of(app.acme().newOrder()).asCallback();
     assertThat(deliverLate(SECONDS_OF_AN_HOUR + 60, body).summary())
         .isEqualTo("401 signature-invalid");
     assertThat(deliverLate(SECONDS_OF_AN_HOUR - 300, body).text()).contains("\"APPLIED\"");
@@ -189,38 +189,38 @@ class SpecialConfigurationIT {
 
   private Answer deliverLate(long seconds, String body) {
     String time = String.valueOf(Instant.now().getEpochSecond() - seconds);
-    return site.webhooks().deliver(id + "-late", time, body).send();
+    return app.webhooks().deliver(id + "-late", time, body).send();
   }
 
   @Test
   void aWebhookAboveTheConcurrencyLimitGetsBusyWhileOtherRequestsAreServed() {
-    Settlement blockedPayment = Settlement.of(site.acme().newOrder());
-    String otherBody = Settlement.of(site.acme().newOrder()).asCallback();
+    Settlement blockedPayment = Settlement.of(app.acme().newOrder());
+    String otherBody = Settlement.of(app.acme().newOrder()).asCallback();
     String payment = "payment-" + id;
     CompletableFuture<Answer> blockedWebhook;
     try (Gate gate = bed.gate()) {
       CompletableFuture<Answer> lockingRequest =
-          site.acme()
+          app.acme()
               .pay(blockedPayment.withReference("refused-" + id).withAmount(1))
               .key(payment)
               .pausing("after-effect", gate.file())
               .sendAsync();
-      await().until(() -> site.inside("after-effect", payment) == 1);
-      blockedWebhook = site.webhooks().deliver(id + "-1", blockedPayment.asCallback()).sendAsync();
-      await("the first waits for the order").until(() -> site.waitingForLocks() == 1);
+      await().until(() -> app.inside("after-effect", payment) == 1);
+      blockedWebhook = app.webhooks().deliver(id + "-1", blockedPayment.asCallback()).sendAsync();
+      await("the first webhook waits for the order's lock").until(() -> app.waitingForLocks() == 1);
 
-      Answer busy = site.webhooks().deliver(id + "-2", otherBody).send();
+      Answer busy = app.webhooks().deliver(id + "-2", otherBody).send();
       assertThat(busy.summary()).isEqualTo("503 busy");
       assertThat(busy.header("Retry-After")).isPresent();
-      assertThat(site.acme().get(Api.ORDERS).send().status()).isEqualTo(200);
-      assertThat(site.webhooks().as("nobody").deliver(id, otherBody).send().summary())
-          .as("whoever is not genuine waits for nobody")
+      assertThat(app.acme().get(Api.ORDERS).send().status()).isEqualTo(200);
+      assertThat(app.webhooks().as("nobody").deliver(id, otherBody).send().summary())
+          .as("a webhook with an invalid signature is rejected before the concurrency limit")
           .isEqualTo("401 signature-invalid");
       gate.open();
       assertThat(lockingRequest.join().summary()).isEqualTo("422 amount-mismatch");
     }
     assertThat(blockedWebhook.join().text()).contains("\"APPLIED\"");
-    assertThat(site.webhooks().deliver(id + "-2", otherBody).send().text()).contains("\"APPLIED\"");
+    assertThat(app.webhooks().deliver(id + "-2", otherBody).send().text()).contains("\"APPLIED\"");
   }
 
   /** The database runs an hour ahead, so an order dated by the node would expire at once. */
@@ -228,10 +228,10 @@ class SpecialConfigurationIT {
   void orderTimesComeFromTheDatabaseClock() {
     advanceDatabaseClock();
     try {
-      await("the clocks are compared")
+      await("the node logs the clock difference")
           .until(() -> logContains("This node's clock differs from the database's"));
       Instant before = Instant.now().plus(CLOCK_OFFSET);
-      Answer order = site.acme().order(TestArchive.sku(1), 1).send();
+      Answer order = app.acme().order(TestArchive.sku(1), 1).send();
       assertThat(Instant.parse(order.json().getString("createdAt")))
           .isBetween(before.minusSeconds(2), Instant.now().plus(CLOCK_OFFSET).plusSeconds(2));
     } finally {
@@ -241,30 +241,30 @@ class SpecialConfigurationIT {
   }
 
   private boolean logContains(String text) {
-    return site.server().log().contains(text);
+    return app.server().log().contains(text);
   }
 
   /** Shadows clock_timestamp() with a function that is ahead, and makes the server reconnect. */
   private void advanceDatabaseClock() {
-    site.rows().run("CREATE SCHEMA ahead AUTHORIZATION " + PostgresDatabase.USER);
-    site.rows()
+    app.rows().run("CREATE SCHEMA ahead AUTHORIZATION " + PostgresDatabase.USER);
+    app.rows()
         .run(
             """
             CREATE FUNCTION ahead.clock_timestamp() RETURNS timestamptz LANGUAGE sql
             RETURN pg_catalog.clock_timestamp() + interval '%d seconds'"""
                 .formatted(CLOCK_OFFSET.toSeconds()));
-    site.rows()
+    app.rows()
         .run("ALTER DATABASE " + database.name() + " SET search_path = public, ahead, pg_catalog");
     terminateConnections();
   }
 
   private void resetDatabaseClock() {
-    site.rows().run("ALTER DATABASE " + database.name() + " RESET search_path");
+    app.rows().run("ALTER DATABASE " + database.name() + " RESET search_path");
     terminateConnections();
   }
 
   private void terminateConnections() {
-    site.rows()
+    app.rows()
         .run(
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = ? AND usename = ?",
             database.name(),

@@ -36,7 +36,7 @@ class StandbyIT {
 
   private final PostgresProcess primary;
   private final PostgresProcess standby;
-  private final Site site;
+  private final Site app;
 
   StandbyIT(TestBed bed) {
     primary = bed.keep(PostgresProcess.start(bed.postgres(), "by-hand-1", Optional.empty()));
@@ -48,7 +48,7 @@ class StandbyIT {
     primary.restart();
     standby.restart();
     PostgresDatabase viaBothHosts = database.viaPort(List.of(primary.port(), standby.port()));
-    site =
+    app =
         new Site(
             bed.start(ServerSetup.postgres("by-hand", bed.testArchive(), viaBothHosts)),
             database.rows());
@@ -62,12 +62,12 @@ class StandbyIT {
     setOnPrimary("synchronous_standby_names", "");
     setOnPrimary("synchronous_commit", "on");
     awaitHealth(200, "asynchronous");
-    await("orders").until(() -> site.acme().order(TestArchive.sku(1), 1).send().status() == 201);
+    await("an order").until(() -> app.acme().order(TestArchive.sku(1), 1).send().status() == 201);
   }
 
   @AfterAll
   void close() {
-    site.server().close();
+    app.server().close();
     primary.close();
     standby.close();
   }
@@ -75,12 +75,12 @@ class StandbyIT {
   @Test
   void asynchronousStandbysAreReported() {
     assertThat(awaitHealth(200, "asynchronous")).contains("\"degraded\":true");
-    assertThat(Metrics.of(site).value(ASYNCHRONOUS_METRIC)).isOne();
-    assertThat(site.server().log()).contains("standbys are asynchronous");
+    assertThat(Metrics.of(app).value(ASYNCHRONOUS_METRIC)).isOne();
+    assertThat(app.server().log()).contains("standbys are asynchronous");
 
     setOnPrimary("synchronous_standby_names", STANDBY_NAME);
     assertThat(awaitHealth(200, "synchronous")).doesNotContain("\"degraded\":true");
-    assertThat(Metrics.of(site).value(ASYNCHRONOUS_METRIC)).isZero();
+    assertThat(Metrics.of(app).value(ASYNCHRONOUS_METRIC)).isZero();
 
     setOnPrimary("synchronous_commit", "local");
     awaitHealth(200, "asynchronous");
@@ -93,7 +93,7 @@ class StandbyIT {
   void aLaggingStandbyIsNotRead() {
     await("the standby has the schema").until(() -> isReplayed(currentWalPosition()));
     standby.rows().run("SELECT pg_wal_replay_pause()");
-    Call read = site.acme().get(Api.ORDERS + "/" + site.acme().newOrder());
+    Call read = app.acme().get(Api.ORDERS + "/" + app.acme().newOrder());
     primary.stop();
     for (int i = 0; i < READS; i++) {
       assertThat(read.send().summary()).isEqualTo("503 store-unavailable");
@@ -115,11 +115,11 @@ class StandbyIT {
   @Test
   void commitsThatWaitForAStandbyOfAnotherNameAreReported() {
     setOnPrimary("synchronous_standby_names", "gone");
-    await("the setting")
+    await("the new standby name is in effect")
         .until(() -> primary.rows().run("SHOW synchronous_standby_names").contains("gone"));
-    CompletableFuture<Answer> order = site.acme().order(TestArchive.sku(0), 1).sendAsync();
+    CompletableFuture<Answer> order = app.acme().order(TestArchive.sku(0), 1).sendAsync();
     awaitHealth(503, "waiting-for-standby");
-    assertThat(Metrics.of(site).value(WAITING_METRIC)).isOne();
+    assertThat(Metrics.of(app).value(WAITING_METRIC)).isOne();
 
     setOnPrimary("synchronous_standby_names", STANDBY_NAME);
     awaitHealth(200, "synchronous");
@@ -129,14 +129,14 @@ class StandbyIT {
   /** A primary that has lost its standby looks like a former primary after a failover. */
   @Test
   void aPrimaryWithoutItsSynchronousStandbyIsReportedAndNotRead() {
-    Call read = site.acme().get(Api.ORDERS + "/" + site.acme().newOrder());
+    Call read = app.acme().get(Api.ORDERS + "/" + app.acme().newOrder());
     setOnPrimary("synchronous_standby_names", STANDBY_NAME);
     standby.stop();
     awaitHealth(503, "waiting-for-standby");
     for (int i = 0; i < READS; i++) {
       assertThat(read.send().summary()).isEqualTo("503 store-unavailable");
     }
-    assertThat(site.server().log()).contains("it waits for a synchronous standby");
+    assertThat(app.server().log()).contains("it waits for a synchronous standby");
     await("no rejected connection stays open")
         .until(
             () ->
@@ -159,7 +159,7 @@ class StandbyIT {
   private String awaitHealth(int status, String replication) {
     return await("health " + status + " with the replication " + replication)
         .until(
-            () -> site.as(null).get("/health/ready").send(),
+            () -> app.as(null).get("/health/ready").send(),
             health ->
                 health.status() == status
                     && health.text().contains("\"replication\":\"" + replication + "\""))

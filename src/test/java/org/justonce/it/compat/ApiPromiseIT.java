@@ -29,17 +29,17 @@ class ApiPromiseIT {
   private static final String API_FILE = "api.txt";
   private static final String METRICS_FILE = "metrics.txt";
 
-  private final Site site;
+  private final Site app;
 
   ApiPromiseIT(TestBed bed) {
-    this.site = bed.gateway().site();
+    this.app = bed.gateway().site();
   }
 
   @ParameterizedTest
   @MethodSource(Promises.RELEASES)
   void theOpenApiDocumentIsBackwardCompatible(String release) {
     PublishedApi published =
-        PublishedApi.fromOpenApi(site.as(null).get("/openapi?format=JSON").send().json());
+        PublishedApi.fromOpenApi(app.as(null).get("/openapi?format=JSON").send().json());
     Promises.writeCurrent(API_FILE, published.lines());
     PublishedApi released = PublishedApi.parse(Promises.releasedLines(release, API_FILE));
     assertThat(released.breakingChangesIn(published)).isEmpty();
@@ -53,7 +53,7 @@ class ApiPromiseIT {
     "/health/live, ''"
   })
   void eachHealthEndpointStillHasItsReleasedChecks(String path, String checks) {
-    Answer response = site.as(null).get(path).send();
+    Answer response = app.as(null).get(path).send();
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.json().getString("status")).isEqualTo("UP");
     assertThat(response.json().getJsonArray("checks").getValuesAs(JsonObject.class))
@@ -85,21 +85,21 @@ class ApiPromiseIT {
 
   private void generateTraffic() {
     String key = UUID.randomUUID().toString();
-    site.as(GatewayFixture.ACME_KEY).post("/gateway/shop/" + key, "{}").key(key).send();
+    app.as(GatewayFixture.ACME_KEY).post("/gateway/shop/" + key, "{}").key(key).send();
     try (Receiver receiver = new Receiver();
-        Subscriber subscriber = new Subscriber(site);
-        PaymentQueue queue = site.queue()) {
+        Subscriber subscriber = new Subscriber(app);
+        PaymentQueue queue = app.queue()) {
       String endpoint = subscriber.subscribe(receiver);
       subscriber.api.order(TestArchive.sku(0), 1).key(key).send();
       subscriber.awaitAllDelivered(endpoint);
-      site.awaitAllTaken(queue, key);
+      app.awaitAllTaken(queue, key);
     }
   }
 
   /** Returns each metric as {@code name}, and each of its labels as {@code name label}. */
   private Set<String> metrics() {
     Set<String> metrics = new TreeSet<>();
-    for (String series : Metrics.of(site).values().keySet()) {
+    for (String series : Metrics.of(app).values().keySet()) {
       String[] parts = series.split("[{}]", 2);
       if (parts[0].startsWith("justonce_")) {
         metrics.add(parts[0]);

@@ -14,9 +14,9 @@ import org.justonce.it.rig.ProviderServer;
 import org.justonce.it.rig.ProviderServer.Request;
 
 /**
- * A stub payment provider. The fixtures of earlier releases were recorded with it, so its responses
- * must not change. It derives ids from idempotency keys, so a retry always gets the same id. A hold
- * is an authorized payment that awaits capture or release.
+ * A stub payment provider that derives ids from idempotency keys, so a retry gets the same id. Its
+ * responses must not change, because the fixtures of earlier releases contain them. A hold is an
+ * authorized payment that awaits capture or release.
  */
 final class KeyedProvider implements AutoCloseable {
 

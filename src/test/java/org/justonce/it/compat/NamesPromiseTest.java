@@ -79,7 +79,7 @@ class NamesPromiseTest {
     folders.addAll(List.of(Path.of("src/main/resources/META-INF"), Path.of("liberty")));
     for (Path folder : folders) {
       try (Stream<Path> files = Files.walk(folder)) {
-        files.filter(Files::isRegularFile).forEach(file -> names.addAll(names(read(file))));
+        files.filter(Files::isRegularFile).forEach(file -> names.addAll(namesIn(read(file))));
       }
     }
     return names;
@@ -89,7 +89,7 @@ class NamesPromiseTest {
     return UncheckedIo.get(() -> Files.readString(file));
   }
 
-  private static Set<String> names(String text) {
+  private static Set<String> namesIn(String text) {
     Set<String> names = new TreeSet<>(findAll(NAME, text));
     findAll(LAUNCHER_SETTING, text).forEach(name -> names.add("justonce." + name));
     for (String prefix : findAll(NAME_PREFIX, text)) {
@@ -107,7 +107,7 @@ class NamesPromiseTest {
   @Test
   void aNameCountsWhereItIsReadButNotWhereAMessageMentionsIt() {
     assertThat(
-            names(
+            namesIn(
                 """
                 @ConfigProperty(name = "justonce.lease")
                 "justonce.gone is not negative"

@@ -54,17 +54,17 @@ record OrdersClient(AppServer server) {
     return Api.ORDERS + "/" + id(reference) + "/" + operation;
   }
 
-  /** Returns order and authorization status, paid and refunded: {@code PAID CAPTURED +900 -100}. */
+  /** Returns "orderStatus authorizationStatus +paid -refunded", with amounts in minor units. */
   String state(String reference) {
     JsonObject order = order(reference);
-    String hold =
+    String authorizationStatus =
         order.get("authorization") instanceof JsonObject authorization
             ? " " + authorization.getString("status")
             : "";
     return "%s%s +%d -%d"
         .formatted(
             order.getString("status"),
-            hold,
+            authorizationStatus,
             order.getInt("paidMinor"),
             order.getInt("refundedMinor"));
   }
@@ -90,7 +90,7 @@ record OrdersClient(AppServer server) {
         .orElseThrow();
   }
 
-  /** Sends a webhook under a new id, and returns its outcome. */
+  /** Sends a webhook under a new id, and returns its outcome, such as {@code APPLIED}. */
   String sendPaymentWebhook(
       String provider,
       String type,

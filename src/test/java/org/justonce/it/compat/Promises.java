@@ -22,7 +22,7 @@ final class Promises {
 
   private Promises() {}
 
-  /** Returns the folder name of each release. */
+  /** Returns the folder of each release, which is named after its database schema version. */
   static List<String> releases() {
     return List.of("schema-15", "schema-30", "schema-39", "schema-55");
   }

@@ -51,11 +51,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
   private static final Path RELEASES = Path.of("src/test/resources/released");
   private static final String STOPPED_AT = "stoppedAt";
 
-  /**
-   * Returns the snapshot of a server with embedded Derby and an embedded broker.
-   *
-   * @param release the name of the release's folder
-   */
+  /** Returns the snapshot with embedded Derby and broker of a release, such as "schema-15". */
   static ReleasedData onDerby(String release) {
     Path folder = createDataFolder(release, "derby");
     return new ReleasedData(
@@ -83,11 +79,7 @@ record ReleasedData(Path snapshotFolder, Path folder, StoredDatabase database) {
     return database.serverSetup(name, war).with("justonce.data.dir", folder.toString());
   }
 
-  /**
-   * Adds settings to a server setup.
-   *
-   * @param settings the settings by name; may be null
-   */
+  /** Adds the settings, which may be null, to a server setup. */
   static ServerSetup withSettings(JsonObject settings, ServerSetup server) {
     ServerSetup changed = server;
     for (String name : settings == null ? Set.<String>of() : settings.keySet()) {

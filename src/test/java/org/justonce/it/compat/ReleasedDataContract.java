@@ -82,10 +82,12 @@ abstract class ReleasedDataContract {
     server.close();
   }
 
+  /** The section "seen" has GET responses, and "answers" has responses to idempotent POSTs. */
   private List<JsonObject> recorded(String section) {
     return recordedValues.getJsonArray(section).getValuesAs(JsonObject.class);
   }
 
+  /** Order "told" was paid by JMS, "awaited" has a queued payment, "parked" a held-back event. */
   private String orderId(String name) {
     return recordedValues.getJsonObject("orders").getString(name);
   }
@@ -183,7 +185,7 @@ abstract class ReleasedDataContract {
 
   @Test
   void eventsArriveOnceAndInTheirOrderWhicheverBuildSendsThem() {
-    await("the last payment").until(() -> statusOf("awaited").equals("PAID"));
+    await("the queued payment is applied").until(() -> statusOf("awaited").equals("PAID"));
     await("all events are sent")
         .until(
             () ->
@@ -216,7 +218,7 @@ abstract class ReleasedDataContract {
 
   @Test
   void aQueuedMessageTakesEffect() {
-    await("the payment").until(() -> statusOf("awaited").equals("PAID"));
+    await("the queued payment is applied").until(() -> statusOf("awaited").equals("PAID"));
   }
 
   @Test
@@ -228,7 +230,7 @@ abstract class ReleasedDataContract {
     try (PaymentQueue queue = PaymentQueue.at(server.setup().brokerUrl())) {
       queue.send("event", recordedValues.getString("event"));
     }
-    await("the inbox knows it")
+    await("the message is recognized as a duplicate")
         .until(
             () ->
                 items("/orders/" + orderId("told") + "/history").stream()

@@ -119,13 +119,13 @@ class ReleasedDataWriter {
     provider.resumeResponding();
     new Schema39Writer(server, shopApiKey, this::postAndRecord, recordedValues, pathsToRecord)
         .write();
-    Schema55HoldsWriter holds =
+    Schema55HoldsWriter holdsWriter =
         new Schema55HoldsWriter(schema55, namedOrders, stubs.cardProvider(), recordedValues);
-    holds.write();
-    holds.writeStripeHold(stripe.ledger);
+    holdsWriter.write();
+    holdsWriter.writeStripeHold(stripe.ledger);
     schema55.write();
     schema55.recordExpectedState();
-    holds.leaveOutcomesUnknown();
+    holdsWriter.leaveOutcomesUnknown();
     leaveWorkPending();
     recordExpectedState();
     provider.stopResponding();
@@ -260,7 +260,7 @@ class ReleasedDataWriter {
       queue.send("kept-to-apply", unmatchedEvent.replace("ref-5", "ref-8"));
     }
     recordedValues.add("callback", webhook).add("event", event);
-    await("the messages")
+    await("all messages are processed")
         .until(() -> items("/inbox-entries").size() == 5 && items("/dead-letters").size() == 1);
     postAndRecord(Api.OPERATOR, "redrive", Api.DEAD_LETTERS + "/redrive?limit=1", "");
     for (String id : List.of("callback", "event", "kept")) {
@@ -307,7 +307,7 @@ class ReleasedDataWriter {
             .post(request.path(), request.body())
             .key(request.key())
             .sendAsync();
-    await("the provider is asked").until(() -> provider.lastUnansweredPaymentId().isPresent());
+    await("a provider call").until(() -> provider.lastUnansweredPaymentId().isPresent());
     server.kill();
     assertThat(pendingResponse).failsWithin(Duration.ofMinutes(1));
     recordedValues.add(
@@ -315,8 +315,9 @@ class ReleasedDataWriter {
         request.toJson().add("payment", provider.lastUnansweredPaymentId().orElseThrow()));
   }
 
+  /** Leaves unsent events (orders "untold"), a held-back event and a queued payment message. */
   private void leaveWorkPending() {
-    await("it is dead again").until(() -> items("/dead-letters").size() == 1);
+    await("the redriven message fails again").until(() -> items("/dead-letters").size() == 1);
     for (String name : List.of("untold", "untold-end", "parked")) {
       placeOrder(name);
     }
@@ -325,7 +326,7 @@ class ReleasedDataWriter {
     String eventsPath = "/outbox-events?stream=" + orderId("parked");
     String parkPath =
         Api.ADMIN + "/outbox-events/" + items(eventsPath).get(0).getString("id") + "/park";
-    await("it rests")
+    await("the event is parked, so that it is not sent")
         .until(() -> operator().post(parkPath, "{\"reason\":\"not yet\"}").send().status() == 200);
     assertThat(items(eventsPath).get(0).getString("state")).isEqualTo("PARKED");
     pathsToRecord.add(Api.ADMIN + eventsPath);

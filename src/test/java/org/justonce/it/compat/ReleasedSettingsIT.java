@@ -46,7 +46,7 @@ class ReleasedSettingsIT {
   private final Map<String, StripeServer> stripeByRelease = new HashMap<>();
   private final Map<String, Set<String>> settingNamesByRelease = new HashMap<>();
   private final boolean isRecording = RecordedResults.releaseToRecord().isPresent();
-  private final Site site;
+  private final Site app;
 
   ReleasedSettingsIT(TestBed bed) throws IOException {
     PostgresDatabase database = bed.postgres().create("released_settings");
@@ -78,7 +78,7 @@ class ReleasedSettingsIT {
         setup = setup.with(name, addresses.getOrDefault(value, value));
       }
     }
-    site = new Site(bed.start(setup), database.rows());
+    app = new Site(bed.start(setup), database.rows());
   }
 
   static List<String> releases() {
@@ -89,7 +89,7 @@ class ReleasedSettingsIT {
 
   @AfterAll
   void stopServer() {
-    site.server().close();
+    app.server().close();
   }
 
   @ParameterizedTest
@@ -97,21 +97,21 @@ class ReleasedSettingsIT {
   void settingsHaveTheEffectsThatTheyHad(String release) {
     assertMatchesRecording(
         RecordedResults.of(release, "settings"),
-        new SettingsProbe(site).run(settingNamesByRelease.get(release)));
+        new SettingsProbe(app).run(settingNamesByRelease.get(release)));
   }
 
   @ParameterizedTest
   @MethodSource("releases")
   void theStripeAccountSettingKeepsItsMeaning(String release) {
     RecordedResults recorded = RecordedResults.of(release, "stripe-account");
-    StripeAccountProbe probe = new StripeAccountProbe(site, stripeByRelease.get(release), release);
+    StripeAccountProbe probe = new StripeAccountProbe(app, stripeByRelease.get(release), release);
     if (!isRecording) {
       probe.storeAnEarlierPayment(
           recorded.expected().get(StripeAccountProbe.PAYMENT_ACCOUNT_RESULT));
     }
     assertMatchesRecording(recorded, probe.run());
     if (!isRecording) {
-      assertThat(site.server().log())
+      assertThat(app.server().log())
           .contains("set justonce.payment.providers.stripe-" + release + ".open-on");
     }
   }

@@ -74,7 +74,7 @@ abstract class Schema30Contract extends ReleasedDataContract {
 
   @Test
   void aRefundWithoutAResponseIsRetriedUnderItsKeyAndNoOtherIsSent() {
-    await("the end of the old node's claim")
+    await("the refund is retried after the old node's lease expires")
         .atMost(Duration.ofMinutes(3))
         .until(() -> amount("refundUnanswered", "refundedMinor") == 200);
 

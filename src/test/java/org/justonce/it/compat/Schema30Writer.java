@@ -19,8 +19,8 @@ import org.justonce.it.rig.Subscriber;
 import org.justonce.it.rig.WebhookSender;
 
 /**
- * Adds the features that came after schema 15 to a release snapshot: products, refunds, disputes,
- * webhook endpoints and gateway keys.
+ * Adds data for features newer than database schema 15 to the snapshot that upgrade tests start
+ * from: products, refunds, disputes, webhook endpoints and the gateway's idempotency keys.
  */
 final class Schema30Writer {
 
@@ -128,7 +128,7 @@ final class Schema30Writer {
   void leaveARefundUnanswered(Api client, KeyedProvider silentProvider) {
     Set<String> before = silentProvider.refundIds();
     client.post(refundsPath(orderForUnansweredRefund), "{\"amountMinor\":200}").send();
-    await("the provider is asked").until(() -> silentProvider.refundIds().size() > before.size());
+    await("a provider call").until(() -> silentProvider.refundIds().size() > before.size());
     silentProvider.refundIds().stream()
         .filter(id -> !before.contains(id))
         .forEach(id -> recordedValues.add("unansweredRefundRef", id));

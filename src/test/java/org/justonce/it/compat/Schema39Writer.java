@@ -16,7 +16,7 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Subscriber;
 
-/** Adds invoices, approvals and encrypted secrets (new since schema 30) to a release snapshot. */
+/** Adds invoices, approvals and encrypted secrets to the upgrade tests' database snapshot. */
 final class Schema39Writer {
 
   /** The settings that a server needs to write or read this data. */
@@ -131,7 +131,7 @@ final class Schema39Writer {
     String approvedPath = requestRefund("grantedApproval", order, 9000);
     recorder.send(ACCOUNTANT_KEY, "approve", approvedPath + "/approval", "");
     String path = Api.ADMIN_ORDERS + "/" + order;
-    await("both parts")
+    await("the refunds of both payments succeed")
         .until(
             () -> new Api(server, ACCOUNTANT_KEY).get(path).send().json().getInt("refundedMinor"),
             refunded -> refunded == 9000);

@@ -73,7 +73,7 @@ record Schema55HoldsWriter(
             "{'amountMinor':2000,'reason':'the rest is sold out'}"));
   }
 
-  /** Adds a partial capture, whose rest Stripe reports as a refund, and an unrelated payment. */
+  /** Adds an unrelated payment, and a partial capture whose remainder Stripe reports refunded. */
   void writeStripeHold(StripeLedger stripe) {
     JsonArrayBuilder events = Json.createArrayBuilder();
     Runnable deliverWebhooks =

@@ -25,9 +25,8 @@ import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.StripeServer;
 
 /**
- * Adds the features that came after schema 39 to a release snapshot: due dates, split transfers,
- * reused payment references, daily limits, searchable metadata, a recovery from backup and a stored
- * JMS reply.
+ * Adds data for features newer than schema 39 to the snapshot that upgrade tests start from: due
+ * dates, split transfers, daily limits, searchable metadata, a recovery and a stored JMS reply.
  */
 final class Schema55Writer {
 

@@ -14,11 +14,7 @@ import org.justonce.it.rig.JdbcRows;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerSetup;
 
-/**
- * A Derby database whose snapshot is a ZIP file of its folder.
- *
- * @param folder the database folder that the server uses
- */
+/** A server's Derby database in {@code folder}, whose snapshot is a ZIP file of that folder. */
 record StoredDerby(Path folder) implements StoredDatabase {
 
   private static final String SHUTDOWN_SQL_STATE = "08006";

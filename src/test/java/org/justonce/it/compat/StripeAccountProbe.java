@@ -32,20 +32,20 @@ final class StripeAccountProbe {
   private static final String PLATFORM = "the platform";
   private static final String CONNECTED = "the connected account";
 
-  private final Site site;
+  private final Site app;
   private final String provider;
   private final String connectedAccountId;
   private final StripeApi api;
-  private final Map<String, StripeLedger> ledgers;
+  private final Map<String, StripeLedger> accounts;
 
-  StripeAccountProbe(Site site, StripeServer stripe, String release) {
-    this.site = site;
+  StripeAccountProbe(Site app, StripeServer stripe, String release) {
+    this.app = app;
     provider = "stripe-" + release;
     connectedAccountId = "acct_" + release;
     api = stripe.api;
-    ledgers = Map.of(PLATFORM, stripe.ledger, CONNECTED, new StripeLedger(Instant::now));
+    accounts = Map.of(PLATFORM, stripe.ledger, CONNECTED, new StripeLedger(Instant::now));
     api.turnManagedPaymentsOff();
-    api.addConnectedAccount(connectedAccountId, ledgers.get(CONNECTED)).turnManagedPaymentsOff();
+    api.addConnectedAccount(connectedAccountId, accounts.get(CONNECTED)).turnManagedPaymentsOff();
   }
 
   /** Stores a checkout on the given account, as if the earlier release had created it. */
@@ -67,8 +67,8 @@ final class StripeAccountProbe {
             "line_items[0][price_data][unit_amount]=1000",
             "line_items[0][price_data][currency]=eur",
             "expires_at=" + Instant.now().plus(Duration.ofHours(1)).getEpochSecond()));
-    JsonObject session = ledgers.get(accountLabel).all("checkout.session").get(0);
-    site.rows()
+    JsonObject session = accounts.get(accountLabel).all("checkout.session").get(0);
+    app.rows()
         .run(
             "INSERT INTO payment_request (id, order_id, provider, provider_payment_id, payment_url, opened_at) VALUES (?, ?, ?, ?, ?, CURRENT_TIMESTAMP)",
             Identifiers.next(),
@@ -84,7 +84,7 @@ final class StripeAccountProbe {
     String path = Api.ORDERS + "/" + order;
     Answer response =
         sendWithKey(
-            site.acme()
+            app.acme()
                 .post(
                     path + "/payment-requests",
                     json(
@@ -92,21 +92,21 @@ final class StripeAccountProbe {
                             .formatted(provider))));
     assertThat(response.status()).as(response.text()).isEqualTo(202);
     String session = response.json().getString("providerPaymentId");
-    String accountLabel = ledgers.get(PLATFORM).get(session) == null ? CONNECTED : PLATFORM;
+    String accountLabel = accounts.get(PLATFORM).get(session) == null ? CONNECTED : PLATFORM;
     results.put(PAYMENT_ACCOUNT_RESULT, accountLabel);
 
-    String intent = ledgers.get(accountLabel).pay(session);
+    String intent = accounts.get(accountLabel).pay(session);
     results.put(
         "without webhooks, its order becomes",
-        await("the poll")
+        await("polling finds the payment")
             .until(
-                () -> site.acme().statusOf(order), status -> !status.equals("INVENTORY_RESERVED")));
-    sendWithKey(site.acme().post(path + "/refunds", json("{'amountMinor':400}")));
+                () -> app.acme().statusOf(order), status -> !status.equals("INVENTORY_RESERVED")));
+    sendWithKey(app.acme().post(path + "/refunds", json("{'amountMinor':400}")));
     await("the refund")
-        .until(() -> !site.acme().get(path + "/refunds").send().text().contains("PENDING"));
+        .until(() -> !app.acme().get(path + "/refunds").send().text().contains("PENDING"));
     results.put(
         "a refund of 400 returns",
-        ledgers.get(accountLabel).refundedAmount(intent, "succeeded") + " on " + accountLabel);
+        accounts.get(accountLabel).refundedAmount(intent, "succeeded") + " on " + accountLabel);
 
     results.put("a webhook of the platform is", reportAPayment(Map.of()));
     results.put(
@@ -117,7 +117,7 @@ final class StripeAccountProbe {
   }
 
   private String placeOrder() {
-    return sendWithKey(site.acme().post(Api.ORDERS, SettingsProbe.invoiceBody(1000))).orderId();
+    return sendWithKey(app.acme().post(Api.ORDERS, SettingsProbe.invoiceBody(1000))).orderId();
   }
 
   /** Sends a webhook for a payment that was created outside Justonce, and returns its outcome. */
@@ -139,6 +139,6 @@ final class StripeAccountProbe {
             .add("type", "payment_intent.succeeded")
             .add("data", Json.createObjectBuilder(Map.of("object", intent)))
             .build();
-    return new OrdersClient(site.server()).deliverFromStripe(provider, event);
+    return new OrdersClient(app.server()).deliverFromStripe(provider, event);
   }
 }

@@ -97,7 +97,7 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  /** Opens a console page and waits until it has loaded. */
+  /** Opens a page below /admin/ and waits until it has loaded. */
   void open(String page) {
     driver.get(consoleUri.resolve("/admin/" + page).toString());
   }
@@ -162,7 +162,7 @@ final class Browser implements AutoCloseable {
     }
     WebElement focus = driver.switchTo().activeElement();
     assertThat(focus.getAccessibleName()).isEqualTo(name);
-    assertThat(focus.getCssValue("outline-style")).as("the ring of " + name).isEqualTo("solid");
+    assertThat(focus.getCssValue("outline-style")).as("focus ring of " + name).isEqualTo("solid");
   }
 
   void press(String button) {

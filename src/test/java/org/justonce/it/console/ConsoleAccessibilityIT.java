@@ -41,13 +41,13 @@ class ConsoleAccessibilityIT {
   /** A detail page is checked with sample data either here or in the test of its feature. */
   @Test
   void everyPageIsAccessibleAndResponsive(TestBed bed) {
-    Site site = bed.onPostgres();
-    String unappliedPaymentId = new KeptPayments(site).lost();
-    String order = site.acme().newOrder();
-    site.acme().pay(Settlement.of(order)).send();
-    String event = site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
+    Site app = bed.onPostgres();
+    String unappliedPaymentId = new KeptPayments(app).lost();
+    String order = app.acme().newOrder();
+    app.acme().pay(Settlement.of(order)).send();
+    String event = app.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
     String apiKeyId =
-        site.rows()
+        app.rows()
             .run("SELECT id FROM api_key WHERE key_hash = ?", ApiKeys.sha256(Api.OPERATOR))
             .get(0);
     Map<String, String> queries =
@@ -59,7 +59,7 @@ class ConsoleAccessibilityIT {
             "outbox-event.xhtml", "?id=" + event,
             "api-key.xhtml", "?id=" + apiKeyId,
             "search.xhtml", "?q=sku-00");
-    try (Browser browser = new Browser(site.server().uri("/admin/"))) {
+    try (Browser browser = new Browser(app.server().uri("/admin/"))) {
       browser.open("login.xhtml");
       browser.assertAccessibleAndResponsive("login.xhtml");
       browser.type("API key", Api.OPERATOR);

@@ -16,21 +16,21 @@ import org.justonce.it.rig.TestBed;
 @Tag("proof")
 class ConsoleDailyTotalsIT {
 
-  private final Site site;
+  private final Site app;
   private final ConsolePages operator;
 
   ConsoleDailyTotalsIT(TestBed bed) {
-    this.site = bed.onPostgres();
-    this.operator = ConsolePages.of(site, Api.OPERATOR);
+    this.app = bed.onPostgres();
+    this.operator = ConsolePages.of(app, Api.OPERATOR);
   }
 
   @Test
   void aDailyTotalLinksToItsMovementsAndBothCanBeExported() {
-    Settlement payment = Settlement.of(site.acme().newOrder());
-    assertThat(site.acme().pay(payment).send().status()).isEqualTo(201);
+    Settlement payment = Settlement.of(app.acme().newOrder());
+    assertThat(app.acme().pay(payment).send().status()).isEqualTo(201);
     LocalDate day =
         LocalDate.parse(
-            site.rows()
+            app.rows()
                 .run(
                     "SELECT CAST(recorded_at AS DATE) FROM payment WHERE provider_ref = ?",
                     payment.providerRef())

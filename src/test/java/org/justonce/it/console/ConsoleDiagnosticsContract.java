@@ -28,14 +28,14 @@ abstract class ConsoleDiagnosticsContract {
 
   private final String id = UUID.randomUUID().toString();
   private final long amount = ConsoleFixtures.rareAmount();
-  private final Site site;
+  private final Site app;
   private final ConsoleFixtures fixtures;
   private final ConsolePages operator;
 
-  ConsoleDiagnosticsContract(Site site) {
-    this.site = site;
-    this.fixtures = new ConsoleFixtures(site);
-    this.operator = ConsolePages.of(site, Api.OPERATOR);
+  ConsoleDiagnosticsContract(Site app) {
+    this.app = app;
+    this.fixtures = new ConsoleFixtures(app);
+    this.operator = ConsolePages.of(app, Api.OPERATOR);
   }
 
   private String searchResultPage(String text) {
@@ -49,12 +49,12 @@ abstract class ConsoleDiagnosticsContract {
 
   @Test
   void theKeyPageShowsTheFirstRequestAndCountsRejectedReuses() {
-    String order = site.acme().order(TestArchive.sku(46), 1).key(id).send().orderId();
+    String order = app.acme().order(TestArchive.sku(46), 1).key(id).send().orderId();
     String page = searchResultPage(id);
     assertThat(operator.read(page))
         .contains("First request POST /api/v1/orders ", "No request with this key was rejected");
 
-    site.acme().order(TestArchive.sku(46), 2).key(id).send();
+    app.acme().order(TestArchive.sku(46), 2).key(id).send();
     await()
         .untilAsserted(
             () ->
@@ -62,8 +62,8 @@ abstract class ConsoleDiagnosticsContract {
                     .contains(
                         "Its body or query was not",
                         "Never give a retry a new key: it would run again. 1 POST /api/v1/orders "));
-    site.acme().pay(Settlement.of(order)).key(id).send();
-    site.acme().pay(Settlement.of(order)).key(id).send();
+    app.acme().pay(Settlement.of(order)).key(id).send();
+    app.acme().pay(Settlement.of(order)).key(id).send();
 
     await()
         .untilAsserted(
@@ -76,11 +76,11 @@ abstract class ConsoleDiagnosticsContract {
 
   @Test
   void aKeyReusedAfterExpiryShowsItsNewRequest() {
-    String order = site.acme().order(TestArchive.sku(46), 1).key(id).send().orderId();
+    String order = app.acme().order(TestArchive.sku(46), 1).key(id).send().orderId();
     String page = searchResultPage(id);
     operator.submit(page, "expiry", "do", Map.of("expiry:reason", "on purpose"));
 
-    await().until(() -> site.acme().pay(Settlement.of(order)).key(id).send().status() == 201);
+    await().until(() -> app.acme().pay(Settlement.of(order)).key(id).send().status() == 201);
 
     assertThat(operator.read(page))
         .contains("First request POST /api/v1/orders/" + order + "/payments");
@@ -96,7 +96,7 @@ abstract class ConsoleDiagnosticsContract {
     fixtures.reportPayment("less-" + id, order, amount - 1);
     fixtures.reportPayment("number-" + id, "W-" + id, 77);
     fixtures.reportPayment("lost-" + id, "other-" + id, amount);
-    site.webhooks()
+    app.webhooks()
         .deliver(
             id, "{\"type\":\"payment.blessed\",\"data\":{\"orderId\":\"%s\"}}".formatted(order))
         .send();
@@ -125,7 +125,7 @@ abstract class ConsoleDiagnosticsContract {
     Map<String, String> fields =
         Map.of("candidate0", unpaidOrder, "accepted0", "", "candidates:reason", "because");
     assertThat(operator.submit(page, "candidates", "apply0", fields).status()).isEqualTo(302);
-    assertThat(site.acme().statusOf(unpaidOrder)).isEqualTo("PAID");
+    assertThat(app.acme().statusOf(unpaidOrder)).isEqualTo("PAID");
   }
 
   @Test
@@ -147,7 +147,7 @@ abstract class ConsoleDiagnosticsContract {
                 "because " + id));
 
     assertThat(rejected.text()).contains("has changed meanwhile", "value=\"because " + id + "\"");
-    assertThat(site.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
+    assertThat(app.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
     operator.submit(
         page,
         "resolution",
@@ -159,26 +159,26 @@ abstract class ConsoleDiagnosticsContract {
             "on",
             "resolution:reason",
             "a fee"));
-    assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
+    assertThat(app.acme().statusOf(order)).isEqualTo("PAID");
   }
 
   @Test
   void aReferenceSharedBySeveralTenantsIsAmbiguous() {
     String acmeOrder = fixtures.placeOrder(id, amount);
-    assertThat(site.acme().cancel(acmeOrder).send().status()).isEqualTo(200);
-    String globexOrder = fixtures.placeOrder(site.globex(), id, amount);
+    assertThat(app.acme().cancel(acmeOrder).send().status()).isEqualTo(200);
+    String globexOrder = fixtures.placeOrder(app.globex(), id, amount);
     String page = "payment.xhtml?id=" + fixtures.reportPayment("tx-" + id, id, amount);
 
     assertThat(operator.read(page)).doesNotContain("The payment names it.");
     Map<String, String> fields = Map.of("resolution:order", id, "resolution:reason", "because");
     assertThat(operator.submit(page, "resolution", "apply", fields).text())
         .contains("Orders of several tenants have this reference.");
-    assertThat(site.globex().statusOf(globexOrder)).isEqualTo("INVENTORY_RESERVED");
+    assertThat(app.globex().statusOf(globexOrder)).isEqualTo("INVENTORY_RESERVED");
   }
 
   @Test
   void aDiscardedDeadLetterLeavesTheQueueButItsTextIsKept() {
-    try (PaymentQueue queue = site.queue()) {
+    try (PaymentQueue queue = app.queue()) {
       queue.send(id, "hopeless " + id);
       await().until(() -> queue.deadMessages().contains(id));
       await()
@@ -198,7 +198,7 @@ abstract class ConsoleDiagnosticsContract {
 
       assertThat(queue.deadMessages()).doesNotContain(id);
     }
-    assertThat(site.rows().count("SELECT COUNT(*) FROM message_failure WHERE message_id = ?", id))
+    assertThat(app.rows().count("SELECT COUNT(*) FROM message_failure WHERE message_id = ?", id))
         .isZero();
     assertThat(operator.read(searchResultPage(id)))
         .contains("Dead letter discarded", "hopeless " + id, "no payment")
@@ -212,9 +212,9 @@ abstract class ConsoleDiagnosticsContract {
 
   @Test
   void anAcknowledgedFailureReappearsWhenTheMessageFailsAgain() {
-    Settlement payment = Settlement.of(site.acme().newOrder());
-    site.webhooks().deliver(id, payment.asCallback()).send();
-    site.webhooks().deliver(id, payment.withAmount(1).asCallback()).send();
+    Settlement payment = Settlement.of(app.acme().newOrder());
+    app.webhooks().deliver(id, payment.asCallback()).send();
+    app.webhooks().deliver(id, payment.withAmount(1).asCallback()).send();
     String listPage = "message-failures.xhtml?messageId=" + id;
     assertThat(operator.read("index.xhtml")).containsPattern("[0-9] failed message");
     Matcher checkbox =
@@ -230,7 +230,7 @@ abstract class ConsoleDiagnosticsContract {
     assertThat(operator.read(listPage)).contains("No failed messages found.");
     assertThat(operator.read("closed-message.xhtml?id=" + id))
         .contains("Failure acknowledged", "known", "another body");
-    site.webhooks().deliver(id, payment.withAmount(1).asCallback()).send();
+    app.webhooks().deliver(id, payment.withAmount(1).asCallback()).send();
     assertThat(operator.read(listPage)).contains("another body");
   }
 
@@ -240,14 +240,14 @@ abstract class ConsoleDiagnosticsContract {
         """
         INSERT INTO idempotency_record (tenant, idempotency_key, fingerprint, state, owner, lease_until, created_at, expires_at)
         VALUES ('acme', ?, 'v1:f', 'PROCESSING', 'run', '2999-01-01 00:00:00', '2020-01-01 00:00:00', '2999-01-01 00:00:00')""";
-    site.rows().run(insertSql, id);
+    app.rows().run(insertSql, id);
     try {
       assertThat(operator.read("index.xhtml"))
           .containsPattern("stuck keys? (oldest: )?1 Jan 2020, 00:00");
       assertThat(operator.open("orders.xhtml").text())
           .containsPattern("Idempotency keys</a>\\s*<span class=\"count\">");
     } finally {
-      site.rows()
+      app.rows()
           .run("DELETE FROM idempotency_record WHERE tenant = 'acme' AND idempotency_key = ?", id);
     }
     assertThat(operator.read("index.xhtml")).doesNotContain("1 Jan 2020");
@@ -259,9 +259,9 @@ abstract class ConsoleDiagnosticsContract {
     String backdateSql = "UPDATE customer_order SET created_at = '%s' WHERE id = ?";
     for (String time :
         List.of(day + " 05:00:00", day + " 05:59:59", day.minusDays(1) + " 06:00:00")) {
-      site.rows().run(backdateSql.formatted(time), site.acme().newOrder());
+      app.rows().run(backdateSql.formatted(time), app.acme().newOrder());
     }
-    site.rows()
+    app.rows()
         .run(
             "INSERT INTO hourly_figure VALUES ('%s 05:00:00', 'ORDERS_PLACED', 1700)"
                 .formatted(day.minusDays(7)));
@@ -271,7 +271,7 @@ abstract class ConsoleDiagnosticsContract {
             "Orders placed This day 2 Day before 1 Week before 1,700",
             "05:00 2 0 1,700 06:00 0 1 0");
     assertThat(
-            site.rows()
+            app.rows()
                 .count(
                     "SELECT amount FROM hourly_figure WHERE begins_at = '%s 05:00:00' AND figure = 'ORDERS_PLACED'"
                         .formatted(day)))

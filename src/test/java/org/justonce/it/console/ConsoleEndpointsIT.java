@@ -19,14 +19,14 @@ import org.justonce.it.rig.TestBed;
 class ConsoleEndpointsIT {
 
   private final Receiver receiver = new Receiver();
-  private final Site site;
+  private final Site app;
   private final Subscriber shop;
   private final Browser browser;
 
   ConsoleEndpointsIT(TestBed bed) {
-    this.site = bed.onPostgres();
-    this.shop = new Subscriber(site);
-    this.browser = new Browser(site.server().uri("/admin/"));
+    this.app = bed.onPostgres();
+    this.shop = new Subscriber(app);
+    this.browser = new Browser(app.server().uri("/admin/"));
   }
 
   @AfterEach
@@ -76,14 +76,14 @@ class ConsoleEndpointsIT {
     String event = receiver.requests().get(0).id();
     await()
         .until(
-            () -> site.rows().count("SELECT COUNT(sent_at) FROM outbox WHERE id = ?", event) == 1);
+            () -> app.rows().count("SELECT COUNT(sent_at) FROM outbox WHERE id = ?", event) == 1);
     browser.open("outbox-event.xhtml?id=" + event);
     browser.follow("Resend to the topic");
     browser.awaitText("Every subscriber");
     resendAndAwait("The resend has started");
     String resendCountSql =
         "SELECT COUNT(*) FROM event_resend WHERE event_id = ? AND endpoint_id IS NULL AND events = 1";
-    await().until(() -> site.rows().count(resendCountSql, event) == 1);
+    await().until(() -> app.rows().count(resendCountSql, event) == 1);
     assertThat(browser.logEntries()).isEmpty();
   }
 

@@ -29,7 +29,7 @@ record ConsoleFixtures(Site site) {
     return tenant.post(Api.ORDERS, body).send().assertStatus(201).orderId();
   }
 
-  /** Reports a payment by webhook, and returns its id. */
+  /** Reports a payment by webhook, and returns its id. The order that it names need not exist. */
   String reportPayment(String reference, String claimedOrderId, long amountMinor) {
     Settlement payment =
         Settlement.of(claimedOrderId).withAmount(amountMinor).withReference(reference);

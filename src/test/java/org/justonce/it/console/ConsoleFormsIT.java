@@ -25,21 +25,21 @@ import org.justonce.it.rig.TestBed;
 class ConsoleFormsIT {
 
   private final String id = UUID.randomUUID().toString();
-  private final Site site;
+  private final Site app;
   private final ProviderServer provider;
   private final ConsolePages operator;
 
   ConsoleFormsIT(TestBed bed) {
-    this.site = bed.onPostgres();
+    this.app = bed.onPostgres();
     this.provider = bed.provider();
-    this.operator = ConsolePages.of(site, Api.OPERATOR);
+    this.operator = ConsolePages.of(app, Api.OPERATOR);
   }
 
   @Test
   void aSearchFindsTextInAnyLanguage() {
     String reference = "tx-é日本-" + id;
-    String order = site.globex().newOrder();
-    site.webhooks().deliver(id, Settlement.of(order).withReference(reference).asCallback()).send();
+    String order = app.globex().newOrder();
+    app.webhooks().deliver(id, Settlement.of(order).withReference(reference).asCallback()).send();
     String html =
         operator.open("orders.xhtml?providerRef=" + ConsolePages.encode(reference)).text();
     assertThat(html).contains(order).contains("value=\"" + reference + "\"");
@@ -47,8 +47,8 @@ class ConsoleFormsIT {
 
   @Test
   void aReferenceIsFoundDespiteWhitespaceAndUnicodeForm() {
-    String order = site.globex().newOrder();
-    site.webhooks()
+    String order = app.globex().newOrder();
+    app.webhooks()
         .deliver(id, Settlement.of(order).withReference("caf\u00e9-" + id).asCallback())
         .send();
     assertThat(
@@ -79,12 +79,12 @@ class ConsoleFormsIT {
   /** Browsers require the reason before they submit the form, but the server must check it too. */
   @Test
   void theServerRejectsEachActionWithoutAReason() {
-    String order = site.acme().newOrder();
-    site.acme().pay(Settlement.of(order)).send();
-    String event = site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
-    ApiKeys.add(site.rows(), id, "acme", "orders");
+    String order = app.acme().newOrder();
+    app.acme().pay(Settlement.of(order)).send();
+    String event = app.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
+    ApiKeys.add(app.rows(), id, "acme", "orders");
 
-    String unappliedPaymentId = new KeptPayments(site).lost();
+    String unappliedPaymentId = new KeptPayments(app).lost();
     assertNeedsAReason("payment.xhtml?id=" + unappliedPaymentId, "return", "refund");
     assertNeedsAReason("api-key.xhtml?id=" + id, "revocation", "do");
     assertNeedsAReason("outbox-event.xhtml?id=" + event, "park", "do");
@@ -104,7 +104,7 @@ class ConsoleFormsIT {
 
   @Test
   void aRejectedFormKeepsItsUrlAndInput() {
-    String order = site.globex().newOrder();
+    String order = app.globex().newOrder();
     String url = "order.xhtml?id=" + order;
     String page = operator.open(url).text();
     assertThat(page).contains("action=\"" + url + "\"");
@@ -127,9 +127,9 @@ class ConsoleFormsIT {
 
   @Test
   void resubmittingTheFormClosesAPaymentAttemptOnlyOnce() {
-    String order = site.globex().newOrder();
+    String order = app.globex().newOrder();
     provider.respond(order, 500, "");
-    site.globex().requestPayment(order, "test-pay").send();
+    app.globex().requestPayment(order, "test-pay").send();
     String url = "order.xhtml?id=" + order;
     String page = operator.open(url).text();
     Map<String, String> fields =
@@ -152,11 +152,11 @@ class ConsoleFormsIT {
     assertThat(operator.open(url).text())
         .contains("test-pay: Closed.", "because " + id)
         .doesNotContain("Close attempt");
-    site.globex().requestPayment(order, "test-pay").send();
+    app.globex().requestPayment(order, "test-pay").send();
     assertThat(form.send().status()).isEqualTo(302);
     assertThat(operator.open(url).text()).contains("Close attempt", "In progress");
     assertThat(
-            site.rows()
+            app.rows()
                 .count(
                     "SELECT COUNT(*) FROM order_note WHERE order_id = ? AND type = 'payment-attempt-ended'",
                     order))
@@ -165,15 +165,15 @@ class ConsoleFormsIT {
 
   @Test
   void aFormOfAnExpiredSessionChangesNothingAndReopensAfterLogin() {
-    String order = site.globex().newOrder();
+    String order = app.globex().newOrder();
     String url = "/admin/order.xhtml?id=" + order;
-    Answer response = site.as(null).post(url, "payment_SUBMIT=1").send();
+    Answer response = app.as(null).post(url, "payment_SUBMIT=1").send();
     String login = response.header("Location").orElseThrow();
     assertThat(login).endsWith("/admin/login.xhtml?refused=" + ConsolePages.encode(url));
-    assertThat(site.as(null).get(login.substring(login.indexOf("/admin/"))).send().text())
+    assertThat(app.as(null).get(login.substring(login.indexOf("/admin/"))).send().text())
         .contains("Your session ended. Nothing was changed.")
         .contains("name=\"page\" value=\"" + url + "\"");
-    assertThat(ConsolePages.login(site, Api.OPERATOR, url).header("Location").orElseThrow())
+    assertThat(ConsolePages.login(app, Api.OPERATOR, url).header("Location").orElseThrow())
         .endsWith(url);
   }
 
@@ -185,17 +185,17 @@ class ConsoleFormsIT {
     "/admin/order.xhtml.evil.example"
   })
   void loginRedirectsOnlyToConsolePages(String page) {
-    assertThat(ConsolePages.login(site, Api.OPERATOR, page).header("Location").orElseThrow())
+    assertThat(ConsolePages.login(app, Api.OPERATOR, page).header("Location").orElseThrow())
         .endsWith("/admin/index.xhtml");
   }
 
   @Test
   void anUnreadablePaymentShowsItsRawEventAndTheAvailableActions() {
-    String unreadablePaymentId = new KeptPayments(site).unreadable(site.globex().newOrder());
+    String unreadablePaymentId = new KeptPayments(app).unreadable(app.globex().newOrder());
     assertThat(operator.open("payment.xhtml?id=" + unreadablePaymentId).text())
         .contains("Event as received", "payment.settled", "Dismiss")
         .doesNotContain("Apply to order");
-    String unappliedPaymentId = new KeptPayments(site).lost();
+    String unappliedPaymentId = new KeptPayments(app).lost();
     String page = operator.open("payment.xhtml?id=" + unappliedPaymentId).text();
     assertThat(page).contains("Apply to order").doesNotContain("id=\"dismissal:dismiss\"");
     assertThat(

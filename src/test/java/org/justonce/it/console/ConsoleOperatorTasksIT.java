@@ -32,15 +32,15 @@ import org.openqa.selenium.Keys;
 @Tag("landing")
 class ConsoleOperatorTasksIT {
 
-  private final Site site;
+  private final Site app;
   @AutoClose private final Browser browser;
   private final ConsoleFixtures fixtures;
   private String id;
 
   ConsoleOperatorTasksIT(TestBed bed) {
-    this.site = bed.onPostgres();
-    this.fixtures = new ConsoleFixtures(site);
-    this.browser = new Browser(site.server().uri("/admin/"));
+    this.app = bed.onPostgres();
+    this.fixtures = new ConsoleFixtures(app);
+    this.browser = new Browser(app.server().uri("/admin/"));
     browser.open("login.xhtml");
     logIn();
     browser.awaitText("Needs attention");
@@ -90,7 +90,7 @@ class ConsoleOperatorTasksIT {
     browser.awaitText("The order is paid.");
 
     assertThat(browser.takeClickCount() + 1).as("clicks").isEqualTo(3);
-    assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
+    assertThat(app.acme().statusOf(order)).isEqualTo("PAID");
   }
 
   @Test
@@ -101,9 +101,9 @@ class ConsoleOperatorTasksIT {
         {"currency":"EUR","reference":"%s","metadata":{"email":"%s"},"lines":[{"name":"Tea","quantity":2,"unitPriceMinor":1290}]}""";
     String prefix = "W-" + id.substring(0, 8);
     String paid =
-        site.acme().post(Api.ORDERS, body.formatted(prefix + "-1", email)).send().orderId();
+        app.acme().post(Api.ORDERS, body.formatted(prefix + "-1", email)).send().orderId();
     String unpaid =
-        site.acme().post(Api.ORDERS, body.formatted(prefix + "-2", email)).send().orderId();
+        app.acme().post(Api.ORDERS, body.formatted(prefix + "-2", email)).send().orderId();
     fixtures.reportPayment(prefix + "-full", paid, 2580);
     fixtures.reportPayment(prefix + "-short", unpaid, 2500);
     startAtOverview();
@@ -133,7 +133,7 @@ class ConsoleOperatorTasksIT {
     browser.awaitText("Refund of €12.90 requested.");
 
     assertThat(browser.takeClickCount() + 1).as("clicks").isEqualTo(5);
-    assertThat(site.rows().run("SELECT amount_minor FROM refund WHERE order_id = ?", paid))
+    assertThat(app.rows().run("SELECT amount_minor FROM refund WHERE order_id = ?", paid))
         .containsExactly("1290");
     assertThat(browser.fieldValue("Amount")).isEqualTo("12.90");
   }
@@ -155,7 +155,7 @@ class ConsoleOperatorTasksIT {
     browser.awaitText("The order is paid.");
 
     assertClicks(0);
-    assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
+    assertThat(app.acme().statusOf(order)).isEqualTo("PAID");
   }
 
   @Test
@@ -182,15 +182,15 @@ class ConsoleOperatorTasksIT {
     browser.awaitText("The order is paid.");
 
     assertClicks(4);
-    assertThat(site.acme().statusOf(order)).isEqualTo("PAID");
+    assertThat(app.acme().statusOf(order)).isEqualTo("PAID");
   }
 
   @Test
   void theIdempotencyKeyPageExplainsA409() {
-    site.acme().order(TestArchive.sku(0), 1).key(id).send();
-    site.acme().order(TestArchive.sku(0), 2).key(id).send();
+    app.acme().order(TestArchive.sku(0), 1).key(id).send();
+    app.acme().order(TestArchive.sku(0), 2).key(id).send();
     String rejectionCountSql = "SELECT COUNT(*) FROM key_refusal WHERE idempotency_key = ?";
-    await().until(() -> site.rows().count(rejectionCountSql, id) == 1);
+    await().until(() -> app.rows().count(rejectionCountSql, id) == 1);
     startAtOverview();
 
     browser.search(id);
@@ -202,7 +202,7 @@ class ConsoleOperatorTasksIT {
 
   @Test
   void aPartialIdOpensTheOrderAndTheFullIdCanBeCopied() {
-    String order = site.acme().newOrder();
+    String order = app.acme().newOrder();
     startAtOverview();
 
     browser.search("…" + order.substring(19).toUpperCase(Locale.ROOT));
@@ -220,7 +220,7 @@ class ConsoleOperatorTasksIT {
 
   @Test
   void theOrdersOfTheLastDayAreListedAndSorted() {
-    site.acme().newOrder();
+    app.acme().newOrder();
     startAtOverview();
 
     browser.follow("Orders");
@@ -242,8 +242,8 @@ class ConsoleOperatorTasksIT {
   }
 
   @Test
-  void aFormThatOutlivesItsSessionComesBackWithItsEntries() {
-    String order = site.acme().newOrder();
+  void formInputIsRestoredAfterTheSessionExpires() {
+    String order = app.acme().newOrder();
     browser.open("order.xhtml?id=" + order);
     browser.type("Provider", Settlement.PROVIDER);
     browser.type("Payment reference", id);
@@ -256,7 +256,7 @@ class ConsoleOperatorTasksIT {
     browser.awaitText("Your entries are back.");
 
     assertThat(browser.fieldValue("Payment reference")).isEqualTo(id);
-    assertThat(site.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
+    assertThat(app.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
     browser.pressAndConfirm("Mark as paid");
     browser.awaitText("The order is paid.");
     assertThat(browser.text()).doesNotContain("Your entries are back.");
@@ -265,7 +265,7 @@ class ConsoleOperatorTasksIT {
   @Test
   void anApiKeyIsReplacedAndItsRevocationIsInTheAuditLog() {
     String oldKey = UUID.randomUUID().toString();
-    ApiKeys.add(site.rows(), oldKey, "shop-" + id, "acme", "orders");
+    ApiKeys.add(app.rows(), oldKey, "shop-" + id, "acme", "orders");
     startAtOverview();
 
     browser.search("shop-" + id);
@@ -279,8 +279,8 @@ class ConsoleOperatorTasksIT {
     browser.pressAndConfirm("Revoke key");
     browser.awaitText("The key is revoked");
     assertClicks(6);
-    assertThat(site.as(oldKey).get(Api.ORDERS).send().status()).isEqualTo(401);
-    assertThat(site.as(newKey).get(Api.ORDERS).send().status()).isEqualTo(200);
+    assertThat(app.as(oldKey).get(Api.ORDERS).send().status()).isEqualTo(401);
+    assertThat(app.as(newKey).get(Api.ORDERS).send().status()).isEqualTo(200);
 
     startAtOverview();
     browser.follow("Audit log");
@@ -293,7 +293,7 @@ class ConsoleOperatorTasksIT {
   @Test
   void severalDeadLettersAreDiscardedTogether() {
     List<String> messages = List.of("a-" + id, "b-" + id);
-    try (PaymentQueue queue = site.queue()) {
+    try (PaymentQueue queue = app.queue()) {
       messages.forEach(message -> queue.send(message, "no JSON"));
       await("the dead letters").until(() -> queue.deadMessages().containsAll(messages));
       startAtOverview();
@@ -338,7 +338,7 @@ class ConsoleOperatorTasksIT {
   }
 
   @Test
-  void anUpdateOfTheOverviewDoesNotSwallowAClick() {
+  void aLinkClickedDuringAnAutoRefreshIsFollowed() {
     startAtOverview();
 
     browser.followLinkDuringRefresh("node.xhtml");

@@ -21,17 +21,17 @@ class ConsolePaymentsIT {
 
   private final String id = UUID.randomUUID().toString();
   private final String sku = TestArchive.sku(46);
-  private final Site site;
+  private final Site app;
   private final ConsolePages operator;
 
   ConsolePaymentsIT(TestBed bed) {
-    this.site = bed.onPostgres();
-    this.operator = ConsolePages.of(site, Api.OPERATOR);
+    this.app = bed.onPostgres();
+    this.operator = ConsolePages.of(app, Api.OPERATOR);
   }
 
   /** Places an order for two units at €1.00 each, and returns its id. */
   private String placeOrder(String extraFields) {
-    return site.acme()
+    return app.acme()
         .post(
             Api.ORDERS,
             "{\"currency\":\"EUR\",\"lines\":[{\"sku\":\"%s\",\"quantity\":2}]%s}"
@@ -43,16 +43,16 @@ class ConsolePaymentsIT {
 
   private String placePaidOrder() {
     String order = placeOrder("");
-    site.acme()
+    app.acme()
         .pay(Settlement.of(order).withAmount(200).withReference(id))
         .send()
         .assertStatus(201);
     return order;
   }
 
-  /** Reports a payment that cannot be applied to the claimed order, and returns its id. */
+  /** Reports a payment that cannot be applied to the order that it names, and returns its id. */
   private String reportUnappliedPayment(long amountMinor, String claimedOrderId) {
-    site.webhooks()
+    app.webhooks()
         .deliver(
             "lost-" + id,
             Settlement.of(claimedOrderId)
@@ -60,7 +60,7 @@ class ConsolePaymentsIT {
                 .withReference("lost-" + id)
                 .asCallback())
         .send();
-    return site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", "lost-" + id).get(0);
+    return app.rows().run("SELECT id FROM payment WHERE provider_ref = ?", "lost-" + id).get(0);
   }
 
   @Test
@@ -84,7 +84,7 @@ class ConsolePaymentsIT {
     fields.put("returned:" + sku, "2");
     assertThat(operator.submit(page, "refund", "do", fields).status()).isEqualTo(302);
     assertThat(operator.open(page).text()).contains("€0.50").doesNotContain("returned:" + sku);
-    String refund = site.rows().run("SELECT id FROM refund WHERE order_id = ?", order).get(0);
+    String refund = app.rows().run("SELECT id FROM refund WHERE order_id = ?", order).get(0);
     assertThat(operator.open("refund.xhtml?id=" + refund).text()).contains("2 × " + sku);
   }
 
@@ -154,14 +154,14 @@ class ConsolePaymentsIT {
             ",\"reference\":\"shop-%s\",\"adjustments\":[{\"label\":\"Postage\",\"amountMinor\":490}]"
                 .formatted(id));
     Settlement payment = Settlement.of(order).withAmount(690).withReference(id);
-    assertThat(site.acme().pay(payment).send().status()).isEqualTo(201);
+    assertThat(app.acme().pay(payment).send().status()).isEqualTo(201);
     String refundEvent =
         payment
             .withAmount(90)
             .asCallback()
             .replace("payment.settled", "payment.refunded")
             .replace("\"orderId\"", "\"refundRef\":\"re-" + id + "\",\"orderId\"");
-    assertThat(site.webhooks().deliver("back-" + id, refundEvent).send().status()).isEqualTo(200);
+    assertThat(app.webhooks().deliver("back-" + id, refundEvent).send().status()).isEqualTo(200);
     assertThat(operator.read("order.xhtml?id=" + order))
         .contains("Order shop-" + id, "€0.90 refunded", "Up to €6.00 can be refunded.")
         .contains(
@@ -174,13 +174,13 @@ class ConsolePaymentsIT {
     String order = placeOrder("");
 
     Answer response =
-        site.webhooks()
+        app.webhooks()
             .deliver(id, Settlement.of(order).asCallback().replace("\"EUR\"", "978"))
             .send();
 
     assertThat(response.json().getString("detail")).contains("currency");
     String payment =
-        site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
+        app.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
     assertThat(operator.read("payment.xhtml?id=" + payment))
         .containsPattern("Unreadable: .{0,40}currency");
   }
@@ -197,9 +197,9 @@ class ConsolePaymentsIT {
         Map.of(
             "refund:refundAmount", "0", "refund:refundReason", "parcel", "returned:" + sku, "2"));
 
-    assertThat(site.acme().get(refunds).send().text())
+    assertThat(app.acme().get(refunds).send().text())
         .contains("\"status\":\"DONE\",\"amountMinor\":0", "\"quantity\":2");
-    assertThat(site.acme().post(refunds, "{\"amountMinor\":0}").send().summary())
+    assertThat(app.acme().post(refunds, "{\"amountMinor\":0}").send().summary())
         .isEqualTo("422 validation-failed");
   }
 }

@@ -19,12 +19,12 @@ class ConsoleProductsIT {
 
   private final String sku = "tea & co. " + UUID.randomUUID();
   private final String productPage = "product.xhtml?sku=" + ConsolePages.encode(sku);
-  private final Site site;
+  private final Site app;
   private final ConsolePages operator;
 
   ConsoleProductsIT(TestBed bed) {
-    this.site = bed.onPostgres();
-    this.operator = ConsolePages.of(site, Api.OPERATOR);
+    this.app = bed.onPostgres();
+    this.operator = ConsolePages.of(app, Api.OPERATOR);
   }
 
   private Answer submit(String page, String form, Map<String, String> fields) {
@@ -56,12 +56,12 @@ class ConsoleProductsIT {
         .contains("<dt>Price</dt><dd>€4.90</dd>", "value=\"4.90\"")
         .contains("<dt>Available</dt><dd>48</dd>")
         .contains("delivery-1");
-    assertThat(site.acme().order(sku, 1).send().status()).isEqualTo(201);
+    assertThat(app.acme().order(sku, 1).send().status()).isEqualTo(201);
 
     assertThat(submit(productPage, "withdrawal", Map.of()).status()).isEqualTo(302);
     assertThat(operator.open("products.xhtml?search=" + ConsolePages.encode(sku)).text())
         .contains("Withdrawn", "Green tea");
-    assertThat(site.acme().order(sku, 1).send().summary()).isEqualTo("422 unknown-sku");
+    assertThat(app.acme().order(sku, 1).send().summary()).isEqualTo("422 unknown-sku");
   }
 
   @Test

@@ -26,14 +26,14 @@ import org.justonce.stripe.StripeApi.Fault;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleProvidersIT {
   private final StripeServer stripe = new StripeServer();
-  private final Site site;
+  private final Site app;
   private final Browser browser;
 
   ConsoleProvidersIT(TestBed bed) {
-    site =
+    app =
         Site.onDerby(
             bed.start(stripe.applyTo(ServerSetup.derby("polling", bed.testArchive()), "PT1S")));
-    browser = new Browser(site.server().uri("/admin/"));
+    browser = new Browser(app.server().uri("/admin/"));
     browser.open("login.xhtml");
     browser.type("API key", Api.OPERATOR);
     browser.press("Log in");
@@ -43,12 +43,12 @@ class ConsoleProvidersIT {
   @AfterAll
   void close() {
     browser.close();
-    site.server().close();
+    app.server().close();
     stripe.close();
   }
 
   private String openCheckoutSession(String order) {
-    return site.acme()
+    return app.acme()
         .post(
             Api.ORDERS + "/" + order + "/payment-requests",
             "{\"provider\":\"stripe\",\"returnUrl\":\"https://shop.example/\"}")
@@ -59,7 +59,7 @@ class ConsoleProvidersIT {
 
   private void awaitAndOpenPayment(String idQuery, String... parameters) {
     String id =
-        await().until(() -> site.rows().run(idQuery, parameters), ids -> !ids.isEmpty()).get(0);
+        await().until(() -> app.rows().run(idQuery, parameters), ids -> !ids.isEmpty()).get(0);
     browser.open("payment.xhtml?id=" + id);
   }
 
@@ -74,7 +74,7 @@ class ConsoleProvidersIT {
 
   @Test
   void pollingFindsAPaymentItsRefundAndItsDispute() {
-    String order = site.acme().newOrder();
+    String order = app.acme().newOrder();
     String intent = stripe.ledger.pay(openCheckoutSession(order));
     stripe.ledger.refund(intent, 30, "succeeded", Map.of());
     String dispute = stripe.ledger.openDispute(intent);
@@ -100,14 +100,14 @@ class ConsoleProvidersIT {
 
   @Test
   void aCheckoutSessionThatCannotBeFetchedIsShownAsStuck() {
-    String order = site.acme().newOrder();
+    String order = app.acme().newOrder();
     String session = openCheckoutSession(order);
     stripe.api.injectFaults(
         call -> call.contains(session) ? Fault.ERROR_BEFORE_EFFECT : Fault.NONE);
-    site.acme().cancel(order).send();
+    app.acme().cancel(order).send();
     String failedItemSql = "work_item WHERE subject = ? AND failure IS NOT NULL";
-    await().until(() -> site.rows().count("SELECT COUNT(*) FROM " + failedItemSql, order) == 1);
-    site.rows()
+    await().until(() -> app.rows().count("SELECT COUNT(*) FROM " + failedItemSql, order) == 1);
+    app.rows()
         .run(
             "UPDATE work_item SET failing_since = {fn TIMESTAMPADD(SQL_TSI_MINUTE, -10, failing_since)} WHERE subject = ?",
             order);
@@ -117,7 +117,7 @@ class ConsoleProvidersIT {
     browser.awaitText("HTTP status 500");
     browser.assertAccessibleAndResponsive("stuck-items");
     await()
-        .until(() -> Metrics.of(site).value("justonce_provider_work_stuck{provider=stripe}") == 1);
+        .until(() -> Metrics.of(app).value("justonce_provider_work_stuck{provider=stripe}") == 1);
 
     stripe.api.injectFaults(call -> Fault.NONE);
     browser.press("Check now");
@@ -126,10 +126,10 @@ class ConsoleProvidersIT {
 
   @Test
   void aSecondReportOfAReferenceIsDismissedAndTheAuditLogHasItsAmount() {
-    Settlement first = Settlement.of(site.acme().newOrder());
-    site.acme().pay(first).send();
-    try (PaymentQueue queue = site.queue()) {
-      queue.send(first.orderId(), first.withOrder(site.acme().newOrder()).withAmount(50).asEvent());
+    Settlement first = Settlement.of(app.acme().newOrder());
+    app.acme().pay(first).send();
+    try (PaymentQueue queue = app.queue()) {
+      queue.send(first.orderId(), first.withOrder(app.acme().newOrder()).withAmount(50).asEvent());
     }
     awaitAndOpenPayment("SELECT id FROM payment WHERE shared_ref IS NOT NULL");
     browser.awaitText("has reported this reference before");
@@ -145,7 +145,7 @@ class ConsoleProvidersIT {
 
   @Test
   void syncingWithTheProviderMarksTheOrderPaid() {
-    String order = site.acme().newOrder();
+    String order = app.acme().newOrder();
     String session = openCheckoutSession(order);
     browser.open("order.xhtml?id=" + order);
     browser.screenshot("askable-order");
@@ -160,7 +160,7 @@ class ConsoleProvidersIT {
   @Test
   void anUnappliedPaymentIsRefundedThroughTheProvider() {
     String intent =
-        stripe.ledger.payAnotherApplication(70, Map.of("orderId", site.acme().newOrder()));
+        stripe.ledger.payAnotherApplication(70, Map.of("orderId", app.acme().newOrder()));
     awaitAndOpenPayment("SELECT id FROM payment WHERE provider_ref = ?", intent);
     browser.type("Reason for the refund", "too little");
     browser.screenshot("refundable-payment");
@@ -169,7 +169,7 @@ class ConsoleProvidersIT {
 
     browser.awaitText("Refund requested.");
     await().until(() -> stripe.ledger.refundedAmount(intent, "succeeded") == 70);
-    String refund = site.rows().run("SELECT id FROM refund WHERE provider_ref = ?", intent).get(0);
+    String refund = app.rows().run("SELECT id FROM refund WHERE provider_ref = ?", intent).get(0);
     reloadUntilText("refund.xhtml?id=" + refund, "too little");
   }
 }

@@ -38,14 +38,14 @@ abstract class ConsoleSearchContract {
 
   private final String id = UUID.randomUUID().toString();
   private final long amount = ConsoleFixtures.rareAmount();
-  private final Site site;
+  private final Site app;
   private final ConsoleFixtures fixtures;
   private final ConsolePages operator;
 
-  ConsoleSearchContract(Site site) {
-    this.site = site;
-    this.fixtures = new ConsoleFixtures(site);
-    this.operator = ConsolePages.of(site, Api.OPERATOR);
+  ConsoleSearchContract(Site app) {
+    this.app = app;
+    this.fixtures = new ConsoleFixtures(app);
+    this.operator = ConsolePages.of(app, Api.OPERATOR);
   }
 
   private void assertSearchOpens(String searchTerm, String page) {
@@ -59,8 +59,8 @@ abstract class ConsoleSearchContract {
   void oneHitLeadsStraightToItsPage() {
     String order = fixtures.placeOrder("Bestellung é" + id, amount);
     String payment = fixtures.reportPayment("pi_" + id, order, amount);
-    site.acme().order(TestArchive.sku(46), 1).key("key-" + id).send();
-    String event = site.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
+    app.acme().order(TestArchive.sku(46), 1).key("key-" + id).send();
+    String event = app.rows().run("SELECT id FROM outbox WHERE stream = ?", order).get(0);
 
     for (String searchTerm :
         List.of(
@@ -87,7 +87,7 @@ abstract class ConsoleSearchContract {
   @Test
   void severalHitsAreListedAndNoHitShowsAMessage() {
     String order = fixtures.placeOrder("W-" + id, amount);
-    site.webhooks()
+    app.webhooks()
         .deliver("m-" + id, Settlement.of(order).withReference("tx-" + id).asCallback())
         .send();
 
@@ -110,7 +110,7 @@ abstract class ConsoleSearchContract {
     String decimalAmount = BigDecimal.valueOf(amount, 2).toPlainString();
     LocalDate day =
         LocalDate.parse(
-            site.rows()
+            app.rows()
                 .run("SELECT CAST(recorded_at AS DATE) FROM payment WHERE order_id = ?", order)
                 .get(0));
     String orderFilter = "order=" + order;
@@ -202,7 +202,7 @@ abstract class ConsoleSearchContract {
             .asCallback()
             .replace("payment.settled", "payment.refunded")
             .replace("\"orderId\"", "\"refundRef\":\"re-" + id + "\",\"orderId\"");
-    site.webhooks().deliver("back-" + id, refundEvent).send();
+    app.webhooks().deliver("back-" + id, refundEvent).send();
     LocalDate today = LocalDate.now(ZoneOffset.UTC);
 
     Row payment = rowWith(formula, "payments.xhtml?format=xlsx&order=" + id);

@@ -27,20 +27,20 @@ abstract class ConsoleSupportContract {
 
   private final String tenant = UUID.randomUUID().toString();
   private final String email = "ann." + tenant + "@example.org";
-  private final Site site;
+  private final Site app;
   private final Api shop;
   private final ConsolePages agent;
   private final ConsolePages operator;
 
-  ConsoleSupportContract(Site site) {
-    this.site = site;
+  ConsoleSupportContract(Site app) {
+    this.app = app;
     String shopKey = UUID.randomUUID().toString();
     String agentKey = UUID.randomUUID().toString();
-    ApiKeys.add(site.rows(), shopKey, tenant, "orders,payments");
-    ApiKeys.add(site.rows(), agentKey, tenant, "support");
-    shop = site.as(shopKey);
-    agent = ConsolePages.of(site, agentKey);
-    operator = ConsolePages.of(site, Api.OPERATOR);
+    ApiKeys.add(app.rows(), shopKey, tenant, "orders,payments");
+    ApiKeys.add(app.rows(), agentKey, tenant, "support");
+    shop = app.as(shopKey);
+    agent = ConsolePages.of(app, agentKey);
+    operator = ConsolePages.of(app, Api.OPERATOR);
   }
 
   private Call orderRequest(Api client, String reference, String currency, long totalMinor) {
@@ -67,7 +67,7 @@ abstract class ConsoleSupportContract {
             .replace("settled", eventType)
             .replace(
                 "\"orderId\"", "\"%s\":\"%s\",\"orderId\"".formatted(field, eventType + tenant));
-    assertThat(site.webhooks().deliver(eventType + tenant, event).send().status()).isEqualTo(200);
+    assertThat(app.webhooks().deliver(eventType + tenant, event).send().status()).isEqualTo(200);
   }
 
   private String search(ConsolePages user, String text) {
@@ -78,7 +78,7 @@ abstract class ConsoleSupportContract {
   void anEmailAddressFindsTheAgentsTenantsOrdersUntilItIsErased() {
     String first = orderRequest(shop, "W-1", "EUR", 100).send().orderId();
     String second = orderRequest(shop, "W-2", "EUR", 200).send().orderId();
-    orderRequest(site.globex(), "G-" + tenant, "EUR", 300).send();
+    orderRequest(app.globex(), "G-" + tenant, "EUR", 300).send();
 
     for (String searchTerm :
         List.of(
@@ -107,11 +107,11 @@ abstract class ConsoleSupportContract {
   void aSearchByAmountFindsOrdersOfAnyAgeAndCurrency() {
     long amountMajor = ConsoleFixtures.rareAmount();
     String oldOrder = orderRequest(shop, "W-old", "EUR", amountMajor * 100).send().orderId();
-    site.rows()
+    app.rows()
         .run("UPDATE customer_order SET created_at = '2020-01-01 00:00:00' WHERE id = ?", oldOrder);
     orderRequest(shop, "W-yen", "JPY", amountMajor).send();
     orderRequest(shop, "W-cents", "EUR", amountMajor).send();
-    orderRequest(site.globex(), "G-" + tenant, "EUR", amountMajor * 100).send();
+    orderRequest(app.globex(), "G-" + tenant, "EUR", amountMajor * 100).send();
     orderRequest(shop, "W-new", "EUR", amountMajor * 100).send();
 
     assertThat(search(agent, String.format(Locale.GERMAN, "%,d,00 €", amountMajor)))
@@ -122,7 +122,7 @@ abstract class ConsoleSupportContract {
     assertThat(search(agent, BigDecimal.valueOf(amountMajor, 2).toPlainString()))
         .as("listed, not opened")
         .contains("W-cents");
-    new ConsoleFixtures(site).reportPayment("short-" + tenant, oldOrder, amountMajor * 100 - 1);
+    new ConsoleFixtures(app).reportPayment("short-" + tenant, oldOrder, amountMajor * 100 - 1);
     assertThat(search(agent, BigDecimal.valueOf(amountMajor * 100 - 1, 2).toPlainString()))
         .contains("short-" + tenant);
     assertThat(agent.read("orders.xhtml?status=INVENTORY_RESERVED&total=" + amountMajor))
@@ -137,7 +137,7 @@ abstract class ConsoleSupportContract {
     orderRequest(shop, tenant, "EUR", 100).send();
     assertThat(operator.read("outbox.xhtml?stream=" + tenant)).contains("order.placed");
 
-    orderRequest(site.globex(), tenant, "EUR", 100).send();
+    orderRequest(app.globex(), tenant, "EUR", 100).send();
 
     assertThat(operator.read("outbox.xhtml?stream=" + tenant))
         .contains("Orders of several tenants have this reference.");
@@ -150,7 +150,7 @@ abstract class ConsoleSupportContract {
         .contains(
             "€1.00 is due, and no payment for it has arrived. No payment was started through Justonce.");
 
-    site.webhooks()
+    app.webhooks()
         .deliver(
             tenant,
             Settlement.of(order)
@@ -174,7 +174,7 @@ abstract class ConsoleSupportContract {
         Map.of("refund:refundAmount", "1", "refund:refundReason", "late"));
     sendWebhook(refunded, "refunded", "refundRef", 50);
     sendWebhook(disputed, "disputed", "disputeRef", 700);
-    site.rows()
+    app.rows()
         .run(
             """
             INSERT INTO approval (id, kind, subject, order_id, tenant, amount_minor, currency, command, reason, requested_by, requester, requested_at, status)
@@ -233,7 +233,7 @@ abstract class ConsoleSupportContract {
     waitIfMidnightIsNear();
     Call orderCall = orderRequest(shop, "W-1", "EUR", 100).key("placing");
     Settlement payment = Settlement.of(orderCall.send().orderId());
-    Call webhook = site.webhooks().deliver(tenant, payment.asCallback());
+    Call webhook = app.webhooks().deliver(tenant, payment.asCallback());
     webhook.send();
     Supplier<Call> refundCall =
         () ->
@@ -262,6 +262,7 @@ abstract class ConsoleSupportContract {
             "Duplicate payment ignored Message layer", "Duplicate payment ignored Domain layer");
   }
 
+  /** Duplicates are caught by idempotency key (API), business rule (Domain) or message id. */
   private long duplicateCount(String layer) {
     Matcher count =
         Pattern.compile(layer + " layer ([0-9,]+)").matcher(operator.read("index.xhtml"));

@@ -30,14 +30,14 @@ import org.justonce.it.rig.TestBed;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SingleSignOnIT {
   private final IdentityProvider provider;
-  private final Site site;
+  private final Site app;
   private final Api shop;
 
   SingleSignOnIT(TestBed bed) throws IOException {
     PostgresDatabase database = bed.postgres().create("sign_on");
     ServerSetup setup = ServerSetup.postgres("sign-on", TestArchive.product(), database);
     provider = bed.keep(new IdentityProvider(setup.httpPort()));
-    site =
+    app =
         new Site(
             bed.start(
                 setup
@@ -51,12 +51,12 @@ class SingleSignOnIT {
                     .with("justonce.approval.thresholds", "500 EUR")
                     .with("justonce.time-zone", "Europe/Berlin")),
             database.rows());
-    shop = site.as(provider.accessToken("justonce-api"));
+    shop = app.as(provider.accessToken("justonce-api"));
   }
 
   @AfterAll
   void stopServer() {
-    site.server().close();
+    app.server().close();
   }
 
   private static Call invoiceRequest(Api client) {
@@ -74,9 +74,9 @@ class SingleSignOnIT {
   @Test
   void supportRequestsALargeRefundAndFinanceApprovesItOnAPhone() {
     String order = invoiceRequest(shop).send().orderId();
-    String otherTenantsOrder = invoiceRequest(site.globex()).send().orderId();
+    String otherTenantsOrder = invoiceRequest(app.globex()).send().orderId();
     shop.pay(Settlement.of(order).withAmount(900_000)).send();
-    try (Browser browser = new Browser(site.server().uri("/admin/"))) {
+    try (Browser browser = new Browser(app.server().uri("/admin/"))) {
       browser.open("orders.xhtml");
       browser.assertAccessibleAndResponsive("sign-on");
       assertThat(browser.text()).doesNotContain("API key");
@@ -98,11 +98,11 @@ class SingleSignOnIT {
           .doesNotContain("undone");
       browser.press("Request approval");
       browser.awaitText("Approval requested: this amount needs a second person");
-      assertThat(site.rows().count("SELECT COUNT(*) FROM refund")).isZero();
+      assertThat(app.rows().count("SELECT COUNT(*) FROM refund")).isZero();
       browser.press("Log out");
       browser.press("Sign out");
 
-      await().until(() -> Metrics.of(site).value("justonce_approvals_waiting") == 1);
+      await().until(() -> Metrics.of(app).value("justonce_approvals_waiting") == 1);
 
       browser.setWidth(360);
       signIn(browser, "fiona");
@@ -134,26 +134,26 @@ class SingleSignOnIT {
       browser.screenshot("approved-order");
     }
 
-    assertThat(site.rows().run("SELECT amount_minor FROM refund")).containsExactly("900000");
-    assertThat(site.rows().run("SELECT actor || ' ' || action FROM audit_entry"))
+    assertThat(app.rows().run("SELECT amount_minor FROM refund")).containsExactly("900000");
+    assertThat(app.rows().run("SELECT actor || ' ' || action FROM audit_entry"))
         .contains(
             "sam LOGGED_IN",
             "sam APPROVAL_REQUESTED",
             "sam LOGGED_OUT",
             "fiona APPROVAL_GRANTED",
             "sam ORDER_REFUNDED");
-    assertThat(site.rows().run("SELECT status FROM refund")).containsExactly("PENDING");
+    assertThat(app.rows().run("SELECT status FROM refund")).containsExactly("PENDING");
   }
 
   @Test
   void aRetryWithARenewedTokenIsReplayed() {
     Answer first = invoiceRequest(shop).key("renewed").send();
     Answer retry =
-        invoiceRequest(site.as(provider.accessToken("justonce-api"))).key("renewed").send();
+        invoiceRequest(app.as(provider.accessToken("justonce-api"))).key("renewed").send();
 
     assertThat(retry.isReplay()).isTrue();
     assertThat(retry.orderId()).isEqualTo(first.orderId());
-    assertThat(invoiceRequest(site.as(provider.accessToken("other-api"))).send().summary())
+    assertThat(invoiceRequest(app.as(provider.accessToken("other-api"))).send().summary())
         .isEqualTo("401 unauthenticated");
   }
 
@@ -162,7 +162,7 @@ class SingleSignOnIT {
     String order =
         """
         {"tenant":"initech","reference":"1","currency":"EUR","lines":[{"name":"Consulting","quantity":1,"unitPriceMinor":100}]}""";
-    try (MessagePartner partner = MessagePartner.of(site)) {
+    try (MessagePartner partner = MessagePartner.of(app)) {
       assertThat(partner.request("justonce.orders", "known", order).summary()).isEqualTo("201");
       String unknownTenantsOrder = order.replace("initech", "none");
       assertThat(
@@ -173,22 +173,22 @@ class SingleSignOnIT {
 
   @Test
   void aUserWithoutARoleAndAnInvalidCallbackCannotLogIn() {
-    site.as(null).get("/sso/callback?code=stolen&state=other").send().assertStatus(403);
+    app.as(null).get("/sso/callback?code=stolen&state=other").send().assertStatus(403);
     assertThat(
-            site.as(null)
+            app.as(null)
                 .get(
                     "/sso/callback?state=s&error=access_denied&error_description=Not%0Aassigned%3Cb")
                 .header("Cookie", "justonce-sso-s=secret.page")
                 .send()
                 .text())
         .contains("access_denied: Not assigned&lt;b");
-    try (Browser browser = new Browser(site.server().uri("/admin/"))) {
+    try (Browser browser = new Browser(app.server().uri("/admin/"))) {
       browser.open("index.xhtml");
       signIn(browser, "nemo");
       browser.awaitText("No group of nemo has a role");
       assertThat(browser.attribute("main a", "href")).contains("id_token_hint");
     }
-    assertThat(site.rows().run("SELECT actor FROM audit_entry WHERE action = 'LOGIN_FAILED'"))
+    assertThat(app.rows().run("SELECT actor FROM audit_entry WHERE action = 'LOGIN_FAILED'"))
         .containsExactlyInAnyOrder("(unknown)", "(unknown)", "nemo");
   }
 }

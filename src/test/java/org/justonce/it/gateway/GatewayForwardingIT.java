@@ -26,13 +26,13 @@ import org.justonce.it.rig.TestBed;
 class GatewayForwardingIT {
 
   private final String id = UUID.randomUUID().toString();
-  private final Site site;
+  private final Site app;
   private final Api acme;
   private final BackendStub service;
 
   GatewayForwardingIT(TestBed bed) {
-    this.site = bed.gateway().site();
-    this.acme = site.as(GatewayFixture.ACME_KEY);
+    this.app = bed.gateway().site();
+    this.acme = app.as(GatewayFixture.ACME_KEY);
     this.service = bed.gateway().service();
   }
 
@@ -112,10 +112,10 @@ class GatewayForwardingIT {
   void theGatewayRoleIsRequiredEvenForAReplay() {
     String path = "/gateway/shop/" + id;
     acme.post(path, "{}").key(id).send();
-    assertThat(site.as(null).post(path, "{}").key(id).send().summary())
+    assertThat(app.as(null).post(path, "{}").key(id).send().summary())
         .isEqualTo("401 unauthenticated");
-    assertThat(site.as("wrong").get(path).send().summary()).isEqualTo("401 unauthenticated");
-    assertThat(site.acme().post(path, "{}").key(id).send().summary()).isEqualTo("403 forbidden");
+    assertThat(app.as("wrong").get(path).send().summary()).isEqualTo("401 unauthenticated");
+    assertThat(app.acme().post(path, "{}").key(id).send().summary()).isEqualTo("403 forbidden");
     assertThat(acme.get("/api/v1/orders").send().summary()).isEqualTo("403 forbidden");
     assertThat(service.requests(id)).hasSize(1);
   }
@@ -129,7 +129,7 @@ class GatewayForwardingIT {
   }
 
   private Answer postWithToken(String token) {
-    return site.as(token).post("/gateway/own/" + id, "{}").key(id).header("X-User", "bob").send();
+    return app.as(token).post("/gateway/own/" + id, "{}").key(id).header("X-User", "bob").send();
   }
 
   @Test
@@ -177,14 +177,14 @@ class GatewayForwardingIT {
   @Test
   void aJustonceApiKeyIsNeverForwarded() {
     String key =
-        site.as(Api.OPERATOR)
+        app.as(Api.OPERATOR)
             .post(
                 "/api/v1/admin/api-keys",
                 "{\"client\":\"c\",\"roles\":[\"gateway\"],\"reason\":\"a test\"}")
             .send()
             .json()
             .getString("key");
-    site.as(key).get("/gateway/shop/" + id).header("X-Api-Key", key).send().assertStatus(201);
+    app.as(key).get("/gateway/shop/" + id).header("X-Api-Key", key).send().assertStatus(201);
     assertThat(service.requests(id).get(0).header("X-Api-Key")).isNull();
     assertThat(postWithToken(key).status()).isEqualTo(401);
     assertThat(service.loginChecks(id).get(0).header("Authorization")).isNull();
@@ -208,7 +208,7 @@ class GatewayForwardingIT {
   @Test
   void aCorsPreflightIsForwardedWithoutLoginBodyOrMethodOverride() {
     Answer response =
-        site.as(null)
+        app.as(null)
             .call("OPTIONS", "/gateway/shop/" + id, "{}".getBytes(UTF_8))
             .header("Origin", "https://shop.example")
             .header("Access-Control-Request-Method", "POST")

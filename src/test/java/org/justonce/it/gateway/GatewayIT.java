@@ -37,13 +37,13 @@ class GatewayIT {
   private static final String EFFECT_UNKNOWN = "503 effect-unknown";
 
   private final String id = UUID.randomUUID().toString();
-  private final Site site;
+  private final Site app;
   private final Api acme;
   private final BackendStub service;
 
   GatewayIT(TestBed bed) {
-    this.site = bed.gateway().site();
-    this.acme = site.as(GatewayFixture.ACME_KEY);
+    this.app = bed.gateway().site();
+    this.acme = app.as(GatewayFixture.ACME_KEY);
     this.service = bed.gateway().service();
   }
 
@@ -69,7 +69,7 @@ class GatewayIT {
 
   @Test
   void aRetryGetsTheFirstResponseAndADifferentRequestIsRejected() {
-    Metrics before = Metrics.of(site);
+    Metrics before = Metrics.of(app);
     Answer first = keyedBooking("shop").send();
     Answer retry = keyedBooking("shop").send();
     Answer other = booking("shop", "[]").key(id).send();
@@ -86,12 +86,12 @@ class GatewayIT {
     assertThat(acme.post("/gateway/shop/" + id + "?a", "{}").key(id).send().summary())
         .isEqualTo(KEY_REUSED);
     assertThat(service.requests(id)).hasSize(1);
-    await("both refusals are counted")
+    await("both rejections are counted")
         .until(
-            () -> site.rows().run("SELECT times FROM key_refusal WHERE idempotency_key = ?", id),
+            () -> app.rows().run("SELECT times FROM key_refusal WHERE idempotency_key = ?", id),
             List.of("2")::equals);
     String metric = "justonce_gateway_requests_total{outcome=%s,route=shop}";
-    assertThat(Metrics.of(site).countsSince(before, "justonce_gateway_requests_total"))
+    assertThat(Metrics.of(app).countsSince(before, "justonce_gateway_requests_total"))
         .isEqualTo(
             Map.of(
                 metric.formatted("first"),
@@ -117,7 +117,7 @@ class GatewayIT {
   void twoTenantsShareNeitherResponsesNorDownstreamKeys() {
     keyedBooking("shop").send();
     assertThat(
-            site.as(GatewayFixture.GLOBEX_KEY)
+            app.as(GatewayFixture.GLOBEX_KEY)
                 .post("/gateway/shop/" + id, "{}")
                 .key(id)
                 .send()
@@ -130,12 +130,12 @@ class GatewayIT {
   }
 
   @Test
-  void aRunningKeyIsInProgressItsLeaseIsRenewedAndItCanBeWaitedFor() {
+  void aRunningRequestRenewsItsLeaseAndItsRetriesWaitOrGet409() {
     CompletableFuture<Answer> first = startBlockedRequest("shop");
     String leaseQuery =
         "SELECT CAST(lease_until AS VARCHAR(64)) FROM idempotency_record WHERE idempotency_key = ?";
-    List<String> initialLease = site.rows().run(leaseQuery, id);
-    await().until(() -> !site.rows().run(leaseQuery, id).equals(initialLease));
+    List<String> initialLease = app.rows().run(leaseQuery, id);
+    await().until(() -> !app.rows().run(leaseQuery, id).equals(initialLease));
 
     Answer shortWaitResponse = keyedBooking("shop").header("Prefer", "wait=1").send();
     assertThat(shortWaitResponse.summary()).isEqualTo(IN_PROGRESS);
@@ -276,7 +276,7 @@ class GatewayIT {
   }
 
   @Test
-  void manualFailFastRejectsEverythingButReads() {
+  void anOperatorCanMakeTheGatewayRejectEverythingButReads() {
     setFailFast("closed");
     try {
       await()
@@ -291,7 +291,7 @@ class GatewayIT {
 
   private void setFailFast(String mode) {
     byte[] body = ("{\"mode\":\"" + mode + "\",\"reason\":\"a test\"}").getBytes(UTF_8);
-    Call call = site.as(Api.OPERATOR).call("PUT", "/api/v1/admin/fail-fast", body);
+    Call call = app.as(Api.OPERATOR).call("PUT", "/api/v1/admin/fail-fast", body);
     assertThat(call.header("Content-Type", "application/json").send().status()).isEqualTo(200);
   }
 }

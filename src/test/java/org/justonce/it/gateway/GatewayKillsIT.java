@@ -174,7 +174,7 @@ class GatewayKillsIT {
     List<String> unconfirmedGuests =
         outcomes.keySet().stream().filter(guest -> outcomes.get(guest).kind() != DONE).toList();
     assertThat(unconfirmedGuests)
-        .as("only what ran at a kill")
+        .as("only requests in flight during a kill are unconfirmed")
         .hasSizeLessThanOrEqualTo(2 * CLIENTS);
     System.out.printf(
         "%d guests, %d booked, none twice; %d were told effect-unknown, of whom %d are booked%n",

@@ -20,21 +20,24 @@ import org.justonce.it.rig.GatewayFixture;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
-/** Tests how the gateway handles retries. The routes "once" and "tuned" deliver at most once. */
+/**
+ * Tests retries through the gateway, a proxy that adds idempotency. The header X-Do tells the stub
+ * service how to respond. The routes "once" and "tuned" deliver at most once.
+ */
 @Tag("landing")
 class GatewayRetriesIT {
 
   private final String id = UUID.randomUUID().toString();
-  private final Site site;
+  private final Site app;
   private final BackendStub service;
 
   GatewayRetriesIT(TestBed bed) {
-    this.site = bed.gateway().site();
+    this.app = bed.gateway().site();
     this.service = bed.gateway().service();
   }
 
   private Call postWithKey(String route, String body) {
-    return site.as(GatewayFixture.ACME_KEY).post("/gateway/" + route + "/" + id, body).key(id);
+    return app.as(GatewayFixture.ACME_KEY).post("/gateway/" + route + "/" + id, body).key(id);
   }
 
   private Answer sendWithUpstreamStatus(String route, int status) {
@@ -69,7 +72,7 @@ class GatewayRetriesIT {
             .deadline(Duration.ofSeconds(2))
             .build()
             .send(
-                HttpRequest.newBuilder(site.server().uri("/gateway/shop/" + id))
+                HttpRequest.newBuilder(app.server().uri("/gateway/shop/" + id))
                     .header("Authorization", "Bearer " + GatewayFixture.ACME_KEY)
                     .header("Content-Type", "application/json")
                     .header("X-Do", "status " + rejection)
@@ -87,7 +90,7 @@ class GatewayRetriesIT {
 
     assertThat(postWithKey("shop", "{\"b\":2,\"a\":1}").send().status()).isEqualTo(201);
     assertThat(postWithKey("shop", "{ \"a\":1, \"b\":2 }").send().isReplay()).isTrue();
-    assertThat(site.acme().post(Api.ORDERS, "{}").key(id).send().summary())
+    assertThat(app.acme().post(Api.ORDERS, "{}").key(id).send().summary())
         .isEqualTo("409 idempotency-key-reused");
   }
 
@@ -118,11 +121,11 @@ class GatewayRetriesIT {
   @Test
   void anOpenPathNeedsNoLoginAndReplaysOnlyForTheSameCredentials() {
     String path = "/gateway/own/login/" + id;
-    Api anonymous = site.as(null);
+    Api anonymous = app.as(null);
 
     anonymous.post(path, "{}").key(id).header("Justonce-Client", "bob").send().assertStatus(201);
     assertThat(anonymous.post(path, "{}").key(id).send().isReplay()).isTrue();
-    assertThat(site.as("bob.1").post(path, "{}").key(id).send().status()).isEqualTo(409);
+    assertThat(app.as("bob.1").post(path, "{}").key(id).send().status()).isEqualTo(409);
     anonymous.post(path, "{}").key(id).header("X-Api-Key", "b").send().assertStatus(409);
     assertThat(anonymous.get(path).send().status()).isEqualTo(401);
     assertThat(anonymous.post("/gateway/own/logins/" + id, "{}").send().status()).isEqualTo(401);
@@ -133,16 +136,16 @@ class GatewayRetriesIT {
 
   @Test
   void startupWarnsOfARouteWithoutADeliverySetting() {
-    assertThat(site.server().log())
+    assertThat(app.server().log())
         .contains("Choose justonce.gateway.routes.shop.delivery")
         .doesNotContain("routes.once.delivery");
   }
 
   @Test
   void aByteFingerprintFromThePreviousReleaseStillMatches() {
-    Api acme = site.as(GatewayFixture.ACME_KEY);
+    Api acme = app.as(GatewayFixture.ACME_KEY);
     acme.post("/gateway/tuned/released", "{ }").key(id).send();
-    site.rows()
+    app.rows()
         .run(
             "UPDATE idempotency_record SET fingerprint = ? WHERE idempotency_key = ?",
             "v1:da81be3350b58c4c39637a6056cfda227e1137fd8be2823f719ab9d1ca6f7fe9",

@@ -105,7 +105,7 @@ abstract class StreamsContract {
     return "/gateway/shop/" + id;
   }
 
-  /** Opens a response, and consumes the chunk that the service sends before it blocks. */
+  /** Opens a response and reads what the stub sends before it blocks; in mode "late", nothing. */
   private InputStream openStream(String method, String stubMode, HttpClient.Version version)
       throws IOException, InterruptedException {
     InputStream events =
@@ -168,7 +168,7 @@ abstract class StreamsContract {
   @ParameterizedTest
   @Timeout(90)
   @ValueSource(strings = {"broken-json", "broken-sized"})
-  void aKeyWhoseStreamBrokeOffNeverRunsAgain(String stubMode) throws Exception {
+  void aRequestWhoseResponseWasTruncatedNeverRunsAgain(String stubMode) throws Exception {
     try (InputStream postBody = openStream("POST", stubMode, HttpClient.Version.HTTP_1_1)) {
       service.release(id);
 

@@ -46,27 +46,27 @@ final class CostCrawler {
   private static final Pattern OPTION = Pattern.compile("<option value=\"([^\"]+)\"");
   private static final Pattern NEXT_CURSOR = Pattern.compile("[?&;](after=[^&\">]+)");
 
-  private final Site site;
+  private final Site app;
   private final PageReadCounter pageCounter;
   private final RequestScript script;
-  private final JsonObject document;
+  private final JsonObject openApi;
   private final List<Request> requests;
   private final Map<Request, List<String>> filters = new HashMap<>();
   private final Map<String, ConsolePages> sessions = new HashMap<>();
   private final Map<String, Map<String, Cost>> costs = new LinkedHashMap<>();
   private final Set<String> failures = new LinkedHashSet<>();
 
-  CostCrawler(Site site, PageReadCounter pageCounter) {
-    this.site = site;
+  CostCrawler(Site app, PageReadCounter pageCounter) {
+    this.app = app;
     this.pageCounter = pageCounter;
-    this.script = new RequestScript(site.rows());
-    this.document = OpenApiDocument.of(site).withOnlySchemaReferences();
+    this.script = new RequestScript(app.rows());
+    this.openApi = OpenApiDocument.of(app).withOnlySchemaReferences();
     this.requests = new ArrayList<>(script.requests());
     for (String tenant : List.of("acme", "newcomer")) {
-      ApiKeys.add(site.rows(), tenant + "-shop", tenant, "orders,payments,catalogue");
-      ApiKeys.add(site.rows(), tenant + "-viewer", tenant, "viewer");
+      ApiKeys.add(app.rows(), tenant + "-shop", tenant, "orders,payments,catalogue");
+      ApiKeys.add(app.rows(), tenant + "-viewer", tenant, "viewer");
     }
-    document
+    openApi
         .getJsonObject("paths")
         .forEach((path, pathItem) -> registerRequests(path, pathItem.asJsonObject()));
     for (String page : new File("src/main/webapp/admin").list()) {
@@ -111,7 +111,7 @@ final class CostCrawler {
 
   private List<String> enumValues(JsonObject schema) {
     if (schema.containsKey("$ref")) {
-      return enumValues(document.getValue(schema.getString("$ref").substring(1)).asJsonObject());
+      return enumValues(openApi.getValue(schema.getString("$ref").substring(1)).asJsonObject());
     }
     return schema.containsKey("enum")
         ? schema.getJsonArray("enum").getValuesAs(JsonString::getString)
@@ -201,15 +201,15 @@ final class CostCrawler {
     String body = script.resolve(request.body());
     String key = UUID.randomUUID().toString();
     if (address.startsWith(CONSOLE_PATH)) {
-      ConsolePages session = sessions.computeIfAbsent(apiKey, any -> ConsolePages.of(site, apiKey));
+      ConsolePages session = sessions.computeIfAbsent(apiKey, any -> ConsolePages.of(app, apiKey));
       return () -> session.open(address.substring(CONSOLE_PATH.length()));
     }
     if (address.startsWith("/api/v1/webhooks/")) {
-      return site.webhooks().as(address.substring(address.lastIndexOf('/') + 1)).deliver(key, body)
+      return app.webhooks().as(address.substring(address.lastIndexOf('/') + 1)).deliver(key, body)
           ::send;
     }
     byte[] bytes = body.isEmpty() ? null : body.replace("\\n", "\n").getBytes(UTF_8);
-    Call call = site.as(apiKey).call(request.method(), address, bytes).key(key);
+    Call call = app.as(apiKey).call(request.method(), address, bytes).key(key);
     if (bytes != null) {
       call.header("Content-Type", body.startsWith("{") ? "application/json" : "text/csv");
     }

@@ -99,8 +99,8 @@ class GrowthIT {
 
   private final Postgres postgres;
   private final Rows rows;
-  private final OrderHistoryGenerator shop;
-  private final Site site;
+  private final OrderHistoryGenerator orderGenerator;
+  private final Site app;
   private final PageReadCounter pageCounter;
   private final CostCrawler crawler;
 
@@ -114,18 +114,16 @@ class GrowthIT {
             .withProviders(bed.providerUrl())
             .with("justonce.endpoints.allowed-networks", "127.0.0.1")
             .with("justonce.order.searchable-metadata", "customer");
-    site = new Site(bed.start(setup), rows);
-    shop = new OrderHistoryGenerator(database, YOUNG_ORDERS / YOUNG_AGE_DAYS);
+    app = new Site(bed.start(setup), rows);
+    orderGenerator = new OrderHistoryGenerator(database, YOUNG_ORDERS / YOUNG_AGE_DAYS);
     growTo(YOUNG_ORDERS);
     pageCounter = new PageReadCounter(rows);
-    crawler = new CostCrawler(site, pageCounter);
+    crawler = new CostCrawler(app, pageCounter);
   }
 
-  /**
-   * Also fills the metadata index, because the server does not notice old orders inserted by SQL.
-   */
+  /** Also fills the metadata index, because the server does not index orders inserted by SQL. */
   private void growTo(int orders) {
-    shop.growTo(orders);
+    orderGenerator.growTo(orders);
     rows.run(
         """
         INSERT INTO order_metadata_index
@@ -136,7 +134,7 @@ class GrowthIT {
 
   @AfterAll
   void freeTheDisk() {
-    site.server().close();
+    app.server().close();
     postgres.close();
   }
 
@@ -216,13 +214,13 @@ class GrowthIT {
   }
 
   private void runJobs() {
-    String jobCount = site.as(Api.OPERATOR).post("/api/v1/test/periodic-jobs").send().text();
+    String jobCount = app.as(Api.OPERATOR).post("/api/v1/test/periodic-jobs").send().text();
     assertThat(jobCount).as("number of jobs").matches("[1-9]\\d+");
   }
 
   private void orderAndPayByMessage() {
     String id = UUID.randomUUID().toString();
-    try (MessagePartner partner = MessagePartner.of(site)) {
+    try (MessagePartner partner = MessagePartner.of(app)) {
       String body =
           """
           {"tenant":"acme","reference":"%s","currency":"EUR","lines":[{"sku":"%s","quantity":1}]}"""
@@ -236,7 +234,7 @@ class GrowthIT {
   @Test
   void anOldOrderIsFoundByItsMetadata() {
     assertThat(
-            ConsolePages.of(site, Api.OPERATOR).read("orders.xhtml?metadata=C" + (OLD_ORDERS - 1)))
+            ConsolePages.of(app, Api.OPERATOR).read("orders.xhtml?metadata=C" + (OLD_ORDERS - 1)))
         .contains("S-" + (OLD_ORDERS - 1));
   }
 
@@ -257,7 +255,7 @@ class GrowthIT {
         "SELECT count(*) FROM idempotency_record WHERE position('\"c3\"' IN body) > 0";
     assertThat(rows.count(responseCountSql)).isOne();
     Runnable erase =
-        site.as(Api.OPERATOR)
+        app.as(Api.OPERATOR)
                 .post(Api.ADMIN_ORDERS + "/" + order + "/erasure", "{\"reason\":\"asked for\"}")
             ::send;
 
@@ -276,7 +274,7 @@ class GrowthIT {
             .formatted(Search.MAX_SCANNED_ROWS));
 
     assertThat(
-            ConsolePages.of(site, Api.OPERATOR).open("search.xhtml?q=many_0_").headers("Location"))
+            ConsolePages.of(app, Api.OPERATOR).open("search.xhtml?q=many_0_").headers("Location"))
         .singleElement()
         .asString()
         .contains("refund.xhtml?id=00000000-0000-3000");

@@ -25,10 +25,10 @@ class FailedRequestsIT {
   private static final int RARE_QUANTITY = 778;
 
   private final String id = UUID.randomUUID().toString();
-  private final Site site;
+  private final Site app;
 
   FailedRequestsIT(TestBed bed) {
-    this.site = bed.onPostgres();
+    this.app = bed.onPostgres();
   }
 
   /** Returns the requests that report the payment by the API, by the admin API and by webhook. */
@@ -39,9 +39,9 @@ class FailedRequestsIT {
         {"provider":"%s","providerRef":"%s","amountMinor":100,"currency":"EUR","reason":"seen"}"""
             .formatted(Settlement.PROVIDER, payment.providerRef());
     return List.of(
-        site.acme().pay(payment),
-        site.as(Api.OPERATOR).post(adminPath, adminBody),
-        site.webhooks().deliver(id, payment.asCallback()));
+        app.acme().pay(payment),
+        app.as(Api.OPERATOR).post(adminPath, adminBody),
+        app.webhooks().deliver(id, payment.asCallback()));
   }
 
   /**
@@ -59,16 +59,16 @@ class FailedRequestsIT {
     "22012, 500 internal-error"
   })
   void aPaymentThatTheDatabaseRejectsHasNoEffectAndIsRetryable(String sqlState, String summary) {
-    String order = site.acme().newOrder();
+    String order = app.acme().newOrder();
     Settlement payment = Settlement.of(order).withReference(id);
-    try (WriteFault fault = WriteFault.forPayment(site.rows(), id, sqlState)) {
+    try (WriteFault fault = WriteFault.forPayment(app.rows(), id, sqlState)) {
       paymentCalls(payment).forEach(call -> assertRetryable(call.send(), summary));
       paymentCalls(payment).forEach(call -> assertRetryable(call.key(id).send(), summary));
       assertThat(fault.attempts()).isEqualTo(2L * paymentCalls(payment).size());
     }
-    assertThat(site.rows().payments(order)).isZero();
-    assertThat(site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id = ?", id)).isZero();
-    assertThat(site.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
+    assertThat(app.rows().payments(order)).isZero();
+    assertThat(app.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id = ?", id)).isZero();
+    assertThat(app.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
   }
 
   private static void assertRetryable(Answer response, String summary) {
@@ -82,8 +82,8 @@ class FailedRequestsIT {
   void anOrderThatFailsReservesNothing(boolean keyed) {
     long before = availableStock();
     String condition = "NEW.quantity = " + RARE_QUANTITY;
-    try (WriteFault fault = WriteFault.forRows(site.rows(), "order_line", condition, "53100")) {
-      Call order = site.acme().order(SKU, RARE_QUANTITY);
+    try (WriteFault fault = WriteFault.forRows(app.rows(), "order_line", condition, "53100")) {
+      Call order = app.acme().order(SKU, RARE_QUANTITY);
       assertRetryable((keyed ? order.key(id) : order).send(), "503 store-unavailable");
       assertThat(fault.attempts()).isEqualTo(1);
     }
@@ -98,9 +98,9 @@ class FailedRequestsIT {
   @CsvSource({"57014, 503 store-unavailable", "55P03, 503 busy", "22012, 500 internal-error"})
   void anOrderThatTheDatabaseHasRejectedLeavesItsKeyFree(String sqlState, String summary) {
     long before = availableStock();
-    Call order = site.acme().order(SKU, RARE_QUANTITY).key(id);
+    Call order = app.acme().order(SKU, RARE_QUANTITY).key(id);
     String condition = "NEW.quantity = " + RARE_QUANTITY;
-    try (WriteFault fault = WriteFault.forRows(site.rows(), "order_line", condition, sqlState)) {
+    try (WriteFault fault = WriteFault.forRows(app.rows(), "order_line", condition, sqlState)) {
       Answer failed = order.send();
       assertRetryable(failed, summary);
       assertThat(failed.header("Location")).isEmpty();
@@ -113,11 +113,11 @@ class FailedRequestsIT {
     assertThat(retry.status()).isEqualTo(201);
     assertThat(retry.isReplay()).isFalse();
     assertThat(availableStock()).isEqualTo(before - RARE_QUANTITY);
-    assertThat(site.acme().cancel(retry.orderId()).send().status()).isEqualTo(200);
+    assertThat(app.acme().cancel(retry.orderId()).send().status()).isEqualTo(200);
   }
 
   private long availableStock() {
-    return site.rows().stock(SKU);
+    return app.rows().stock(SKU);
   }
 
   /** Without a key, the order has already committed when writing the response fails. */
@@ -126,12 +126,12 @@ class FailedRequestsIT {
   void aFailureToWriteTheResponseIsRetryableOnlyWithAKey(String operation) {
     String path = "/api/v1/test/failures/" + operation + "?sku=" + SKU;
     long before = availableStock();
-    Answer unkeyed = site.acme().post(path).send();
+    Answer unkeyed = app.acme().post(path).send();
     assertThat(availableStock()).isEqualTo(before - 1);
     assertThat(unkeyed.summary()).isEqualTo("503 effect-unknown");
     assertThat(unkeyed.json().getBoolean("retryable")).isFalse();
 
-    Answer keyed = site.acme().post(path).key(id).send();
+    Answer keyed = app.acme().post(path).key(id).send();
     assertThat(availableStock()).isEqualTo(before - 1);
     assertRetryable(keyed, "500 internal-error");
   }

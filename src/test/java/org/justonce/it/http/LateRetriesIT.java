@@ -16,37 +16,34 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/**
- * Tests retries that arrive after their idempotency key has expired, on a server that keeps a
- * tombstone for each expired key.
- */
+/** Tests retries with an expired idempotency key, whose hash the server keeps as a tombstone. */
 @Tag("landing")
 class LateRetriesIT {
 
   private final String id = UUID.randomUUID().toString();
   private final RecordId key = new RecordId("acme", id);
-  private final Site site;
+  private final Site app;
   private final BackendStub service;
 
   LateRetriesIT(TestBed bed) {
-    this.site = bed.gateway().site();
+    this.app = bed.gateway().site();
     this.service = bed.gateway().service();
   }
 
   private Answer placeOrder() {
-    return site.acme().order(TestArchive.sku(0), 1).key(id).send();
+    return app.acme().order(TestArchive.sku(0), 1).key(id).send();
   }
 
   private long orderCount() {
-    return site.rows().count("SELECT COUNT(*) FROM customer_order");
+    return app.rows().count("SELECT COUNT(*) FROM customer_order");
   }
 
   private void awaitPurged(String tableAndCondition, String value) {
-    await().until(() -> site.rows().count("SELECT COUNT(*) FROM " + tableAndCondition, value) == 0);
+    await().until(() -> app.rows().count("SELECT COUNT(*) FROM " + tableAndCondition, value) == 0);
   }
 
   private void expireKey() {
-    site.rows()
+    app.rows()
         .run("UPDATE idempotency_record SET expires_at = created_at WHERE idempotency_key = ?", id);
   }
 
@@ -67,7 +64,7 @@ class LateRetriesIT {
     assertThat(orderCount()).isEqualTo(orders);
 
     String hash = DownstreamKey.of(key);
-    site.rows()
+    app.rows()
         .run(
             "UPDATE idempotency_tombstone SET expires_at = CURRENT_TIMESTAMP WHERE key_hash = ?",
             hash);
@@ -78,7 +75,7 @@ class LateRetriesIT {
 
   @Test
   void aRequestThatFailedLeavesNoTombstone() {
-    site.acme().post("/api/v1/test/failures/bad-view?sku=sku-000").key(id).send().assertStatus(500);
+    app.acme().post("/api/v1/test/failures/bad-view?sku=sku-000").key(id).send().assertStatus(500);
     assertThat(placeOrder().status()).isEqualTo(201);
   }
 
@@ -86,7 +83,7 @@ class LateRetriesIT {
   void aKeyThatAnOperatorExpiresCanBeReused() {
     String first = placeOrder().orderId();
     Answer expiry =
-        site.as(Api.OPERATOR)
+        app.as(Api.OPERATOR)
             .post(
                 "/api/v1/admin/idempotency-records/%s/expiry".formatted(key.encode()),
                 "{\"reason\":\"a test\"}")
@@ -97,7 +94,7 @@ class LateRetriesIT {
 
   @Test
   void theGatewayDoesNotForwardALateRetry() {
-    Api acme = site.as(GatewayFixture.ACME_KEY);
+    Api acme = app.as(GatewayFixture.ACME_KEY);
     acme.post("/gateway/shop/" + id, "{}").key(id).send();
     expireKey();
     assertExpired(acme.post("/gateway/shop/" + id, "{}").key(id).send());
@@ -106,8 +103,8 @@ class LateRetriesIT {
 
   @Test
   void thePolicyAndTheOpenApiDocumentMentionExpiredKeys() {
-    assertThat(site.as(null).get("/openapi").send().text()).contains("idempotency-key-expired");
-    assertThat(site.as(null).get("/policy/idempotency").send().text())
+    assertThat(app.as(null).get("/openapi").send().text()).contains("idempotency-key-expired");
+    assertThat(app.as(null).get("/policy/idempotency").send().text())
         .contains("410 idempotency-key-expired for PT720H");
   }
 }

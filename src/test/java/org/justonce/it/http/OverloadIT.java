@@ -56,12 +56,12 @@ class OverloadIT {
   }
 
   private void awaitRejections(int count) {
-    await(count + " are shed")
+    await(count + " requests are rejected")
         .until(() -> pendingResponses.stream().filter(Future::isDone).count() == count);
   }
 
   @Test
-  void aHotProductAFloodOrARateLimitDoesNotBlockOtherRequests(TestBed bed) throws Exception {
+  void overloadOfOneProductOrTenantDoesNotBlockOtherRequests(TestBed bed) throws Exception {
     PostgresDatabase database = bed.postgres().create("overload");
     ServerSetup setup =
         ServerSetup.postgres("overload", TestArchive.product(), database)
@@ -76,24 +76,24 @@ class OverloadIT {
       database.rows().run(TestArchive.products());
       // Otherwise the server computes the opening stock, and waits for the test's locks.
       database.rows().run("UPDATE product SET opening = available");
-      Site site = new Site(server, database.rows());
+      Site app = new Site(server, database.rows());
       // Warm up, because a first order may outlast the blocked requests' socket timeout.
-      assertThat(orderCall(site.acme(), 2).send().status()).isEqualTo(201);
+      assertThat(orderCall(app.acme(), 2).send().status()).isEqualTo(201);
 
       lockHolder.setAutoCommit(false);
       statement.execute(
           "SELECT 1 FROM product WHERE sku IN ('%s', '%s') FOR UPDATE"
               .formatted(TestArchive.sku(0), TestArchive.sku(1)));
 
-      IntStream.range(0, 5).forEach(i -> sendAsync(orderCall(site.acme(), 0)));
+      IntStream.range(0, 5).forEach(i -> sendAsync(orderCall(app.acme(), 0)));
       awaitRejections(1);
-      Call shedCall = flood(() -> orderCall(site.acme(), 0));
+      Call shedCall = flood(() -> orderCall(app.acme(), 0));
       assertThat(shedCall.send().text()).contains("overloaded", "of your requests", "reuse");
-      assertThat(orderCall(site.acme(), 2).send().status()).as("another product").isEqualTo(201);
+      assertThat(orderCall(app.acme(), 2).send().status()).as("another product").isEqualTo(201);
 
-      sendAsync(orderCall(site.acme(), 1));
-      await().until(() -> site.waitingForLocks() == 3);
-      Future<Answer> otherTenant = callers.submit(() -> orderCall(site.globex(), 2).send());
+      sendAsync(orderCall(app.acme(), 1));
+      await().until(() -> app.waitingForLocks() == 3);
+      Future<Answer> otherTenant = callers.submit(() -> orderCall(app.globex(), 2).send());
       awaitRejections(2);
       lockHolder.rollback();
       assertThat(otherTenant.get().status()).isEqualTo(201);
@@ -101,17 +101,17 @@ class OverloadIT {
           .map(response -> response.get().status())
           .containsExactlyInAnyOrder(201, 201, 201, 201, 503, 503);
       assertThat(shedCall.send().status()).as("its key is free").isEqualTo(201);
-      assertRateLimitLeavesKeyFree(site);
+      assertRateLimitLeavesKeyFree(app);
 
       pendingResponses.clear();
       statement.execute("LOCK TABLE order_history");
-      assertExcessReadsAreShed(site, shedCall.send().orderId());
+      assertExcessReadsAreShed(app, shedCall.send().orderId());
       lockHolder.rollback();
       assertThat(pendingResponses).map(response -> response.get().status()).containsOnly(200, 503);
       assertThat(server.log()).doesNotContain("WELD-0007");
 
       pendingResponses.clear();
-      ConsolePages console = ConsolePages.of(site, Api.OPERATOR);
+      ConsolePages console = ConsolePages.of(app, Api.OPERATOR);
       String page = "order.xhtml?id=" + shedCall.send().orderId();
       assertThat(console.open(page).status()).isEqualTo(200);
       statement.execute("LOCK TABLE order_history");
@@ -141,14 +141,14 @@ class OverloadIT {
   }
 
   /** Of 60 reads, 11 run and wait for the lock, 2 are queued, and 47 are shed. */
-  private void assertExcessReadsAreShed(Site site, String order) {
-    Supplier<Call> read = () -> site.acme().get("/api/v1/orders/" + order + "/history");
+  private void assertExcessReadsAreShed(Site app, String order) {
+    Supplier<Call> read = () -> app.acme().get("/api/v1/orders/" + order + "/history");
     IntStream.range(0, 60).forEach(i -> sendAsync(read.get()));
     awaitRejections(47);
     flood(read);
 
-    assertThat(site.globex().get("/api/v1/orders").send().status()).isEqualTo(200);
-    assertThat(orderCall(site.acme(), 2).send().status()).isEqualTo(201);
+    assertThat(app.globex().get("/api/v1/orders").send().status()).isEqualTo(200);
+    assertThat(orderCall(app.acme(), 2).send().status()).isEqualTo(201);
   }
 
   @Test
@@ -163,16 +163,16 @@ class OverloadIT {
         Connection lockHolder = database.dataSource().getConnection();
         Statement statement = lockHolder.createStatement()) {
       database.rows().run(TestArchive.products());
-      Site site = new Site(server, database.rows());
-      assertThat(orderCall(site.acme(), 0).send().status()).isEqualTo(201);
+      Site app = new Site(server, database.rows());
+      assertThat(orderCall(app.acme(), 0).send().status()).isEqualTo(201);
       lockHolder.setAutoCommit(false);
       statement.execute("SELECT 1 FROM product FOR UPDATE");
 
-      IntStream.range(0, 52).forEach(i -> sendAsync(orderCall(site.acme(), 0)));
+      IntStream.range(0, 52).forEach(i -> sendAsync(orderCall(app.acme(), 0)));
       await().until(() -> pendingResponses.stream().anyMatch(Future::isDone));
       // Each probe waits two seconds for a connection, as does the database outage check.
       for (int i = 0; i < 3; i++) {
-        assertThat(site.as(null).get("/health/ready").send().status()).isEqualTo(200);
+        assertThat(app.as(null).get("/health/ready").send().status()).isEqualTo(200);
       }
       lockHolder.rollback();
 
@@ -183,9 +183,9 @@ class OverloadIT {
     }
   }
 
-  private static void assertRateLimitLeavesKeyFree(Site site) {
+  private static void assertRateLimitLeavesKeyFree(Site app) {
     Map.Entry<Call, Answer> rejection =
-        Stream.generate(() -> orderCall(site.globex(), 2))
+        Stream.generate(() -> orderCall(app.globex(), 2))
             .limit(50)
             .map(call -> Map.entry(call, call.send()))
             .filter(sent -> sent.getValue().status() != 201)

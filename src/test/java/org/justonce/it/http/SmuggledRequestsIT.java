@@ -16,18 +16,17 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.Wire;
 
 /**
- * Tests the protection against HTTP request smuggling. A body must never be parsed as a second
- * request, which could happen if a proxy accepts a Content-Length that the server does not
- * understand.
+ * Tests that a body is never parsed as a second HTTP request (request smuggling), which could
+ * happen if a proxy accepts a Content-Length that the server does not understand.
  */
 class SmuggledRequestsIT {
 
   private static final String SKU = TestArchive.sku(72);
 
-  private final Site site;
+  private final Site app;
 
   SmuggledRequestsIT(TestBed bed) {
-    this.site = bed.onPostgres();
+    this.app = bed.onPostgres();
   }
 
   /** Returns a raw HTTP request that places an order. */
@@ -48,11 +47,11 @@ class SmuggledRequestsIT {
         .formatted(path, apiKey, length);
   }
 
-  /** Sends a request whose body is an order request, and returns all responses. */
+  /** Sends an order request as a body; {@code length} formats its size. Returns all responses. */
   private String smuggle(String path, String apiKey, String length) {
     String order = orderRequest();
     int bytes = order.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8).length;
-    try (Wire socket = Wire.to(site.server())) {
+    try (Wire socket = Wire.to(app.server())) {
       return socket
           .send(request(path, apiKey, String.format(Locale.ROOT, length, bytes)) + order)
           .finish()
@@ -62,7 +61,7 @@ class SmuggledRequestsIT {
 
   private void assertOneResponseAndNoOrder(String response) {
     assertThat(response.split("HTTP/1\\.1 ", -1)).as(response).hasSize(2);
-    assertThat(site.rows().count("SELECT COUNT(*) FROM order_line WHERE sku = ?", SKU)).isZero();
+    assertThat(app.rows().count("SELECT COUNT(*) FROM order_line WHERE sku = ?", SKU)).isZero();
   }
 
   @ParameterizedTest
@@ -87,7 +86,7 @@ class SmuggledRequestsIT {
     }
     assertOneResponseAndNoOrder(response);
 
-    String cancellation = Api.ORDERS + "/" + site.acme().newOrder() + "/cancellation";
+    String cancellation = Api.ORDERS + "/" + app.acme().newOrder() + "/cancellation";
     assertOneResponseAndNoOrder(smuggle(cancellation, Api.ACME, length));
     assertOneResponseAndNoOrder(smuggle(Api.ORDERS, "unknown", length));
   }
@@ -96,9 +95,9 @@ class SmuggledRequestsIT {
   @Test
   @OnLibertyOnly("its configuration")
   void withoutKeepAliveAGetCannotSmuggleARequest() {
-    site.server().configure("<httpOptions id='defaultHttpOptions' keepAliveEnabled='false'/>");
-    site.server().awaitReady();
-    try (Wire socket = Wire.to(site.server())) {
+    app.server().configure("<httpOptions id='defaultHttpOptions' keepAliveEnabled='false'/>");
+    app.server().awaitReady();
+    try (Wire socket = Wire.to(app.server())) {
       String getHeaders = "GET /problems/ HTTP/1.1\nHost: x\n";
       String smuggledRequest = getHeaders + "\n";
       int bytes = smuggledRequest.replace("\n", "\r\n").length();
@@ -109,8 +108,8 @@ class SmuggledRequestsIT {
               .answer();
       assertOneResponseAndNoOrder(response);
     } finally {
-      site.server().configure("");
-      site.server().awaitReady();
+      app.server().configure("");
+      app.server().awaitReady();
     }
   }
 }

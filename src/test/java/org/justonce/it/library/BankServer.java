@@ -27,7 +27,7 @@ final class BankServer {
 
   private BankServer() {}
 
-  /** Starts a server on the tables of versions 1.0.0 and 1.1.0, and waits until it responds. */
+  /** Starts a server on the tables of library versions 1.0.0 and 1.1.0, and waits for it. */
   static BankClient start(TestBed bed, ServerKind kind, WebArchive archive) throws IOException {
     PostgresDatabase database = bed.postgres().create(recordingName(kind).replace('-', '_'));
     String tables = Files.readString(SOURCE.resolve("released-tables.sql")) + BankClient.TABLES_DDL;

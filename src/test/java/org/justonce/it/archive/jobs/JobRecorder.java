@@ -5,7 +5,7 @@ import jakarta.interceptor.InvocationContext;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Intercepts {@code PeriodicWork} and keeps each job that is registered there. */
+/** Intercepts the scheduler {@code PeriodicWork} and records its jobs, so tests can run them. */
 public class JobRecorder {
 
   static final List<Runnable> JOBS = new CopyOnWriteArrayList<>();
