@@ -28,7 +28,7 @@ final class DataFolder implements AutoCloseable {
   static final String SERVER_NAME = "justonce";
   static final String LIBERTY_FOLDER = "wlp";
 
-  /** Shows that the launcher created {@code wlp}; holds the jar's checksum once unpacked. */
+  /** Marks {@code wlp} as created by the launcher, and holds the unpacked jar's checksum. */
   static final String STAMP_FILE = "unpacked-from";
 
   private final Path root;
@@ -86,7 +86,7 @@ final class DataFolder implements AutoCloseable {
     }
   }
 
-  /** Records the kind of database in use, so that the next start detects an accidental change. */
+  /** Records "derby" or "postgres", so that the next start detects an accidental change. */
   void recordDatabaseKind() throws IOException {
     Files.writeString(databaseKindFile(root), databaseKind);
   }

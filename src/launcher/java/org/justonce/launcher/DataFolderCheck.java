@@ -76,7 +76,7 @@ final class DataFolderCheck {
         .formatted(settings.dataFolder(), reason);
   }
 
-  /** Returns the errors in the folder's content: database kind, {@code wlp} and configuration. */
+  /** Reports a Derby/PostgreSQL switch, a separately installed Open Liberty, and malformed XML. */
   static List<String> errors(Settings settings) throws IOException {
     Path root = settings.dataFolder();
     List<String> errors = new ArrayList<>();

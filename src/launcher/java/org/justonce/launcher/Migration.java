@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the jar's {@code MigrateCommand} without a server or a data folder. */
+/** Runs the executable jar's database schema migration, without a server or a data folder. */
 final class Migration {
 
   private static final String SERVER_JAR_ENTRIES =
@@ -21,7 +21,7 @@ final class Migration {
   private Migration() {}
 
   /** Migrates the database, or only generates the SQL, and returns the text to print. */
-  static String run(Path jar, Settings settings, boolean printsSql) throws StartFailure {
+  static String run(Path jar, Settings settings, boolean sqlOnly) throws StartFailure {
     List<String> errors = SettingRules.errors(settings);
     if (settings.get("db.kind").filter("derby"::equals).isPresent()) {
       errors.add("it is for PostgreSQL; Derby is upgraded at each start");
@@ -33,9 +33,9 @@ final class Migration {
     }
     try {
       Path folder = Files.createTempDirectory("justonce-migrate");
-      try (URLClassLoader classLoader = new URLClassLoader(unpack(jar, folder))) {
+      try (URLClassLoader classLoader = new URLClassLoader(extractClassPath(jar, folder))) {
         Thread.currentThread().setContextClassLoader(classLoader);
-        return runIn(classLoader, settings, printsSql);
+        return invokeCommand(classLoader, settings, sqlOnly);
       } finally {
         DataFolder.delete(folder);
       }
@@ -45,8 +45,8 @@ final class Migration {
     }
   }
 
-  /** Reads the message of a failure here, while the class loader is still open. */
-  private static String runIn(ClassLoader classLoader, Settings settings, boolean printsSql)
+  /** Calls MigrateCommand, and reads a failure's message while the class loader is still open. */
+  private static String invokeCommand(ClassLoader classLoader, Settings settings, boolean sqlOnly)
       throws ReflectiveOperationException, StartFailure {
     try {
       return (String)
@@ -55,17 +55,17 @@ final class Migration {
               .getMethod("run", String.class, String.class, String.class, boolean.class)
               .invoke(
                   null,
-                  url(settings),
+                  jdbcUrl(settings),
                   settings.get("db.user").orElse("justonce"),
                   settings.get("db.password").orElseThrow(),
-                  printsSql);
+                  sqlOnly);
     } catch (InvocationTargetException e) {
       throw new StartFailure(String.valueOf(e.getCause().getMessage()));
     }
   }
 
   /** Builds the JDBC URL, with the same defaults as liberty/db-postgres.xml. */
-  private static String url(Settings settings) {
+  private static String jdbcUrl(Settings settings) {
     return "jdbc:postgresql://%s:%s/%s?ApplicationName=justonce&targetServerType=primary&sslmode=%s%s"
         .formatted(
             settings.get("db.host").orElse("127.0.0.1"),
@@ -78,7 +78,7 @@ final class Migration {
                 .orElse(""));
   }
 
-  private static URL[] unpack(Path jar, Path folder) throws IOException {
+  private static URL[] extractClassPath(Path jar, Path folder) throws IOException {
     List<Path> files = new ArrayList<>(DataFolder.extract(jar, SERVER_JAR_ENTRIES, folder));
     files.addAll(
         DataFolder.extract(

@@ -64,16 +64,16 @@ class ClientIT {
   private static final Step RETRY_IN_AN_HOUR = overloaded().with("Retry-After", "3600");
 
   private final ScriptedServer proxy;
-  private final AppServer shop;
-  private final Site site;
+  private final AppServer shopServer;
+  private final Site app;
 
   ClientIT(TestBed bed) throws IOException {
     this.proxy = bed.keep(new ScriptedServer());
-    this.shop =
+    this.shopServer =
         bed.launch(
             ServerSetup.derby("shop", TestArchive.product()).running(shopApplication(proxy.uri())));
-    this.site = bed.onPostgres();
-    shop.awaitReady();
+    this.app = bed.onPostgres();
+    shopServer.awaitReady();
   }
 
   private static TestedApplication shopApplication(URI justonce) throws IOException {
@@ -98,13 +98,13 @@ class ClientIT {
 
   @AfterAll
   void close() {
-    shop.close();
+    shopServer.close();
     proxy.close();
   }
 
   private Answer forward(ReceivedRequest request) {
     Call call =
-        site.as(null)
+        app.as(null)
             .call(
                 request.method(),
                 request.uri().toString(),
@@ -134,7 +134,7 @@ class ClientIT {
   }
 
   private Api shop() {
-    return new Api(shop, null);
+    return new Api(shopServer, null);
   }
 
   private String placeOrder(String clientKind, String sku) {
@@ -142,12 +142,12 @@ class ClientIT {
   }
 
   private long orderCount() {
-    return site.rows().count("SELECT COUNT(*) FROM order_line WHERE sku = ?", SKU);
+    return app.rows().count("SELECT COUNT(*) FROM order_line WHERE sku = ?", SKU);
   }
 
   private void assertIsReserved(String result) {
     assertThat(result).startsWith(PLACED_PREFIX);
-    assertThat(site.acme().statusOf(result.substring(PLACED_PREFIX.length())))
+    assertThat(app.acme().statusOf(result.substring(PLACED_PREFIX.length())))
         .isEqualTo("INVENTORY_RESERVED");
   }
 
@@ -211,7 +211,7 @@ class ClientIT {
 
   @Test
   void aReadIsRetriedWithoutAKey() {
-    String order = site.acme().newOrder();
+    String order = app.acme().newOrder();
     proxy.setScript(errorPage(503), passThrough());
     assertThat(shop().get("/shop/orders/" + order).send().text()).isEqualTo("INVENTORY_RESERVED");
     assertThat(proxy.receivedRequests())
@@ -233,7 +233,7 @@ class ClientIT {
     proxy.setScript(forwardThen(hangUp()), RETRY_IN_AN_HOUR);
     String key = new Checkout(proxy.uri(), Api.ACME).place(json).substring(UNKNOWN_PREFIX.length());
 
-    Checkout restarted = new Checkout(site.server().uri("/"), Api.ACME);
+    Checkout restarted = new Checkout(app.server().uri("/"), Api.ACME);
     Outcome outcome = restarted.finish(key, json);
     assertThat(outcome.kind()).isEqualTo(Outcome.Kind.DONE);
     assertThat(outcome.replayed()).isTrue();
@@ -247,7 +247,7 @@ class ClientIT {
 
   @Test
   void theClientClassifiesRealRejectionsCorrectly() {
-    URI server = site.server().uri("/");
+    URI server = app.server().uri("/");
     String json = Api.orderBody("no-such-sku", 1);
     assertThat(new Checkout(server, "wrong").place(json)).startsWith("refused ");
     String key = UUID.randomUUID().toString();

@@ -21,9 +21,9 @@ import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Gzip;
 
 /**
- * A differential test of the idempotency layer: runs each {@link Script} (the steps that an example
- * resource executes, and how it ends) once without and once with an idempotency key, and compares
- * status, headers, body and stored rows.
+ * A differential test of the idempotency layer: runs each {@link Script} (an example resource's
+ * steps, and how it ends) without and with an idempotency key, and compares status, headers, body
+ * and stored rows. Each run gets a new "shelf", which is its own set of item rows.
  *
  * @param resource the path of the resource that runs the scripts
  * @param keyRequired whether the keyed request goes to an operation that requires a key

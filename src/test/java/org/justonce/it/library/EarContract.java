@@ -20,8 +20,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.WildFlyHome;
 
 /**
- * Tests the library in several EAR and WAR layouts of the stock-keeping example application. A
- * "shelf" holds one test's item rows, and the {@code _ORDER} constants are JUnit run positions.
+ * Tests the idempotency and messaging library in EAR and WAR layouts of the stock-keeping example.
+ * A "shelf" holds one test's item rows, and the {@code _ORDER} constants are JUnit run positions.
  */
 abstract class EarContract extends StockContract {
 
@@ -71,7 +71,7 @@ abstract class EarContract extends StockContract {
   @Test
   @Tag("proof")
   @Order(OTHER_LAYOUTS_ORDER)
-  void aMetadataCompleteEarIsProtected() throws IOException {
+  void requestsAndMessagesAreIdempotentInAMetadataCompleteEar() throws IOException {
     StockClient stock = deploy(StockArchive.EarLayout.METADATA_COMPLETE);
 
     stock.assertIdempotent("items");
@@ -84,7 +84,7 @@ abstract class EarContract extends StockContract {
   @Test
   @Tag("proof")
   @Order(OTHER_LAYOUTS_ORDER)
-  void aMetadataCompleteWarThatListsItsClassesIsProtected() throws IOException {
+  void requestsAreIdempotentInAMetadataCompleteWarThatListsItsClasses() throws IOException {
     StockClient stock =
         deploy(StockArchive.makeMetadataComplete(StockArchive.war("complete"), kind, ""));
 
@@ -107,7 +107,7 @@ abstract class EarContract extends StockContract {
   @Test
   @Tag("proof")
   @Order(OTHER_LAYOUTS_ORDER)
-  void anObserversChangeBeforeTheCommitIsSaved() throws IOException {
+  void anEntityChangeByACdiObserverJustBeforeTheCommitIsSaved() throws IOException {
     StockClient.Shelf shelf = deploy(StockArchive.war("stamped").addClass(Stamp.class)).newShelf();
 
     shelf.post("items", "", "ADD_AND_ANNOUNCE CREATED").key(shelf.name()).send();
@@ -140,7 +140,7 @@ abstract class EarContract extends StockContract {
   @Test
   @Tag("proof")
   @Order(BROKEN_LAYOUTS_ORDER)
-  void theAnnotationOnAServletFailsStartupAndSuggestsTheGateway() throws IOException {
+  void theIdempotentAnnotationOnAServletFailsStartupAndSuggestsTheGateway() throws IOException {
     assertDoesNotStart(
         StockArchive.export(StockArchive.war("servlet").addClass(OrderServlet.class)),
         "OrderServlet.doPost would protect nothing",

@@ -12,7 +12,7 @@ import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.TestBed;
 
-/** Runs the library's EAR tests on Open Liberty, with EclipseLink. */
+/** Runs the library's EAR tests on Open Liberty. A "shelf" holds one test's example item rows. */
 @Tag("landing")
 class EarOnLibertyIT extends EarContract {
 
@@ -69,7 +69,7 @@ class EarOnLibertyIT extends EarContract {
   @Test
   @Tag("proof")
   @Order(BROKEN_LAYOUTS_ORDER)
-  void anEarWithoutAWarDoesItsBackgroundWork() throws IOException {
+  void anEarWithoutAWarStillSendsOutboxEvents() throws IOException {
     server.deploy(StockArchive.ear(StockArchive.EarLayout.LISTENERS_ONLY, ServerKind.LIBERTY));
     await().atMost(AppServer.START).until(() -> server.status("/stock/api/front") == 404);
 

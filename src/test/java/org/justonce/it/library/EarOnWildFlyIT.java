@@ -37,7 +37,7 @@ class EarOnWildFlyIT extends EarContract {
 
   @Test
   @Order(BROKEN_LAYOUTS_ORDER)
-  void anEarWithoutAWarIsToldToAddOne() throws IOException {
+  void anEarWithoutAWarFailsToStartAndTheLogAsksForOne() throws IOException {
     assertDoesNotStart(
         StockArchive.ear(StockArchive.EarLayout.LISTENERS_ONLY, ServerKind.WILDFLY),
         "an EAR needs a WAR");

@@ -29,25 +29,25 @@ interface FormCases {
         .replacing("Content-Type", "multipart/form-data; boundary=" + boundary);
   }
 
-  private static void assertIdempotent(Function<String, Call> call, String encodedText) {
+  private static void assertIdempotent(Function<String, Call> postText, String encodedText) {
     String key = UUID.randomUUID().toString();
-    Answer unkeyed = call.apply(encodedText).send();
+    Answer unkeyed = postText.apply(encodedText).send();
     assertThat(unkeyed.text()).as(unkeyed.summary()).isEqualTo("K\u00f6ln & Bonn");
-    assertThat(call.apply(encodedText).key(key).send().text()).isEqualTo("K\u00f6ln & Bonn");
-    assertThat(call.apply(encodedText).key(key).send().isReplay()).isTrue();
-    assertThat(call.apply("other").key(key).send().summary())
+    assertThat(postText.apply(encodedText).key(key).send().text()).isEqualTo("K\u00f6ln & Bonn");
+    assertThat(postText.apply(encodedText).key(key).send().isReplay()).isTrue();
+    assertThat(postText.apply("other").key(key).send().summary())
         .isEqualTo("409 idempotency-key-reused");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"parameter", "entity", "request", "parameter?token=1", "entity?token=1"})
-  default void aFormArrivesAndIsProtected(String operation) {
+  default void aFormReachesTheResourceAndItsRetryIsReplayed(String operation) {
     assertIdempotent(text -> formPost(operation, text), "K%C3%B6ln+%26+Bonn");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"parts", "part", "field", "request"})
-  default void multipartArrivesAndItsRetryMayHaveAnotherBoundary(String operation) {
+  default void aMultipartRetryWithAnotherBoundaryIsReplayed(String operation) {
     assertIdempotent(text -> multipartPost(operation, text), "K\u00f6ln & Bonn");
   }
 }

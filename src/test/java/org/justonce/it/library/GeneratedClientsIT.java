@@ -49,17 +49,17 @@ class GeneratedClientsIT {
       }
       """;
 
-  private final Site site;
+  private final Site app;
 
   @TempDir private Path folder;
 
   GeneratedClientsIT(TestBed bed) {
-    this.site = bed.onPostgres();
+    this.app = bed.onPostgres();
   }
 
   @Test
   void aClientInJavaPlacesAnOrderOnceAndHandlesSpecialCharactersInASku() throws Exception {
-    generate(
+    generateClient(
         "java",
         "--library",
         "native",
@@ -75,7 +75,7 @@ class GeneratedClientsIT {
 
     String sku = UUID.randomUUID() + "/../a\\b %2F;+#?";
     Path program = Files.writeString(folder.resolve("PutAndRead.java"), PUT_AND_READ);
-    String url = site.server().uri("").toString();
+    String url = app.server().uri("").toString();
     assertThat(run(java(), "-cp", classPath, program.toString(), url, Api.OPERATOR, sku))
         .isEqualTo(sku);
   }
@@ -83,7 +83,7 @@ class GeneratedClientsIT {
   @Test
   @EnabledIf("hasNode")
   void aClientInTypeScriptPlacesAnOrderOnce() throws Exception {
-    generate("typescript-fetch");
+    generateClient("typescript-fetch");
     Path example = Files.copy(EXAMPLES.resolve("place-an-order.ts"), folder.resolve("example.ts"));
     run(
         "node",
@@ -102,10 +102,9 @@ class GeneratedClientsIT {
         .anyMatch(directory -> Files.isExecutable(Path.of(directory, "node")));
   }
 
-  /** Generates a client into the subfolder {@code client}. */
-  private void generate(String language, String... options) throws Exception {
+  private void generateClient(String language, String... options) throws Exception {
     Path document = folder.resolve("openapi.json");
-    Files.write(document, site.as(null).get("/openapi?format=JSON").send().body());
+    Files.write(document, app.as(null).get("/openapi?format=JSON").send().body());
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -141,17 +140,17 @@ class GeneratedClientsIT {
     assertThat(
             ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, arguments.toArray(String[]::new)))
-        .as("javac has taken the client")
+        .as("javac's exit status for the generated client")
         .isZero();
   }
 
   private void assertPlacesAnOrderOnce(String... program) throws Exception {
     List<String> command = new ArrayList<>(List.of(program));
-    command.addAll(List.of(site.server().uri("").toString(), Api.ACME, TestArchive.sku(0)));
+    command.addAll(List.of(app.server().uri("").toString(), Api.ACME, TestArchive.sku(0)));
     String[] ids = run(command.toArray(String[]::new)).split(" ");
     assertThat(ids).hasSize(2);
     assertThat(ids[1]).isEqualTo(ids[0]);
-    assertThat(site.acme().get(Api.ORDERS + "/" + ids[0]).send().status()).isEqualTo(200);
+    assertThat(app.acme().get(Api.ORDERS + "/" + ids[0]).send().status()).isEqualTo(200);
   }
 
   /** Runs a command that must succeed, and returns its output. */

@@ -9,9 +9,9 @@ import org.example.stock.Mishaps.Mishap;
 import org.example.stock.web.Script;
 
 /**
- * A differential test of the inbox: runs the same steps in a plain transaction and as a message.
- * The message must be acknowledged exactly if the transaction commits, and must store the same
- * rows.
+ * Tests the inbox (message deduplication) by running the same steps in a plain transaction and as a
+ * message, each on its own "shelf" of example item rows. The message must be acknowledged exactly
+ * if the transaction commits, and must store the same rows.
  *
  * @param channel the path that delivers the message: {@code /listener} or {@code /inbox}
  */

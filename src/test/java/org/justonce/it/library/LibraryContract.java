@@ -31,9 +31,9 @@ import org.justonce.it.rig.TestedApplication;
 import org.justonce.it.rig.WildFlyHome;
 
 /**
- * Tests the library in example applications, on a server that provides only data sources. The
- * application {@code notes} has only the idempotency tables, {@code mail} also has the messaging
- * tables, and {@code empty} has neither.
+ * Tests the idempotency and messaging library in example applications: {@code notes} has only the
+ * idempotency tables, {@code mail} also the messaging tables, and {@code empty} neither. The server
+ * provides only data sources. A "protected" operation is one with {@code @Idempotent}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -297,7 +297,7 @@ abstract class LibraryContract implements FormCases {
   }
 
   @Test
-  void anApplicationWithoutAPersistenceUnitIsToldSo() throws IOException {
+  void aMissingPersistenceUnitIsLoggedAtStartup() throws IOException {
     server.deploy(NotesArchive.withoutPersistenceUnit(kind));
     await().atMost(AppServer.START).until(() -> server.log().contains(missingUnitMessage()));
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.it.rig.BuildOutput;
 
-/** Tests the jars and poms of {@code justonce-layers} and {@code justonce-client}. */
+/** Tests the jars and poms of the libraries "layers" (idempotency and messaging) and "client". */
 @Tag("landing")
 class LibraryJarsIT {
 
@@ -61,7 +61,7 @@ class LibraryJarsIT {
   }
 
   @Test
-  void theClientsJarHoldsTheClientAlone() throws IOException {
+  void theClientJarContainsOnlyTheClientPackage() throws IOException {
     assertThat(entries(BuildOutput.libraryFile("justonce-client.jar")))
         .filteredOn(name -> !name.startsWith("org/justonce/client/"))
         .containsExactlyInAnyOrder("META-INF/MANIFEST.MF", "META-INF/LICENSE");

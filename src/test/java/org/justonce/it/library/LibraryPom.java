@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.UncheckedIo;
 
-/** The pom that is installed with a library. */
+/** The Maven pom of a library that this project publishes, such as {@code justonce-client}. */
 record LibraryPom(String text) {
 
   private static final Pattern DEPENDENCY =

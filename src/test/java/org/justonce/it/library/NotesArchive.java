@@ -20,7 +20,7 @@ import org.justonce.it.rig.BuildOutput;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerKind;
 
-/** Builds WARs of the notes example with only {@code justonce-layers} and its dependencies. */
+/** Builds WARs of the note-taking example with only the Justonce library and its dependencies. */
 final class NotesArchive {
 
   static final Path SOURCE = Path.of("src/test/resources/notes");
@@ -34,10 +34,10 @@ final class NotesArchive {
     return BuildOutput.libraryFile("justonce-layers.jar").toFile();
   }
 
-  /** Returns the library's PostgreSQL DDL for {@code keys} or {@code messages}. */
-  static String ddl(String part) throws IOException {
+  /** Returns the PostgreSQL DDL of the tables for idempotency ("keys") or JMS ("messages"). */
+  static String ddl(String tableGroup) throws IOException {
     try (ZipFile jar = new ZipFile(libraryJar())) {
-      String name = "META-INF/justonce/postgresql-" + part + ".sql";
+      String name = "META-INF/justonce/postgresql-" + tableGroup + ".sql";
       return new String(
           jar.getInputStream(jar.getEntry(name)).readAllBytes(), StandardCharsets.UTF_8);
     }

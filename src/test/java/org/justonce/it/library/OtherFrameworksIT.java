@@ -41,7 +41,7 @@ class OtherFrameworksIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void springBootDoesNotStartAndNamesTheGateway(boolean lazy) throws IOException {
+  void springBootFailsToStartAndTheLogSuggestsTheGateway(boolean lazyInit) throws IOException {
     Path jars = folder.resolve("jars.txt");
     int mavenStatus =
         runMaven(
@@ -67,7 +67,7 @@ class OtherFrameworksIT {
             "shop.Shop",
             "--server.address=127.0.0.1",
             "--server.port=0",
-            "--spring.main.lazy-initialization=" + lazy);
+            "--spring.main.lazy-initialization=" + lazyInit);
 
     assertThat(log()).content().contains("Justonce cannot start", "the Justonce gateway");
     assertThat(status).isNotZero();

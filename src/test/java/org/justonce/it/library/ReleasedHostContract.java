@@ -26,9 +26,9 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
 /**
- * Tests that a host application (the example {@code bank}) gets the same results from this build's
- * library as from the released ones. The recordings "schema-39" and "schema-55" are those of
- * versions 1.0.0 and 1.1.0.
+ * Tests that an application that embeds the library (the "host", here the example {@code bank})
+ * gets the same results as with released versions. The recordings "schema-39" and "schema-55" are
+ * those of 1.0.0 and 1.1.0. A case name lists an endpoint, an action and an optional JAX-RS filter.
  */
 @OwnServers
 @ExtendWith(TestBedExtension.class)
@@ -75,7 +75,7 @@ abstract class ReleasedHostContract {
     assertThat(bank.server().log()).contains("A filter sets the caller too late");
   }
 
-  /** The expected results include 1.1.0's lost updates, but not its errors or stale row count. */
+  /** Version 1.1.0's lost updates must recur. Its errors and stale row counts are not compared. */
   @Test
   @Order(REDEPLOYMENT_ORDER)
   void compatibilityModeReproducesVersion110WhereAKeyIsRequired() throws IOException {

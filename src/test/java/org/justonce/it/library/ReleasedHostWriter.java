@@ -28,7 +28,7 @@ class ReleasedHostWriter {
     Path library = RecordedResults.releasedBuild().orElseThrow().resolve("justonce-layers.jar");
     WebArchive war = BankServer.archive(library.toFile(), "");
     if (release.equals("schema-55")) {
-      // Version 1.1.0 does not start with this class.
+      // "schema-55" is version 1.1.0, which does not start with this class.
       war.deleteClass(NeedlesslyAnnotated.class);
     }
     BankClient bank = BankServer.start(bed, kind, war);

@@ -64,7 +64,7 @@ class SdkFailuresIT {
                 .without("justonce.broker.acceptor"));
   }
 
-  private Answer sell(Till mode, Failure failure, String holder, boolean keyed) {
+  private Answer sell(Till mode, Failure failure, String buyer, boolean keyed) {
     String login =
         Base64.getEncoder()
             .encodeToString(("alice:" + Users.PASSWORD).getBytes(StandardCharsets.UTF_8));
@@ -73,14 +73,14 @@ class SdkFailuresIT {
                 server.http(),
                 server.uri("/tickets/box-office/failing/" + mode + "/" + failure),
                 "POST",
-                HttpRequest.BodyPublishers.ofString(holder))
+                HttpRequest.BodyPublishers.ofString(buyer))
             .header("Authorization", "Basic " + login)
             .header("Content-Type", "text/plain");
-    return (keyed ? call.key(holder) : call).send();
+    return (keyed ? call.key(buyer) : call).send();
   }
 
-  private long ticketCount(String holder) {
-    return database.rows().count("SELECT COUNT(*) FROM ticket WHERE holder = ?", holder);
+  private long ticketCount(String buyer) {
+    return database.rows().count("SELECT COUNT(*) FROM ticket WHERE holder = ?", buyer);
   }
 
   static Stream<Arguments> failedSales() {
@@ -92,9 +92,9 @@ class SdkFailuresIT {
   @ParameterizedTest
   @MethodSource("failedSales")
   void withoutAKeyAFailureAfterTheSaleIsNotRetryable(Till mode, Failure failure) {
-    String holder = UUID.randomUUID().toString();
-    Answer response = sell(mode, failure, holder, false);
-    assertThat(ticketCount(holder)).isEqualTo(1);
+    String buyer = UUID.randomUUID().toString();
+    Answer response = sell(mode, failure, buyer, false);
+    assertThat(ticketCount(buyer)).isEqualTo(1);
     assertEffectUnknown(response);
   }
 
@@ -108,14 +108,14 @@ class SdkFailuresIT {
   @ParameterizedTest
   @MethodSource("failedSales")
   void withAKeyAFailureIsRetryableOnlyIfTheSaleWasRolledBack(Till mode, Failure failure) {
-    String holder = UUID.randomUUID().toString();
-    Answer response = sell(mode, failure, holder, true);
+    String buyer = UUID.randomUUID().toString();
+    Answer response = sell(mode, failure, buyer, true);
     if (mode == Till.JOINED) {
-      assertThat(ticketCount(holder)).isZero();
+      assertThat(ticketCount(buyer)).isZero();
       assertThat(response.json().getBoolean("retryable")).isTrue();
       assertThat(response.json().getString("keyAction")).isEqualTo("reuse");
     } else {
-      assertThat(ticketCount(holder)).isEqualTo(1);
+      assertThat(ticketCount(buyer)).isEqualTo(1);
       assertEffectUnknown(response);
     }
   }

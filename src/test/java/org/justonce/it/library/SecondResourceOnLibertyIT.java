@@ -60,7 +60,7 @@ class SecondResourceOnLibertyIT extends SecondResourceContract {
     "/post, COMMIT PREPARED",
     "/post/inbox, COMMIT PREPARED"
   })
-  void withXaAKillDuringTheCommitLosesAndDoublesNothing(String path, String statement) {
+  void withXaARetryAfterACrashDuringTheCommitTakesEffectOnce(String path, String statement) {
     String text = UUID.randomUUID().toString();
     databaseProxy.holdAfter(statement.getBytes(UTF_8), 1);
     CompletableFuture<Answer> first = postToXaApplication(path, text).key(text).sendAsync();

@@ -23,7 +23,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.justonce.it.rig.ServerFolder;
 import org.justonce.it.rig.ServerKind;
 
-/** Packages the stock example and {@code justonce-layers} in different EAR and WAR layouts. */
+/** Packages the stock-keeping example and the Justonce library in different EAR and WAR layouts. */
 final class StockArchive {
 
   static final Path SOURCE = Path.of("src/test/resources/stock");

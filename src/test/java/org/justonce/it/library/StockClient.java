@@ -22,7 +22,7 @@ import org.justonce.it.rig.Rows;
  */
 record StockClient(AppServer server, Rows rows, String root) {
 
-  /** The item rows of one test, which share a shelf name and start as "first" and "taken". */
+  /** One test's rows in the table {@code item}. It starts with items named "first" and "taken". */
   record Shelf(StockClient stock, String name, String firstItemId) {
 
     /** Returns a POST for this shelf, for example to resource "items" and operation "/new". */
@@ -51,12 +51,11 @@ record StockClient(AppServer server, Rows rows, String root) {
           name);
     }
 
-    /** Returns the number of items added since the shelf was created. */
     int addedItemCount() {
       return items().size() - INITIAL_ITEMS.size();
     }
 
-    /** The name of the item that has this id. */
+    /** Returns the name of the item with this id in brackets, or "[]" if there is none. */
     String itemName(String id) {
       return stock
           .rows
@@ -65,7 +64,7 @@ record StockClient(AppServer server, Rows rows, String root) {
     }
   }
 
-  /** The items of a new shelf. */
+  /** The rows of a new shelf, each as the values of its columns name, version and secret. */
   static final List<String> INITIAL_ITEMS = List.of("first 1 secret", "taken 1 secret");
 
   Shelf newShelf() {

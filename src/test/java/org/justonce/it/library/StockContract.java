@@ -78,7 +78,7 @@ abstract class StockContract {
         .atMost(AppServer.START)
         .failFast(server::requireAlive)
         .until(() -> stock.get("/front").equals(layout));
-    // in an EAR the layers may start after the WAR, and reject requests until then
+    // in an EAR the library may start after the WAR, and reject requests until then
     await().until(() -> stock.newShelf().post("items", "/new", "").send().status() != 503);
     return stock;
   }
@@ -100,7 +100,7 @@ abstract class StockContract {
   }
 
   @Test
-  void aKeyDoesNotChangeTheResultOfShortOperations() {
+  void anIdempotencyKeyDoesNotChangeTheResultOfShortScripts() {
     assertThat(
             new Differential(defaultDeployment, "items").differences(Differential.shortScripts()))
         .isEmpty();
@@ -109,7 +109,7 @@ abstract class StockContract {
 
   @Test
   @Tag("proof")
-  void aKeyDoesNotChangeTheResultOfLongerOperations() {
+  void anIdempotencyKeyDoesNotChangeTheResultOfLongScripts() {
     int count = Integer.getInteger("differential.scripts", 400);
 
     assertThat(
@@ -292,7 +292,7 @@ abstract class StockContract {
   }
 
   @Test
-  void anOperationMayRelyOnTheFiltersTransaction() {
+  void directWritesAreSavedByTheIdempotencyFiltersTransaction() {
     StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     for (String operation : List.of("/direct-insert", "/direct-update")) {
@@ -332,7 +332,7 @@ abstract class StockContract {
   }
 
   @Test
-  void theApplicationMayCallAProtectedOperationAsAMethod() {
+  void theApplicationMayCallAnIdempotentOperationAsAJavaMethod() {
     StockClient.Shelf shelf = defaultDeployment.newShelf();
 
     assertThat(shelf.post("front", "", "").send().status()).isEqualTo(204);

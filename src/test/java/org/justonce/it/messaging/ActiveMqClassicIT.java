@@ -50,14 +50,14 @@ class ActiveMqClassicIT implements RequestReplyContract {
 
   private final BrokerProcess broker;
   private final ConnectionFactory connectionFactory;
-  private final Site site;
+  private final Site app;
   private final Set<String> seenEventIds = new HashSet<>();
 
   ActiveMqClassicIT(TestBed bed) throws IOException, ReflectiveOperationException {
     broker = bed.keep(BrokerProcess.startClassic());
     connectionFactory = ClassicClient.connectionFactory(broker);
     PostgresDatabase database = bed.postgres().create("classic");
-    site =
+    app =
         new Site(
             bed.start(
                 ServerSetup.postgres("classic", bed.testArchive(), database)
@@ -72,7 +72,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
 
   @AfterAll
   void close() {
-    site.server().close();
+    app.server().close();
     broker.close();
   }
 
@@ -80,23 +80,23 @@ class ActiveMqClassicIT implements RequestReplyContract {
   void aMessageSentTwicePaysOnceAndTheEventsArriveInOrder() {
     try (JMSContext jms = connectAs("subscriber")) {
       JMSConsumer events = jms.createConsumer(jms.createTopic("justonce.order-events"));
-      String order = site.acme().newOrder();
+      String order = app.acme().newOrder();
       String payment = Settlement.of(order).asEvent();
-      Metrics before = Metrics.of(site);
+      Metrics before = Metrics.of(app);
       sendPayment(order, payment);
       sendPayment(order, payment);
 
       assertThat(nextEvent(events, order)).contains("\"order.placed\"");
       assertThat(nextEvent(events, order)).contains("\"order.paid\"");
       String duplicateOutcome = Metrics.outcome("message", "duplicate");
-      await().until(() -> Metrics.of(site).outcomesSince(before).containsKey(duplicateOutcome));
-      assertThat(site.rows().payments(order)).isOne();
+      await().until(() -> Metrics.of(app).outcomesSince(before).containsKey(duplicateOutcome));
+      assertThat(app.rows().payments(order)).isOne();
     }
   }
 
   @Override
   public Site site() {
-    return site;
+    return app;
   }
 
   @Override
@@ -144,7 +144,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
 
   @Test
   void failingMessagesDoNotBlockOthersAndTakeEffectAfterARedrive() {
-    site.rows().run("ALTER TABLE payment ADD CONSTRAINT broken CHECK (provider <> 'broken')");
+    app.rows().run("ALTER TABLE payment ADD CONSTRAINT broken CHECK (provider <> 'broken')");
     List<String> failing = placeOrders(6);
     List<String> good = placeOrders(6);
     for (int i = 0; i < failing.size(); i++) {
@@ -153,15 +153,15 @@ class ActiveMqClassicIT implements RequestReplyContract {
     }
     awaitPaidOnce(good);
     for (String id : failing) {
-      await("dead " + id).until(() -> deadLetters(id, PaymentQueue.RESULTS).size() == 1);
+      await("dead letter " + id).until(() -> deadLetters(id, PaymentQueue.RESULTS).size() == 1);
       assertThat(deadLetters(id, ORDER_QUEUE)).isEmpty();
       assertThat(
-              site.rows()
+              app.rows()
                   .run("SELECT delivery_count FROM message_failure WHERE message_id = ?", id))
           .containsExactly("10");
     }
 
-    site.rows().run("ALTER TABLE payment DROP CONSTRAINT broken");
+    app.rows().run("ALTER TABLE payment DROP CONSTRAINT broken");
     for (String id : failing) {
       assertThat(redrive(id).status()).isEqualTo(200);
       assertThat(deadLetters(id, PaymentQueue.RESULTS)).isEmpty();
@@ -200,8 +200,8 @@ class ActiveMqClassicIT implements RequestReplyContract {
     broker.kill();
     String order;
     try {
-      order = site.acme().newOrder();
-      await().until(() -> site.server().readiness().contains("\"degraded\":true"));
+      order = app.acme().newOrder();
+      await().until(() -> app.server().readiness().contains("\"degraded\":true"));
     } finally {
       broker.restart();
     }
@@ -212,26 +212,26 @@ class ActiveMqClassicIT implements RequestReplyContract {
       assertThat(nextEvent(events, order)).contains("\"order.placed\"");
       assertThat(nextEvent(events, order)).contains("\"order.paid\"");
     }
-    assertThat(site.server().log()).contains("Reading justonce.payment-results works again");
+    assertThat(app.server().log()).contains("Reading justonce.payment-results works again");
   }
 
   @Test
   void aMessageInProgressDuringAServerCrashTakesEffectAfterTheRestart() {
     List<String> orders = placeOrders(10);
-    site.rows()
+    app.rows()
         .run(
             "CREATE FUNCTION slowly() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(3); RETURN NEW; END'");
-    site.rows()
+    app.rows()
         .run(
             "CREATE TRIGGER slowly AFTER INSERT ON payment FOR EACH ROW EXECUTE FUNCTION slowly()");
     orders.forEach(order -> sendPayment(order, Settlement.of(order).asEvent()));
     String sleepingSessionsSql =
         "SELECT COUNT(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event = 'PgSleep'";
-    await().until(() -> site.rows().count(sleepingSessionsSql) > 0);
+    await().until(() -> app.rows().count(sleepingSessionsSql) > 0);
 
-    site.server().kill();
-    site.rows().run("DROP TRIGGER slowly ON payment");
-    site.server().restart();
+    app.server().kill();
+    app.rows().run("DROP TRIGGER slowly ON payment");
+    app.server().restart();
 
     awaitPaidOnce(orders);
   }
@@ -279,18 +279,18 @@ class ActiveMqClassicIT implements RequestReplyContract {
   }
 
   private List<String> placeOrders(int count) {
-    return Stream.generate(site.acme()::newOrder).limit(count).toList();
+    return Stream.generate(app.acme()::newOrder).limit(count).toList();
   }
 
   private void awaitPaidOnce(List<String> orders) {
     for (String order : orders) {
-      await("paid " + order).until(() -> site.acme().statusOf(order).equals("PAID"));
-      assertThat(site.rows().payments(order)).isOne();
+      await("paid " + order).until(() -> app.acme().statusOf(order).equals("PAID"));
+      assertThat(app.rows().payments(order)).isOne();
     }
   }
 
   private List<JsonObject> deadLetters(String messageId, String queue) {
-    return site.as(Api.OPERATOR)
+    return app.as(Api.OPERATOR)
         .get(Api.DEAD_LETTERS + "?messageId=" + messageId + "&queue=" + queue)
         .send()
         .assertStatus(200)
@@ -298,7 +298,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
   }
 
   private Answer redrive(String messageId) {
-    return site.as(Api.OPERATOR)
+    return app.as(Api.OPERATOR)
         .redrive(deadLetters(messageId, PaymentQueue.RESULTS).get(0).getString("id"))
         .key(UUID.randomUUID().toString())
         .send();

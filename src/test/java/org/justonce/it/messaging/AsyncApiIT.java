@@ -47,14 +47,14 @@ class AsyncApiIT {
 
   private final String id = UUID.randomUUID().toString();
   private final TestBed bed;
-  private final Site site;
+  private final Site app;
   private final String document;
   private final SchemaRegistry schemas;
 
   AsyncApiIT(TestBed bed) {
     this.bed = bed;
-    site = bed.onPostgres();
-    document = site.as(null).get("/asyncapi").send().text();
+    app = bed.onPostgres();
+    document = app.as(null).get("/asyncapi").send().text();
     schemas =
         SchemaRegistry.withDefaultDialect(
             SpecificationVersion.DRAFT_7, builder -> builder.schemas(Map.of(LOCATION, document)));
@@ -85,7 +85,7 @@ class AsyncApiIT {
         "{\"sku\":\"%s\",\"quantity\":1,\"reference\":\"%s\"}".formatted(TestArchive.sku(0), id);
     String invalidOrder = order.replace("\"quantity\":1", "\"quantity\":0");
 
-    try (MessagePartner partner = MessagePartner.of(site)) {
+    try (MessagePartner partner = MessagePartner.of(app)) {
       assertValid(
           "OrderReply",
           partner.request("justonce.orders", id, assertValid("PlaceOrder", order)).body());
@@ -94,19 +94,19 @@ class AsyncApiIT {
           partner
               .request("justonce.stock-movements", id, assertValid("MoveStock", movement))
               .body());
-      String payment = Settlement.of(site.acme().newOrder()).asEvent();
+      String payment = Settlement.of(app.acme().newOrder()).asEvent();
       assertValid("PaymentReply", partner.request(PaymentQueue.RESULTS, id, payment).body());
       assertValid("Problem", partner.request("justonce.orders", id + "-2", invalidOrder).body());
     }
     assertThat(validationErrors("PlaceOrder", invalidOrder)).hasSize(1);
   }
 
-  /** Subscribes on both nodes, because each has its own broker and either may relay an event. */
+  /** Subscribes on both nodes, because each has its own broker and either may send an event. */
   @Test
   void eachTypeOfEventFitsItsSchemaAndCanBeSelectedByTenant()
       throws JMSException, InterruptedException {
     BlockingQueue<Message> events = new LinkedBlockingQueue<>();
-    try (ActiveMQConnectionFactory first = brokerOf(site);
+    try (ActiveMQConnectionFactory first = brokerOf(app);
         ActiveMQConnectionFactory second = brokerOf(bed.secondNode());
         JMSContext firstJms = first.createContext();
         JMSContext secondJms = second.createContext()) {
@@ -114,7 +114,7 @@ class AsyncApiIT {
         jms.createConsumer(jms.createTopic("justonce.order-events"), "tenant = 'globex'")
             .setMessageListener(events::add);
       }
-      site.acme().newOrder();
+      app.acme().newOrder();
       causeEachTypeOfEvent();
 
       Set<String> missingTypes = new HashSet<>(WebhookEventQueue.TYPES);
@@ -139,17 +139,17 @@ class AsyncApiIT {
   }
 
   private void causeEachTypeOfEvent() {
-    Api shop = site.globex();
+    Api shop = app.globex();
     shop.post(Api.ORDERS + "/" + shop.newOrder() + "/cancellation", "{}").send();
-    site.rows()
+    app.rows()
         .run("UPDATE customer_order SET expires_at = created_at WHERE id = ?", shop.newOrder());
     bed.provider();
-    PayLaterOrders payLaterOrders = new PayLaterOrders(site, shop);
+    PayLaterOrders payLaterOrders = new PayLaterOrders(app, shop);
     payLaterOrders.placeOverdueInvoice();
     String authorizedOrder = payLaterOrders.placeAuthorizedOrder();
     String command =
         "{\"type\":\"%s\",\"tenant\":\"globex\",\"orderId\":\"" + authorizedOrder + "\"%s}";
-    try (MessagePartner partner = MessagePartner.of(site)) {
+    try (MessagePartner partner = MessagePartner.of(app)) {
       String capture =
           assertValid("CaptureOrder", command.formatted("capture", ",\"amountMinor\":1"));
       assertValid(
@@ -161,7 +161,7 @@ class AsyncApiIT {
           assertValid("CancelOrder", command.formatted("cancellation", "")));
     }
     Settlement payment = Settlement.of(shop.newOrder());
-    try (PaymentQueue queue = PaymentQueue.at(site.server().setup().brokerUrl())) {
+    try (PaymentQueue queue = PaymentQueue.at(app.server().setup().brokerUrl())) {
       queue.send(id, assertValid("PaymentSettled", payment.asEvent()));
       await().until(() -> shop.statusOf(payment.orderId()), "PAID"::equals);
       for (String type :
@@ -213,14 +213,14 @@ class AsyncApiIT {
     String invoice =
         "{\"tenant\":\"acme\",\"reference\":\"%s\",\"currency\":\"EUR\",\"lines\":[%s]}"
             .formatted(id, line);
-    try (MessagePartner partner = MessagePartner.of(site)) {
+    try (MessagePartner partner = MessagePartner.of(app)) {
       JsonObject reply =
           partner.request("justonce.orders", id, assertValid("PlaceOrder", invoice)).body();
       assertThat(assertValid("OrderReply", reply)).contains(line);
-      assertThat(site.acme().get(Api.ORDERS + "/" + reply.getString("id")).send().json())
+      assertThat(app.acme().get(Api.ORDERS + "/" + reply.getString("id")).send().json())
           .isEqualTo(reply);
       assertThat(
-              ConsolePages.of(site, Api.OPERATOR).read("order.xhtml?id=" + reply.getString("id")))
+              ConsolePages.of(app, Api.OPERATOR).read("order.xhtml?id=" + reply.getString("id")))
           .contains("Consulting");
     }
   }

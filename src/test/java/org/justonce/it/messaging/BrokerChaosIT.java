@@ -42,7 +42,7 @@ class BrokerChaosIT {
   private final List<String> orders = new CopyOnWriteArrayList<>();
   private final Map<String, List<String>> events = new HashMap<>();
   private BrokerPair pair;
-  private Site site;
+  private Site app;
 
   @Test
   void everyPaymentTakesEffectOnceAndEveryEventArrivesInOrder(TestBed bed) throws IOException {
@@ -57,11 +57,11 @@ class BrokerChaosIT {
           AppServer second =
               bed.start(
                   setup.named("pair-2").with("justonce.http.port", String.valueOf(Ports.free())))) {
-        site = new Site(first, database.rows());
+        app = new Site(first, database.rows());
         for (int round = 0; round < KILLS; round++) {
           runRound(round, new Site(second, database.rows()));
         }
-        awaitAllDone();
+        awaitOrdersPaidAndEventsSent();
         for (AppServer node : List.of(first, second)) {
           await("both nodes consume")
               .until(
@@ -94,7 +94,7 @@ class BrokerChaosIT {
         CompletableFuture.runAsync(
             () -> {
               while (!stopTraffic.get()) {
-                pay(IntStream.range(0, 5).mapToObj(i -> site.acme().newOrder()).toList());
+                pay(IntStream.range(0, 5).mapToObj(i -> app.acme().newOrder()).toList());
               }
             });
     try {
@@ -108,19 +108,19 @@ class BrokerChaosIT {
       stopTraffic.set(true);
     }
     traffic.join();
-    awaitAllDone();
+    awaitOrdersPaidAndEventsSent();
     pair.failBack();
     if (round % 4 == 2) {
       BrokerConsole console = new BrokerConsole(pair.url());
-      await("consumers").until(() -> !console.consumers().isEmpty());
+      await("a consumer is connected").until(() -> !console.consumers().isEmpty());
       console.delete(PaymentQueue.RESULTS);
       console.create(PaymentQueue.RESULTS);
     }
   }
 
   /**
-   * Freezes the second node during a send until its outbox claim has expired, then kills the
-   * primary. The node resumes against the backup.
+   * Freezes the second node while it sends an outbox event, until its two-second lease on the event
+   * has expired, and then kills the primary. The node resumes against the backup.
    */
   private void killPrimaryDuringStalledSend(Site second) throws IOException {
     String order;
@@ -144,7 +144,7 @@ class BrokerChaosIT {
     Map<String, String> messages =
         orderIds.stream()
             .collect(Collectors.toMap(order -> order, order -> Settlement.of(order).asEvent()));
-    await("a broker takes the payments")
+    await("a broker accepts the payment messages")
         .dontCatchUncaughtExceptions()
         .ignoreExceptions()
         .untilAsserted(
@@ -155,16 +155,16 @@ class BrokerChaosIT {
             });
   }
 
-  private void awaitAllDone() {
-    await("all payments").until(this::paidOrderCount, paid -> paid == orders.size());
-    await("all events").until(this::unsentEventCount, unsent -> unsent == 0);
+  private void awaitOrdersPaidAndEventsSent() {
+    await("all orders are paid").until(this::paidOrderCount, paid -> paid == orders.size());
+    await("all events are sent").until(this::unsentEventCount, unsent -> unsent == 0);
   }
 
   private long paidOrderCount() {
-    return site.rows().count("SELECT COUNT(*) FROM customer_order WHERE status = 'PAID'");
+    return app.rows().count("SELECT COUNT(*) FROM customer_order WHERE status = 'PAID'");
   }
 
   private long unsentEventCount() {
-    return site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL");
+    return app.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL");
   }
 }

@@ -45,7 +45,7 @@ abstract class BrokerFaultsContract extends RealClientsContract {
   }
 
   @Test
-  void theConsoleCountsTheMessagesThatWaitInAQueue() throws ClientException {
+  void theAdminQueuesPageCountsTheWaitingMessages() throws ClientException {
     console.call("queue." + ORDERS, "pause");
     try {
       for (String copy : List.of("a", "b", "c")) {
@@ -88,7 +88,7 @@ abstract class BrokerFaultsContract extends RealClientsContract {
       console.giveUpAsConfigured("justonce.order-events");
     }
     awaitDegraded(false);
-    assertThat(console.abandonedTemporaryQueues()).as("of two rounds of questions").isLessThan(2);
+    assertThat(console.abandonedTemporaryQueues()).as("leaked reply queues").isLessThan(2);
   }
 
   @Test

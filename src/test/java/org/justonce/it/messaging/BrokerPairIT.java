@@ -46,36 +46,36 @@ class BrokerPairIT {
       try (AppServer server = bed.launch(setup, kind)) {
         server.awaitReady();
         database.rows().run(TestArchive.products());
-        Site site = new Site(server, database.rows());
-        BrokerConsole console = new BrokerConsole(pair.url());
-        assertMessagingWorks(site, pair);
+        Site app = new Site(server, database.rows());
+        BrokerConsole brokerAdmin = new BrokerConsole(pair.url());
+        assertMessagingWorks(app, pair);
         pair.failBack();
-        assertMessagingWorks(site, pair);
+        assertMessagingWorks(app, pair);
         pair.killPrimary();
-        assertMessagingWorks(site, pair);
+        assertMessagingWorks(app, pair);
         // WildFly may log TLS errors: until its consumers are replaced, its resource adapter also
         // tries the addresses that the brokers announce.
         if (kind != ServerKind.WILDFLY) {
           assertThat(server.log().lines().filter(line -> line.contains("PKIX path"))).isEmpty();
         }
-        console.delete(PAYMENT_QUEUE);
+        brokerAdmin.delete(PAYMENT_QUEUE);
         await("no consumers")
             .until(
                 server::readiness,
                 health -> health.replace("\"", "").contains("payment-results-consumers:0"));
-        console.create(PAYMENT_QUEUE);
-        assertMessagingWorks(site, pair);
+        brokerAdmin.create(PAYMENT_QUEUE);
+        assertMessagingWorks(app, pair);
 
         // Dead-letter a message after two deliveries.
-        console.giveUpSoon(PAYMENT_QUEUE);
+        brokerAdmin.giveUpSoon(PAYMENT_QUEUE);
         try (PaymentQueue queue = PaymentQueue.at(pair.url(), PAYMENT_QUEUE)) {
           queue.send("poison", "no JSON");
         }
         await("the dead letter")
             .until(
-                () -> site.as(Api.OPERATOR).get("/api/v1/admin/dead-letters").send().text(),
+                () -> app.as(Api.OPERATOR).get("/api/v1/admin/dead-letters").send().text(),
                 list -> list.contains("poison"));
-        assertThat(site.as(null).get("/asyncapi").send().text())
+        assertThat(app.as(null).get("/asyncapi").send().text())
             .contains(PAYMENT_QUEUE, "test.justonce.order-events");
       }
     }
@@ -87,17 +87,17 @@ class BrokerPairIT {
         .replaceAll("DLQ|justonce\\.(order|stock)", "test.$0");
   }
 
-  private static void assertMessagingWorks(Site site, BrokerPair pair) {
-    String order = site.acme().newOrder();
+  private static void assertMessagingWorks(Site app, BrokerPair pair) {
+    String order = app.acme().newOrder();
     try (PaymentQueue queue = PaymentQueue.at(pair.url(), PAYMENT_QUEUE)) {
       queue.send(order, Settlement.of(order).asEvent());
     }
-    await("the payment").until(() -> site.acme().statusOf(order), "PAID"::equals);
-    await("its events")
-        .until(() -> site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
-    await("health")
+    await("the order is paid").until(() -> app.acme().statusOf(order), "PAID"::equals);
+    await("all events are sent")
+        .until(() -> app.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
+    await("the server is healthy and consumes all queues")
         .until(
-            site.server()::readiness,
+            app.server()::readiness,
             health ->
                 health.replace("\"", "").contains("degraded:false")
                     && !health.replace("\"", "").contains("consumers:0"));

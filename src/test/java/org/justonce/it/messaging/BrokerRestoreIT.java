@@ -37,7 +37,7 @@ class BrokerRestoreIT {
 
   @Test
   void bothBrokersHaveTheRestoredMessagesAndNoLaterOnes() throws Exception {
-    List<String> scripts = scriptsOfTheManual();
+    List<String> scripts = backupAndRestoreScripts();
     try (ZooKeeper quorum = new ZooKeeper()) {
       createBroker("mq1", quorum.policy("primary"), primaryPort, backupPort);
       createBroker("mq2", quorum.policy("backup"), backupPort, primaryPort);
@@ -65,7 +65,7 @@ class BrokerRestoreIT {
     }
   }
 
-  private static List<String> scriptsOfTheManual() throws IOException {
+  private static List<String> backupAndRestoreScripts() throws IOException {
     String manual = Files.readString(Path.of("src/docs/broker.md"));
     return Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
         .matcher(manual.substring(manual.indexOf("## Backup and restore of a pair")))
@@ -92,7 +92,7 @@ class BrokerRestoreIT {
     Process process = shell.start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
-    await("a replica").atMost(Duration.ofMinutes(3)).until(() -> replicaReadyLogCount() > before);
+    await("replication").atMost(Duration.ofMinutes(3)).until(() -> replicaReadyLogCount() > before);
   }
 
   private long replicaReadyLogCount() throws IOException {

@@ -42,7 +42,7 @@ class BrokerSplitIT {
   private static final Duration MAX_RECOVERY_TIME = Duration.ofSeconds(30);
 
   private BrokerPair pair;
-  private Site site;
+  private Site app;
 
   @ParameterizedTest
   @EnumSource
@@ -59,7 +59,7 @@ class BrokerSplitIT {
       EventSubscription primarySubscription = EventSubscription.open(pair.primary.url(), "shop");
       server.awaitReady();
       database.rows().run(TestArchive.products());
-      site = new Site(server, database.rows());
+      app = new Site(server, database.rows());
 
       assertPausedQueueIsDetected();
       assertBackupTakesOver(kind);
@@ -68,42 +68,42 @@ class BrokerSplitIT {
       // Test the worst case: stop the broker that has all events since the freeze.
       pair.backup.kill();
       Set<String> eventIds = new HashSet<>();
-      await("all events")
+      await("the primary has delivered all events")
           .atMost(Duration.ofMinutes(3))
           .pollInterval(Duration.ofSeconds(2))
           .until(
               () -> {
                 primarySubscription.take().forEach(event -> eventIds.add(event.getString("id")));
-                return eventIds.size() == site.rows().count("SELECT COUNT(*) FROM outbox");
+                return eventIds.size() == app.rows().count("SELECT COUNT(*) FROM outbox");
               });
       awaitHealth("degraded:false");
-      assertThat(Metrics.of(site).value("justonce_broker_split")).isZero();
-      assertThat(site.rows().count("SELECT COUNT(*) FROM event_resend")).isOne();
-      assertThat(site.rows().count("SELECT COUNT(*) FROM payment")).isEqualTo(4);
+      assertThat(Metrics.of(app).value("justonce_broker_split")).isZero();
+      assertThat(app.rows().count("SELECT COUNT(*) FROM event_resend")).isOne();
+      assertThat(app.rows().count("SELECT COUNT(*) FROM payment")).isEqualTo(4);
     }
   }
 
   private void assertPausedQueueIsDetected() {
     awaitHealth("degraded:false");
-    BrokerConsole console = new BrokerConsole(pair.primary.url());
-    console.call("queue." + PaymentQueue.RESULTS, "pause");
-    String order = payAt(pair.primary);
+    BrokerConsole brokerAdmin = new BrokerConsole(pair.primary.url());
+    brokerAdmin.call("queue." + PaymentQueue.RESULTS, "pause");
+    String order = placeOrderAndPayVia(pair.primary);
     awaitHealth("degraded:true");
-    console.call("queue." + PaymentQueue.RESULTS, "resume");
-    await("the payment").until(() -> isPaid(order));
+    brokerAdmin.call("queue." + PaymentQueue.RESULTS, "resume");
+    await("the order is paid").until(() -> isPaid(order));
     awaitHealth("degraded:false");
   }
 
   private void assertBackupTakesOver(ServerKind kind) {
     orderAt(pair.primary, "P-1");
-    await("the reply").until(this::allRepliesSent);
+    await("the reply is sent").until(this::allRepliesSent);
     pair.primary.pause();
     // make the reply look old, so that it would get a long backoff
-    site.rows().run("UPDATE reply SET due_at = now(), asked_at = asked_at - interval '10 minutes'");
-    site.acme().newOrder();
+    app.rows().run("UPDATE reply SET due_at = now(), asked_at = asked_at - interval '10 minutes'");
+    app.acme().newOrder();
     pair.freezePrimary();
     long takeoverNs = System.nanoTime();
-    String order = payAt(pair.backup);
+    String order = placeOrderAndPayVia(pair.backup);
 
     assertRecoversInTime(kind + ": payment", takeoverNs, () -> isPaid(order));
     assertRecoversInTime(kind + ": events", takeoverNs, this::allEventsSent);
@@ -117,19 +117,19 @@ class BrokerSplitIT {
     // probing the frozen primary is slow; if it resumed during the probe, the server would
     // miss the takeover
     List<String> backupAddress = List.of("127.0.0.1:" + pair.backup.port());
-    await("the takeover is noted")
-        .until(() -> site.rows().run("SELECT address FROM broker_term").equals(backupAddress));
+    await("the server has recorded the backup as the active broker")
+        .until(() -> app.rows().run("SELECT address FROM broker_term").equals(backupAddress));
     pair.primary.resume();
     awaitHealth("split:true");
     awaitHealth("degraded:true");
-    assertThat(Metrics.of(site).value("justonce_broker_split")).isOne();
-    assertThat(site.server().log().lines().filter(line -> line.contains("Both brokers are active")))
+    assertThat(Metrics.of(app).value("justonce_broker_split")).isOne();
+    assertThat(app.server().log().lines().filter(line -> line.contains("Both brokers are active")))
         .singleElement(STRING)
         .contains("Stop 127.0.0.1:" + pair.primary.port());
-    String primaryOrder = payAt(pair.primary);
-    String backupOrder = payAt(pair.backup);
+    String primaryOrder = placeOrderAndPayVia(pair.primary);
+    String backupOrder = placeOrderAndPayVia(pair.backup);
     await("both payments").until(() -> isPaid(primaryOrder) && isPaid(backupOrder));
-    await("their events").until(this::allEventsSent);
+    await("all events are sent").until(this::allEventsSent);
   }
 
   private static void assertRecoversInTime(
@@ -154,8 +154,8 @@ class BrokerSplitIT {
     }
   }
 
-  private String payAt(BrokerProcess broker) {
-    String order = site.acme().newOrder();
+  private String placeOrderAndPayVia(BrokerProcess broker) {
+    String order = app.acme().newOrder();
     try (PaymentQueue queue = PaymentQueue.at(broker.url())) {
       queue.send(order, Settlement.of(order).asEvent());
     }
@@ -163,20 +163,20 @@ class BrokerSplitIT {
   }
 
   private boolean isPaid(String order) {
-    return site.rows().count("SELECT COUNT(*) FROM payment WHERE order_id = ?", order) > 0;
+    return app.rows().count("SELECT COUNT(*) FROM payment WHERE order_id = ?", order) > 0;
   }
 
   private boolean allEventsSent() {
-    return site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0;
+    return app.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0;
   }
 
   private boolean allRepliesSent() {
-    return site.rows().count("SELECT COUNT(*) FROM reply WHERE due_at IS NOT NULL") == 0;
+    return app.rows().count("SELECT COUNT(*) FROM reply WHERE due_at IS NOT NULL") == 0;
   }
 
   private void awaitHealth(String field) {
     await(field)
         .pollInterval(Duration.ofMillis(500))
-        .until(site.server()::readiness, health -> health.replace("\"", "").contains(field));
+        .until(app.server()::readiness, health -> health.replace("\"", "").contains(field));
   }
 }

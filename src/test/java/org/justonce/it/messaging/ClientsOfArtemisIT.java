@@ -19,14 +19,14 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.StalledBroker;
 import org.justonce.it.rig.TestBed;
 
-/** Runs the client and fault tests on an Artemis process of the embedded broker's version. */
+/** Tests third-party clients and broker faults on a stand-alone Artemis of the embedded version. */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
 class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesContract {
   ClientsOfArtemisIT(TestBed bed) {
     super(bed, "clients", BrokerProcess.start());
-    console.giveUpSoon(PaymentQueue.RESULTS);
+    console.giveUpSoon(PaymentQueue.RESULTS); // Dead-letters a message after two deliveries.
   }
 
   @Override

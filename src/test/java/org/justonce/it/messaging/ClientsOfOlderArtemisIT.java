@@ -5,7 +5,7 @@ import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.TestBed;
 
-/** Runs the client and fault tests on the Artemis distribution, an older broker version. */
+/** Tests third-party clients and broker faults on an Artemis older than the embedded one. */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")

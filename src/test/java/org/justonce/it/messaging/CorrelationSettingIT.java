@@ -17,7 +17,10 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Tests that {@code correlate-by} restores the reply correlation of each earlier release. */
+/**
+ * Tests that the setting {@code correlate-by} gives JMS replies the correlation ids of an earlier
+ * release. The recordings "schema-39" and "schema-55" are those of versions 1.0.0 and 1.1.0.
+ */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")

@@ -38,10 +38,10 @@ class LibertyJmsProviderIT {
 
   private static final String FIXED_REPLY_QUEUE_QUERY = "replies=answers.partner&by=";
 
-  private final Site site;
+  private final Site app;
 
   LibertyJmsProviderIT(TestBed bed) {
-    site =
+    app =
         Site.onDerby(
             bed.start(
                 ServerSetup.derby("another-provider", bed.testArchive())
@@ -53,7 +53,7 @@ class LibertyJmsProviderIT {
 
   @AfterAll
   void stopServer() {
-    site.server().close();
+    app.server().close();
   }
 
   private static String messageJson(String messageId, String text) {
@@ -87,7 +87,7 @@ class LibertyJmsProviderIT {
   }
 
   private Api operator() {
-    return site.as(Api.OPERATOR);
+    return app.as(Api.OPERATOR);
   }
 
   private List<JsonObject> browse(String queue) {
@@ -103,17 +103,17 @@ class LibertyJmsProviderIT {
   void aMessagePaysAnOrderOnceThoughItIsSentTwiceAndItsEventsArriveInOrder() {
     String subscription = "/api/v1/test/subscriptions/" + UUID.randomUUID();
     assertThat(operator().post(subscription).send().status()).isEqualTo(204);
-    String order = site.acme().newOrder();
+    String order = app.acme().newOrder();
     String payment = Settlement.of(order).asEvent();
     send("msg-" + order, payment);
     send("msg-" + order, payment);
-    await("both are taken")
+    await("both messages are consumed")
         .until(
             () ->
-                site.acme().statusOf(order).equals("PAID")
+                app.acme().statusOf(order).equals("PAID")
                     && browse("justonce.payment-results").isEmpty());
-    assertThat(site.rows().payments(order)).isEqualTo(1);
-    assertThat(site.rows().events(order, "order.paid")).isEqualTo(1);
+    assertThat(app.rows().payments(order)).isEqualTo(1);
+    assertThat(app.rows().events(order, "order.paid")).isEqualTo(1);
 
     List<String> events = new ArrayList<>();
     await("both events have arrived")
@@ -148,7 +148,7 @@ class LibertyJmsProviderIT {
                 assertThat(message.getString("JMS_IBM_ExceptionProblemDestination"))
                     .isEqualTo("justonce.payment-results"));
     assertThat(
-            site.rows().run("SELECT delivery_count FROM message_failure WHERE message_id = ?", id))
+            app.rows().run("SELECT delivery_count FROM message_failure WHERE message_id = ?", id))
         .containsExactly("10");
     assertThat(deadLetterCount(id, "justonce.payment-results")).isOne();
     assertThat(deadLetterCount(id, "justonce.orders")).isZero();
@@ -192,30 +192,30 @@ class LibertyJmsProviderIT {
                 .send()
                 .text())
         .contains("REDRIVEN");
-    await("the order").until(() -> orderCount(id) == 1);
+    await("the order is placed").until(() -> orderCount(id) == 1);
     assertThat(deadLetterCount(id, "justonce.orders")).isZero();
   }
 
   @Test
   void paymentsThatWereSentJustBeforeAKillPayOnceAfterTheRestart() {
-    List<String> orders = Stream.generate(site.acme()::newOrder).limit(20).toList();
+    List<String> orders = Stream.generate(app.acme()::newOrder).limit(20).toList();
     List<String> payments = orders.stream().map(order -> Settlement.of(order).asEvent()).toList();
     for (int i = 0; i < orders.size(); i++) {
       send(orders.get(i), payments.get(i));
     }
-    site.server().kill();
-    site.server().restart();
+    app.server().kill();
+    app.server().restart();
     for (int i = 0; i < orders.size(); i++) {
       String order = orders.get(i);
-      await("paid " + order).until(() -> site.acme().statusOf(order).equals("PAID"));
+      await("paid " + order).until(() -> app.acme().statusOf(order).equals("PAID"));
       assertThat(request("payment-results", "by=text", order, payments.get(i)).getString("text"))
           .contains("DUPLICATE_DELIVERY");
-      assertThat(site.rows().payments(order)).isOne();
+      assertThat(app.rows().payments(order)).isOne();
     }
   }
 
   private long orderCount(String reference) {
-    return site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", reference);
+    return app.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", reference);
   }
 
   private int deadLetterCount(String messageId, String queue) {

@@ -30,14 +30,14 @@ abstract class OutboundWebhooksContract {
 
   private final Instant testStart = Instant.now().minusSeconds(1);
   private final Receiver receiver = new Receiver();
-  private final Site site;
+  private final Site app;
   private final Subscriber shop;
   private final Api operator;
 
-  OutboundWebhooksContract(Site site) {
-    this.site = site;
-    this.shop = new Subscriber(site);
-    this.operator = site.as(Api.OPERATOR);
+  OutboundWebhooksContract(Site app) {
+    this.app = app;
+    this.shop = new Subscriber(app);
+    this.operator = app.as(Api.OPERATOR);
   }
 
   @AfterEach
@@ -69,7 +69,7 @@ abstract class OutboundWebhooksContract {
     assertThat(create.send().json().isNull("secret")).isTrue();
     assertThat(shop.list("")).singleElement().asString().doesNotContain("whsec_");
 
-    site.globex().newOrder();
+    app.globex().newOrder();
     String paid = placePaidOrder();
     String cancelled = shop.api.newOrder();
     shop.api.cancel(cancelled).send();
@@ -83,7 +83,7 @@ abstract class OutboundWebhooksContract {
             request -> {
               assertThat(request.header("webhook-signature"))
                   .isEqualTo(signature(creation.json().getString("secret"), request));
-              assertThat(site.rows().run("SELECT payload FROM outbox WHERE id = ?", request.id()))
+              assertThat(app.rows().run("SELECT payload FROM outbox WHERE id = ?", request.id()))
                   .containsExactly(request.body());
             });
 
@@ -197,7 +197,7 @@ abstract class OutboundWebhooksContract {
   @Test
   void earlierEventsCanBeResentByTimeOrById() {
     String order = placePaidOrder();
-    site.globex().newOrder();
+    app.globex().newOrder();
     String id = shop.subscribe(receiver);
     String resends = "/" + id + "/resends";
     assertThat(
@@ -221,15 +221,15 @@ abstract class OutboundWebhooksContract {
   @Test
   void anotherTenantsEndpointAndADeletedEndpointAreNotFound() {
     String id = shop.subscribe(receiver);
-    assertIsNotFound(site.globex(), id);
-    assertThat(site.globex().get(ENDPOINTS).send().text()).doesNotContain(id);
+    assertIsNotFound(app.globex(), id);
+    assertThat(app.globex().get(ENDPOINTS).send().text()).doesNotContain(id);
     Call delete = shop.api.call("DELETE", ENDPOINTS + "/" + id, null).key("delete");
     assertThat(delete.send().status()).isEqualTo(204);
     assertThat(delete.send().status()).isEqualTo(204);
     assertIsNotFound(shop.api, id);
     assertIsNotFound(shop.api, "no-id");
     placePaidOrder();
-    assertThat(site.rows().count("SELECT COUNT(*) FROM webhook_delivery WHERE endpoint_id = ?", id))
+    assertThat(app.rows().count("SELECT COUNT(*) FROM webhook_delivery WHERE endpoint_id = ?", id))
         .isZero();
   }
 

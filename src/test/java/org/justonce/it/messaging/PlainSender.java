@@ -23,7 +23,7 @@ record PlainSender(
     ReplyMatching replyMatching,
     boolean usesTemporaryQueue,
     boolean setsTimeToLive) {
-  /** The id that a request carries, or the value of its {@code correlateBy} property. */
+  /** Which ids a request carries. CORRELATE_BY values also name the id that the reply must use. */
   enum RequestIds {
     NO_ID,
     MESSAGE_ID,

@@ -41,12 +41,12 @@ abstract class RealClientsContract {
   final BrokerConsole console;
   final ThirdPartyClients partner;
   final Site site;
-  String id;
+  String id; // Each test has its own, and uses it as message id and order reference.
 
   RealClientsContract(TestBed bed, String name, BrokerProcess broker) {
     this.broker = bed.keep(broker);
     console = new BrokerConsole(broker.url());
-    console.giveUpSoon(ORDERS);
+    console.giveUpSoon(ORDERS); // The broker dead-letters a message after two deliveries.
     partner = new ThirdPartyClients(broker, BrokerUsers.PARTNER);
     PostgresDatabase database = bed.postgres().create(name);
     site =
@@ -166,7 +166,7 @@ abstract class RealClientsContract {
   /** The broker produces the last prefix when a client does not escape the colon. */
   @ParameterizedTest
   @ValueSource(strings = {"", "queue://", "/queue/", "queue//"})
-  void stompNamesItsReplyQueueInAnyUsualWay(String prefix) {
+  void aStompReplyQueueMayHaveAnyCommonPrefix(String prefix) {
     Frame reply =
         partner.requestByStomp(
             ORDERS,
@@ -206,7 +206,7 @@ abstract class RealClientsContract {
   }
 
   @Test
-  void partnersHaveTheirOwnIdsAndReplies() {
+  void messageIdsAndReplyQueuesAreSeparateForEachTenant() {
     for (String name : List.of("acme", "globex", "acme")) {
       try (MessagePartner tenantPartner =
           MessagePartner.at(broker.url(), name, "answers." + name)) {

@@ -33,10 +33,10 @@ class ReceiverExamplesIT {
 
   private final int port = Ports.free();
   private final String url = "http://127.0.0.1:" + port + "/";
-  private final Site site;
+  private final Site app;
 
   ReceiverExamplesIT(TestBed bed) {
-    this.site = bed.onPostgres();
+    this.app = bed.onPostgres();
   }
 
   @ParameterizedTest
@@ -48,7 +48,7 @@ class ReceiverExamplesIT {
   void acceptsSignedEventsAndRejectsForgedAndStaleOnes(
       String program, String example, @TempDir Path folder) throws Exception {
     Path output = folder.resolve("printed");
-    try (Subscriber shop = new Subscriber(site)) {
+    try (Subscriber shop = new Subscriber(app)) {
       JsonObject endpoint = shop.endpointRequest(url).send().json();
       String secret = endpoint.getString("secret");
       shop.api.post(Subscriber.ENDPOINTS + "/" + endpoint.getString("id") + "/rotation").send();

@@ -22,7 +22,10 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.TestBedExtension;
 
-/** Tests that JMS senders get the same replies from this build as from each earlier release. */
+/**
+ * Tests that JMS senders get the same replies from this build as from each earlier release. The
+ * recordings "schema-39" and "schema-55" are those of versions 1.0.0 and 1.1.0.
+ */
 @Tag("landing")
 @ExtendWith(TestBedExtension.class)
 class ReleasedSendersIT {

@@ -99,7 +99,7 @@ interface RequestReplyContract {
     "Shared, true",
     "Exclusive, true"
   })
-  default void theCamelRouteOfTheManualLosesItsReplyAndGetsTheSameOrder(
+  default void theDocumentedCamelRouteResendsAfterALostReplyAndGetsTheSameOrder(
       ReplyToType type, boolean byMessageId, @TempDir Path folder) throws Exception {
     Requester partner = newOrderSender();
     AtomicReference<Message> lostReply = new AtomicReference<>();
@@ -255,7 +255,7 @@ interface RequestReplyContract {
   }
 
   @Test
-  default void anIdThatIsTooLongIsRejectedUnderThatId() throws JMSException {
+  default void anOverlongMessageIdGetsARejectionCorrelatedByThatId() throws JMSException {
     Requester partner = newOrderSender();
     partner.send(
         partner.orderJson(1), outgoing -> outgoing.setStringProperty("messageId", "x".repeat(300)));
@@ -280,7 +280,7 @@ interface RequestReplyContract {
     Queue forbiddenQueue =
         secondPaymentSender.jms().execute(session -> session.createQueue(ORDER_QUEUE));
     secondPaymentSender.send(otherPayment, outgoing -> outgoing.setJMSReplyTo(forbiddenQueue));
-    await("paid, whatever its reply address")
+    await("the order is paid despite the forbidden reply queue")
         .until(() -> site().acme().statusOf(other).equals("PAID"));
     secondPaymentSender.send(otherPayment, any -> {});
     assertThat(secondPaymentSender.nextReply().getBody(String.class))

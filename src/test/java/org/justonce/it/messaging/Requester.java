@@ -17,7 +17,6 @@ import org.springframework.jms.core.JmsTemplate;
  * @param id the order reference, the {@code messageId} property and the suffix of the reply queue
  */
 record Requester(JmsTemplate jms, String queue, String id) {
-  /** Sets the headers and properties of a request. */
   interface Headers {
     void set(Message request) throws JMSException;
   }

@@ -33,25 +33,25 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   private final String id = UUID.randomUUID().toString();
   private final String sku = TestArchive.sku(43);
   private final DataSource database;
-  private final Site site;
+  private final Site app;
   @AutoClose private final MessagePartner partner;
 
   RequestsByMessageIT(TestBed bed) {
     this.database = bed.sharedDatabase().dataSource();
-    this.site = bed.onPostgres();
-    this.partner = MessagePartner.of(site);
+    this.app = bed.onPostgres();
+    this.partner = MessagePartner.of(app);
   }
 
   @Override
   public Site site() {
-    return site;
+    return app;
   }
 
   /** The embedded broker has one user. */
   @Override
   public ConnectionFactory broker(String user) {
     return ThirdPartyClients.withCredentials(
-        new ActiveMQConnectionFactory(site.server().setup().brokerUrl()), ServerSetup.BROKER_USER);
+        new ActiveMQConnectionFactory(app.server().setup().brokerUrl()), ServerSetup.BROKER_USER);
   }
 
   private String orderJson(int quantity) {
@@ -62,11 +62,11 @@ class RequestsByMessageIT implements UnreadRepliesContract {
 
   @Test
   void aRepeatedOrderIsPlacedOnceAndGetsAReplyEachTime() {
-    long totalUnits = site.rows().pieces(sku);
+    long totalUnits = app.rows().pieces(sku);
     MessagePartner.Reply first = partner.request(ORDERS, "1-" + id, orderJson(1));
     assertThat(first.status()).isEqualTo(201);
     assertThat(first.body())
-        .isEqualTo(site.acme().get(Api.ORDERS + "/" + first.body().getString("id")).send().json());
+        .isEqualTo(app.acme().get(Api.ORDERS + "/" + first.body().getString("id")).send().json());
     assertThat(partner.request(ORDERS, "1-" + id, orderJson(1))).isEqualTo(first);
 
     MessagePartner.Reply replyToOtherId = partner.request(ORDERS, "2-" + id, orderJson(1));
@@ -74,13 +74,13 @@ class RequestsByMessageIT implements UnreadRepliesContract {
     assertThat(replyToOtherId.body()).isEqualTo(first.body());
     assertThat(partner.request(ORDERS, "3-" + id, orderJson(2)).summary())
         .isEqualTo("409 order-reference-used");
-    assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
+    assertThat(app.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
         .isOne();
-    assertThat(site.rows().pieces(sku)).isEqualTo(totalUnits);
+    assertThat(app.rows().pieces(sku)).isEqualTo(totalUnits);
     await("no reply is to be sent again")
         .until(
             () ->
-                site.rows()
+                app.rows()
                         .count(
                             "SELECT COUNT(*) FROM reply WHERE message_id LIKE ? AND due_at IS NOT NULL",
                             "%-" + id)
@@ -101,15 +101,15 @@ class RequestsByMessageIT implements UnreadRepliesContract {
         String movement = "{\"sku\":\"%s\",\"quantity\":1,\"reference\":\"%s\"}";
         partner.send(MOVEMENTS, "moved-" + i + id, movement.formatted(sku, i + id));
       }
-      await("as many as one queue may")
+      await("both queues together use only the five connections allowed for one")
           .during(Duration.ofSeconds(2))
-          .until(() -> site.waitingForLocks() == 5);
+          .until(() -> app.waitingForLocks() == 5);
       lockHolder.rollback();
     }
-    await("all are taken")
+    await("all messages are consumed")
         .until(
             () ->
-                site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id LIKE ?", "%-_" + id)
+                app.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id LIKE ?", "%-_" + id)
                     == 2 * messages);
     // drain the replies; otherwise they would fail on the deleted queue and be logged during
     // another test
@@ -125,7 +125,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
     String product = "/api/v1/products/rare-" + id;
     String movement =
         "{\"sku\":\"rare-%s\",\"quantity\":1000000,\"reference\":\"1\"}".formatted(id);
-    site.as(Api.OPERATOR)
+    app.as(Api.OPERATOR)
         .call(
             "PUT",
             product,
@@ -139,7 +139,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
         .isEqualTo("409 insufficient-inventory");
     assertThat(partner.request(ORDERS, "2-" + id, largeOrder).status()).isEqualTo(201);
     assertThat(partner.request(MOVEMENTS, "n-" + id, movement).status()).isEqualTo(200);
-    JsonObject stock = site.acme().get(product).send().json();
+    JsonObject stock = app.acme().get(product).send().json();
     assertThat(List.of(stock.getInt("available"), stock.getInt("reserved")))
         .containsExactly(0, 1_000_000);
   }
@@ -148,7 +148,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   @Test
   void aTransientFailureIsRetriedInsteadOfSentAsAReply() {
     String firstOrderId = partner.request(ORDERS, "1-" + id, orderJson(1)).body().getString("id");
-    site.rows()
+    app.rows()
         .run(
             "UPDATE customer_order SET expires_at = created_at - INTERVAL '1 hour' WHERE id = '"
                 + firstOrderId
@@ -181,13 +181,13 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   @Test
   void aRejectedMessageWithoutAReplyQueueBecomesADeadLetter() {
     String movement = "{\"sku\":\"gone-%s\",\"quantity\":1,\"reference\":\"1\"}".formatted(id);
-    try (PaymentQueue queue = PaymentQueue.at(site.server().setup().brokerUrl(), MOVEMENTS)) {
+    try (PaymentQueue queue = PaymentQueue.at(app.server().setup().brokerUrl(), MOVEMENTS)) {
       queue.send(id, movement);
       await("the dead letter").until(() -> queue.deadMessages().contains(id));
     }
-    Api operator = site.as(Api.OPERATOR);
+    Api operator = app.as(Api.OPERATOR);
     assertThat(operator.get(Api.DEAD_LETTERS + "?messageId=" + id).send().json().toString())
-        .as("of the payment results")
+        .as("dead letters of the default queue, which is that of payment results")
         .contains("\"items\":[]");
     JsonObject deadLetter =
         operator
@@ -197,7 +197,7 @@ class RequestsByMessageIT implements UnreadRepliesContract {
             .get(0);
     assertThat(deadLetter.getJsonObject("failure").getString("reason")).contains("gone-" + id);
 
-    site.as(Api.OPERATOR)
+    app.as(Api.OPERATOR)
         .call(
             "PUT",
             "/api/v1/products/gone-" + id,
@@ -207,22 +207,22 @@ class RequestsByMessageIT implements UnreadRepliesContract {
     String path =
         Api.DEAD_LETTERS + "/" + deadLetter.getString("id") + "/redrive?queue=" + MOVEMENTS;
     assertThat(operator.post(path).send().json().getString("outcome")).isEqualTo("REDRIVEN");
-    await("the stock")
+    await("the redriven movement has added the stock")
         .until(
             () ->
-                site.acme().get("/api/v1/products/gone-" + id).send().json().getInt("available")
+                app.acme().get("/api/v1/products/gone-" + id).send().json().getInt("available")
                     == 1);
   }
 
   @Test
   void anUndeliverableReplyDoesNotBlockOtherReplies() {
-    try (MessagePartner disconnectedPartner = MessagePartner.of(site)) {
+    try (MessagePartner disconnectedPartner = MessagePartner.of(app)) {
       disconnectedPartner.send(ORDERS, "0-" + id, orderJson(1));
     }
-    await("its message is the first")
+    await("the disconnected partner's message is consumed")
         .until(
             () ->
-                site.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id = ?", "0-" + id)
+                app.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id = ?", "0-" + id)
                     == 1);
     assertThat(partner.request(ORDERS, "1-" + id, orderJson(1)).status()).isIn(200, 201);
     assertThat(partner.request(ORDERS, "0-" + id, orderJson(1)).status()).isIn(200, 201);
@@ -231,10 +231,10 @@ class RequestsByMessageIT implements UnreadRepliesContract {
   @Test
   void noReplyIsSentToAQueueThatThisApplicationReads() {
     partner.sendWithReplyQueue("justonce.payment-results", ORDERS, id, orderJson(1));
-    try (PaymentQueue queue = site.queue()) {
+    try (PaymentQueue queue = app.queue()) {
       await("the dead letter").until(() -> queue.deadMessages().contains(id));
     }
-    assertThat(site.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
+    assertThat(app.rows().count("SELECT COUNT(*) FROM customer_order WHERE reference = ?", id))
         .isZero();
   }
 }

@@ -23,7 +23,10 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.Pace;
 
-/** Tests an outbox relay with batch size 1 that polls hourly, so it runs only when woken. */
+/**
+ * Tests the relay, the job that sends outbox events to the broker. Here it has batch size 1 and
+ * polls hourly, so it runs only when woken. {@link Pace} delays orders while the relay lags.
+ */
 @OwnServers
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
@@ -37,11 +40,11 @@ class SlowRelayIT {
    */
   private static final int REPETITIONS = 3;
 
-  private final Site site;
+  private final Site app;
 
   SlowRelayIT(TestBed bed) {
     PostgresDatabase database = bed.postgres().create("slow_relay");
-    this.site =
+    this.app =
         new Site(
             bed.start(
                 ServerSetup.postgres("slow-relay", bed.testArchive(), database)
@@ -52,17 +55,17 @@ class SlowRelayIT {
 
   @AfterEach
   void deleteUnsentEvents() {
-    site.rows().run("DELETE FROM outbox WHERE sent_at IS NULL");
+    app.rows().run("DELETE FROM outbox WHERE sent_at IS NULL");
   }
 
   @AfterAll
   void stopServer() {
-    site.server().close();
+    app.server().close();
   }
 
   @Test
   void ordersAreThrottledWhileTheRelayIsBehind() {
-    site.rows()
+    app.rows()
         .run(
             """
             INSERT INTO outbox (id, stream, sequence, type, payload, created_at)
@@ -70,11 +73,11 @@ class SlowRelayIT {
             FROM (SELECT ? || lpad(to_hex(i), 12, '0') AS id FROM generate_series(1, %d) i) ids"""
                 .formatted(BACKLOG_SIZE),
             Identifiers.next().substring(0, 24));
-    try (CallerCrowd concurrentClients = new CallerCrowd(UUID.randomUUID().toString(), site)) {
+    try (CallerCrowd concurrentClients = new CallerCrowd(UUID.randomUUID().toString(), app)) {
       CompletableFuture<List<String>> orders = concurrentClients.placeAndPay(BACKLOG_SIZE);
-      await("events are behind")
-          .until(() -> Metrics.of(site).value("justonce_outbox_behind_seconds") > 0);
-      await("an order waits").until(() -> site.server().threadsIn(Pace.class.getName()) > 0);
+      await("the relay lags")
+          .until(() -> Metrics.of(app).value("justonce_outbox_behind_seconds") > 0);
+      await("an order is delayed").until(() -> app.server().threadsIn(Pace.class.getName()) > 0);
       orders.cancel(true);
     }
   }
@@ -83,7 +86,7 @@ class SlowRelayIT {
   void aRetriedOldEventIsSentAlthoughScansStartAtRecentEvents() {
     for (int i = 1; i <= REPETITIONS; i++) {
       String event = "00000000-0000-7000-8000-00000000000" + i;
-      site.rows()
+      app.rows()
           .run(
               """
               INSERT INTO outbox (id, stream, sequence, type, payload, created_at, parked_at)
@@ -91,14 +94,14 @@ class SlowRelayIT {
               event,
               event);
       Answer response =
-          site.as(Api.OPERATOR)
+          app.as(Api.OPERATOR)
               .post(Api.ADMIN + "/outbox-events/" + event + "/retry", "{\"reason\":\"a test\"}")
               .send();
       assertThat(response.json().getString("outcome")).isEqualTo("RETRIED");
       await("event " + i)
           .until(
               () ->
-                  site.rows()
+                  app.rows()
                           .count(
                               "SELECT COUNT(*) FROM outbox WHERE id = ? AND sent_at IS NOT NULL",
                               event)

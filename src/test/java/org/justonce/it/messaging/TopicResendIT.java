@@ -20,12 +20,12 @@ class TopicResendIT {
 
   private static final String RESENDS = Api.ADMIN + "/event-resends";
 
-  private final Site site;
+  private final Site app;
   private final Api operator;
 
   TopicResendIT(TestBed bed) {
-    this.site = bed.onDerby();
-    this.operator = site.as(Api.OPERATOR);
+    this.app = bed.onDerby();
+    this.operator = app.as(Api.OPERATOR);
   }
 
   private void resend(String fields) {
@@ -45,20 +45,20 @@ class TopicResendIT {
   @Test
   void resentEventsPassTheBrokersDuplicateDetectionAndKeepTheirIds() {
     Instant start = Instant.now().minusSeconds(1);
-    String order = site.acme().newOrder();
-    site.acme().pay(Settlement.of(order)).send();
+    String order = app.acme().newOrder();
+    app.acme().pay(Settlement.of(order)).send();
     await()
         .until(
             () ->
-                site.rows()
+                app.rows()
                         .count(
                             "SELECT COUNT(*) FROM outbox WHERE stream = ? AND sent_at IS NOT NULL",
                             order)
                     == 2);
     List<String> ids =
-        site.rows().run("SELECT id FROM outbox WHERE stream = ? ORDER BY sequence", order);
+        app.rows().run("SELECT id FROM outbox WHERE stream = ? ORDER BY sequence", order);
     EventSubscription lateSubscriber =
-        EventSubscription.openEmbedded(site.server().setup().brokerUrl(), "late-" + order);
+        EventSubscription.openEmbedded(app.server().setup().brokerUrl(), "late-" + order);
 
     resend("\"from\":\"" + start + "\"");
     resend("\"eventId\":\"" + ids.get(0) + "\"");

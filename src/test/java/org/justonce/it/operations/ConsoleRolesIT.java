@@ -20,7 +20,7 @@ import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.TestBed;
 import org.justonce.security.Roles;
 
-/** Tests that each console page and form is open only to its roles in {@link RoleTable}. */
+/** Tests that each admin UI page and form is open only to its roles in {@link RoleTable}. */
 @Tag("landing")
 class ConsoleRolesIT {
   private static final Path WEBAPP_FOLDER = Path.of("src/main/webapp");

@@ -23,27 +23,27 @@ import org.justonce.it.rig.Site;
 /** Tests data isolation, metadata erasure and audit entries for operators of a single tenant. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TenantsContract {
-  private final Site site;
+  private final Site app;
   private final Shop ownShop;
   private final Shop otherShop;
   private final Api financeApi;
   private final ConsolePages console;
 
-  /** A tenant with a paid order, a refund, a dispute, and a second payment that is unapplied. */
+  /** A tenant with ids of its paid order, of a payment that no order accepted, and of a refund. */
   private record Shop(
       String tenant, Api api, String order, String unappliedPayment, String refund) {}
 
-  TenantsContract(Site site) {
-    this.site = site;
+  TenantsContract(Site app) {
+    this.app = app;
     ownShop = createShop();
     otherShop = createShop();
     String key = createApiKey(ownShop.tenant(), "finance").getString("key");
-    financeApi = site.as(key);
-    console = ConsolePages.of(site, key);
+    financeApi = app.as(key);
+    console = ConsolePages.of(app, key);
   }
 
   private JsonObject createApiKey(String tenant, String... roles) {
-    return site.as(Api.OPERATOR)
+    return app.as(Api.OPERATOR)
         .post(
             Api.ADMIN + "/api-keys",
             Json.createObjectBuilder(
@@ -64,7 +64,7 @@ abstract class TenantsContract {
 
   private Shop createShop() {
     String tenant = UUID.randomUUID().toString();
-    Api api = site.as(createApiKey(tenant, "orders", "payments").getString("key"));
+    Api api = app.as(createApiKey(tenant, "orders", "payments").getString("key"));
     Settlement paid =
         Settlement.of(api.newOrder()).withProvider("bank").withReference("of-" + tenant);
     api.pay(paid).send();
@@ -73,7 +73,7 @@ abstract class TenantsContract {
             .send()
             .json()
             .getString("id");
-    try (PaymentQueue queue = site.queue()) {
+    try (PaymentQueue queue = app.queue()) {
       queue.send(tenant + 1, paid.withReference("again-" + tenant).asEvent());
       queue.send(
           tenant + 2,
@@ -84,7 +84,7 @@ abstract class TenantsContract {
       await()
           .until(
               () ->
-                  site.rows()
+                  app.rows()
                           .count("SELECT COUNT(*) FROM inbox WHERE message_id LIKE ?", tenant + "%")
                       == 2);
     }
@@ -92,14 +92,14 @@ abstract class TenantsContract {
         tenant,
         api,
         paid.orderId(),
-        site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", "again-" + tenant).get(0),
+        app.rows().run("SELECT id FROM payment WHERE provider_ref = ?", "again-" + tenant).get(0),
         refund);
   }
 
   @Test
   void listsAndExportsContainOnlyTheOperatorsTenant() {
     String day =
-        site.rows()
+        app.rows()
             .run(
                 "SELECT CAST(recorded_at AS DATE) FROM payment WHERE order_id = ?", ownShop.order())
             .get(0);
@@ -132,7 +132,7 @@ abstract class TenantsContract {
     assertThat(financeApi.get(Api.ADMIN + "/money").send().text())
         .contains("\"waitingMinor\":100,")
         .isEqualTo(
-            site.as(Api.OPERATOR)
+            app.as(Api.OPERATOR)
                 .get(Api.ADMIN + "/money?tenant=" + ownShop.tenant())
                 .send()
                 .text());
@@ -157,7 +157,7 @@ abstract class TenantsContract {
                         console
                             .open("search.xhtml?q=" + toSearchTerm.apply(id.apply(ownShop)))
                             .status())
-                    .as("one hit")
+                    .as("a single search result redirects to its page")
                     .isEqualTo(302);
                 assertThat(
                         console
@@ -187,7 +187,7 @@ abstract class TenantsContract {
 
     assertThat(key.getBoolean("seesAllTenants")).isTrue();
     assertThat(
-            site.as(key.getString("key"))
+            app.as(key.getString("key"))
                 .get(Api.ADMIN_ORDERS + "/" + otherShop.order())
                 .send()
                 .status())
@@ -196,10 +196,10 @@ abstract class TenantsContract {
 
   @Test
   void loginsAndRefundsAreAuditedWithTheCreatorOfTheApiKey() {
-    ConsolePages.login(site, createApiKey(ownShop.tenant(), "orders").getString("key"));
+    ConsolePages.login(app, createApiKey(ownShop.tenant(), "orders").getString("key"));
 
     assertThat(
-            site.rows()
+            app.rows()
                 .run(
                     "SELECT action FROM audit_entry WHERE actor = ? AND credential LIKE '%made by demo-ops'",
                     ownShop.tenant()))
@@ -207,7 +207,7 @@ abstract class TenantsContract {
   }
 
   @Test
-  void erasedMetadataIsInNoResponseAndNoRetryRunsAgain() {
+  void erasureRemovesMetadataFromStoredResponsesAndRetriesAreStillReplayed() {
     String body =
         """
         {"currency":"EUR","reference":"private","metadata":{"email":"ann@example.org"},"lines":[{"name":"Tea","quantity":1,"unitPriceMinor":100}]}""";
@@ -216,12 +216,12 @@ abstract class TenantsContract {
     String order = orderCall.send().orderId();
     Call paymentCall = ownShop.api().pay(Settlement.of(order)).key("paying");
     assertThat(paymentCall.send().text()).contains("ann@");
-    try (MessagePartner partner = MessagePartner.of(site)) {
+    try (MessagePartner partner = MessagePartner.of(app)) {
       partner.send("justonce.orders", order, message);
       await()
           .until(
               () ->
-                  site.rows()
+                  app.rows()
                           .count(
                               "SELECT COUNT(*) FROM reply WHERE message_id = ? AND body LIKE '%ann@%'",
                               order)
@@ -238,7 +238,7 @@ abstract class TenantsContract {
 
     for (Call retry : List.of(orderCall, paymentCall)) {
       assertThat(
-              await("gone from memory too")
+              await("the cached response has lost the metadata too")
                   .until(retry::send, replay -> replay.text().contains("\"metadata\":{}"))
                   .isReplay())
           .isTrue();
@@ -246,7 +246,7 @@ abstract class TenantsContract {
     assertThat(ownShop.api().post(Api.ORDERS, body).send().text())
         .contains(order, "\"metadata\":{}");
     assertThat(
-            site.rows()
+            app.rows()
                 .count(
                     "SELECT COUNT(*) FROM reply WHERE message_id = ? AND body NOT LIKE '%ann@%'",
                     order))

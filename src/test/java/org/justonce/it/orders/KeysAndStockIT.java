@@ -29,14 +29,14 @@ class KeysAndStockIT {
   private final String firstSku = "a-" + id;
   private final String secondSku = "b-" + id;
   private final TestBed bed;
-  private final Site site;
+  private final Site app;
 
   KeysAndStockIT(TestBed bed) {
     this.bed = bed;
-    this.site = bed.onPostgres();
+    this.app = bed.onPostgres();
     // set the opening stock; otherwise a node would lock these rows to compute it
     for (String sku : List.of(firstSku, secondSku)) {
-      site.rows()
+      app.rows()
           .run(
               """
               INSERT INTO product (sku, currency, price_minor, available, opening)
@@ -51,7 +51,7 @@ class KeysAndStockIT {
     try (Gate gate = bed.gate()) {
       CompletableFuture<Answer> response =
           orderOfBoth(2, 3).key(id).pausing("after-claim", gate.file()).sendAsync();
-      await().until(() -> site.inside("after-claim", id) == 1); // the request is now paused
+      await().until(() -> app.inside("after-claim", id) == 1); // the request is now paused
       assertThat(unlockedSkus()).containsExactlyInAnyOrder(firstSku, secondSku);
 
       gate.open();
@@ -61,16 +61,16 @@ class KeysAndStockIT {
   }
 
   @Test
-  void theClaimDoesNotWaitForALockedProductSoTheKeyIsKnownToBeTaken() throws SQLException {
+  void keyReuseIsDetectedWhileTheFirstOrderWaitsForAProductLock() throws SQLException {
     CompletableFuture<Answer> response;
     try (Connection lockHolder = bed.sharedDatabase().dataSource().getConnection();
         Statement lock = lockHolder.createStatement()) {
       lockHolder.setAutoCommit(false);
       lock.execute("UPDATE product SET available = available - 1 WHERE sku = '" + firstSku + "'");
-      response = site.acme().order(firstSku, 2).key(id).sendAsync();
+      response = app.acme().order(firstSku, 2).key(id).sendAsync();
       await().until(() -> productLockWaiters() == 1);
 
-      assertThat(site.acme().order(firstSku, 3).key(id).send().summary())
+      assertThat(app.acme().order(firstSku, 3).key(id).send().summary())
           .isEqualTo("409 idempotency-key-reused");
       lockHolder.commit();
     }
@@ -80,10 +80,10 @@ class KeysAndStockIT {
 
   @Test
   void aResponseStoredWithoutRunningTheOperationReservesNoStock() {
-    Call rejectedOrder = site.acme().order(firstSku, 2).key(id).header("X-Test-Refuse", "true");
+    Call rejectedOrder = app.acme().order(firstSku, 2).key(id).header("X-Test-Refuse", "true");
 
     assertThat(rejectedOrder.send().status()).isEqualTo(409);
-    assertThat(rejectedOrder.send().isReplay()).as("it was committed").isTrue();
+    assertThat(rejectedOrder.send().isReplay()).as("the rejection was stored").isTrue();
     assertThat(availableStock()).containsExactly(STOCK, STOCK);
   }
 
@@ -103,25 +103,25 @@ class KeysAndStockIT {
         {"currency":"EUR","reference":"%s","lines":[{"sku":"%s","quantity":2}]}"""
             .formatted(id, firstSku);
 
-    assertThat(site.acme().post(Api.ORDERS, body).key(id).send().status()).isEqualTo(201);
-    assertThat(site.acme().post(Api.ORDERS, body).key(id + "-2").send().status()).isEqualTo(200);
+    assertThat(app.acme().post(Api.ORDERS, body).key(id).send().status()).isEqualTo(201);
+    assertThat(app.acme().post(Api.ORDERS, body).key(id + "-2").send().status()).isEqualTo(200);
     assertThat(availableStock()).containsExactly(STOCK - 2, STOCK);
   }
 
   @Test
   void aReplayOnAnotherNodeDoesNotLockTheProduct() {
-    assertThat(site.acme().order(firstSku, 2).key(id).send().status()).isEqualTo(201);
+    assertThat(app.acme().order(firstSku, 2).key(id).send().status()).isEqualTo(201);
     String lastLockerSql = "SELECT xmax::text FROM product WHERE sku = ?";
-    List<String> before = site.rows().run(lastLockerSql, firstSku);
+    List<String> before = app.rows().run(lastLockerSql, firstSku);
 
     assertThat(bed.secondNode().acme().order(firstSku, 2).key(id).send().isReplay()).isTrue();
-    assertThat(site.rows().run(lastLockerSql, firstSku)).isEqualTo(before);
+    assertThat(app.rows().run(lastLockerSql, firstSku)).isEqualTo(before);
   }
 
   @Test
   void anOrderThatReusesAnExpiredKeyReservesItsStockOnce() {
-    assertThat(site.acme().order(firstSku, 2).key(id).send().status()).isEqualTo(201);
-    site.rows()
+    assertThat(app.acme().order(firstSku, 2).key(id).send().status()).isEqualTo(201);
+    app.rows()
         .run("UPDATE idempotency_record SET expires_at = created_at WHERE idempotency_key = ?", id);
 
     Answer response = bed.secondNode().acme().order(firstSku, 3).key(id).send();
@@ -132,7 +132,7 @@ class KeysAndStockIT {
   /** Takes the table lock that building an index takes. */
   @Test
   void whileTheProductTableIsLockedReplaysSucceedAndNewOrdersWait() throws SQLException {
-    assertThat(site.acme().order(firstSku, 2).key(id).send().status()).isEqualTo(201);
+    assertThat(app.acme().order(firstSku, 2).key(id).send().status()).isEqualTo(201);
     Api otherNode = bed.secondNode().acme();
     CompletableFuture<Answer> blockedOrder;
     try (Connection lockHolder = bed.sharedDatabase().dataSource().getConnection();
@@ -152,13 +152,13 @@ class KeysAndStockIT {
   /** The trigger simulates an unavoidable lock wait, such as the wait for a newer row version. */
   @Test
   void aProductLockWaitIsNotMistakenForAConcurrentRetry() throws SQLException {
-    site.rows()
+    app.rows()
         .run(
             """
             CREATE FUNCTION wait_for_another() RETURNS trigger LANGUAGE plpgsql AS $$
             BEGIN PERFORM FROM product WHERE sku = '%s' FOR UPDATE; RETURN NEW; END $$"""
                 .formatted(secondSku));
-    site.rows()
+    app.rows()
         .run(
             """
             CREATE TRIGGER wait_for_another BEFORE UPDATE ON product FOR EACH ROW
@@ -168,19 +168,19 @@ class KeysAndStockIT {
         Statement lock = lockHolder.createStatement()) {
       lockHolder.setAutoCommit(false);
       lock.execute("SELECT sku FROM product WHERE sku = '" + secondSku + "' FOR UPDATE");
-      CompletableFuture<Answer> response = site.acme().order(firstSku, 2).key(id).sendAsync();
+      CompletableFuture<Answer> response = app.acme().order(firstSku, 2).key(id).sendAsync();
       await().until(() -> response.isDone() || productLockWaiters() == 1);
       lockHolder.rollback();
 
       assertThat(response.join().status()).isEqualTo(201);
     } finally {
-      site.rows().run("DROP FUNCTION wait_for_another CASCADE");
+      app.rows().run("DROP FUNCTION wait_for_another CASCADE");
     }
     assertThat(availableStock()).containsExactly(STOCK - 2, STOCK);
   }
 
   private long productLockWaiters() {
-    return site.rows()
+    return app.rows()
         .count(
             """
             SELECT COUNT(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'
@@ -198,11 +198,11 @@ class KeysAndStockIT {
     "57014, 503 store-unavailable"
   })
   void aFailedProductUpdateIsAttemptedOnceAndLeavesTheKeyFree(String sqlState, String summary) {
-    Call order = site.acme().order(firstSku, 2).key(id);
+    Call order = app.acme().order(firstSku, 2).key(id);
     try (WriteFault writeFault =
-        WriteFault.forRows(site.rows(), "product", "NEW.sku = '" + firstSku + "'", sqlState)) {
+        WriteFault.forRows(app.rows(), "product", "NEW.sku = '" + firstSku + "'", sqlState)) {
       assertThat(order.send().summary()).isEqualTo(summary);
-      assertThat(writeFault.attempts()).as("by the operation alone").isOne();
+      assertThat(writeFault.attempts()).as("attempts to update the product").isOne();
     }
 
     assertThat(order.send().status()).isEqualTo(201);
@@ -215,11 +215,11 @@ class KeysAndStockIT {
         """
         {"currency":"EUR","lines":[{"sku":"%s","quantity":%d},{"sku":"%s","quantity":%d}]}"""
             .formatted(secondSku, secondQuantity, firstSku, firstQuantity);
-    return site.acme().post(Api.ORDERS, body);
+    return app.acme().post(Api.ORDERS, body);
   }
 
   private List<String> unlockedSkus() {
-    return site.rows()
+    return app.rows()
         .run(
             "SELECT sku FROM product WHERE sku IN (?, ?) FOR UPDATE SKIP LOCKED",
             firstSku,
@@ -227,7 +227,7 @@ class KeysAndStockIT {
   }
 
   private List<Long> availableStock() {
-    return site
+    return app
         .rows()
         .run("SELECT available FROM product WHERE sku IN (?, ?) ORDER BY sku", firstSku, secondSku)
         .stream()

@@ -25,12 +25,12 @@ class ProductFilesIT {
   private static final String IMPORT = "/api/v1/products/import";
 
   private final String id = UUID.randomUUID().toString();
-  private final Site site;
+  private final Site app;
   private final Api operator;
 
   ProductFilesIT(TestBed bed) {
-    this.site = bed.onPostgres();
-    this.operator = site.as(Api.OPERATOR);
+    this.app = bed.onPostgres();
+    this.operator = app.as(Api.OPERATOR);
   }
 
   private Call uploadRequest(String parameters, byte[] file) {
@@ -53,7 +53,7 @@ class ProductFilesIT {
   }
 
   private JsonObject product(String name) {
-    return site.acme().get("/api/v1/products/" + name + "-" + id).send().json();
+    return app.acme().get("/api/v1/products/" + name + "-" + id).send().json();
   }
 
   @Test
@@ -74,7 +74,7 @@ class ProductFilesIT {
     JsonObject preview = awaitImport(importPath);
     assertThat(preview.getString("state")).as(preview.toString()).isEqualTo("PREVIEWED");
     assertThat(preview.getInt("made")).isEqualTo(2);
-    assertThat(site.acme().get("/api/v1/products/a-" + id).send().status()).isEqualTo(404);
+    assertThat(app.acme().get("/api/v1/products/a-" + id).send().status()).isEqualTo(404);
 
     assertThat(operator.post(importPath + "/confirmation").send().status()).isEqualTo(200);
     assertThat(awaitImport(importPath).getString("state")).isEqualTo("DONE");
@@ -82,7 +82,7 @@ class ProductFilesIT {
     assertThat(product("a").getString("name")).isEqualTo("Größe");
     assertThat(List.of(product("a").getInt("priceMinor"), product("a").getInt("available")))
         .containsExactly(129_050, 12);
-    assertThat(site.acme().order("a-" + id, 5).send().status()).isEqualTo(201);
+    assertThat(app.acme().order("a-" + id, 5).send().status()).isEqualTo(201);
     assertThat(product("a").getInt("available")).isEqualTo(7);
   }
 
@@ -93,7 +93,7 @@ class ProductFilesIT {
     Answer first = uploadRequest("", file).key(id).send();
     assertThat(awaitImport(first.header("Location").orElseThrow()).getString("state"))
         .isEqualTo("DONE");
-    site.acme().order("a-" + id, 3).send();
+    app.acme().order("a-" + id, 3).send();
     Answer replay = uploadRequest("", file).key(id).send();
     assertThat(replay.isReplay()).isTrue();
     assertThat(replay.body()).isEqualTo(first.body());
@@ -112,7 +112,7 @@ class ProductFilesIT {
   void unitsOrderedBetweenPreviewAndConfirmationStayDeducted() {
     importAndWait("", "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id));
     JsonObject preview = importAndWait("dryRun=true", "sku,stock\na-%s,20\n".formatted(id));
-    site.acme().order("a-" + id, 3).send();
+    app.acme().order("a-" + id, 3).send();
     String importPath = IMPORT + "/" + preview.getString("id");
     operator.post(importPath + "/confirmation").send();
     assertThat(awaitImport(importPath).getString("state")).isEqualTo("DONE");
@@ -179,7 +179,7 @@ class ProductFilesIT {
             .collect(Collectors.joining("\n", "sku,name,price,currency,stock\n", "\n"));
     assertThat(importAndWait("", rows).getInt("rowsApplied")).isEqualTo(1_234);
     assertThat(
-            site.rows()
+            app.rows()
                 .count(
                     "SELECT COUNT(*) FROM product WHERE sku LIKE ? AND price_minor = available * 100 + 50",
                     id + "-%"))
@@ -232,7 +232,7 @@ class ProductFilesIT {
                 .summary())
         .isEqualTo("415 unsupported-media-type");
     assertThat(operator.get(IMPORT + "/nobody").send().summary()).isEqualTo("404 import-not-found");
-    assertThat(site.acme().post(IMPORT, "sku").send().summary()).isEqualTo("403 forbidden");
+    assertThat(app.acme().post(IMPORT, "sku").send().summary()).isEqualTo("403 forbidden");
   }
 
   private JsonObject confirmAndWait(JsonObject preview) {
@@ -253,11 +253,11 @@ class ProductFilesIT {
   void anImportNeverMakesStockNegativeAndRecordsEachMovement() {
     importAndWait("", "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id));
     JsonObject preview = importAndWait("dryRun=true", "sku,stock\na-%s,2\n".formatted(id));
-    site.acme().order("a-" + id, 5).send();
+    app.acme().order("a-" + id, 5).send();
     assertThat(confirmAndWait(preview).getString("state")).isEqualTo("DONE");
     assertThat(product("a").getInt("available")).isZero();
     assertThat(
-            site.rows()
+            app.rows()
                 .run("SELECT quantity FROM stock_movement WHERE sku = ? ORDER BY id", "a-" + id))
         .containsExactly("10", "-5");
   }
@@ -285,9 +285,9 @@ class ProductFilesIT {
     importAndWait("", "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id));
     importAndWait("", "sku,withdrawn\na-%s,yes\n".formatted(id));
     importAndWait("", "sku,price\na-%s,2\n".formatted(id));
-    assertThat(site.acme().order("a-" + id, 1).send().summary()).isEqualTo("422 unknown-sku");
+    assertThat(app.acme().order("a-" + id, 1).send().summary()).isEqualTo("422 unknown-sku");
     importAndWait("", "sku,withdrawn\na-%s,no\n".formatted(id));
-    assertThat(site.acme().order("a-" + id, 1).send().status()).isEqualTo(201);
+    assertThat(app.acme().order("a-" + id, 1).send().status()).isEqualTo(201);
   }
 
   /** The stock figures of an old preview are out of date. */
@@ -296,7 +296,7 @@ class ProductFilesIT {
     importAndWait("", "sku,name,price,currency,stock\na-%s,A,1,EUR,10\n".formatted(id));
     String preview =
         importAndWait("dryRun=true", "sku,stock\na-%s,20\n".formatted(id)).getString("id");
-    site.rows()
+    app.rows()
         .run(
             "UPDATE product_import SET started_at = started_at - INTERVAL '61 minutes' WHERE id = ?",
             preview);
@@ -310,7 +310,7 @@ class ProductFilesIT {
     String preview =
         importAndWait("dryRun=true", "sku,name,price,currency\na-%s,A,1,EUR\n".formatted(id))
             .getString("id");
-    site.rows()
+    app.rows()
         .run(
             "UPDATE product_import SET state = 'READING', alive_until = started_at - INTERVAL '1 minute' WHERE id = ?",
             preview);

@@ -37,14 +37,14 @@ class ProductsIT {
       "{\"name\":\"Green tea\",\"currency\":\"EUR\",\"priceMinor\":490}";
 
   private final String sku = "tea-" + UUID.randomUUID();
-  private final Site site;
+  private final Site app;
   private final Api shop;
   private final Api operator;
 
   ProductsIT(TestBed bed) {
-    this.site = bed.onPostgres();
-    this.shop = site.acme();
-    this.operator = site.as(Api.OPERATOR);
+    this.app = bed.onPostgres();
+    this.shop = app.acme();
+    this.operator = app.as(Api.OPERATOR);
   }
 
   private Call put(String name, String json) {
@@ -293,7 +293,7 @@ class ProductsIT {
         "_/",
         "_/stock-movements"
       })
-  void aSkuThatIsEncodedAsOneSegmentNamesItsOwnProduct(String template) {
+  void aSkuEncodedAsOnePathSegmentAddressesTheRightProduct(String template) {
     String name = template.replace("_", sku);
     String segment = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     String path = PRODUCTS + "/" + segment;
@@ -353,16 +353,16 @@ class ProductsIT {
   /** Before the products API existed, operators inserted products by SQL. */
   @Test
   void aProductInsertedBySqlHasCorrectStockFigures() {
-    site.rows()
+    app.rows()
         .run(
             "INSERT INTO product (sku, currency, price_minor, available) VALUES (?, 'EUR', 100, 9)",
             sku);
     String order = shop.order(sku, 2).send().orderId();
     assertThat(stock()).isEqualTo("7 available, 2 reserved, 0 sold");
-    await("it is counted")
+    await("the server has computed the product's opening stock")
         .until(
             () ->
-                site.rows()
+                app.rows()
                         .count(
                             "SELECT COUNT(*) FROM product WHERE opening IS NOT NULL AND sku = ?",
                             sku)

@@ -33,13 +33,13 @@ class ShopOrdersIT {
   private final String reference = "W-" + UUID.randomUUID();
   private final String sku = TestArchive.sku(41);
   private final TestBed bed;
-  private final Site site;
+  private final Site app;
   private final Api shop;
 
   ShopOrdersIT(TestBed bed) {
     this.bed = bed;
-    this.site = bed.onPostgres();
-    this.shop = site.acme();
+    this.app = bed.onPostgres();
+    this.shop = app.acme();
   }
 
   /** Returns the request for an order of one unit at 1.00 EUR, with additional JSON fields. */
@@ -57,8 +57,8 @@ class ShopOrdersIT {
   }
 
   @Test
-  void anOrderThatIsPlacedAgainUnderAnotherKeyIsTheSameOrder() {
-    long totalUnits = site.rows().pieces(sku);
+  void aRepeatedReferenceReturnsTheSameOrderWhateverTheIdempotencyKey() {
+    long totalUnits = app.rows().pieces(sku);
     Answer first = orderWithReference().key("1-" + reference).send();
     Answer otherKey = orderWithReference().key("2-" + reference).send();
     Answer noKey = orderWithReference().send();
@@ -68,16 +68,16 @@ class ShopOrdersIT {
     assertThat(noKey.header("Location")).isEqualTo(first.header("Location"));
     assertThat(first.json().getString("reference")).isEqualTo(reference);
     assertThat(countByReference("SELECT COUNT(*) FROM customer_order WHERE reference = ?")).isOne();
-    assertThat(site.rows().pieces(sku)).isEqualTo(totalUnits);
+    assertThat(app.rows().pieces(sku)).isEqualTo(totalUnits);
   }
 
   private long countByReference(String sql) {
-    return site.rows().count(sql, reference);
+    return app.rows().count(sql, reference);
   }
 
   @Test
   void concurrentRequestsAndMessagesOnTwoNodesPlaceTheOrderOnce() {
-    List<Site> nodes = List.of(site, bed.secondNode());
+    List<Site> nodes = List.of(app, bed.secondNode());
     List<MessagePartner> partners = nodes.stream().map(MessagePartner::of).toList();
     String referenceField = ",\"reference\":\"" + reference + "\"";
     List<CompletableFuture<Answer>> calls = new ArrayList<>();
@@ -113,7 +113,7 @@ class ShopOrdersIT {
     assertThat(responsesByOrder).hasSize(1);
     assertThat(countByReference("SELECT COUNT(*) FROM customer_order WHERE reference = ?")).isOne();
     assertThat(
-            site.rows()
+            app.rows()
                 .count(
                     "SELECT COUNT(*) FROM outbox WHERE stream = ? AND type = 'order.placed'",
                     responsesByOrder.keySet().iterator().next()))
@@ -142,7 +142,7 @@ class ShopOrdersIT {
   @Test
   void referencesAreUniquePerTenant() {
     orderWithReference().send();
-    assertThat(orderRequest(site.globex(), ",\"reference\":\"" + reference + "\"").send().status())
+    assertThat(orderRequest(app.globex(), ",\"reference\":\"" + reference + "\"").send().status())
         .isEqualTo(201);
   }
 
@@ -159,13 +159,13 @@ class ShopOrdersIT {
   @Test
   void anOrderIsFoundByItsReference() {
     String id = orderWithReference().send().orderId();
-    orderRequest(site.globex(), ",\"reference\":\"" + reference + "\"").send();
+    orderRequest(app.globex(), ",\"reference\":\"" + reference + "\"").send();
     assertThat(ids(shop.get(Api.ORDERS + "?reference=" + reference))).containsExactly(id);
-    assertThat(ids(site.as(Api.OPERATOR).get(Api.ADMIN_ORDERS + "?reference=" + reference)))
+    assertThat(ids(app.as(Api.OPERATOR).get(Api.ADMIN_ORDERS + "?reference=" + reference)))
         .hasSize(2)
         .contains(id);
     assertThat(
-            site.rows()
+            app.rows()
                 .run("SELECT payload FROM outbox WHERE stream = ? AND type = 'order.placed'", id))
         .singleElement()
         .asString()
@@ -203,7 +203,7 @@ class ShopOrdersIT {
     assertThat(free.json().getString("status")).isEqualTo("PAID");
     assertThat(free.json().isNull("payment")).isTrue();
     assertThat(
-            site.rows()
+            app.rows()
                 .run("SELECT type FROM outbox WHERE stream = ? ORDER BY sequence", free.orderId()))
         .containsExactly("order.placed", "order.paid");
     assertThat(shop.pay(Settlement.of(free.orderId())).send().summary())

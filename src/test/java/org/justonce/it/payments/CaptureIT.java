@@ -23,17 +23,17 @@ class CaptureIT {
   private static final String ORDERS = "justonce.orders";
 
   private final ProviderServer provider;
-  private final Site site;
+  private final Site app;
   private final Api shop;
   private final Api operator;
   private final PayLaterOrders orders;
 
   CaptureIT(TestBed bed) {
     provider = bed.provider();
-    site = bed.onPostgres();
-    shop = site.acme();
-    operator = site.as(Api.OPERATOR);
-    orders = new PayLaterOrders(site, shop);
+    app = bed.onPostgres();
+    shop = app.acme();
+    operator = app.as(Api.OPERATOR);
+    orders = new PayLaterOrders(app, shop);
   }
 
   private static Answer post(Api caller, String order, String action, String body) {
@@ -43,7 +43,7 @@ class CaptureIT {
   @Test
   void aCaptureByHttpIsMadeOnce() {
     String order = orders.placeAuthorizedOrder();
-    assertThat(post(site.globex(), order, "capture", "{}").status()).isEqualTo(404);
+    assertThat(post(app.globex(), order, "capture", "{}").status()).isEqualTo(404);
     assertThat(post(shop, order, "capture", "{\"amountMinor\":10001}").text())
         .contains("capture-too-high");
     assertThat(post(shop, order, "capture", "{\"amountMinor\":null}").text())
@@ -63,7 +63,7 @@ class CaptureIT {
     String released = orders.placeAuthorizedOrder();
     String invoice = orders.placeOverdueInvoice();
     String message = "{\"type\":\"%s\",\"tenant\":\"%s\",\"orderId\":\"%s\"%s}";
-    try (MessagePartner partner = MessagePartner.of(site)) {
+    try (MessagePartner partner = MessagePartner.of(app)) {
       assertThat(
               Stream.of(
                       message.formatted("capture", "globex", captured, ""),
@@ -89,7 +89,7 @@ class CaptureIT {
   void operatorsSeeExpiringAuthorizationsAndCaptureOrCancelInTheConsole() {
     String captured = orders.placeAuthorizedOrder();
     String released = orders.placeAuthorizedOrder();
-    ConsolePages console = ConsolePages.of(site, Api.OPERATOR);
+    ConsolePages console = ConsolePages.of(app, Api.OPERATOR);
     assertThat(console.read("index.xhtml")).contains("lapsing authorization");
     assertThat(console.open("orders.xhtml?status=LAPSING").text()).contains(captured, released);
 
@@ -111,7 +111,7 @@ class CaptureIT {
   }
 
   @Test
-  void operatorsCaptureCancelAndAcceptADifferenceByApi() {
+  void operatorsCaptureCancelAndAcceptAnUnderpaymentByApi() {
     String authorizedOrder = orders.placeAuthorizedOrder();
     String voidedInvoice = orders.placeOverdueInvoice();
     String discountedInvoice = orders.placeOverdueInvoice();
@@ -141,16 +141,16 @@ class CaptureIT {
   }
 
   @Test
-  void aTransferIsSplitInTheConsoleAndItsRemainderByApi() {
+  void aBankTransferIsSplitAcrossInvoicesInTheConsoleAndByApi() {
     String first = orders.placeOverdueInvoice();
     String second = orders.placeOverdueInvoice();
     String third = orders.placeOverdueInvoice();
     String event =
         "{\"type\":\"payment.settled\",\"data\":{\"orderId\":\"INV-1\",\"providerRef\":\"%s\",\"amountMinor\":29800,\"currency\":\"EUR\"}}";
-    site.webhooks().as("test-pay").deliver(first, event.formatted(first)).send();
+    app.webhooks().as("test-pay").deliver(first, event.formatted(first)).send();
     String transfer =
-        site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", first).get(0);
-    ConsolePages console = ConsolePages.of(site, Api.OPERATOR);
+        app.rows().run("SELECT id FROM payment WHERE provider_ref = ?", first).get(0);
+    ConsolePages console = ConsolePages.of(app, Api.OPERATOR);
 
     console.submit(
         "payment.xhtml?id=" + transfer,
@@ -170,7 +170,7 @@ class CaptureIT {
             "split:reason",
             "advice"));
     String remainderId =
-        site.rows()
+        app.rows()
             .run("SELECT id FROM payment WHERE shared_ref = ? AND status = 'UNAPPLIED'", first)
             .get(0);
     operator
@@ -190,14 +190,14 @@ class CaptureIT {
     String reference = UUID.randomUUID().toString();
     String event =
         "{\"type\":\"payment.settled\",\"data\":{\"orderId\":\"INV-1\",\"providerRef\":\"%s\",\"amountMinor\":700,\"currency\":\"EUR\"}}";
-    site.webhooks().as("globex-bank").deliver(reference, event.formatted(reference)).send();
+    app.webhooks().as("globex-bank").deliver(reference, event.formatted(reference)).send();
     String payment =
-        site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", reference).get(0);
+        app.rows().run("SELECT id FROM payment WHERE provider_ref = ?", reference).get(0);
 
     for (String tenant : List.of("globex", "acme")) {
       String apiKey = (tenant + reference).substring(0, 36);
-      ApiKeys.add(site.rows(), apiKey, tenant, "finance");
-      ConsolePages console = ConsolePages.of(site, apiKey);
+      ApiKeys.add(app.rows(), apiKey, tenant, "finance");
+      ConsolePages console = ConsolePages.of(app, apiKey);
       assertThat(
               Stream.of(
                       "payments.xhtml?providerRef=" + reference,

@@ -71,16 +71,16 @@ class MoneyLedgerIT {
     JsonObject orderJson =
         bed.secondNode().as(Api.OPERATOR).get(Api.ADMIN_ORDERS + "/" + order).send().json();
     assertThat(orderJson.getInt("paidMinor"))
-        .as("paid of " + order)
+        .as("paid amount of order " + order)
         .isEqualTo((int) sum("payment WHERE status = 'APPLIED' AND order_id = ?", order));
     int refunded = orderJson.getInt("refundedMinor");
     assertThat(refunded)
-        .as("refunded of " + order)
+        .as("refunded amount of order " + order)
         .isEqualTo(
             (int)
                 sum("money_back WHERE kind = 'REFUND' AND state = 'DONE' AND order_id = ?", order));
     assertThat(orderJson.getInt("disputedMinor"))
-        .as("disputed of " + order)
+        .as("disputed amount of order " + order)
         .isEqualTo(
             (int)
                 sum(
@@ -88,14 +88,14 @@ class MoneyLedgerIT {
                     order));
     long requestedMinor = sum("refund WHERE status = 'DONE' AND order_id = ?", order);
     assertThat(bed.provider().refundedMinor(order))
-        .as("given back of " + order)
+        .as("amount that the provider refunded for order " + order)
         .isEqualTo(requestedMinor);
     assertThat(requestedMinor)
-        .as("asked for of " + order)
+        .as("amount refunded through the API for order " + order)
         .isLessThanOrEqualTo(Math.min(refunded, orderJson.getInt("paidMinor")));
   }
 
-  private long sum(String from, String order) {
-    return rows.count("SELECT COALESCE(SUM(amount_minor), 0) FROM " + from, order);
+  private long sum(String tableAndFilter, String order) {
+    return rows.count("SELECT COALESCE(SUM(amount_minor), 0) FROM " + tableAndFilter, order);
   }
 }

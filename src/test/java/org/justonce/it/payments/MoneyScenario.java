@@ -23,8 +23,8 @@ import org.justonce.it.rig.TestArchive;
 final class MoneyScenario extends RandomScenario {
 
   private static final String PROVIDER = "test-pay";
-  private static final int ORDERS = 10;
-  private static final long TOTAL = 2 * Api.PRICE;
+  private static final int ORDER_COUNT = 10;
+  private static final long TOTAL_MINOR = 2 * Api.PRICE;
   private static final List<String> REVERSAL_TYPES =
       List.of(
           "payment.refunded", "payment.disputed", "payment.dispute-won", "payment.dispute-lost");
@@ -35,11 +35,11 @@ final class MoneyScenario extends RandomScenario {
 
   /** Places the orders, most of which allow partial payments. */
   MoneyScenario(List<Site> nodes) {
-    // A payment request gets 502 if it races with a partial payment or with the attempt's end.
+    // A payment request gets 502 if it races with a partial payment or a "payment.failed" webhook.
     super(nodes, Set.of(200, 201, 202, 404, 409, 422, 502));
     String body = Api.orderBody(TestArchive.sku(48), 2).strip();
     String partialBody = body.substring(0, body.length() - 1) + ",\"partialPayments\":true}";
-    for (int i = 0; i < ORDERS; i++) {
+    for (int i = 0; i < ORDER_COUNT; i++) {
       orders.add(
           nodes.get(0).acme().post(Api.ORDERS, i % 3 == 0 ? body : partialBody).send().orderId());
     }
@@ -66,7 +66,7 @@ final class MoneyScenario extends RandomScenario {
 
   /** Reports a new payment, or an earlier payment again. */
   private void pay(Random random, String actionId) {
-    long amount = random.nextInt(4) == 0 ? TOTAL : 1 + random.nextInt((int) TOTAL / 2);
+    long amount = random.nextInt(4) == 0 ? TOTAL_MINOR : 1 + random.nextInt((int) TOTAL_MINOR / 2);
     Settlement payment =
         payments.isEmpty() || random.nextInt(4) > 0
             ? new Settlement(PROVIDER, "ref-" + actionId, pick(random, orders), amount, "EUR")
@@ -80,7 +80,7 @@ final class MoneyScenario extends RandomScenario {
   }
 
   private void requestRefundTwice(Random random, String actionId) {
-    String order = orders.get(2 * random.nextInt(ORDERS / 2));
+    String order = orders.get(2 * random.nextInt(ORDER_COUNT / 2));
     String body =
         "{\"amountMinor\":%d,\"reference\":\"%s\"}"
             .formatted(

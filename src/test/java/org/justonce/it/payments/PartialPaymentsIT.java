@@ -16,22 +16,25 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/** Tests partial payments ("parts"), and payments that differ from the order's total. */
+/**
+ * Tests partial payments ("parts"), and payments that differ from the order's total. An "unapplied"
+ * payment is stored for an operator, but counts for no order. Amounts are in cents.
+ */
 class PartialPaymentsIT {
 
   private static final long TOTAL = 10 * Api.PRICE;
 
   private final String id = UUID.randomUUID().toString();
   private final ProviderServer provider;
-  private final Site site;
+  private final Site app;
   private final Api shop;
   private final Api operator;
 
   PartialPaymentsIT(TestBed bed) {
     this.provider = bed.provider();
-    this.site = bed.onPostgres();
-    this.shop = site.acme();
-    this.operator = site.as(Api.OPERATOR);
+    this.app = bed.onPostgres();
+    this.shop = app.acme();
+    this.operator = app.as(Api.OPERATOR);
   }
 
   private String placeOrder(boolean allowsPartialPayments) {
@@ -58,25 +61,25 @@ class PartialPaymentsIT {
   }
 
   private List<String> unappliedReasons(String order) {
-    return site.rows()
+    return app.rows()
         .run(
             "SELECT reason FROM payment WHERE claimed_order_id = ? AND status = 'UNAPPLIED'",
             order);
   }
 
-  /** Accepting the refunded difference does not make the part settle the whole order. */
+  /** Here {@code acceptDifference} accepts the refund only, and does not waive the amount due. */
   @Test
   void applyingAPartlyRefundedPartLeavesTheRestDue() {
     Settlement part = part("nothing", 400);
-    site.webhooks().deliver(id, part.asCallback()).send();
+    app.webhooks().deliver(id, part.asCallback()).send();
     String refundEvent =
         part.withAmount(20)
             .asCallback()
             .replace("payment.settled", "payment.refunded")
             .replace("\"orderId\"", "\"refundRef\":\"re-" + id + "\",\"orderId\"");
-    site.webhooks().deliver(id + "-2", refundEvent).send();
+    app.webhooks().deliver(id + "-2", refundEvent).send();
     String payment =
-        site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", part.providerRef()).get(0);
+        app.rows().run("SELECT id FROM payment WHERE provider_ref = ?", part.providerRef()).get(0);
     String order = placeOrder(true);
     String acceptingBody = Api.applyTo(order).replaceFirst("\\{", "{\"acceptDifference\":true,");
     assertThat(operator.resolve(payment, acceptingBody).send().status()).isEqualTo(200);
@@ -91,13 +94,13 @@ class PartialPaymentsIT {
     assertThat(shop.pay(part(order, 400)).send().status()).as("the same part").isEqualTo(200);
     assertThat(balance(order)).isEqualTo("INVENTORY_RESERVED paid 400 due 600");
     assertThat(shop.pay(part(order, 601)).send().summary()).isEqualTo("422 amount-mismatch");
-    assertThat(site.webhooks().deliver(id, part(order, 700).asCallback()).send().text())
+    assertThat(app.webhooks().deliver(id, part(order, 700).asCallback()).send().text())
         .contains("UNAPPLIED", "amount-mismatch");
-    assertThat(site.webhooks().deliver(id + "-2", part(order, 600).asCallback()).send().text())
+    assertThat(app.webhooks().deliver(id + "-2", part(order, 600).asCallback()).send().text())
         .contains("APPLIED");
     assertThat(balance(order)).isEqualTo("PAID paid 1000 due 0");
     assertThat(shop.pay(part(order, 1)).send().summary()).isEqualTo("409 order-state-conflict");
-    assertThat(site.rows().events(order, "order.paid")).isOne();
+    assertThat(app.rows().events(order, "order.paid")).isOne();
     assertThat(unappliedReasons(order)).containsExactly("amount-mismatch");
     assertThat(shop.get(Api.ORDERS + "?limit=200").send().status()).isEqualTo(200);
     assertThat(shop.get(Api.ORDERS + "/" + order + "/history").send().text()).contains("part-paid");
@@ -120,7 +123,7 @@ class PartialPaymentsIT {
     assertThat(unappliedReasons(order)).containsExactly("order-cancelled", "order-cancelled");
     String other = placeOrder(true);
     String payment =
-        site.rows()
+        app.rows()
             .run("SELECT id FROM payment WHERE claimed_order_id = ? AND amount_minor = 400", order)
             .get(0);
     assertThat(operator.resolve(payment, Api.applyTo(other)).send().status()).isEqualTo(200);
@@ -128,11 +131,11 @@ class PartialPaymentsIT {
   }
 
   @Test
-  void anOperatorAcceptsAnotherAmount() {
+  void anOperatorCanAcceptAnUnderpaymentAsFullPayment() {
     String order = placeOrder(false);
-    site.webhooks().deliver(id, part(order, 995).asCallback()).send();
+    app.webhooks().deliver(id, part(order, 995).asCallback()).send();
     String payment =
-        site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
+        app.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
     String apply = Api.applyTo(order);
     assertThat(operator.resolve(payment, apply).send().summary()).isEqualTo("422 amount-mismatch");
     String acceptingBody = apply.replace("}", ",\"acceptDifference\":true}");
@@ -148,9 +151,9 @@ class PartialPaymentsIT {
   void anOperatorSettlesAPartlyPaidOrderByAcceptingTheShortfall() {
     String order = placeOrder(true);
     shop.pay(part(order, 400)).send();
-    site.webhooks().deliver(id, part("lost-" + id, 500).asCallback()).send();
+    app.webhooks().deliver(id, part("lost-" + id, 500).asCallback()).send();
     String payment =
-        site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", "lost-" + id).get(0);
+        app.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", "lost-" + id).get(0);
     String acceptingBody = Api.applyTo(order).replace("}", ",\"acceptDifference\":true}");
     assertThat(operator.resolve(payment, acceptingBody).send().status()).isEqualTo(200);
     assertThat(balance(order)).isEqualTo("PAID paid 900 due 0");
@@ -160,9 +163,9 @@ class PartialPaymentsIT {
   void anOperatorCompletesAnUnreadablePaymentAndAcceptsTheDifference() {
     String order = placeOrder(false);
     String unreadable = part(order, 990).asCallback().replace("amountMinor", "amount");
-    site.webhooks().deliver(id, unreadable).send();
+    app.webhooks().deliver(id, unreadable).send();
     String payment =
-        site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
+        app.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
     String data = ",\"providerRef\":\"%s\",\"amountMinor\":990,\"currency\":\"EUR\"}".formatted(id);
     String correction = Api.applyTo(order).replace("}", data);
     assertThat(operator.resolve(payment, correction).send().summary())
@@ -195,10 +198,10 @@ class PartialPaymentsIT {
     String order = placeOrder(true);
     shop.pay(part(order, 400).withReference(id)).send();
     Settlement second = part(order, 600).withReference(id).withProvider("test-pay");
-    assertThat(site.webhooks().as("test-pay").deliver(id, second.asCallback()).send().text())
+    assertThat(app.webhooks().as("test-pay").deliver(id, second.asCallback()).send().text())
         .contains("UNAPPLIED", "payment-reference-used");
     String payment =
-        site.rows()
+        app.rows()
             .run("SELECT id FROM payment WHERE provider = 'test-pay' AND provider_ref = ?", id)
             .get(0);
     assertThat(operator.resolve(payment, Api.applyTo(order)).send().status()).isEqualTo(200);
@@ -216,8 +219,8 @@ class PartialPaymentsIT {
   void partsOfAnExpiredOrderBecomeUnapplied() {
     String order = placeOrder(true);
     shop.pay(part(order, 400)).send();
-    site.rows().run("UPDATE customer_order SET expires_at = created_at WHERE id = ?", order);
-    await("its end").until(() -> shop.statusOf(order).equals("EXPIRED"));
+    app.rows().run("UPDATE customer_order SET expires_at = created_at WHERE id = ?", order);
+    await("the order has expired").until(() -> shop.statusOf(order).equals("EXPIRED"));
     assertThat(balance(order)).isEqualTo("EXPIRED paid 0 due 0");
     assertThat(unappliedReasons(order)).containsExactly("order-expired");
   }
@@ -226,9 +229,9 @@ class PartialPaymentsIT {
   void anOperatorCannotAcceptAnotherCurrency() {
     String order = placeOrder(false);
     Settlement dollars = new Settlement(Settlement.PROVIDER, id, order, 995, "USD");
-    site.webhooks().deliver(id, dollars.asCallback()).send();
+    app.webhooks().deliver(id, dollars.asCallback()).send();
     String payment =
-        site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
+        app.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
     String acceptingBody = Api.applyTo(order).replace("}", ",\"acceptDifference\":true}");
     assertThat(operator.resolve(payment, acceptingBody).send().summary())
         .isEqualTo("422 amount-mismatch");
@@ -240,9 +243,9 @@ class PartialPaymentsIT {
     shop.pay(part(placeOrder(false), TOTAL).withReference(id)).send();
     String order = placeOrder(false);
     String unreadable = part(order, 990).asCallback().replace("amountMinor", "amount");
-    site.webhooks().deliver(id, unreadable).send();
+    app.webhooks().deliver(id, unreadable).send();
     String payment =
-        site.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
+        app.rows().run("SELECT id FROM payment WHERE claimed_order_id = ?", order).get(0);
     String correction =
         ",\"providerRef\":\"%s\",\"amountMinor\":990,\"currency\":\"EUR\",\"acceptDifference\":true}"
             .formatted(id);
@@ -257,7 +260,7 @@ class PartialPaymentsIT {
     String order = placeOrder(true);
     provider.hold(order);
     CompletableFuture<Answer> fullAmountPage = shop.requestPayment(order, "test-pay").sendAsync();
-    await("the question").until(() -> provider.heldRequestCount(order) == 1);
+    await("the request reaches the provider").until(() -> provider.heldRequestCount(order) == 1);
     shop.pay(part(order, 400)).send();
     provider.release(order);
     assertThat(fullAmountPage.join().summary()).isEqualTo("502 provider-failed");

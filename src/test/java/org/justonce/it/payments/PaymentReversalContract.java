@@ -16,21 +16,24 @@ import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 
-/** Tests the refunds and disputes that a provider reports. A "part" is a partial payment. */
+/**
+ * Tests the refunds and disputes that a payment provider reports. A "part" is a partial payment. An
+ * "unapplied" payment counts for no order, and is "resolved" once it is applied or refunded.
+ */
 abstract class PaymentReversalContract {
 
   /** The outcome of a webhook whose refund or dispute was recorded. */
   private static final String NOTED = "NOTED";
 
   private final String id = UUID.randomUUID().toString();
-  private final Site site;
+  private final Site app;
   private final Api shop;
   private String order;
-  private int deliveries;
+  private int webhookCount;
 
-  PaymentReversalContract(Site site) {
-    this.site = site;
-    this.shop = site.acme();
+  PaymentReversalContract(Site app) {
+    this.app = app;
+    this.shop = app.acme();
   }
 
   @BeforeEach
@@ -51,10 +54,10 @@ abstract class PaymentReversalContract {
             .asCallback()
             .replace("payment.settled", type)
             .replace("\"orderId\"", "\"%s\":\"%s-%s\",\"orderId\"".formatted(field, reference, id));
-    deliveries++;
-    return site.webhooks()
+    webhookCount++;
+    return app.webhooks()
         .as(payment.provider())
-        .deliver(id + "-" + deliveries, event)
+        .deliver(id + "-" + webhookCount, event)
         .send()
         .assertStatus(200)
         .json()
@@ -79,16 +82,16 @@ abstract class PaymentReversalContract {
   }
 
   @Test
-  void refundsAddUpOnceEach() {
+  void refundsAddUpAndDuplicateReportsCountOnce() {
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
     for (int again = 0; again < 2; again++) {
       assertThat(report("payment.refunded", "re-1", payment().withAmount(50))).isEqualTo(NOTED);
     }
     assertThat(report("payment.refunded", "re-2", payment().withAmount(20))).isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 70 disputed 0");
-    assertThat(site.rows().events(order, "order.refunded")).isEqualTo(2);
+    assertThat(app.rows().events(order, "order.refunded")).isEqualTo(2);
     assertThat(
-            site.rows()
+            app.rows()
                 .run(
                     "SELECT payload FROM outbox WHERE stream = ? AND type = 'order.refunded' ORDER BY sequence",
                     order))
@@ -107,15 +110,15 @@ abstract class PaymentReversalContract {
     String reference = "-" + id;
     assertThat(shop.pay(payment().withReference(sent + reference)).send().status()).isEqualTo(201);
     String updateSql = "UPDATE payment SET provider_ref = ? WHERE order_id = ?";
-    site.rows().run(updateSql, stored + reference, order);
+    app.rows().run(updateSql, stored + reference, order);
     Settlement again = payment().withReference(other + reference);
     assertThat(shop.pay(again).send().status()).isEqualTo(200);
-    assertThat(site.webhooks().deliver(id, again.asCallback()).send().text())
+    assertThat(app.webhooks().deliver(id, again.asCallback()).send().text())
         .contains("ALREADY_PAID");
     assertThat(shop.pay(again.withOrder(shop.newOrder())).send().summary())
         .isEqualTo("409 payment-reference-used");
     assertThat(
-            site.webhooks()
+            app.webhooks()
                 .deliver(id + "-o", again.withOrder("nothing").asCallback())
                 .send()
                 .text())
@@ -126,7 +129,7 @@ abstract class PaymentReversalContract {
     assertThat(report("payment.disputed", "dp-" + sent, again.withAmount(10))).isEqualTo(NOTED);
     assertThat(report("payment.dispute-won", "dp-" + other, again.withAmount(10))).isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 30 disputed 0");
-    assertThat(site.rows().payments(order)).isOne();
+    assertThat(app.rows().payments(order)).isOne();
   }
 
   @Test
@@ -136,25 +139,25 @@ abstract class PaymentReversalContract {
     assertThat(report("payment.dispute-won", "dp-1", payment())).isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
     assertThat(report("payment.dispute-lost", "dp-2", payment())).isEqualTo(NOTED);
-    assertThat(report("payment.disputed", "dp-2", payment())).as("it came late").isEqualTo(NOTED);
+    assertThat(report("payment.disputed", "dp-2", payment())).as("late webhook").isEqualTo(NOTED);
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed " + Api.PRICE);
-    assertThat(site.rows().events(order, "order.disputed")).isOne();
-    assertThat(site.rows().events(order, "order.dispute-won")).isOne();
-    assertThat(site.rows().events(order, "order.dispute-lost")).isOne();
+    assertThat(app.rows().events(order, "order.disputed")).isOne();
+    assertThat(app.rows().events(order, "order.dispute-won")).isOne();
+    assertThat(app.rows().events(order, "order.dispute-lost")).isOne();
   }
 
   /** The customer has paid twice, and staff refund the second payment at the provider. */
   @Test
   void aRefundResolvesAnUnappliedPayment() {
     Settlement second = payment().withReference(id + "-2");
-    site.webhooks().deliver(id, second.asCallback()).send();
+    app.webhooks().deliver(id, second.asCallback()).send();
     String statusSql = "SELECT status FROM payment WHERE provider_ref = ?";
-    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("UNAPPLIED");
+    assertThat(app.rows().run(statusSql, id + "-2")).containsExactly("UNAPPLIED");
     assertThat(report("payment.refunded", "re-1", second.withAmount(1))).isEqualTo("IGNORED");
-    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("UNAPPLIED");
+    assertThat(app.rows().run(statusSql, id + "-2")).containsExactly("UNAPPLIED");
     assertThat(report("payment.refunded", "re-2", second)).isEqualTo(NOTED);
     assertThat(report("payment.refunded", "re-2", second)).isEqualTo(NOTED);
-    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("REFUNDED");
+    assertThat(app.rows().run(statusSql, id + "-2")).containsExactly("REFUNDED");
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
   }
 
@@ -162,17 +165,17 @@ abstract class PaymentReversalContract {
   @Test
   void aPaymentWhoseRefundHasFailedIsUnappliedAgain() {
     Settlement second = payment().withReference(id + "-2");
-    site.webhooks().deliver(id, second.asCallback()).send();
+    app.webhooks().deliver(id, second.asCallback()).send();
     String statusSql = "SELECT status FROM payment WHERE provider_ref = ?";
     assertThat(report("payment.refunded", "re-1", second)).isEqualTo(NOTED);
 
     assertThat(report("payment.refund-failed", "re-1", second)).isEqualTo(NOTED);
     report("payment.refunded", "re-1", second);
-    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("UNAPPLIED");
+    assertThat(app.rows().run(statusSql, id + "-2")).containsExactly("UNAPPLIED");
 
     assertThat(report("payment.refunded", "re-2", second)).isEqualTo(NOTED);
     report("payment.refund-failed", "re-1", second);
-    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("REFUNDED");
+    assertThat(app.rows().run(statusSql, id + "-2")).containsExactly("REFUNDED");
   }
 
   /** The references differ when, for example, an operator has mistyped the payment's reference. */
@@ -228,7 +231,7 @@ abstract class PaymentReversalContract {
     for (int due : List.of(50, 0)) {
       String tag = shop.get(Api.ORDERS + "/" + order).send().header("ETag").orElseThrow();
       Settlement part = payment().withReference(id + due).withAmount(50);
-      site.webhooks().deliver(id + due, part.asCallback()).send();
+      app.webhooks().deliver(id + due, part.asCallback()).send();
 
       Answer changed = shop.get(Api.ORDERS + "/" + order).header("If-None-Match", tag).send();
       assertThat(changed.status()).isEqualTo(200);
@@ -257,8 +260,8 @@ abstract class PaymentReversalContract {
     assertThat(balance()).isEqualTo("INVENTORY_RESERVED refunded 40 disputed 0");
     shop.cancel(order).send();
     String statusSql = "SELECT status FROM payment WHERE provider_ref = ?";
-    assertThat(site.rows().run(statusSql, id + "-3")).containsExactly("REFUNDED");
-    assertThat(site.rows().run(statusSql, id + "-4")).containsExactly("UNAPPLIED");
+    assertThat(app.rows().run(statusSql, id + "-3")).containsExactly("REFUNDED");
+    assertThat(app.rows().run(statusSql, id + "-4")).containsExactly("UNAPPLIED");
     assertThat(balance()).isEqualTo("CANCELLED refunded 0 disputed 0");
   }
 
@@ -268,17 +271,17 @@ abstract class PaymentReversalContract {
     shop.cancel(order).send();
     Settlement latePayment = payment().withReference(id + "-5");
     assertThat(report("payment.refunded", "re-1", latePayment)).isEqualTo(NOTED);
-    assertThat(site.webhooks().deliver(id + "-late", latePayment.asCallback()).send().text())
+    assertThat(app.webhooks().deliver(id + "-late", latePayment.asCallback()).send().text())
         .contains("UNAPPLIED");
-    assertThat(site.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-5"))
+    assertThat(app.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-5"))
         .containsExactly("REFUNDED");
     assertThat(report("payment.dispute-lost", "dp-1", latePayment))
-        .as("lost twice")
+        .as("a lost dispute of a payment that is already refunded")
         .isEqualTo("IGNORED");
     Settlement orphanPayment = payment().withReference(id + "-6").withOrder("nothing");
     assertThat(report("payment.refunded", "re-2", orphanPayment)).isEqualTo("IGNORED");
-    site.webhooks().deliver(id + "-stray", orphanPayment.asCallback()).send();
-    assertThat(site.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-6"))
+    app.webhooks().deliver(id + "-stray", orphanPayment.asCallback()).send();
+    assertThat(app.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-6"))
         .containsExactly("REFUNDED");
   }
 
@@ -290,10 +293,10 @@ abstract class PaymentReversalContract {
     Settlement latePayment = payment().withReference(sent + id);
     assertThat(report("payment.refunded", "re-1", latePayment.withOrder("nothing").withAmount(30)))
         .isEqualTo("IGNORED");
-    site.rows()
+    app.rows()
         .run(
             "UPDATE money_back SET provider_ref = ? WHERE back_ref = ?", stored + id, "re-1-" + id);
-    assertThat(site.webhooks().deliver(id + "-late", latePayment.asCallback()).send().text())
+    assertThat(app.webhooks().deliver(id + "-late", latePayment.asCallback()).send().text())
         .contains("\"APPLIED\"");
     assertThat(balance()).isEqualTo("PAID refunded 30 disputed 0");
   }
@@ -302,12 +305,12 @@ abstract class PaymentReversalContract {
   @Test
   void aRefundCountsForTheOrderThatItsPaymentWasAppliedTo() {
     Settlement second = payment().withReference(id + "-2");
-    site.webhooks().deliver(id, second.asCallback()).send();
+    app.webhooks().deliver(id, second.asCallback()).send();
     String payment =
-        site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", id + "-2").get(0);
+        app.rows().run("SELECT id FROM payment WHERE provider_ref = ?", id + "-2").get(0);
     String other = shop.newOrder();
     assertThat(report("payment.refunded", "re-0", second.withAmount(20))).isEqualTo("IGNORED");
-    Api operator = site.as(Api.OPERATOR);
+    Api operator = app.as(Api.OPERATOR);
     Answer rejection = operator.resolve(payment, Api.applyTo(other)).send();
     assertThat(rejection.summary()).isEqualTo("409 payment-state-conflict");
     assertThat(rejection.text()).contains("20 EUR were refunded or are disputed");
@@ -330,7 +333,7 @@ abstract class PaymentReversalContract {
                 payment().withOrder("nothing").withReference(id + "-9")))
         .isEqualTo("IGNORED");
     String reasonSql = "SELECT reason FROM provider_event WHERE delivery_id = ?";
-    assertThat(site.rows().run(reasonSql, id + "-1")).containsExactly("unknown-subject");
+    assertThat(app.rows().run(reasonSql, id + "-1")).containsExactly("unknown-subject");
     assertThat(balance()).isEqualTo("PAID refunded 0 disputed 0");
   }
 
@@ -340,7 +343,7 @@ abstract class PaymentReversalContract {
     assertThat(report("payment.refunded", "re-2", payment())).isEqualTo("IGNORED");
     assertThat(balance()).isEqualTo("PAID refunded " + (50 + Api.PRICE) + " disputed 0");
     assertThat(
-            site.rows().run("SELECT reason FROM provider_event WHERE delivery_id = ?", id + "-2"))
+            app.rows().run("SELECT reason FROM provider_event WHERE delivery_id = ?", id + "-2"))
         .containsExactly("other-amount");
   }
 
@@ -352,23 +355,23 @@ abstract class PaymentReversalContract {
     Settlement orphanPayment = payment().withReference(id + "-2").withOrder("nothing");
     assertThat(report("payment.refunded", "re-2", dollars.withReference(id + "-2")))
         .isEqualTo("IGNORED");
-    site.webhooks().deliver(id, orphanPayment.asCallback()).send();
+    app.webhooks().deliver(id, orphanPayment.asCallback()).send();
     assertThat(report("payment.refunded", "re-3", dollars.withReference(id + "-2")))
         .isEqualTo("IGNORED");
-    assertThat(site.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-2"))
+    assertThat(app.rows().run("SELECT status FROM payment WHERE provider_ref = ?", id + "-2"))
         .containsExactly("UNAPPLIED");
   }
 
   @Test
   void onlyRefundsOfTheWholeAmountResolveAnUnappliedPayment() {
     Settlement second = payment().withReference(id + "-2");
-    site.webhooks().deliver(id, second.asCallback()).send();
+    app.webhooks().deliver(id, second.asCallback()).send();
     assertThat(report("payment.disputed", "dp-1", second)).isEqualTo("IGNORED");
     assertThat(report("payment.refunded", "re-1", second.withAmount(60))).isEqualTo("IGNORED");
     String statusSql = "SELECT status FROM payment WHERE provider_ref = ?";
-    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("UNAPPLIED");
+    assertThat(app.rows().run(statusSql, id + "-2")).containsExactly("UNAPPLIED");
     assertThat(report("payment.refunded", "re-2", second.withAmount(40))).isEqualTo(NOTED);
-    assertThat(site.rows().run(statusSql, id + "-2")).containsExactly("REFUNDED");
+    assertThat(app.rows().run(statusSql, id + "-2")).containsExactly("REFUNDED");
   }
 
   @Test
@@ -391,10 +394,10 @@ abstract class PaymentReversalContract {
     order = placeOrderWithPartialPayments();
     shop.pay(payment().withReference(id + "-7").withAmount(40)).send();
     Settlement second = payment().withReference(id + "-7").withProvider("other-pay").withAmount(30);
-    site.webhooks().as("other-pay").deliver(id, second.asCallback()).send();
+    app.webhooks().as("other-pay").deliver(id, second.asCallback()).send();
     String unapplied = "SELECT id FROM payment WHERE claimed_order_id = ? AND status = 'UNAPPLIED'";
-    String payment = site.rows().run(unapplied, order).get(0);
-    assertThat(site.as(Api.OPERATOR).resolve(payment, Api.applyTo(order)).send().status())
+    String payment = app.rows().run(unapplied, order).get(0);
+    assertThat(app.as(Api.OPERATOR).resolve(payment, Api.applyTo(order)).send().status())
         .isEqualTo(200);
     if (isCancelled) {
       shop.cancel(order).send();
@@ -407,11 +410,11 @@ abstract class PaymentReversalContract {
                 : "INVENTORY_RESERVED refunded 30 disputed 0");
     shop.cancel(order).send();
     assertThat(
-            site.rows()
+            app.rows()
                 .run(
                     "SELECT provider FROM payment WHERE claimed_order_id = ? AND status = 'UNAPPLIED'",
                     order))
-        .as("money to be given back")
+        .as("providers of the payments that still need a refund")
         .containsExactly("acme-pay");
   }
 }

@@ -33,7 +33,7 @@ abstract class RandomScenario {
   private static final Set<String> RETRYABLE =
       Set.of("503 busy", "409 idempotency-request-in-progress");
 
-  /** The ways to report a payment. A payment that fits no order is stored, except by the API. */
+  /** How a payment is reported. If no order accepts it, the API rejects it; the others store it. */
   enum Channel {
     API,
     WEBHOOK,
@@ -135,7 +135,7 @@ abstract class RandomScenario {
     send(random, node -> node.acme().cancel(orderId).key(key));
   }
 
-  /** Refunds a random unapplied payment, or applies it with the given request body. */
+  /** Picks a stored payment that no order accepted, and refunds it or sends {@code applyBody}. */
   final void resolveUnapplied(Random random, String key, String applyBody) {
     String sql = "SELECT id FROM payment WHERE status = 'UNAPPLIED' AND provider_ref LIKE ?";
     List<String> unapplied = nodes.get(0).rows().run(sql, referencePattern());

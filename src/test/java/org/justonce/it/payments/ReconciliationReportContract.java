@@ -32,15 +32,15 @@ abstract class ReconciliationReportContract {
 
   private final String id = UUID.randomUUID().toString();
   private final List<String> orders = new ArrayList<>();
-  private final Site site;
+  private final Site app;
   private final Api shop;
   private final Api operator;
-  private int deliveries;
+  private int webhookCount;
 
-  ReconciliationReportContract(Site site) {
-    this.site = site;
-    this.shop = site.acme();
-    this.operator = site.as(Api.OPERATOR);
+  ReconciliationReportContract(Site app) {
+    this.app = app;
+    this.shop = app.acme();
+    this.operator = app.as(Api.OPERATOR);
   }
 
   /** Places an order of 100 minor units that allows partial payments. */
@@ -66,30 +66,30 @@ abstract class ReconciliationReportContract {
   }
 
   private void sendWebhook(String type, String field, Settlement payment) {
-    deliveries++;
+    webhookCount++;
     String event =
         payment
             .asCallback()
             .replace("payment.settled", type)
             .replace("\"orderId\"", field + "\"orderId\"");
-    site.webhooks()
+    app.webhooks()
         .as(payment.provider())
-        .deliver(id + "-" + deliveries, event)
+        .deliver(id + "-" + webhookCount, event)
         .send()
         .assertStatus(200);
   }
 
-  private void refund(String type, String reference, Settlement payment) {
+  private void reportRefund(String type, String reference, Settlement payment) {
     sendWebhook(type, "\"refundRef\":\"%s-%s\",".formatted(reference, id), payment);
   }
 
-  private void dispute(String type, String reference, Settlement payment) {
+  private void reportDispute(String type, String reference, Settlement payment) {
     sendWebhook(type, "\"disputeRef\":\"%s-%s\",".formatted(reference, id), payment);
   }
 
-  private void resolve(Settlement payment, String decision) {
+  private void resolveAsOperator(Settlement payment, String decision) {
     String paymentId =
-        site.rows()
+        app.rows()
             .run(
                 "SELECT id FROM payment WHERE provider_ref = ? AND provider = ?",
                 payment.providerRef(),
@@ -119,15 +119,15 @@ abstract class ReconciliationReportContract {
     makeProduct();
     String fullyPaidOrder = placeOrder();
     sendWebhook(payment(fullyPaidOrder, "whole", 100));
-    refund("payment.refunded", "re-1", payment(fullyPaidOrder, "whole", 30));
-    refund("payment.refund-failed", "re-2", payment(fullyPaidOrder, "whole", 11));
+    reportRefund("payment.refunded", "re-1", payment(fullyPaidOrder, "whole", 30));
+    reportRefund("payment.refund-failed", "re-2", payment(fullyPaidOrder, "whole", 11));
 
     String partlyPaidOrder = placeOrder();
     sendWebhook(payment(partlyPaidOrder, "same", 40));
     Settlement sameReference = payment(partlyPaidOrder, "same", 25).withProvider(OTHER_PROVIDER);
     sendWebhook(sameReference);
-    resolve(sameReference, Api.applyTo(partlyPaidOrder));
-    refund("payment.refunded", "re-3", sameReference.withAmount(5));
+    resolveAsOperator(sameReference, Api.applyTo(partlyPaidOrder));
+    reportRefund("payment.refunded", "re-3", sameReference.withAmount(5));
 
     String cancelledOrder = placeOrder();
     Settlement reappliedPart = payment(cancelledOrder, "moved", 50);
@@ -135,13 +135,13 @@ abstract class ReconciliationReportContract {
     sendWebhook(reappliedPart);
     sendWebhook(refundedPart);
     shop.cancel(cancelledOrder).send();
-    resolve(reappliedPart, Api.applyTo(placeOrder()));
-    resolve(refundedPart, Api.refund());
+    resolveAsOperator(reappliedPart, Api.applyTo(placeOrder()));
+    resolveAsOperator(refundedPart, Api.refund());
 
     String disputedOrder = placeOrder();
     sendWebhook(payment(disputedOrder, "disputed", 100));
-    dispute("payment.disputed", "dp-1", payment(disputedOrder, "disputed", 60));
-    dispute("payment.dispute-won", "dp-2", payment(disputedOrder, "disputed", 7));
+    reportDispute("payment.disputed", "dp-1", payment(disputedOrder, "disputed", 60));
+    reportDispute("payment.dispute-won", "dp-2", payment(disputedOrder, "disputed", 7));
     sendWebhook(payment("nothing", "stray", 70));
   }
 
@@ -203,7 +203,7 @@ abstract class ReconciliationReportContract {
         .sum();
   }
 
-  /** Sums the movements of all days, reading them in small pages. */
+  /** Sums the single payments, refunds and disputes of all days, reading them in small pages. */
   private Map<String, Long> movementSums() {
     Map<String, Long> sums = new TreeMap<>();
     for (String day :
@@ -288,7 +288,7 @@ abstract class ReconciliationReportContract {
     Settlement payment = Settlement.of("nothing").withReference("=1+1-" + id);
     sendWebhook(payment);
     String day =
-        site.rows()
+        app.rows()
             .run(
                 "SELECT CAST(recorded_at AS DATE) FROM payment WHERE provider_ref = ?",
                 "=1+1-" + id)

@@ -34,16 +34,16 @@ abstract class RefundsContract {
   private final String id = UUID.randomUUID().toString();
   private final String sku = TestArchive.sku(47);
   private final ProviderServer provider;
-  private final Site site;
+  private final Site app;
   private final List<Api> nodes;
   private final Api shop;
   private String order;
 
   RefundsContract(TestBed bed, Site... sites) {
     this.provider = bed.provider();
-    this.site = sites[0];
+    this.app = sites[0];
     this.nodes = List.of(sites).stream().map(Site::acme).toList();
-    this.shop = site.acme();
+    this.shop = app.acme();
   }
 
   @BeforeEach
@@ -85,11 +85,11 @@ abstract class RefundsContract {
   }
 
   /** Sends a webhook under a new delivery id, and returns its outcome. */
-  private String report(String type, String fields) {
+  private String sendWebhook(String type, String fields) {
     String event =
         "{\"type\":\"%s\",\"data\":{\"providerRef\":\"%s\",\"currency\":\"EUR\",%s}}"
             .formatted(type, id + order, fields);
-    return site.webhooks()
+    return app.webhooks()
         .as(PROVIDER)
         .deliver(UUID.randomUUID().toString(), event)
         .send()
@@ -113,13 +113,13 @@ abstract class RefundsContract {
         .isEqualTo(
             "{\"refundId\":\"%s\",\"orderId\":\"%s\",\"providerRef\":\"%s\",\"amountMinor\":30,\"currency\":\"EUR\",\"reason\":\"too small\"}"
                 .formatted(first.json().getString("id"), order, id + order));
-    assertThat(site.rows().events(order, "order.refunded")).isOne();
+    assertThat(app.rows().events(order, "order.refunded")).isOne();
     assertThat(shop.get(Api.ORDERS + "/" + order + "/history").send().text())
         .contains("\"type\":\"refund-requested\"", "\"type\":\"refunded\"");
     String webhookJson =
         "\"amountMinor\":30,\"refundRef\":\"" + firstRefund().getString("refundRef") + "\"";
-    assertThat(report("payment.refunded", webhookJson)).isEqualTo("NOTED");
-    assertThat(refundedMinor()).as("the provider tells what it has answered").isEqualTo(30);
+    assertThat(sendWebhook("payment.refunded", webhookJson)).isEqualTo("NOTED");
+    assertThat(refundedMinor()).as("the webhook does not count the refund again").isEqualTo(30);
   }
 
   @Test
@@ -148,7 +148,7 @@ abstract class RefundsContract {
         .containsOnly("201", "422 refund-too-high")
         .filteredOn("201"::equals)
         .hasSize(5);
-    await("all").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
+    await("a full refund").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
     assertThat(provider.refundedMinor(order)).isEqualTo(2 * Api.PRICE);
     assertThat(refund(shop, amountJson(1)).send().json().getString("detail"))
         .contains("At most 0 EUR");
@@ -156,17 +156,17 @@ abstract class RefundsContract {
 
   @Test
   void returnedUnitsAreRestockedOnce() {
-    long before = site.rows().pieces(sku);
+    long before = app.rows().pieces(sku);
     String body =
         "{\"amountMinor\":30,\"returnLines\":[{\"sku\":\"%s\",\"quantity\":1}]}".formatted(sku);
     refund(shop, body).key(id).send();
     refund(shop, body).key(id).send();
-    assertThat(site.rows().pieces(sku)).isEqualTo(before + 1);
+    assertThat(app.rows().pieces(sku)).isEqualTo(before + 1);
     assertThat(refund(shop, body.replace(":1}", ":2}")).send().summary())
         .isEqualTo("422 return-too-high");
     assertThat(refund(shop, body.replace(sku, "another")).send().summary())
         .isEqualTo("422 return-too-high");
-    assertThat(site.rows().pieces(sku)).isEqualTo(before + 1);
+    assertThat(app.rows().pieces(sku)).isEqualTo(before + 1);
     awaitFirstRefund("DONE");
   }
 
@@ -194,11 +194,11 @@ abstract class RefundsContract {
     awaitFirstRefund("FAILED");
     assertThat(firstRefund().getString("failure")).isEqualTo("http-422");
     assertThat(refundedMinor()).isZero();
-    assertThat(site.rows().events(order, "order.refund-failed")).isOne();
+    assertThat(app.rows().events(order, "order.refund-failed")).isOne();
     assertThat(refund(shop, amountJson(2 * Api.PRICE)).send().status())
-        .as("it is left")
+        .as("the amount can still be refunded")
         .isEqualTo(201);
-    await("the second").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
+    await("the second refund").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
   }
 
   @ParameterizedTest
@@ -207,13 +207,13 @@ abstract class RefundsContract {
     provider.respond(
         refundsOf(order), 201, "{\"id\":\"re-%s\",\"status\":\"pending\"}".formatted(id));
     refund(shop, amountJson(30)).send();
-    await("the answer").atMost(TIMEOUT).until(() -> !firstRefund().isNull("refundRef"));
+    await("the provider responds").atMost(TIMEOUT).until(() -> !firstRefund().isNull("refundRef"));
     assertThat(firstRefund().getString("status")).isEqualTo("PENDING");
     assertThat(firstRefund().getBoolean("needsOperator")).isFalse();
     assertThat(refund(shop, amountJson(2 * Api.PRICE)).send().summary())
-        .as("it counts")
+        .as("a pending refund reduces the refundable amount")
         .isEqualTo("422 refund-too-high");
-    assertThat(report(type, "\"amountMinor\":30,\"refundRef\":\"re-" + id + "\""))
+    assertThat(sendWebhook(type, "\"amountMinor\":30,\"refundRef\":\"re-" + id + "\""))
         .isEqualTo("NOTED");
     boolean hasSucceeded = type.equals("payment.refunded");
     assertThat(firstRefund().getString("status")).isEqualTo(hasSucceeded ? "DONE" : "FAILED");
@@ -231,10 +231,10 @@ abstract class RefundsContract {
     provider.respond(
         refundsOf(order), 200, "{\"id\":\"%s\",\"status\":\"done\"}".formatted(refundRef));
     refund(shop, amountJson(2 * Api.PRICE)).send();
-    await("an operator").atMost(TIMEOUT).until(() -> firstRefund().getBoolean("needsOperator"));
+    await("manual review").atMost(TIMEOUT).until(() -> firstRefund().getBoolean("needsOperator"));
     assertThat(refundedMinor()).isZero();
     assertThat(refund(shop, amountJson(1)).send().summary())
-        .as("the customer may have it")
+        .as("a refund with an unknown outcome reduces the refundable amount")
         .isEqualTo("422 refund-too-high");
   }
 
@@ -243,12 +243,12 @@ abstract class RefundsContract {
     provider.respond(
         refundsOf(order), 201, "{\"id\":\"re-%s\",\"status\":\"pending\"}".formatted(id));
     refund(shop, amountJson(30)).send();
-    await("the answer").atMost(TIMEOUT).until(() -> !firstRefund().isNull("refundRef"));
+    await("the provider responds").atMost(TIMEOUT).until(() -> !firstRefund().isNull("refundRef"));
     String webhookJson = "\"amountMinor\":%d,\"refundRef\":\"re-" + id + "\"";
-    assertThat(report("payment.refunded", webhookJson.formatted(20))).isEqualTo("IGNORED");
+    assertThat(sendWebhook("payment.refunded", webhookJson.formatted(20))).isEqualTo("IGNORED");
     assertThat(firstRefund().getString("status")).isEqualTo("PENDING");
-    assertThat(report("payment.refunded", webhookJson.formatted(30))).isEqualTo("NOTED");
-    assertThat(report("payment.refunded", webhookJson.formatted(40))).isEqualTo("IGNORED");
+    assertThat(sendWebhook("payment.refunded", webhookJson.formatted(30))).isEqualTo("NOTED");
+    assertThat(sendWebhook("payment.refunded", webhookJson.formatted(40))).isEqualTo("IGNORED");
     assertThat(refundedMinor()).isEqualTo(30);
   }
 
@@ -256,17 +256,17 @@ abstract class RefundsContract {
   void aWebhookThatOvertakesTheProvidersResponseEndsTheRefund() {
     provider.hold(refundsOf(order));
     String refund = refund(shop, amountJson(30)).send().json().getString("id");
-    await("the question")
+    await("the refund request reaches the provider")
         .atMost(TIMEOUT)
         .until(() -> provider.heldRequestCount(refundsOf(order)) == 1);
     String webhookJson =
         "\"amountMinor\":30,\"refundRef\":\"re-%s\",\"refundId\":\"%s\"".formatted(id, refund);
-    assertThat(report("payment.refunded", webhookJson)).isEqualTo("NOTED");
+    assertThat(sendWebhook("payment.refunded", webhookJson)).isEqualTo("NOTED");
     assertThat(firstRefund().getString("status")).isEqualTo("DONE");
     provider.release(refundsOf(order));
     assertThat(refundedMinor()).isEqualTo(30);
     assertThat(refund(shop, amountJson(2 * Api.PRICE - 30)).send().status()).isEqualTo(201);
-    await("the rest").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
+    await("a full refund").atMost(TIMEOUT).until(() -> refundedMinor() == 2 * Api.PRICE);
   }
 
   /** The provider has no API, so somebody makes the refund by hand. */
@@ -274,16 +274,16 @@ abstract class RefundsContract {
   void anOperatorCompletesAManualRefund() {
     order = orderPaidBy("by-transfer");
     String refund = refund(shop, amountJson(30)).send().json().getString("id");
-    await("an operator").atMost(TIMEOUT).until(() -> firstRefund().getBoolean("needsOperator"));
-    Api operator = site.as(Api.OPERATOR);
+    await("manual review").atMost(TIMEOUT).until(() -> firstRefund().getBoolean("needsOperator"));
+    Api operator = app.as(Api.OPERATOR);
     String path = "/api/v1/admin/refunds/" + refund + "/resolution";
     String doneBody = "{\"outcome\":\"done\",\"note\":\"transferred\"}";
     assertThat(operator.post(path, doneBody).send().json().getString("status")).isEqualTo("DONE");
-    assertThat(operator.post(path, doneBody).send().status()).as("again").isEqualTo(200);
+    assertThat(operator.post(path, doneBody).send().status()).as("the retry").isEqualTo(200);
     assertThat(operator.post(path, doneBody.replace("done", "failed")).send().summary())
         .isEqualTo("409 refund-state-conflict");
     assertThat(refundedMinor()).isEqualTo(30);
-    assertThat(site.rows().events(order, "order.refunded")).isOne();
+    assertThat(app.rows().events(order, "order.refunded")).isOne();
   }
 
   @Test
@@ -292,11 +292,11 @@ abstract class RefundsContract {
     for (int i = 0; i < 2; i++) {
       String refund = refund(shop, amountJson(30)).send().json().getString("id");
       String manualRefundsSql = "SELECT id FROM refund WHERE due_at IS NULL AND order_id = ?";
-      await("an operator")
+      await("manual review")
           .atMost(TIMEOUT)
-          .until(() -> site.rows().run(manualRefundsSql, order).contains(refund));
+          .until(() -> app.rows().run(manualRefundsSql, order).contains(refund));
       Answer resolution =
-          site.as(Api.OPERATOR)
+          app.as(Api.OPERATOR)
               .post(
                   "/api/v1/admin/refunds/" + refund + "/resolution",
                   "{\"outcome\":\"done\",\"note\":\"transferred\"}")
@@ -309,17 +309,17 @@ abstract class RefundsContract {
   @Test
   void anOperatorCannotGiveTwoRefundsTheSameProviderReference() {
     order = orderPaidBy("by-transfer");
-    Api operator = site.as(Api.OPERATOR);
+    Api operator = app.as(Api.OPERATOR);
     String doneBody =
         "{\"outcome\":\"done\",\"refundRef\":\"re-%s\",\"note\":\"sent\"}".formatted(id);
     List<String> outcomes = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
       String refund = refund(shop, amountJson(30)).send().json().getString("id");
-      await("an operator")
+      await("manual review")
           .atMost(TIMEOUT)
           .until(
               () ->
-                  site.rows()
+                  app.rows()
                       .run("SELECT id FROM refund WHERE due_at IS NULL AND order_id = ?", order)
                       .contains(refund));
       outcomes.add(
@@ -344,7 +344,7 @@ abstract class RefundsContract {
       boolean isWebhookFirst, boolean hasRefundRef) {
     order = orderPaidBy("acme-pay");
     String refund = refund(shop, amountJson(30)).send().json().getString("id");
-    await("an operator").atMost(TIMEOUT).until(() -> firstRefund().getBoolean("needsOperator"));
+    await("manual review").atMost(TIMEOUT).until(() -> firstRefund().getBoolean("needsOperator"));
     String refundRef = "re-" + id;
     String webhookJson =
         "{\"type\":\"payment.refunded\",\"data\":{\"providerRef\":\"%s\",\"currency\":\"EUR\",\"amountMinor\":30,\"refundRef\":\"%s\"}}"
@@ -352,22 +352,22 @@ abstract class RefundsContract {
     String doneBody =
         "{\"outcome\":\"done\",%s\"note\":\"sent there\"}"
             .formatted(hasRefundRef ? "\"refundRef\":\"" + refundRef + "\"," : "");
-    Call webhook = site.webhooks().as("acme-pay").deliver(id, webhookJson);
+    Call webhook = app.webhooks().as("acme-pay").deliver(id, webhookJson);
     Call decision =
-        site.as(Api.OPERATOR).post("/api/v1/admin/refunds/" + refund + "/resolution", doneBody);
+        app.as(Api.OPERATOR).post("/api/v1/admin/refunds/" + refund + "/resolution", doneBody);
     assertThat(List.of(isWebhookFirst ? webhook : decision, isWebhookFirst ? decision : webhook))
         .extracting(call -> call.send().status())
         .containsOnly(200);
     assertThat(firstRefund().getString("status")).isEqualTo("DONE");
     assertThat(firstRefund().getString("refundRef")).isEqualTo(refundRef);
     assertThat(refundedMinor()).isEqualTo(30);
-    assertThat(site.rows().events(order, "order.refunded")).isOne();
+    assertThat(app.rows().events(order, "order.refunded")).isOne();
     assertThat(refund(shop, amountJson(2 * Api.PRICE - 30)).send().status()).isEqualTo(201);
   }
 
   @Test
   void onlyAPaidOrderOfTheCallerCanBeRefunded() {
-    assertThat(refund(site.globex(), amountJson(1)).send().summary())
+    assertThat(refund(app.globex(), amountJson(1)).send().summary())
         .isEqualTo("404 order-not-found");
     order = shop.newOrder();
     assertThat(refund(shop, amountJson(1)).send().summary()).isEqualTo("409 order-state-conflict");
@@ -376,7 +376,7 @@ abstract class RefundsContract {
 
   @Test
   void anOperatorsRefundNeedsAReason() {
-    Api operator = site.as(Api.OPERATOR);
+    Api operator = app.as(Api.OPERATOR);
     String path = Api.ADMIN_ORDERS + "/" + order + REFUNDS;
     assertThat(operator.post(path, amountJson(30)).send().summary())
         .isEqualTo("422 validation-failed");

@@ -62,7 +62,7 @@ final class StockScenario extends RandomScenario {
     } else if (choice < 88) {
       resolveUnapplied(random, actionId, Api.applyTo(pick(random, orders).id()));
     } else if (choice < 93) {
-      moveStockTwice(random, actionId);
+      sendOneMovementUnderTwoKeys(random, actionId);
     } else {
       String expire = "UPDATE customer_order SET expires_at = created_at WHERE id = ?";
       nodes.get(0).rows().run(expire, pick(random, orders).id());
@@ -126,8 +126,7 @@ final class StockScenario extends RandomScenario {
                     .isIn(expected));
   }
 
-  /** Sends one stock movement under two keys. */
-  private void moveStockTwice(Random random, String reference) {
+  private void sendOneMovementUnderTwoKeys(Random random, String reference) {
     String sku = pick(random, skus);
     long quantity = random.nextBoolean() ? 3 : -2;
     for (int i = 0; i < 2; i++) {

@@ -41,23 +41,23 @@ import org.justonce.stripe.StripeApi;
 @Tag("proof")
 class StripeIT {
 
-  private static final String APPLIED = "{\"outcome\":\"APPLIED\",\"reason\":null}";
-  private static final String NOTED = "{\"outcome\":\"NOTED\",\"reason\":null}";
+  private static final String ORDER_PAID = "{\"outcome\":\"APPLIED\",\"reason\":null}";
+  private static final String RECORDED = "{\"outcome\":\"NOTED\",\"reason\":null}";
 
   private final StripeServer stripe = new StripeServer();
-  private final Site site;
+  private final Site app;
   private final Api shop;
 
   StripeIT(TestBed bed) {
-    site =
+    app =
         Site.onDerby(
             bed.start(stripe.applyTo(ServerSetup.derby("stripe", bed.testArchive()), "PT24H")));
-    shop = site.acme();
+    shop = app.acme();
   }
 
   @AfterAll
   void stopServers() {
-    site.server().close();
+    app.server().close();
     stripe.close();
   }
 
@@ -87,7 +87,7 @@ class StripeIT {
 
   private String deliver(String event) {
     String time = String.valueOf(Instant.now().getEpochSecond());
-    return site.as(null)
+    return app.as(null)
         .post("/api/v1/webhooks/stripe", event)
         .header("Stripe-Signature", "t=" + time + ",v1=" + sign(time + "." + event))
         .send()
@@ -110,7 +110,7 @@ class StripeIT {
   /** Pays the order at Stripe, delivers the webhook, and returns the payment intent. */
   private JsonObject pay(String order) {
     JsonObject intent = stripe.pay(openSession(order));
-    assertThat(deliver(event("payment_intent.succeeded", intent))).isEqualTo(APPLIED);
+    assertThat(deliver(event("payment_intent.succeeded", intent))).isEqualTo(ORDER_PAID);
     return intent;
   }
 
@@ -161,7 +161,7 @@ class StripeIT {
   }
 
   @Test
-  void anOrderIsPaidOnceThoughItsEventComesInSeveralVersions() {
+  void anOrderIsPaidOnceThoughStripeResendsItsEventWithAChangedBody() {
     String order = shop.newOrder();
     String session = openSession(order);
     assertThat(stripe.api.lastForm())
@@ -174,13 +174,13 @@ class StripeIT {
     String event = event("payment_intent.succeeded", intent);
     assertThat(deliver(event("charge.succeeded", intent)))
         .isEqualTo("{\"outcome\":\"IGNORED\",\"reason\":\"nothing-new\"}");
-    assertThat(deliver(event)).isEqualTo(APPLIED);
+    assertThat(deliver(event)).isEqualTo(ORDER_PAID);
     assertThat(deliver(event.replace("\"pending_webhooks\":2", "\"pending_webhooks\":1")))
         .contains("DUPLICATE_DELIVERY");
     assertThat(balance(order)).isEqualTo("PAID refunded 0 disputed 0");
-    assertThat(site.rows().run("SELECT provider_ref FROM payment WHERE order_id = ?", order))
+    assertThat(app.rows().run("SELECT provider_ref FROM payment WHERE order_id = ?", order))
         .containsExactly(intent.getString("id"));
-    assertThat(site.rows().run("SELECT type FROM provider_event WHERE provider = ?", "stripe"))
+    assertThat(app.rows().run("SELECT type FROM provider_event WHERE provider = ?", "stripe"))
         .doesNotContain("charge.succeeded");
   }
 
@@ -215,7 +215,7 @@ class StripeIT {
     assertThat(deliver(event("payment_intent.succeeded", intent)))
         .isEqualTo("{\"outcome\":\"UNAPPLIED\",\"reason\":\"other-application\"}");
     assertThat(
-            site.rows()
+            app.rows()
                 .run(
                     "SELECT amount_minor FROM payment WHERE provider_ref = ?",
                     intent.getString("id")))
@@ -227,7 +227,7 @@ class StripeIT {
     String order = shop.newOrder();
     String session = openSession(order);
     assertThat(deliver(event("checkout.session.expired", stripe.ledger.get(session))))
-        .isEqualTo(NOTED);
+        .isEqualTo(RECORDED);
     assertThat(openSession(order)).isNotEqualTo(session);
   }
 
@@ -256,7 +256,7 @@ class StripeIT {
     stripe.api.failNext(fault);
     assertThat(requestPayment(order).summary()).isEqualTo("502 provider-failed");
     JsonObject intent = stripe.pay(openSession(order));
-    assertThat(deliver(event("payment_intent.succeeded", intent))).isEqualTo(APPLIED);
+    assertThat(deliver(event("payment_intent.succeeded", intent))).isEqualTo(ORDER_PAID);
   }
 
   /** No customer got the session's URL, so no operator needs to know. */
@@ -267,8 +267,8 @@ class StripeIT {
     requestPayment(order);
     String second = openSession(order);
     JsonObject abandonedSession = stripe.sessions(order).get(0);
-    assertThat(deliver(event("checkout.session.expired", abandonedSession))).isEqualTo(NOTED);
-    assertThat(openSession(order)).as("the second one stays").isEqualTo(second);
+    assertThat(deliver(event("checkout.session.expired", abandonedSession))).isEqualTo(RECORDED);
+    assertThat(openSession(order)).as("the second session is still in use").isEqualTo(second);
   }
 
   @Test
@@ -280,8 +280,8 @@ class StripeIT {
     assertThat(stripe.ledger.refunds(intent)).hasSize(1);
     JsonObject stripeRefund = stripe.ledger.refunds(intent).get(0);
     assertThat(stripeRefund.getJsonObject("metadata").getString("refundId")).isEqualTo(id);
-    assertThat(deliver(event("refund.created", stripeRefund))).isEqualTo(NOTED);
-    assertThat(deliver(event("charge.refund.updated", stripeRefund))).isEqualTo(NOTED);
+    assertThat(deliver(event("refund.created", stripeRefund))).isEqualTo(RECORDED);
+    assertThat(deliver(event("charge.refund.updated", stripeRefund))).isEqualTo(RECORDED);
     assertThat(balance(order)).isEqualTo("PAID refunded 30 disputed 0");
   }
 
@@ -321,8 +321,8 @@ class StripeIT {
             .add("metadata", intent.get("metadata"))
             .add("status", "succeeded")
             .build();
-    assertThat(deliver(event("refund.created", refund))).isEqualTo(NOTED);
-    assertThat(deliver(event("payment_intent.succeeded", intent))).isEqualTo(APPLIED);
+    assertThat(deliver(event("refund.created", refund))).isEqualTo(RECORDED);
+    assertThat(deliver(event("payment_intent.succeeded", intent))).isEqualTo(ORDER_PAID);
     assertThat(balance(order)).isEqualTo("PAID refunded 20 disputed 0");
   }
 
@@ -331,16 +331,16 @@ class StripeIT {
     String order = shop.newOrder();
     JsonObject intent = pay(order);
     assertThat(deliver(event("charge.dispute.created", dispute(intent, "needs_response"))))
-        .isEqualTo(NOTED);
+        .isEqualTo(RECORDED);
     assertThat(balance(order)).isEqualTo("PAID refunded 0 disputed " + Api.PRICE);
-    assertThat(deliver(event("charge.dispute.closed", dispute(intent, "won")))).isEqualTo(NOTED);
+    assertThat(deliver(event("charge.dispute.closed", dispute(intent, "won")))).isEqualTo(RECORDED);
     assertThat(balance(order)).isEqualTo("PAID refunded 0 disputed 0");
   }
 
   private String orderIn(String currency, long priceMinor) {
     String sku = currency + "-" + UUID.randomUUID();
     String product = "/api/v1/products/" + sku;
-    Api operator = site.as(Api.OPERATOR);
+    Api operator = app.as(Api.OPERATOR);
     String body =
         "{\"name\":\"Tea\",\"currency\":\"%s\",\"priceMinor\":%d}".formatted(currency, priceMinor);
     operator
@@ -371,7 +371,7 @@ class StripeIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"cs_test_1", "ch_1"})
-  void anOperatorMustNameThePaymentIntent(String reference) {
+  void aManuallyRecordedPaymentNeedsAPaymentIntentId(String reference) {
     String order = shop.newOrder();
     String body =
         """
@@ -379,7 +379,7 @@ class StripeIT {
             .formatted(reference, Api.PRICE);
 
     Answer response =
-        site.as(Api.OPERATOR).post("/api/v1/admin/orders/" + order + "/payments", body).send();
+        app.as(Api.OPERATOR).post("/api/v1/admin/orders/" + order + "/payments", body).send();
 
     assertThat(response.summary()).isEqualTo("422 validation-failed");
     assertThat(response.text()).contains("begins with pi_");
@@ -387,14 +387,14 @@ class StripeIT {
   }
 
   @Test
-  void anUnappliedPaymentIsRefundedOnce() {
+  void aPaymentThatNoOrderAcceptedIsRefundedOnce() {
     String order = shop.newOrder();
     String intent = stripe.ledger.payAnotherApplication(70, Map.of("orderId", order));
     deliver(event("payment_intent.succeeded", stripe.ledger.get(intent)));
     String payment =
         "/api/v1/admin/payments/"
-            + site.rows().run("SELECT id FROM payment WHERE provider_ref = ?", intent).get(0);
-    Api operator = site.as(Api.OPERATOR);
+            + app.rows().run("SELECT id FROM payment WHERE provider_ref = ?", intent).get(0);
+    Api operator = app.as(Api.OPERATOR);
 
     for (int status : List.of(201, 200)) {
       assertThat(operator.post(payment + "/refunds", "{\"reason\":\"too little\"}").send().status())

@@ -21,9 +21,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A stub of a service behind the gateway, at {@code /api}. It records each request, and follows the
- * instruction in the header {@code X-Do}. Its login check {@code /me} accepts tokens of the form
- * {@code <user>.<anything>}.
+ * A stub of a service at {@code /api} behind the gateway, Justonce's idempotent reverse proxy. It
+ * records each request, and responds as the header {@code X-Do} says (default: "status 201"). Its
+ * login check {@code /me} takes tokens of the form {@code <user>.<anything>}.
  */
 public final class BackendStub implements AutoCloseable {
 
@@ -40,8 +40,8 @@ public final class BackendStub implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
   private final Queue<Request> loginChecks = new ConcurrentLinkedQueue<>();
-  private final AtomicInteger bookingCounter = new AtomicInteger();
-  private final Map<String, CompletableFuture<Void>> gates = new ConcurrentHashMap<>();
+  private final AtomicInteger requestCounter = new AtomicInteger();
+  private final Map<String, CompletableFuture<Void>> releaseSignals = new ConcurrentHashMap<>();
 
   public BackendStub() {
     server =
@@ -73,11 +73,11 @@ public final class BackendStub implements AutoCloseable {
 
   /** Releases the requests that are held by an instruction such as {@code wait <id>}. */
   public void release(String id) {
-    gate(id).complete(null);
+    releaseSignal(id).complete(null);
   }
 
-  private CompletableFuture<Void> gate(String id) {
-    return gates.computeIfAbsent(id, any -> new CompletableFuture<>());
+  private CompletableFuture<Void> releaseSignal(String id) {
+    return releaseSignals.computeIfAbsent(id, any -> new CompletableFuture<>());
   }
 
   private static Request read(HttpExchange exchange) throws IOException {
@@ -93,7 +93,7 @@ public final class BackendStub implements AutoCloseable {
     requests.add(request);
     String[] instruction =
         Objects.requireNonNullElse(request.header("X-Do"), "status 201").split(" ", 2);
-    int number = bookingCounter.incrementAndGet();
+    int number = requestCounter.incrementAndGet();
     Headers headers = exchange.getResponseHeaders();
     headers.add("Content-Type", "application/x-booking");
     headers.add("Location", url("/api/bookings/" + number));
@@ -107,7 +107,7 @@ public final class BackendStub implements AutoCloseable {
     byte[] body = {(byte) 0xff, 0, (byte) number, (byte) (number >> 8)};
     switch (instruction[0]) {
       case "wait" -> {
-        gate(instruction[1]).join();
+        releaseSignal(instruction[1]).join();
         respond(exchange, 201, body);
       }
       case "stream" -> {
@@ -130,7 +130,7 @@ public final class BackendStub implements AutoCloseable {
         exchange.sendResponseHeaders(200, instruction[0].endsWith("sized") ? 2L * first.length : 0);
         exchange.getResponseBody().write(isLate ? new byte[0] : first);
         exchange.getResponseBody().flush();
-        gate(instruction[1]).join();
+        releaseSignal(instruction[1]).join();
         if (instruction[0].startsWith("broken")) {
           throw new IOException("closes the connection");
         }
@@ -176,7 +176,7 @@ public final class BackendStub implements AutoCloseable {
 
   @Override
   public void close() {
-    gates.keySet().forEach(this::release);
+    releaseSignals.keySet().forEach(this::release);
     server.stop(0);
     threads.shutdownNow();
   }

@@ -29,7 +29,7 @@ public final class BrokerPair implements AutoCloseable {
 
   /** Starts a pair with a shared store, applying the change to the documented broker.xml. */
   public BrokerPair(UnaryOperator<String> change) throws IOException {
-    this(true, role -> change.apply(configuration(sharedStore(role))));
+    this(true, role -> change.apply(configuration(sharedStorePolicy(role))));
   }
 
   private BrokerPair(boolean sharesStore, UnaryOperator<String> configuration) throws IOException {
@@ -55,25 +55,25 @@ public final class BrokerPair implements AutoCloseable {
 
   /** The documented {@code broker.xml} of one broker of a pair, with this {@code ha-policy}. */
   public static String configuration(String policy) {
-    String pair = example("broker-pair.xml");
-    return example("broker.xml")
+    String pair = readExample("broker-pair.xml");
+    return readExample("broker.xml")
         .replace("</core>", policy + pair.substring(pair.indexOf("<connectors>")));
   }
 
-  private static String sharedStore(String role) {
-    String pair = example("broker-pair.xml");
+  private static String sharedStorePolicy(String role) {
+    String pair = readExample("broker-pair.xml");
     return pair.substring(pair.indexOf("<ha-policy>"), pair.indexOf("<connectors>"))
         .replace("primary>", role + ">");
   }
 
   static String replication(String role) {
-    String both = example("broker-replication.xml");
+    String both = readExample("broker-replication.xml");
     return both.substring(both.indexOf("<ha-policy"))
         .replaceAll(
             "(?s)<(%s)>.*</\\1>".formatted(role.equals("primary") ? "backup" : "primary"), "");
   }
 
-  private static String example(String name) {
+  private static String readExample(String name) {
     return UncheckedIo.get(
         () -> Files.readString(BrokerProcess.CONFIGURATION.resolveSibling(name)));
   }
@@ -108,7 +108,6 @@ public final class BrokerPair implements AutoCloseable {
         "-Dpair.password=" + ServerSetup.BROKER_PASSWORD);
   }
 
-  /** Returns the setup with this pair as its broker. */
   public ServerSetup applyTo(ServerSetup setup) {
     return setup
         .withBroker("remote")
@@ -139,7 +138,7 @@ public final class BrokerPair implements AutoCloseable {
   /** Resumes a frozen primary, waits until it shuts itself down, and then fails back to it. */
   public void thawAndFailBack() {
     primary.resume();
-    await("a primary that stops itself").until(primary::hasShutDown);
+    await("the primary has shut itself down").until(primary::hasShutDown);
     failBack();
   }
 
@@ -158,7 +157,7 @@ public final class BrokerPair implements AutoCloseable {
 
   private void awaitReplica() {
     if (!sharesStore) {
-      await("a replica")
+      await("the backup is in sync")
           .atMost(TAKEOVER_TIMEOUT)
           .until(() -> backup.log().contains(BACKUP_READY_LOG_CODE));
     }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.broker.EmbeddedBrokerMain;
 
-/** A stand-alone broker in its own process, configured by the manual's {@code broker.xml}. */
+/** A JMS broker in its own process, by default Artemis with the manual's {@code broker.xml}. */
 public final class BrokerProcess implements AutoCloseable {
 
   static final Path CONFIGURATION = Path.of("src/docs/examples/broker.xml").toAbsolutePath();

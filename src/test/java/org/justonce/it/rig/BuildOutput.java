@@ -13,7 +13,6 @@ public final class BuildOutput {
 
   private BuildOutput() {}
 
-  /** The installation of Open Liberty. */
   public static Path liberty() {
     return existing(FOLDER.resolve("liberty/wlp"));
   }
@@ -31,7 +30,7 @@ public final class BuildOutput {
     return jar;
   }
 
-  /** The SDK jar, which has the idempotency and messaging layers. */
+  /** The jar with the idempotency and messaging classes, for use in other applications. */
   public static Path sdkJar() {
     return existing(FOLDER.resolve("justonce-sdk.jar"));
   }
@@ -61,7 +60,6 @@ public final class BuildOutput {
     return folder;
   }
 
-  /** The distribution of Artemis. */
   static Path artemis() {
     return onlyEntryOf("artemis");
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Closes the fail-fast switch of the shared database during a test, which stops orders.
+ * Closes the fail-fast switch, a flag in the shared database. While it is closed, orders fail.
  *
  * <p>Each node polls the switch, so both closing and opening wait for all nodes. Otherwise a slow
  * node could see the closed switch only after the next test has begun.
@@ -16,32 +16,32 @@ public final class FailFastFixture {
 
   /** Closes the switch on all shared nodes, runs the check, and opens the switch again. */
   public static void whileClosed(TestBed bed, Runnable check) {
-    set(bed, "closed");
+    setMode(bed, "closed");
     try {
       awaitClosed(bed);
       check.run();
     } finally {
-      set(bed, "automatic");
+      setMode(bed, "automatic");
       awaitOpen(bed);
     }
   }
 
   public static void awaitClosed(TestBed bed) {
-    awaitAll(bed, 1);
+    awaitClosedGaugeOnAllNodes(bed, 1);
   }
 
   public static void awaitOpen(TestBed bed) {
-    awaitAll(bed, 0);
+    awaitClosedGaugeOnAllNodes(bed, 0);
   }
 
-  private static void awaitAll(TestBed bed, int closed) {
+  private static void awaitClosedGaugeOnAllNodes(TestBed bed, int gauge) {
     for (Site node : bed.startedNodes()) {
       await()
-          .until(() -> Metrics.of(node).value("justonce_fail_fast_closed{cause=manual}") == closed);
+          .until(() -> Metrics.of(node).value("justonce_fail_fast_closed{cause=manual}") == gauge);
     }
   }
 
-  private static void set(TestBed bed, String mode) {
+  private static void setMode(TestBed bed, String mode) {
     byte[] setting = "{\"mode\":\"%s\",\"reason\":\"a test\"}".formatted(mode).getBytes(UTF_8);
     Call call = bed.onPostgres().as(Api.OPERATOR).call("PUT", Api.ADMIN + "/fail-fast", setting);
     assertThat(call.header("Content-Type", "application/json").send().status()).isEqualTo(200);

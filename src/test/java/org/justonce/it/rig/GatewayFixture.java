@@ -2,13 +2,13 @@ package org.justonce.it.rig;
 
 import java.util.List;
 
-/** The fixture that gateway tests share: a server with gateway routes, and its backend stub. */
+/** A server that acts as a gateway (an idempotent reverse proxy), and the stub behind it. */
 public record GatewayFixture(Site site, BackendStub service) {
 
   public static final String ACME_KEY = "key-of-acme-for-the-gateway";
   public static final String GLOBEX_KEY = "key-of-globex-for-the-gateway";
   public static final String ROUTE_SECRET = "secret-of-the-route";
-  public static final int MAX_BYTES = 100_000;
+  public static final int MAX_BYTES = 100_000; // Limits both request and response bodies.
 
   /**
    * Starts the fixture. The route {@code shop} has the defaults and a secret; {@code once} delivers

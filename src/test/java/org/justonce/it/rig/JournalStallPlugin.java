@@ -19,7 +19,6 @@ import org.justonce.messaging.StalledJournal;
  */
 public final class JournalStallPlugin implements ActiveMQServerMessagePlugin {
 
-  /** The name of the control file in the broker's folder. */
   static final String FILE = "stall";
 
   private final Path file;

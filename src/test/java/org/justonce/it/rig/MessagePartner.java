@@ -31,9 +31,9 @@ public final class MessagePartner implements AutoCloseable {
   }
 
   /** Connects to the server's embedded broker, with a temporary reply queue. */
-  public static MessagePartner of(Site site) {
+  public static MessagePartner of(Site app) {
     ActiveMQConnectionFactory factory =
-        new ActiveMQConnectionFactory(site.server().setup().brokerUrl());
+        new ActiveMQConnectionFactory(app.server().setup().brokerUrl());
     JMSContext context =
         factory.createContext(ServerSetup.BROKER_USER, ServerSetup.BROKER_PASSWORD);
     return new MessagePartner(factory, context, context.createTemporaryQueue());
@@ -74,10 +74,9 @@ public final class MessagePartner implements AutoCloseable {
         .send(context.createQueue(queue), body);
   }
 
-  /** Waits for the next reply. */
   public Reply receive() {
     Message message = consumer.receive(REPLY_TIMEOUT.toMillis());
-    assertThat(message).as("an answer").isNotNull();
+    assertThat(message).as("a reply").isNotNull();
     try {
       return new Reply(
           message.getIntProperty("status"),
@@ -88,7 +87,6 @@ public final class MessagePartner implements AutoCloseable {
     }
   }
 
-  /** Sends a request and waits for its reply. */
   public Reply request(String queue, String messageId, String body) {
     send(queue, messageId, body);
     Reply reply = receive();

@@ -14,18 +14,17 @@ public record OpenApiDocument(JsonObject json) {
 
   private static final String SCHEMAS = "#/components/schemas/";
 
-  /** The fields of a path item that are operations. */
-  private static final Set<String> VERBS =
+  private static final Set<String> HTTP_METHODS =
       Set.of("get", "post", "put", "delete", "patch", "head", "options", "trace");
 
-  public static OpenApiDocument of(Site site) {
-    return new OpenApiDocument(site.as(null).get("/openapi?format=JSON").send().json());
+  public static OpenApiDocument of(Site app) {
+    return new OpenApiDocument(app.as(null).get("/openapi?format=JSON").send().json());
   }
 
   public List<JsonObject> operations() {
     return json.getJsonObject("paths").values().stream()
         .flatMap(path -> path.asJsonObject().entrySet().stream())
-        .filter(field -> VERBS.contains(field.getKey()))
+        .filter(field -> HTTP_METHODS.contains(field.getKey()))
         .map(field -> field.getValue().asJsonObject())
         .toList();
   }

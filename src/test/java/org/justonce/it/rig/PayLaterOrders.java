@@ -7,7 +7,7 @@ import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Creates orders of 100.00 EUR that are paid later: invoices, and orders with a card hold. */
+/** Creates orders of 100.00 EUR that are paid later: by invoice, or by a card authorization. */
 public record PayLaterOrders(Site site, Api shop) {
 
   /** Places an order for a non-stock item with these extra JSON fields, and returns its id. */
@@ -22,7 +22,7 @@ public record PayLaterOrders(Site site, Api shop) {
     return place("\"dueAt\":\"2020-01-01T00:00:00Z\"");
   }
 
-  /** Places an order with a one-hour card hold. Returns its id, also the hold's providerRef. */
+  /** Returns the id of a new order authorized for an hour. The id is also its providerRef. */
   public String placeAuthorizedOrder() {
     String order = place("\"capture\":\"manual\"");
     String event =

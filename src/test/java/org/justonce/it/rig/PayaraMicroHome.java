@@ -28,7 +28,6 @@ public final class PayaraMicroHome implements ServerHome {
   private final Path root;
   private final List<String> command = new ArrayList<>();
 
-  /** Creates a fresh server folder. */
   public PayaraMicroHome(ServerSetup setup) throws IOException {
     root = ServerFolder.ofTests().resolve(setup.name());
     ServerFolder.delete(root);

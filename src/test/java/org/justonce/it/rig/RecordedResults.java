@@ -23,7 +23,7 @@ import org.justonce.platform.Sha256;
  * {@code corrections/<program>.txt}, below a comment that gives the reason.
  *
  * @param folder the parent of the release folders
- * @param release the name of the release's folder, such as {@code schema-39}
+ * @param release the release's folder, named for its database schema, such as {@code schema-39}
  */
 public record RecordedResults(Path folder, String release, String program) {
 

@@ -12,7 +12,7 @@ class RunCostsTest {
   private final RunCosts costs = new RunCosts(2);
 
   @Test
-  void theStartAboveTheBudgetFailsAndNamesWhoStartedServers() {
+  void aServerStartAboveTheLimitFailsAndListsTheStartsByClass() {
     costs.recordStart("OneIT");
     costs.recordStart("OneIT");
 

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Stalls a stand-alone broker's disk from the next event or reply until this object is closed. */
+/** Blocks a broker's disk writes from Justonce's next event or reply message until closed. */
 public final class StalledBroker implements AutoCloseable {
 
   private final Path controlFile;

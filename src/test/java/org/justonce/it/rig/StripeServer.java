@@ -13,7 +13,7 @@ import java.util.List;
 import org.justonce.stripe.StripeApi;
 import org.justonce.stripe.StripeLedger;
 
-/** Serves the stand-in for Stripe on a loopback port, with the real clock. */
+/** Serves a fake Stripe API on loopback. The {@link #ledger} holds the fake account's objects. */
 public final class StripeServer implements AutoCloseable {
 
   public static final String WEBHOOK_SECRET = "whsec_of-the-tests";
@@ -67,7 +67,7 @@ public final class StripeServer implements AutoCloseable {
       if (response.isReplay()) {
         exchange.getResponseHeaders().set("Idempotent-Replayed", "true");
       }
-      if (response.status() != 0) {
+      if (response.status() != 0) { // Status 0 simulates a broken connection.
         exchange.sendResponseHeaders(response.status(), 0);
         exchange.getResponseBody().write(response.body().getBytes(UTF_8));
       }

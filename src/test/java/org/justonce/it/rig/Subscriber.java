@@ -15,10 +15,10 @@ public final class Subscriber implements AutoCloseable {
   public final String tenant = "shop-" + UUID.randomUUID();
   public final Api api;
 
-  public Subscriber(Site site) {
+  public Subscriber(Site app) {
     String apiKey = UUID.randomUUID().toString();
-    ApiKeys.add(site.rows(), apiKey, tenant, "orders,payments");
-    api = site.as(apiKey);
+    ApiKeys.add(app.rows(), apiKey, tenant, "orders,payments");
+    api = app.as(apiKey);
   }
 
   public Call endpointRequest(String url) {

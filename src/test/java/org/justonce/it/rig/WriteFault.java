@@ -11,7 +11,6 @@ public record WriteFault(Rows rows) implements AutoCloseable {
     return forPayment(rows, providerRef, "53100");
   }
 
-  /** Fails the writes of one payment with the given SQLState. */
   public static WriteFault forPayment(Rows rows, String providerRef, String sqlState) {
     return forRows(rows, "payment", "NEW.provider_ref = '" + providerRef + "'", sqlState);
   }

@@ -109,7 +109,7 @@ class MigrateIT {
   }
 
   @Test
-  void aUserWithoutDdlRightsIsToldWhatToRun(TestBed bed) throws IOException {
+  void withoutDdlRightsTheErrorNamesTheRequiredGrant(TestBed bed) throws IOException {
     PostgresDatabase database = bed.postgres().create("not_ours");
     database.rows().run("ALTER DATABASE not_ours OWNER TO postgres");
 

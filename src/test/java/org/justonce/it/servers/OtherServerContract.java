@@ -50,7 +50,6 @@ abstract class OtherServerContract extends ProofsOnPostgres {
 
   private record SiteAndBroker(Site site, BrokerProcess broker) {}
 
-  /** Starts a broker, and a server with the unmodified shipped WAR. */
   private static SiteAndBroker start(TestBed bed, ServerKind kind) {
     String name = kind.name().toLowerCase(Locale.ROOT);
     PostgresDatabase database = bed.postgres().create(name);
@@ -278,8 +277,8 @@ abstract class OtherServerContract extends ProofsOnPostgres {
       queue.send(order, Settlement.of(order).asEvent());
     }
 
-    await("the payment").until(() -> site.acme().statusOf(order).equals("PAID"));
-    await("its event")
+    await("the order is paid").until(() -> site.acme().statusOf(order).equals("PAID"));
+    await("the order.paid event arrives")
         .until(() -> events.takeByOrder().getOrDefault(order, List.of()).contains("2 order.paid"));
   }
 }

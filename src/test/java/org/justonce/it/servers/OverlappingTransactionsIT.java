@@ -9,7 +9,7 @@ import org.justonce.it.rig.TestBed;
 
 /**
  * Tests that overlapping calls of one bean leave {@code UserTransaction} usable. The idempotency
- * layer needs it to complete a protected request.
+ * filter needs it to commit a request that has an idempotency key.
  */
 class OverlappingTransactionsIT {
 

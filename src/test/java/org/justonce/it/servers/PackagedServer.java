@@ -65,7 +65,7 @@ final class PackagedServer implements AutoCloseable {
   }
 
   void awaitReady() throws IOException {
-    await("the start").atMost(AppServer.START).until(() -> isReady() || !launcher.isAlive());
+    await("server startup").atMost(AppServer.START).until(() -> isReady() || !launcher.isAlive());
     assertThat(isReady()).as("%s", outputLines()).isTrue();
   }
 
@@ -73,9 +73,8 @@ final class PackagedServer implements AutoCloseable {
     return outputLines().stream().anyMatch(line -> line.startsWith("Justonce is ready"));
   }
 
-  /** Waits until the process exits, and returns its exit status. */
   int awaitExit() {
-    await("the end").atMost(AppServer.START).until(() -> !launcher.isAlive());
+    await("the process has exited").atMost(AppServer.START).until(() -> !launcher.isAlive());
     return launcher.exitValue();
   }
 

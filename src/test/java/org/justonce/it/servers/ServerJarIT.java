@@ -89,7 +89,7 @@ class ServerJarIT {
   }
 
   @Test
-  void aRestoredBackupHasTheOrdersTheKeysAndTheMessages() throws Exception {
+  void aRestoredBackupHasTheOrdersIdempotencyKeysAndMessages() throws Exception {
     String brokerUrl = "tcp://127.0.0.1:" + Ports.free();
     Map<String, String> variables =
         Map.of(
@@ -108,7 +108,7 @@ class ServerJarIT {
     try (PackagedServer server = new PackagedServer(folder, variables)) {
       server.awaitReady();
       assertThat(server.outputLines())
-          .as("a quiet start")
+          .as("startup prints no informational messages")
           .noneMatch(line -> line.matches(".*([0-9]{4}[AI]: |flyway).*"));
       events = EventSubscription.openEmbedded(brokerUrl, "warehouse");
       shopKey = createProductAndShopKey(server);
@@ -163,7 +163,7 @@ class ServerJarIT {
       String order = placeOrder(server, createProductAndShopKey(server)).getString("id");
       assertThat(database.rows().run("SELECT id FROM customer_order")).containsExactly(order);
       assertThat(server.call(Api.OPERATOR, "GET", PRODUCT_PATH, "").statusCode())
-          .as("a key of development")
+          .as("the development API key is rejected")
           .isEqualTo(401);
       for (String page :
           List.of("/health/ready", "/metrics", "/openapi", "/openapi/ui/", "/admin/login.xhtml")) {

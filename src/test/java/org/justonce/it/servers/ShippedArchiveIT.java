@@ -54,7 +54,7 @@ class ShippedArchiveIT {
   private final TestCertificate certificate = TestCertificate.create("shipped");
   private final Postgres postgres;
   private final BrokerProcess broker;
-  private final Site site;
+  private final Site app;
   private final Api client;
 
   ShippedArchiveIT(TestBed bed) {
@@ -73,13 +73,13 @@ class ShippedArchiveIT {
             .withHome(certificate.homeOfPostgresClients())
             .with("justonce.broker.port", String.valueOf(broker.port()))
             .with("justonce.broker.connection-parameters", certificate.ofBrokerClients());
-    this.site = new Site(bed.start(setup), database.rows());
+    this.app = new Site(bed.start(setup), database.rows());
     createProduct();
-    this.client = site.as(createClientKey());
+    this.client = app.as(createClientKey());
   }
 
   private void createProduct() {
-    Api operator = site.as(BOOTSTRAP_KEY);
+    Api operator = app.as(BOOTSTRAP_KEY);
     String product = "/api/v1/products/" + TestArchive.sku(0);
     String json = "{\"name\":\"First\",\"currency\":\"EUR\",\"priceMinor\":100}";
     operator
@@ -94,7 +94,7 @@ class ShippedArchiveIT {
     String command =
         """
         {"client":"shop","tenant":"acme","roles":["orders","payments"],"reason":"the first"}""";
-    return site.as(BOOTSTRAP_KEY)
+    return app.as(BOOTSTRAP_KEY)
         .post(Api.ADMIN + "/api-keys", command)
         .send()
         .assertStatus(201)
@@ -105,22 +105,22 @@ class ShippedArchiveIT {
   /** Also asserts a clean shutdown, and that the bootstrap key was neither logged nor stored. */
   @AfterAll
   void stopServers() {
-    site.server().stop();
-    assertThat(site.server().log())
+    app.server().stop();
+    assertThat(app.server().log())
         .contains("There are no products", "CWWKE0036I")
         .doesNotContain(BOOTSTRAP_KEY);
-    assertThat(new Traces(site.rows()).columnsWith(BOOTSTRAP_KEY)).isEmpty();
+    assertThat(new Traces(app.rows()).columnsWith(BOOTSTRAP_KEY)).isEmpty();
     broker.close();
     postgres.close();
   }
 
   @Test
   void noDevelopmentDataExistsAndTheBootstrapKeyIsAudited() {
-    assertThat(site.acme().get(Api.ORDERS).send().summary()).isEqualTo("401 unauthenticated");
-    assertThat(site.rows().run("SELECT sku FROM product"))
+    assertThat(app.acme().get(Api.ORDERS).send().summary()).isEqualTo("401 unauthenticated");
+    assertThat(app.rows().run("SELECT sku FROM product"))
         .as("the product of these tests")
         .containsExactly(TestArchive.sku(0));
-    assertThat(site.as(BOOTSTRAP_KEY).get(Api.ADMIN + "/audit").send().items())
+    assertThat(app.as(BOOTSTRAP_KEY).get(Api.ADMIN + "/audit").send().items())
         .last()
         .satisfies(
             entry -> {
@@ -131,7 +131,7 @@ class ShippedArchiveIT {
   }
 
   @Test
-  void aStandAloneBrokerDeliversAlsoAfterItWasKilled() {
+  void paymentMessagesAreConsumedBeforeAndAfterABrokerCrash() {
     String first = client.newOrder();
     Settlement payment = Settlement.of(first);
     try (PaymentQueue queue = PaymentQueue.at(broker.url())) {
@@ -140,18 +140,18 @@ class ShippedArchiveIT {
       queue.send(id + "-bad", "unreadable");
       await().until(() -> client.statusOf(first).equals("PAID"));
       await().until(() -> queue.deadMessages().equals(List.of(id + "-bad")));
-      site.awaitAllTaken(queue, "first-" + id);
+      app.awaitAllTaken(queue, "first-" + id);
     }
-    assertThat(site.rows().payments(first)).isEqualTo(1);
+    assertThat(app.rows().payments(first)).isEqualTo(1);
 
     broker.kill();
     String second = client.newOrder();
     broker.restart();
     try (PaymentQueue queue = PaymentQueue.at(broker.url())) {
       queue.send(id + "-2", Settlement.of(second).asEvent());
-      await("the listener is back").until(() -> client.statusOf(second).equals("PAID"));
+      await("consumption resumes").until(() -> client.statusOf(second).equals("PAID"));
     }
-    assertThat(site.rows().events(second, "order.paid")).isEqualTo(1);
+    assertThat(app.rows().events(second, "order.paid")).isEqualTo(1);
   }
 
   @Test
@@ -160,9 +160,9 @@ class ShippedArchiveIT {
     try (PaymentQueue queue = PaymentQueue.at(broker.url())) {
       queue.send(id, payment.asEvent());
     }
-    await().until(() -> site.rows().payments(payment.orderId()) == 1);
+    await().until(() -> app.rows().payments(payment.orderId()) == 1);
     assertThat(
-            site.rows()
+            app.rows()
                 .run(
                     """
                     SELECT DISTINCT s.ssl FROM pg_stat_ssl s JOIN pg_stat_activity a USING (pid)
@@ -185,14 +185,14 @@ class ShippedArchiveIT {
     assertThat(replay.body()).isEqualTo(first.body());
     assertThat(client.get(Api.ORDERS + "?limit=1").send().text()).contains(first.orderId());
     String webhook = Settlement.of(first.orderId()).asCallback();
-    assertThat(site.webhooks().deliver(id, webhook).send().text()).contains("\"APPLIED\"");
+    assertThat(app.webhooks().deliver(id, webhook).send().text()).contains("\"APPLIED\"");
   }
 
   @Test
   void theConsoleChecksTheOriginOverHttp2() {
-    ConsolePages operator = ConsolePages.of(site, BOOTSTRAP_KEY);
+    ConsolePages operator = ConsolePages.of(app, BOOTSTRAP_KEY);
     String viewState = ConsolePages.view(operator.open("index.xhtml").text());
-    String ownOrigin = site.server().uri("").toString();
+    String ownOrigin = app.server().uri("").toString();
     for (String origin : List.of("https://evil.example", ownOrigin)) {
       Answer response =
           operator
@@ -206,7 +206,7 @@ class ShippedArchiveIT {
 
   @Test
   void loginSetsHstsAndSecureCookies() {
-    Answer login = ConsolePages.login(site, BOOTSTRAP_KEY);
+    Answer login = ConsolePages.login(app, BOOTSTRAP_KEY);
     assertThat(login.status()).isEqualTo(302);
     assertThat(login.headers("Strict-Transport-Security")).containsExactly("max-age=31536000");
     assertThat(login.headers("Set-Cookie"))
@@ -218,7 +218,7 @@ class ShippedArchiveIT {
   void plainHttpGetsNoResponse() {
     HttpRequest plain =
         HttpRequest.newBuilder(
-                URI.create(site.server().uri("/health/live").toString().replace("https", "http")))
+                URI.create(app.server().uri("/health/live").toString().replace("https", "http")))
             .build();
     assertThatThrownBy(
             () ->
@@ -239,7 +239,7 @@ class ShippedArchiveIT {
   private String negotiate(String version) throws IOException {
     var sockets = TestCertificate.trusting(certificate.keystore()).getSocketFactory();
     try (SSLSocket socket =
-        (SSLSocket) sockets.createSocket("127.0.0.1", site.server().setup().httpPort())) {
+        (SSLSocket) sockets.createSocket("127.0.0.1", app.server().setup().httpPort())) {
       socket.setEnabledProtocols(new String[] {version});
       socket.startHandshake();
       return socket.getSession().getProtocol();

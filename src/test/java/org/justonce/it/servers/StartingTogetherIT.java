@@ -12,8 +12,8 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
 /**
- * Starts the two shared nodes at the same time, while the in-container tests run. This test only
- * reads, because other tests may already be using the nodes.
+ * Tests that two servers can start together on one empty database. Other tests share these servers
+ * and may already be using them, so this test, which runs beside the in-container ones, only reads.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Order(RunOrder.FIRST)

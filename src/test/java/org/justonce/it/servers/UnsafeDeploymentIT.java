@@ -88,7 +88,7 @@ class UnsafeDeploymentIT {
   }
 
   @Test
-  void anAsynchronousProtectedOperationKeepsTheApplicationFromStarting() {
+  void anAsynchronousIdempotentOperationFailsTheStartup() {
     String reason =
         AsyncSalesResource.class.getName() + ".sellLater is @Idempotent but answers asynchronously";
     await().atMost(AppServer.START).until(() -> server.log().contains(reason));
@@ -101,7 +101,7 @@ class UnsafeDeploymentIT {
         "<httpEndpoint id='open' host='%s' httpPort='%d' httpsPort='-1'/>"
             .formatted(HTTP_HOST, Ports.free());
     server.configure(endpoint);
-    await("it tries to listen there").until(() -> server.log().contains(HTTP_HOST));
+    await("the server tries to bind the address").until(() -> server.log().contains(HTTP_HOST));
     server.configure(endpoint + application("development", "justonce.dev-data", "true"));
     assertStartupFails("development", "The database contains development data", HTTP_HOST);
     assertNothingIsServed();
@@ -153,6 +153,6 @@ class UnsafeDeploymentIT {
       await(path).until(() -> List.of(404, 503).contains(server.status(path)));
     }
     int brokerPort = URI.create(server.setup().brokerUrl()).getPort();
-    await("nobody listens for messages").until(() -> Ports.isFree(brokerPort));
+    await("the broker port is closed").until(() -> Ports.isFree(brokerPort));
   }
 }
