@@ -23,14 +23,14 @@ final class ServerProcess {
   private static final int STOP_TIMEOUT_SECONDS = 60;
 
   private final Process process;
-  private final BufferedReader lines;
+  private final BufferedReader serverOutput;
   private final PrintStream out;
   private final Path logs;
   private volatile boolean stopRequested;
 
   private ServerProcess(Process process, PrintStream out, Path logs) {
     this.process = process;
-    this.lines = process.inputReader(StandardCharsets.UTF_8);
+    this.serverOutput = process.inputReader(StandardCharsets.UTF_8);
     this.out = out;
     this.logs = logs;
   }
@@ -71,8 +71,8 @@ final class ServerProcess {
     command.add("-javaagent:" + jar);
     command.add("-Djava.awt.headless=true");
     command.add("-Djdk.attach.allowAttachSelf=true");
-    command.addAll(options(folder.libertyDir().resolve("lib/platform/java/java9.options")));
-    command.addAll(options(folder.serverDir().resolve("jvm.options")));
+    command.addAll(readJvmOptions(folder.libertyDir().resolve("lib/platform/java/java9.options")));
+    command.addAll(readJvmOptions(folder.serverDir().resolve("jvm.options")));
     if (System.getProperty("os.name").equals("Linux")) {
       // On Linux the JVM knows all options above, so an unknown one is a mistake in JVM_ARGS.
       command.add("-XX:-IgnoreUnrecognizedVMOptions");
@@ -89,7 +89,7 @@ final class ServerProcess {
     return command;
   }
 
-  private static List<String> options(Path file) throws IOException {
+  private static List<String> readJvmOptions(Path file) throws IOException {
     return Files.readAllLines(file).stream()
         .map(String::strip)
         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
@@ -104,7 +104,7 @@ final class ServerProcess {
    */
   boolean awaitStart() throws IOException, StartFailure {
     StartLog log = new StartLog();
-    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+    for (String line = serverOutput.readLine(); line != null; line = serverOutput.readLine()) {
       boolean hadFailed = log.hasFailed();
       if (log.parseLine(line)) {
         print(line);
@@ -124,7 +124,7 @@ final class ServerProcess {
 
   /** Prints the server's output until it exits, and returns its exit status. */
   int awaitExit() throws InterruptedException {
-    lines.lines().forEach(this::print);
+    serverOutput.lines().forEach(this::print);
     return process.waitFor();
   }
 
@@ -137,7 +137,7 @@ final class ServerProcess {
   private void drainAndStop(Duration drainTime) {
     stopRequested = true;
     try {
-      process.getOutputStream().write(1);
+      process.getOutputStream().write(1); // Any byte tells the server to start draining.
       process.getOutputStream().flush();
       process.waitFor(drainTime.toMillis(), TimeUnit.MILLISECONDS);
     } catch (IOException e) {

@@ -36,13 +36,13 @@ final class Settings {
 
   private Settings() {}
 
-  /** Options such as {@code -Djustonce.http.port=} win over the environment. */
-  static Settings of(Map<String, String> environment, Properties options) {
+  /** System properties such as {@code -Djustonce.http.port=} win over the environment. */
+  static Settings of(Map<String, String> environment, Properties systemProperties) {
     Settings settings = new Settings();
     environment.forEach(settings::putIfSetting);
-    options
+    systemProperties
         .stringPropertyNames()
-        .forEach(name -> settings.putIfSetting(name, options.getProperty(name)));
+        .forEach(name -> settings.putIfSetting(name, systemProperties.getProperty(name)));
     List.copyOf(settings.byVariable.keySet()).forEach(settings::readIfFile);
     return settings;
   }
@@ -71,7 +71,7 @@ final class Settings {
     return errors;
   }
 
-  /** How long a stopping node keeps serving. With Derby, no other node can take over. */
+  /** How long a stopping node keeps serving. The default is 5 s, or 0 with single-node Derby. */
   Duration drainTime() {
     return Duration.parse(
         get("http.drain").orElse(databaseKind().equals("derby") ? "PT0S" : "PT5S"));

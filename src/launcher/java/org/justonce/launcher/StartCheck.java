@@ -74,7 +74,7 @@ final class StartCheck {
     return value;
   }
 
-  /** Checks only providers of the generic protocol, since others have their own secret formats. */
+  /** Checks payment providers that use Justonce's own ("generic") protocol, unlike Stripe. */
   private void checkWebhookSecrets() {
     String secretRegex = " *whsec_[A-Za-z0-9+/]{32,86}={0,2} *";
     Rule rule =

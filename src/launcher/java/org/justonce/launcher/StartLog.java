@@ -74,7 +74,7 @@ final class StartLog {
             ? applicationError
             : firstError != null ? firstError : lastJvmMessage;
     return reason
-        .replaceFirst(" ?DSRA0010E.*", "")
+        .replaceFirst(" ?DSRA0010E.*", "") // Drops the appended SQLState and error code.
         .replace("\\\"", "\"")
         .replace("\\/", "/")
         .strip();

@@ -5,7 +5,7 @@ import java.io.IOException;
 /**
  * A Java agent that stops the server's JVM when its standard input closes, which means that the
  * launcher has ended, even by SIGKILL. The launcher writes a byte to that input when the node
- * starts to drain.
+ * starts to drain, that is, to serve its last requests before it stops.
  */
 public final class Tether {
 

@@ -43,8 +43,8 @@ final class AnnotatedOperations {
    * logged.
    *
    * @throws SetupException if the annotation is on a controller, a servlet or a sub-resource
-   *     locator, which would run unprotected, unless the application has chosen the behaviour of
-   *     1.0.0
+   *     locator, which would run unprotected, unless {@link Compatibility} selects the behaviour of
+   *     library version 1.0.0
    */
   static void requireNoneMisplaced(Class<?> type) {
     if (Modifier.isAbstract(type.getModifiers())) {

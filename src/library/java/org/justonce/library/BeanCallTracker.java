@@ -22,12 +22,12 @@ final class BeanCallTracker {
   private final TransactionSynchronizationRegistry transactions;
   private final Object transactionKey;
   private final Method operation;
-  private final ContextPerBean context;
+  private final ContextPerBean persistenceContext;
   private final UninterceptedBeans uninterceptedBeans;
 
   private boolean insideBean;
   private boolean beanCalledAfterRollbackMark;
-  private Exception failure;
+  private Exception lastBeanFailure;
 
   /** The last exception from a bean that is declared not to roll the transaction back. */
   private Exception noRollbackException;
@@ -37,12 +37,12 @@ final class BeanCallTracker {
   BeanCallTracker(
       TransactionSynchronizationRegistry transactions,
       Method operation,
-      ContextPerBean context,
+      ContextPerBean persistenceContext,
       UninterceptedBeans uninterceptedBeans) {
     this.transactions = transactions;
     this.transactionKey = transactions.getTransactionKey();
     this.operation = operation;
-    this.context = context;
+    this.persistenceContext = persistenceContext;
     this.uninterceptedBeans = uninterceptedBeans;
   }
 
@@ -55,25 +55,25 @@ final class BeanCallTracker {
       beanCalledAfterRollbackMark = true;
       return beanCall.proceed();
     }
-    context.beforeBean(beanCall);
+    persistenceContext.beforeBean(beanCall);
     beanCalledSinceException = true;
-    failure = null;
+    lastBeanFailure = null;
     insideBean = true;
     Object result;
     try {
       result = proceed(beanCall);
     } catch (Exception e) {
       // The container decides later whether to roll back; a checked exception does not cause that.
-      failure = e;
+      lastBeanFailure = e;
       leaveBean(beanCall).ifPresent(e::addSuppressed);
       throw e;
     }
     Optional<RuntimeException> flushFailure = leaveBean(beanCall);
     if (flushFailure.isPresent()) {
-      failure = flushFailure.get();
+      lastBeanFailure = flushFailure.get();
       throw uninterceptedBeans.sessionBeanOf(beanCall.getTarget().getClass()).isPresent()
-          ? failure
-          : failedCommit(failure);
+          ? lastBeanFailure
+          : failedCommit(lastBeanFailure);
     }
     return result;
   }
@@ -97,7 +97,7 @@ final class BeanCallTracker {
     insideBean = false;
     try {
       if (isActive()) {
-        context.afterBean(beanCall);
+        persistenceContext.afterBean(beanCall);
       }
       return Optional.empty();
     } catch (RuntimeException e) {
@@ -119,7 +119,7 @@ final class BeanCallTracker {
 
   /** The exception of the last bean call, if the transaction can no longer commit. */
   Optional<Exception> rollbackCause() {
-    return Optional.ofNullable(failure).filter(any -> !isActive());
+    return Optional.ofNullable(lastBeanFailure).filter(any -> !isActive());
   }
 
   /** Whether a bean was called when the transaction could only be rolled back. */
@@ -138,7 +138,7 @@ final class BeanCallTracker {
   Optional<RejectionReason> end(
       HttpServletRequest request, int status, boolean fromException, List<Throwable> causes) {
     if (!isActive()) {
-      if (status < 400 && failure == null) {
+      if (status < 400 && lastBeanFailure == null) {
         Warnings.logOnce(
             operation,
             "reported success, but its transaction was marked for rollback, so the caller got 500. If it"
@@ -152,11 +152,11 @@ final class BeanCallTracker {
       transactions.setRollbackOnly();
       return Optional.empty();
     }
-    if (declaredNoRollback && context.hasWritten()) {
+    if (declaredNoRollback && persistenceContext.hasWritten()) {
       // A 403 usually rolls back. Writes that commit must use up the key, or a retry repeats them.
       HostRequest.storeEachRejection(request);
     }
-    return context.end(status < 400);
+    return persistenceContext.end(status < 400);
   }
 
   /** Also true if the operation caught a no-rollback exception and returned an error. */
@@ -168,11 +168,11 @@ final class BeanCallTracker {
   }
 
   private void reportRollback(int status, boolean declaredNoRollback) {
-    if (declaredNoRollback && context.hasWritten()) {
+    if (declaredNoRollback && persistenceContext.hasWritten()) {
       Warnings.logOnce(
           operation,
           "was rolled back in spite of a declaration, because a 5xx lets the caller retry. Map the exception to a 4xx.");
-    } else if (HostRequest.isStored(status) && context.hasWritten()) {
+    } else if (HostRequest.isStored(status) && persistenceContext.hasWritten()) {
       Warnings.logOnce(
           operation,
           "threw an exception, so its changes were rolled back. To keep them, declare the"

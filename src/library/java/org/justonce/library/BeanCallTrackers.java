@@ -16,7 +16,7 @@ class BeanCallTrackers {
 
   @Resource private TransactionSynchronizationRegistry transactions;
 
-  @Inject private HostApplication host;
+  @Inject private HostApplication application;
 
   @Inject @LayersUnit private EntityManager entityManager;
   @Inject private Compatibility compatibility;
@@ -24,17 +24,17 @@ class BeanCallTrackers {
   /**
    * Starts to track the bean calls of a resource method, for a request with an idempotency key.
    *
-   * @return empty if no transaction is active, or the application has chosen the behaviour of 1.0.0
+   * @return empty if no transaction is active, or library version 1.0.0 is being emulated
    */
   Optional<BeanCallTracker> begin(Method operation, boolean keyRequired) {
     if (compatibility.isVersion100()
         || transactions.getTransactionStatus() != Status.STATUS_ACTIVE) {
       return Optional.empty();
     }
-    UninterceptedBeans unintercepted = host.uninterceptedBeans();
+    UninterceptedBeans unintercepted = application.uninterceptedBeans();
     ContextPerBean context =
         new ContextPerBean(operation, entityManager, unintercepted, keyRequired, compatibility);
-    if (!host.isTransactional(operation)) {
+    if (!application.isTransactional(operation)) {
       context.watchQueries();
     }
     BeanCallTracker tracker = new BeanCallTracker(transactions, operation, context, unintercepted);

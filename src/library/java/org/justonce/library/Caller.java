@@ -13,7 +13,7 @@ import org.justonce.platform.ProblemException;
  *
  * @param security the security context; a filter may replace it, a login or logout does not
  * @param name the principal's name, or null
- * @param keyScope the {@link CallerTenant#keyScope} of the caller's idempotency keys, or null
+ * @param keyScope the namespace of the caller's idempotency keys; null if none is assigned
  */
 record Caller(SecurityContext security, String name, String keyScope) {
 

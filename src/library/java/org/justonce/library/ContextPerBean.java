@@ -49,7 +49,7 @@ final class ContextPerBean {
 
   private Mode mode;
 
-  /** Whether the operation is known to rely on the key's transaction. Then nothing is detached. */
+  /** Whether the operation and its beans share one persistence context, so nothing is detached. */
   private boolean sharesContext;
 
   /** Whether the operation persisted or removed an entity before it called its first bean. */

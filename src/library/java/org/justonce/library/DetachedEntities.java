@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Tracks the entities that {@link ContextPerBean} has detached, and later changes to them. */
+/** Tracks changes to the JPA entities that were detached between calls of transactional beans. */
 final class DetachedEntities {
 
   /** One detached instance of a row. */

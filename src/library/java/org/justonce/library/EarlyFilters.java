@@ -26,16 +26,16 @@ public final class EarlyFilters {
   public static class CallerFilter implements ContainerRequestFilter {
 
     @Context private HttpServletRequest request;
-    @Inject private KeyScopes scopes;
+    @Inject private KeyScopes keyScopes;
 
     @Override
     public void filter(ContainerRequestContext context) {
-      scopes.beforeDefaultFilters(context, request);
+      keyScopes.beforeDefaultFilters(context, request);
     }
   }
 
   /**
-   * Claims the key or replays the response at the priority of version 1.0.0, if {@link
+   * Claims the idempotency key or replays the response at the priority of version 1.0.0, if {@link
    * Compatibility} asks for that. The application's later filters then run in the key's
    * transaction, and not for replays.
    */

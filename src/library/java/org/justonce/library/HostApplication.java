@@ -36,7 +36,7 @@ import org.justonce.idempotency.Idempotent;
 import org.justonce.platform.Guest;
 
 /**
- * The CDI extension that inspects the host application at deployment, binds the library's
+ * The CDI extension that inspects the application which embeds this library, binds the library's
  * interceptors and adds its beans. Only the library's jar registers this extension.
  */
 public class HostApplication implements Extension {
@@ -49,7 +49,7 @@ public class HostApplication implements Extension {
   private final LibraryEjbs libraryEjbs = new LibraryEjbs();
   private final TransactionBoundaries boundaries = new TransactionBoundaries();
   private final UninterceptedBeans uninterceptedBeans = new UninterceptedBeans();
-  private final EjbModuleUnit persistenceUnit = new EjbModuleUnit();
+  private final EjbModuleUnit ejbModuleUnit = new EjbModuleUnit();
 
   void recordContainer(@Observes BeforeBeanDiscovery event) {
     ContainerCheck.recordContainerFound();
@@ -143,7 +143,7 @@ public class HostApplication implements Extension {
 
   void recordPersistenceContexts(
       @Observes @WithAnnotations(PersistenceContext.class) ProcessAnnotatedType<?> event) {
-    persistenceUnit.addCandidates(event.getAnnotatedType().getJavaClass());
+    ejbModuleUnit.addCandidates(event.getAnnotatedType().getJavaClass());
   }
 
   void recordReferences(
@@ -175,17 +175,18 @@ public class HostApplication implements Extension {
 
   void addBeans(@Observes AfterBeanDiscovery event, BeanManager beans) {
     uninterceptedBeans.checkReferences();
-    persistenceUnit.registerEntityManager(event, beans);
+    ejbModuleUnit.registerEntityManager(event, beans);
     libraryEjbs.addMissingBeans(event, beans);
+    // This marker bean tells Justonce's other code that it runs inside another application.
     event.addBean().types(Guest.class).createWith(context -> new Guest() {});
   }
 
-  /** The host's Jakarta REST {@link Application} classes. */
+  /** The application's Jakarta REST {@link Application} classes. */
   public Set<Class<?>> applications() {
     return applications;
   }
 
-  /** The names of the application's classes that have a part of the message layer injected. */
+  /** The names of the application's classes that inject a messaging bean, such as the outbox. */
   public Set<String> usersOfMessages() {
     return usersOfMessages;
   }

@@ -8,10 +8,7 @@ import java.util.Set;
 import org.justonce.library.TableCheck.Defect;
 import org.justonce.library.TableCheck.Inspector;
 
-/**
- * Finds the settings of MariaDB and MySQL, several of them defaults, under which an effect could be
- * lost or doubled.
- */
+/** Finds MariaDB and MySQL settings, including defaults, that could lose or duplicate a write. */
 final class InnoDbCheck {
 
   private InnoDbCheck() {}

@@ -20,9 +20,9 @@ import org.justonce.platform.SetupException;
 import org.justonce.platform.StoreFailure;
 
 /**
- * Fails the start of an application that lacks tables, entities or providers that Justonce needs.
- * One message lists everything that is missing, and how to add it. If the database is down, the
- * check is skipped.
+ * Fails the start of an application that lacks tables, JPA entities or Jakarta REST providers that
+ * Justonce needs. One message lists everything that is missing, and how to add it. If the database
+ * is down, the check is skipped.
  */
 @ApplicationScoped
 @Singleton
@@ -39,18 +39,18 @@ public class JustonceStartCheck {
       List.of("idempotency_record", "fail_fast_switch");
   private static final List<String> MESSAGE_TABLES = List.of("inbox", "message_failure", "outbox");
 
-  @Inject private HostApplication host;
+  @Inject private HostApplication application;
   @Inject private MessageEntities entities;
   @Inject private DatabaseInspector inspector;
   @Inject private Database database;
 
   @Inject
   @ConfigProperty(name = ENABLED_SETTING, defaultValue = "true")
-  private boolean enabled;
+  private boolean checkEnabled;
 
   @Inject
   @ConfigProperty(name = "justonce.outbox.topic")
-  private Optional<String> topic;
+  private Optional<String> outboxTopic;
 
   @Inject
   @ConfigProperty(name = "justonce.idempotency.tombstones")
@@ -60,7 +60,7 @@ public class JustonceStartCheck {
   void check() {
     // Throws for an unknown compatibility version, so that the start fails and not each request.
     Compatibility.isVersion100Configured();
-    if (enabled) {
+    if (checkEnabled) {
       tryBuildReport().ifPresent(StartReport::requireNothingMissing);
     }
   }
@@ -81,8 +81,8 @@ public class JustonceStartCheck {
   }
 
   private StartReport buildReport() {
-    List<String> messagingUsers = new ArrayList<>(host.usersOfMessages());
-    topic.ifPresent(any -> messagingUsers.add("justonce.outbox.topic"));
+    List<String> messagingUsers = new ArrayList<>(application.usersOfMessages());
+    outboxTopic.ifPresent(any -> messagingUsers.add("justonce.outbox.topic"));
     List<String> tables = new ArrayList<>(IDEMPOTENCY_TABLES);
     tombstones.ifPresent(any -> tables.add("idempotency_tombstone"));
     if (!messagingUsers.isEmpty() || entities.areInUse()) {
@@ -101,6 +101,6 @@ public class JustonceStartCheck {
         defects,
         tables.containsAll(MESSAGE_TABLES) ? entities.missing() : List.of(),
         messagingUsers,
-        ListedClasses.missingProvidersIn(host.applications()));
+        ListedClasses.missingProvidersIn(application.applications()));
   }
 }

@@ -11,9 +11,9 @@ import org.justonce.platform.CallerTenant;
 import org.justonce.platform.NodeSingleton;
 
 /**
- * Assigns a scope to the idempotency keys of callers that have no tenant: one for each principal,
- * and a shared one for anonymous callers. Also detects when an application filter identifies the
- * caller later than version 1.0.0 required.
+ * Assigns a scope (namespace) to the idempotency keys of callers that have no tenant: one for each
+ * principal, and a shared one for anonymous callers. Also detects when an application filter
+ * identifies the caller later than library version 1.0.0 required.
  */
 @NodeSingleton
 class KeyScopes {
@@ -25,7 +25,7 @@ class KeyScopes {
 
   @Inject
   @ConfigProperty(name = "justonce.idempotency.anonymous-keys", defaultValue = "true")
-  private boolean anonymousKeys;
+  private boolean allowsAnonymousKeys;
 
   void beforeDefaultFilters(ContainerRequestContext context, HttpServletRequest request) {
     if (compatibility.isVersion100()) {
@@ -62,7 +62,7 @@ class KeyScopes {
 
   private void assignScope(ContainerRequestContext context, HttpServletRequest request) {
     Principal principal = context.getSecurityContext().getUserPrincipal();
-    if (anonymousKeys || CallerTenant.isNamed(principal)) {
+    if (allowsAnonymousKeys || CallerTenant.isNamed(principal)) {
       CallerTenant.setIfUnknown(request, principal);
     }
   }
@@ -80,6 +80,6 @@ class KeyScopes {
         .or(
             () ->
                 caller.map(Caller::name).filter(name -> !name.isBlank()).map(CallerTenant::scopeOf))
-        .or(() -> anonymousKeys ? Optional.of(ANONYMOUS_SCOPE) : Optional.empty());
+        .or(() -> allowsAnonymousKeys ? Optional.of(ANONYMOUS_SCOPE) : Optional.empty());
   }
 }

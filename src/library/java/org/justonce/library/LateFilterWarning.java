@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.platform.NodeSingleton;
 
-/** Warns of application filters that run for replayed requests too, unlike in 1.0.0. */
+/** Warns of application filters that library version 1.0.0 skipped when it replayed a response. */
 @NodeSingleton
 class LateFilterWarning {
 
@@ -23,14 +23,14 @@ class LateFilterWarning {
 
   @Inject private Compatibility compatibility;
 
-  /** Logs the filters at the first protected request, when all providers are registered. */
-  void reportOnce(Configuration application) {
+  /** Logs the filters at the first idempotent request, when all providers are registered. */
+  void reportOnce(Configuration restConfig) {
     if (compatibility.isVersion100() || reported.getAndSet(true)) {
       return;
     }
     Stream.concat(
-            application.getClasses().stream(),
-            application.getInstances().stream().map(Object::getClass))
+            restConfig.getClasses().stream(),
+            restConfig.getInstances().stream().map(Object::getClass))
         .filter(LateFilterWarning::isLateRequestFilter)
         .forEach(
             filter ->

@@ -20,8 +20,8 @@ import org.justonce.platform.ProblemBodyWriter;
 public class LibraryFeature implements Feature {
 
   /**
-   * The providers that only the behaviour of 1.0.0 requires. Applications written for earlier
-   * releases do not list them in {@code getClasses()}.
+   * The providers that are required only to emulate library version 1.0.0. Applications written for
+   * earlier releases do not list them in {@code getClasses()}.
    */
   static final List<Class<?>> EARLY_PROVIDERS =
       List.of(EarlyFilters.CallerFilter.class, EarlyFilters.ClaimFilter.class);

@@ -6,7 +6,7 @@ import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemCatalog;
 import org.justonce.platform.ProblemType;
 
-/** The problem type that only the library sends: an operation cannot be protected by a key. */
+/** The RFC 9457 problem type for a REST method that an idempotency key cannot protect. */
 enum LibraryProblem implements ProblemType {
   UNSUPPORTED;
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.justonce.idempotency.IdempotencyFilter;
 import org.justonce.platform.Log;
 
-/** Finds the providers that an {@link Application} without service loading fails to list. */
+/** Finds the library's REST providers that an {@link Application} neither loads nor lists. */
 final class ListedClasses {
 
   static final String LOAD_SERVICES = "jakarta.ws.rs.loadServices";
@@ -21,7 +21,7 @@ final class ListedClasses {
 
   private ListedClasses() {}
 
-  /** Names the providers that are missing in an application which may have protected operations. */
+  /** Names the providers that are missing in an application which may have idempotent methods. */
   static List<String> missingProvidersIn(Set<Class<?>> applications) {
     return applications.stream()
         .flatMap(one -> missingProvidersIn(one).stream())
@@ -43,7 +43,7 @@ final class ListedClasses {
     boolean needed =
         listedClasses.isEmpty()
             ? !HostApplication.isInAWar()
-            : listedClasses.stream().anyMatch(ListedClasses::mayLeadToAProtectedOperation);
+            : listedClasses.stream().anyMatch(ListedClasses::mayLeadToIdempotentMethod);
     if (!needed || listedClasses.contains(LibraryFeature.class)) {
       return List.of();
     }
@@ -97,7 +97,7 @@ final class ListedClasses {
     return "false".equalsIgnoreCase(String.valueOf(loadServices));
   }
 
-  private static boolean mayLeadToAProtectedOperation(Class<?> type) {
+  private static boolean mayLeadToIdempotentMethod(Class<?> type) {
     return Stream.of(type.getMethods())
         .anyMatch(
             method ->

@@ -12,7 +12,7 @@ import org.justonce.platform.SetupException;
 
 /**
  * Checks that a web module which sets {@code jakarta.ws.rs.loadServices} to false registers the
- * library's providers itself. Otherwise a resource that is not a CDI bean would run unprotected.
+ * library's providers itself. Otherwise a non-CDI resource would ignore idempotency keys.
  */
 @HandlesTypes(Application.class)
 public class ListedClassesCheck implements ServletContainerInitializer {

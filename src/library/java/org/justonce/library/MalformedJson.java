@@ -11,8 +11,8 @@ import org.justonce.platform.CommonProblem;
 import org.justonce.platform.ProblemException;
 
 /**
- * Responds with 400 {@code malformed-request} when the JSON body of a protected operation cannot be
- * parsed. The servers would respond with 500, which tells a client to retry.
+ * Responds with 400 {@code malformed-request} when the JSON body of an idempotent REST method
+ * cannot be parsed. The servers would respond with 500, which tells a client to retry.
  */
 @Idempotent
 @Provider

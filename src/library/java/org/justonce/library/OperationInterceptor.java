@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * Keeps an idempotent resource method from running unless the idempotency filter has admitted its
  * request, and maps its exception to a problem response. An exception mapper would also catch the
- * exceptions of unprotected operations. Runs outside the operation's transaction interceptor.
+ * exceptions of all other methods. Runs outside the operation's transaction interceptor.
  */
 @Interceptor
 @AnswersFailures

@@ -34,16 +34,16 @@ enum RejectionReason {
 
   private static final Log LOG = Log.of(RejectionReason.class);
 
-  private final String text;
+  private final String explanation;
 
-  RejectionReason(String text) {
-    this.text = text;
+  RejectionReason(String explanation) {
+    this.explanation = explanation;
   }
 
   void log(Method operation) {
     LOG.warn(
         "Rejected a request to %s.%s: %s"
-            .formatted(operation.getDeclaringClass().getName(), operation.getName(), text));
+            .formatted(operation.getDeclaringClass().getName(), operation.getName(), explanation));
   }
 
   /**

@@ -48,7 +48,7 @@ class RoutedOperation {
           "org.glassfish.jersey.server.DefaultExceptionMapper");
 
   @Inject private Database database;
-  @Inject private EffectCheck effectCheck;
+  @Inject private EffectCheck retrySafety;
 
   @Inject private BeanCallTrackers trackers;
 
@@ -78,7 +78,7 @@ class RoutedOperation {
     this.method = resource.getResourceMethod();
     this.providers = providers;
     this.hasKey = hasKey;
-    effectCheck.operationBegins(request);
+    retrySafety.operationBegins(request);
     if (caller != null) {
       admittedThread = Thread.currentThread();
       tracker = hasKey ? trackers.begin(method, requiresKey(resource)) : Optional.empty();
@@ -105,7 +105,7 @@ class RoutedOperation {
     return hasKey;
   }
 
-  /** Records the exception of a protected method, and returns the exception to throw instead. */
+  /** Records the exception of an idempotent method, and returns the exception to throw instead. */
   Exception translateFailure(Method calledMethod, Exception thrown) {
     if (calledMethod.getName().equals(method.getName())) {
       failure = thrown;
@@ -127,11 +127,11 @@ class RoutedOperation {
     failureUnmapped =
         causes()
             .noneMatch(t -> t instanceof ProblemException || t instanceof WebApplicationException);
-    return new AnswerException(new FailureAnswer(request, database, effectCheck, LOG).to(thrown));
+    return new AnswerException(new FailureAnswer(request, database, retrySafety, LOG).to(thrown));
   }
 
   /**
-   * Ends the operation of a request with a key, before its response is stored.
+   * Ends the operation of a request with an idempotency key, before its response is stored.
    *
    * @param mapped whether the server has mapped the response from an exception
    * @return the problem to send instead; it is not stored, and the transaction is rolled back
@@ -154,7 +154,7 @@ class RoutedOperation {
       reason = endedTracker.end(request, status, thrown, causes().toList());
     } catch (PersistenceException e) {
       return Optional.of(
-          (Problem) new FailureAnswer(request, database, effectCheck, LOG).to(e).getEntity());
+          (Problem) new FailureAnswer(request, database, retrySafety, LOG).to(e).getEntity());
     }
     if (caller.wasReplacedBy(currentCaller.get())) {
       reason = Optional.of(RejectionReason.LATE_LOGIN);
@@ -163,7 +163,7 @@ class RoutedOperation {
     } else if (continuedAfterFailure) {
       reason = Optional.of(RejectionReason.CAUGHT_FAILURE);
     }
-    return reason.map(found -> reject(found, effectCheck.isRepeatable(request)));
+    return reason.map(found -> reject(found, retrySafety.isRepeatable(request)));
   }
 
   /** What the operation has thrown, and its causes. */

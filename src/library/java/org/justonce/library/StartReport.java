@@ -6,9 +6,9 @@ import org.justonce.platform.SetupException;
 /**
  * The result of the start check: everything that the application lacks to use the library.
  *
- * @param missingEntities class names
- * @param usersOfMessages the classes and settings that require the message layer
- * @param missingProviders class names
+ * @param missingEntities the class names of the JPA entities that the persistence unit lacks
+ * @param usersOfMessages the classes and settings that require the inbox and outbox tables
+ * @param missingProviders the class names of the Jakarta REST providers that are not registered
  */
 record StartReport(
     List<TableCheck.Defect> defects,
@@ -23,7 +23,7 @@ record StartReport(
           + " name one in web.xml by the persistence-context-ref justonce/EntityManager, or in an"
           + " EAR by the setting justonce.db.unit.";
 
-  private static final String MAPPING =
+  private static final String MAPPING_FILE_XML =
       "<mapping-file>META-INF/justonce/messages.xml</mapping-file>";
 
   /** Throws a {@link SetupException} that lists anything missing, followed by the SQL to add it. */
@@ -45,7 +45,7 @@ record StartReport(
     if (!missingEntities.isEmpty()) {
       text.append("- The persistence unit lacks the entities ")
           .append(String.join(", ", missingEntities))
-          .append(". Add this line to it, after the data source: " + MAPPING + "\n");
+          .append(". Add this line to it, after the data source: " + MAPPING_FILE_XML + "\n");
     }
     if (!usersOfMessages.isEmpty()) {
       text.append("The message layer is used by ")

@@ -26,7 +26,7 @@ import org.justonce.platform.SetupException;
 @ApplicationScoped
 class StartupBeans {
 
-  @Inject private HostApplication host;
+  @Inject private HostApplication application;
   @Inject private BeanManager beans;
 
   private boolean waitingForWebModule;
@@ -69,7 +69,7 @@ class StartupBeans {
   }
 
   private List<Class<?>> unstartedBeans() {
-    return host.libraryEjbs().unstartedBeans();
+    return application.libraryEjbs().unstartedBeans();
   }
 
   private void start() {

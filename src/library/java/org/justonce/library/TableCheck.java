@@ -15,7 +15,7 @@ import org.justonce.library.TableDefinition.Column;
  */
 final class TableCheck {
 
-  /** Read access to the database under check. */
+  /** Read access to the database that is being checked. */
   interface Inspector {
 
     /** The database product, as in the names of the DDL files, such as {@code postgresql}. */
@@ -36,10 +36,10 @@ final class TableCheck {
   record Defect(String description, List<String> remedy) {}
 
   /** The SQLStates for a missing table or schema. Derby creates a schema with its first table. */
-  private static final Set<String> NO_TABLE =
+  private static final Set<String> NO_TABLE_STATES =
       Set.of("42P01", "42X05", "42Y07", "42S02", "42S03", "42S04");
 
-  private static final Set<String> NO_COLUMN = Set.of("42703", "42X04", "42S22");
+  private static final Set<String> NO_COLUMN_STATES = Set.of("42703", "42X04", "42S22");
 
   private final Inspector database;
 
@@ -52,7 +52,7 @@ final class TableCheck {
     TableDefinition table = TableDefinition.of(database.kind(), name);
     Optional<String> sqlState =
         probe(name, table.columns().stream().map(Column::name).collect(joining(", ")));
-    if (sqlState.filter(NO_TABLE::contains).isPresent()) {
+    if (sqlState.filter(NO_TABLE_STATES::contains).isPresent()) {
       return List.of(new Defect("The table " + name + " is missing.", table.statements()));
     }
     if (sqlState.isPresent()) {
@@ -139,6 +139,6 @@ final class TableCheck {
   }
 
   private static boolean isMissingTableOrColumn(String state) {
-    return state != null && (NO_TABLE.contains(state) || NO_COLUMN.contains(state));
+    return state != null && (NO_TABLE_STATES.contains(state) || NO_COLUMN_STATES.contains(state));
   }
 }

@@ -26,7 +26,7 @@ final class UninterceptedBeans {
 
   private final Set<Class<?>> sessionBeans = ConcurrentHashMap.newKeySet();
   private final Set<Class<?>> beansWithXmlInterceptors = ConcurrentHashMap.newKeySet();
-  private final Set<Class<?>> referencedViews = ConcurrentHashMap.newKeySet();
+  private final Set<Class<?>> referencedEjbTypes = ConcurrentHashMap.newKeySet();
   private final Set<Class<?>> userTransactionHolders = ConcurrentHashMap.newKeySet();
   private final Set<Class<?>> reportedBeans = ConcurrentHashMap.newKeySet();
   private volatile boolean hasUninterceptedEjb;
@@ -54,13 +54,13 @@ final class UninterceptedBeans {
   /** Records the type of a field with {@code @EJB}. A remote bean shares no entities. */
   void recordEjbReference(Class<?> view) {
     if (!view.isAnnotationPresent(Remote.class) && !LibraryEjbs.includes(view)) {
-      referencedViews.add(view);
+      referencedEjbTypes.add(view);
     }
   }
 
   /** Detects {@code @EJB} references to beans that CDI does not know. Call after bean discovery. */
   void checkReferences() {
-    for (Class<?> view : referencedViews) {
+    for (Class<?> view : referencedEjbTypes) {
       if (sessionBeans.stream().noneMatch(view::isAssignableFrom)) {
         hasUninterceptedEjb = true;
         warnOnce(view);

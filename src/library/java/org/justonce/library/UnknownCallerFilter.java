@@ -19,7 +19,7 @@ import org.justonce.platform.KeyHeader;
 
 /**
  * The last filter before the idempotency filter. Rejects the request if one of the library's
- * filters is missing, and lets {@link KeyScopes} assign a key scope to callers that have no tenant.
+ * filters is missing, and gives callers that have no tenant a namespace for their idempotency keys.
  */
 @Idempotent
 @Provider
@@ -31,12 +31,12 @@ public class UnknownCallerFilter implements ContainerRequestFilter {
   @Context private ResourceInfo resource;
   @Context private Configuration configuration;
   @Inject private RoutedOperation routedOperation;
-  @Inject private KeyScopes scopes;
-  @Inject private LateFilterWarning lateFilters;
+  @Inject private KeyScopes keyScopes;
+  @Inject private LateFilterWarning lateFilterWarning;
 
   @Override
   public void filter(ContainerRequestContext context) {
-    Caller caller = scopes.afterAllFilters(context, request);
+    Caller caller = keyScopes.afterAllFilters(context, request);
     if (KeyHeader.isSafe(context.getMethod())) {
       return;
     }
@@ -48,7 +48,7 @@ public class UnknownCallerFilter implements ContainerRequestFilter {
         && !WebModuleSetup.hasServletFilter(request.getServletContext())) {
       throw RejectionReason.NO_SERVLET_FILTER.reject(resource.getResourceMethod());
     }
-    lateFilters.reportOnce(configuration);
+    lateFilterWarning.reportOnce(configuration);
     routedOperation.setCaller(caller);
   }
 

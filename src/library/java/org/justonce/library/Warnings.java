@@ -20,7 +20,7 @@ final class Warnings {
     }
   }
 
-  /** Logs the text, prefixed with the name of the operation. */
+  /** Logs the text, prefixed with the class and name of the REST resource method. */
   static void logOnce(Method operation, String text) {
     logOnce(
         "%s.%s %s".formatted(operation.getDeclaringClass().getName(), operation.getName(), text));

@@ -19,10 +19,10 @@ import org.justonce.idempotency.ProtectedCallGuard;
 import org.justonce.platform.ProblemPage;
 
 /**
- * Gives a web module the library's servlet filter and pages where the server does not scan for
- * them: with the jar in an EAR's {@code lib}, and with {@code metadata-complete}. Open Liberty runs
- * no initializer of an EAR's {@code lib}; there, declare this class as a listener in {@code
- * web.xml}.
+ * Gives a web module the library's servlet filter and documentation pages where the server does not
+ * scan for them: with the jar in an EAR's {@code lib}, and with {@code metadata-complete}. Open
+ * Liberty runs no initializer of an EAR's {@code lib}; there, declare this class as a listener in
+ * {@code web.xml}.
  */
 @HandlesTypes({Idempotent.class, Path.class})
 public class WebModuleSetup implements ServletContainerInitializer, ServletContextListener {

@@ -16,13 +16,13 @@ final class BatchLinger {
 
   private final LongSupplier eventCount;
   private final LongSupplier nanoClock;
-  private final Sleeper sleep;
+  private final Sleeper sleeper;
 
   /** {@code eventCount} supplies the number of events committed on this node so far. */
-  BatchLinger(LongSupplier eventCount, LongSupplier nanoClock, Sleeper sleep) {
+  BatchLinger(LongSupplier eventCount, LongSupplier nanoClock, Sleeper sleeper) {
     this.nanoClock = nanoClock;
     this.eventCount = eventCount;
-    this.sleep = sleep;
+    this.sleeper = sleeper;
   }
 
   /** Waits for the given time, or until no event has arrived for {@link #IDLE_TIMEOUT}. */
@@ -31,9 +31,9 @@ final class BatchLinger {
     for (long remainingNanos = maxWait.toNanos();
         remainingNanos > 0;
         remainingNanos = end - nanoClock.getAsLong()) {
-      long before = eventCount.getAsLong();
-      sleep.sleepNanos(Math.min(remainingNanos, IDLE_TIMEOUT.toNanos()));
-      if (eventCount.getAsLong() == before) {
+      long countBeforeSleep = eventCount.getAsLong();
+      sleeper.sleepNanos(Math.min(remainingNanos, IDLE_TIMEOUT.toNanos()));
+      if (eventCount.getAsLong() == countBeforeSleep) {
         return;
       }
     }

@@ -47,7 +47,7 @@ public record MessageOrigin(String sender, String id, String correlationId) {
     return message.propertyExists("JMS_AMQP_ORIGINAL_ENCODING") ? null : message.getJMSMessageID();
   }
 
-  /** The message's id in the inbox, prefixed with the sender if there is one; null for none. */
+  /** The id for deduplication, prefixed with the sender if there is one; null for none. */
   String inboxId() {
     return sender == null || id == null || id.isBlank()
         ? id

@@ -5,9 +5,9 @@ import java.time.Instant;
 import org.justonce.platform.Identifiers;
 
 /**
- * Chooses the time-ordered event id at which a relay's scan of the outbox starts. Most events are
- * sent at once, so most scans cover only the last minute; a full scan runs periodically. An id's
- * timestamp may predate its event, so scans also reach back to the events that this node has
+ * Chooses the time-ordered event id at which a scan for unsent outbox events starts. Most events
+ * are sent at once, so most scans cover only the last minute; a full scan runs periodically. An
+ * id's timestamp may predate its event, so scans also reach back to the events that this node has
  * appended.
  *
  * <p>Full scans can be slow: while any long transaction is open, the events sent since it began

@@ -56,11 +56,11 @@ final class ParkedEventFilter {
     for (int i = 0; i < streams.size(); i++) {
       query.setParameter(i + 1, streams.get(i).get(0).stream());
     }
-    Map<String, Integer> first = new HashMap<>();
+    Map<String, Integer> sequenceByStream = new HashMap<>();
     for (Object row : query.getResultList()) {
       Object[] columns = (Object[]) row;
-      first.put((String) columns[0], ((Number) columns[1]).intValue());
+      sequenceByStream.put((String) columns[0], ((Number) columns[1]).intValue());
     }
-    return first;
+    return sequenceByStream;
   }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class SendLimit {
 
-  private final Thread sender = Thread.currentThread();
+  private final Thread sendingThread = Thread.currentThread();
   private boolean hasEnded;
   private boolean hasTimedOut;
 
@@ -50,7 +50,7 @@ public final class SendLimit {
   private synchronized void interrupt() {
     if (!hasEnded) {
       hasTimedOut = true;
-      sender.interrupt();
+      sendingThread.interrupt();
     }
   }
 

@@ -20,7 +20,7 @@ import org.justonce.order.value.ProviderTenants;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Applies providers' reports about authorization holds, once each and in any order of arrival. It
+ * Applies providers' reports about holds (money reserved on a card), once each and in any order. It
  * handles only orders with manual capture; the shop ends other holds itself. A "page" is the
  * provider's hosted checkout page on which the customer authorized the payment.
  *
@@ -103,7 +103,7 @@ public class AuthorizationService {
           fact.pageId() == null && matchingHolds(order, fact.withPageId(fallbackPageId)).isEmpty();
       PaymentAuthorization hold =
           store.add(usesFallback ? fact.withPageId(fallbackPageId) : fact, StoredInstant.now());
-      // Only a provider's own report (a channel that stores rejected payments) proves a capture.
+      // Only a provider's report proves a capture. keepsRefused() is true for its channels.
       Optional<Payment> reported =
           lifecycle.findPayment(hold).filter(payment -> payment.door().keepsRefused());
       reported.ifPresentOrElse(
@@ -186,7 +186,7 @@ public class AuthorizationService {
     lifecycle.releaseUnneeded(order);
   }
 
-  /** Matches a refund to the release of a hold; see {@link AuthorizationStore#tryMatchRelease}. */
+  /** Returns true, and records it, if the reported refund is really the release of a hold. */
   public boolean tryMatchRelease(PaymentReversalFact refund) {
     return !refund.change().isDispute()
         && refund.details().occurredAt() != null

@@ -22,7 +22,7 @@ public class Balance {
   private long totalMinor;
 
   @Column(name = "partial_payments")
-  private int partialPayments;
+  private int partialPayments; // 1 if the order may be paid in parts, otherwise 0
 
   /** Null if nothing or exactly the total is paid; the order's status tells which. */
   @Column(name = "paid_minor")

@@ -21,7 +21,8 @@ import org.justonce.platform.StoredInstant;
 
 /**
  * Records capture requests in the caller's transaction, and decides which capture or release is
- * sent to the provider of an authorization hold. Each method locks the order first.
+ * sent to the provider of an authorization hold. Each method locks the order first. An order is
+ * "waiting" while it is open and unpaid. {@code Arrival.byNobody()} marks an automatic change.
  */
 @ApplicationScoped
 @Transactional(Transactional.TxType.REQUIRES_NEW)
@@ -30,7 +31,7 @@ public class CaptureService {
   private OrderStore orders;
   private AuthorizationLifecycle lifecycle;
   private PaymentStore payments;
-  private Event<Outcome> outcomes;
+  private Event<Outcome> outcomeMetrics;
 
   /** For the container. */
   public CaptureService() {}
@@ -40,11 +41,11 @@ public class CaptureService {
       OrderStore orders,
       AuthorizationLifecycle lifecycle,
       PaymentStore payments,
-      Event<Outcome> outcomes) {
+      Event<Outcome> outcomeMetrics) {
     this.orders = orders;
     this.lifecycle = lifecycle;
     this.payments = payments;
-    this.outcomes = outcomes;
+    this.outcomeMetrics = outcomeMetrics;
   }
 
   /**
@@ -68,7 +69,7 @@ public class CaptureService {
     long heldMinor = hold.asPayment().amountMinor();
     long captureMinor = command.amountToCapture(heldMinor);
     if (hold.hasCaptureAmount(captureMinor)) {
-      outcomes.fire(DuplicateRequest.CAPTURE_ALREADY_REQUESTED);
+      outcomeMetrics.fire(DuplicateRequest.CAPTURE_ALREADY_REQUESTED);
       return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), true);
     }
     if (captureMinor > heldMinor) {

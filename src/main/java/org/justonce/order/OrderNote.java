@@ -49,7 +49,7 @@ public class OrderNote {
   @Column(name = "delivery_id")
   private String deliveryId;
 
-  private String actor;
+  private String actor; // The operator who made the change; null for none.
 
   /** The operator's comment. Like the actor's name, it is hidden from tenants. */
   private String note;

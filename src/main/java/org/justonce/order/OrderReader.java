@@ -14,9 +14,8 @@ import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Reads an order by plain JDBC for {@link OrderStore#findCommitted}. Shops poll their orders, so an
- * unpaid order takes one round trip and no transaction. {@code OrderMappingsTest} checks this
- * reader against the JPA mapping.
+ * Reads an order by plain JDBC, because shops poll their orders: an unpaid order takes one round
+ * trip and no transaction. {@code OrderMappingsTest} checks this reader against the JPA mapping.
  */
 @NodeSingleton
 class OrderReader {

@@ -8,7 +8,7 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlChange;
 
-/** The statements that insert a payment's row; {@link PaymentStore} runs them. */
+/** The statements that insert a payment. The column {@code door} is the channel it came by. */
 final class PaymentInserts {
 
   private static final String INSERT =

@@ -20,7 +20,7 @@ import org.justonce.order.value.PaymentReversalFact.State;
 @Entity
 @Table(name = "money_back")
 public class PaymentReversal {
-  private static final int FORMER_STATES_LENGTH = 4000;
+  private static final int MAX_HISTORY_LENGTH = 4000;
 
   @Id private String id;
 
@@ -58,7 +58,7 @@ public class PaymentReversal {
   private String refundId;
 
   @Column(name = "provider_time")
-  private Instant providerTime;
+  private Instant providerTime; // The provider's timestamp of its latest report; may be null.
 
   @Column(name = "due_by")
   private Instant evidenceDueBy;
@@ -142,7 +142,7 @@ public class PaymentReversal {
     if (isChanged) {
       String history =
           formerStates == null ? stateAndAmount() : formerStates + " " + stateAndAmount();
-      formerStates = history.substring(Math.max(0, history.length() - FORMER_STATES_LENGTH));
+      formerStates = history.substring(Math.max(0, history.length() - MAX_HISTORY_LENGTH));
     }
     state = fact.change().state();
     amountMinor = reportedMinor;

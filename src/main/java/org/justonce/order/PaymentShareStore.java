@@ -14,8 +14,7 @@ import org.justonce.platform.Identifiers;
 
 /**
  * Stores shares: payments that have the same provider reference as an earlier payment, because it
- * was split or was reported with another order or amount. All methods join the caller's
- * transaction.
+ * was split or was reported with another order or amount. Transaction: the caller's.
  */
 record PaymentShareStore(PaymentStore payments, Database database) {
 

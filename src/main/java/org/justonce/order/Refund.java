@@ -88,7 +88,7 @@ public class Refund {
   @Column(name = "back_ref")
   private String refundRef;
 
-  private String failure;
+  private String failure; // The failure code; null unless the refund has failed.
 
   /** Above 0 if an earlier release sent the refund under several idempotency keys. */
   @Column(name = "key_number")
@@ -243,7 +243,7 @@ public class Refund {
     }
   }
 
-  /** Whether this may be a retry, under a new key, of a refund lost in a database restore. */
+  /** Whether this may be a retry, with a new idempotency key, of a refund lost in a restore. */
   boolean mayDuplicate(ReportedRefund lostRefund) {
     return requestedBy == null
         && lostRefund.amountMinor() == amountMinor

@@ -54,7 +54,7 @@ public class RefundService {
   private Reservations reservations;
   private Database database;
   private Event<ProviderWorkDue> workDue;
-  private Event<Outcome> outcomes;
+  private Event<Outcome> outcomeMetrics;
 
   /** For the container. */
   public RefundService() {}
@@ -69,7 +69,7 @@ public class RefundService {
       Reservations reservations,
       Database database,
       Event<ProviderWorkDue> workDue,
-      Event<Outcome> outcomes) {
+      Event<Outcome> outcomeMetrics) {
     this.orders = orders;
     this.refundables = refundables;
     this.refunds = refunds;
@@ -78,7 +78,7 @@ public class RefundService {
     this.reservations = reservations;
     this.database = database;
     this.workDue = workDue;
-    this.outcomes = outcomes;
+    this.outcomeMetrics = outcomeMetrics;
   }
 
   /**
@@ -101,7 +101,7 @@ public class RefundService {
       Order order = orders.find(tenant, orderId).orElseThrow();
       planned.parts().forEach(refund -> record(order, refund, arrival));
     } else if (result instanceof RefundResult.Repeated) {
-      outcomes.fire(DuplicateRequest.REFUND_ALREADY_REQUESTED);
+      outcomeMetrics.fire(DuplicateRequest.REFUND_ALREADY_REQUESTED);
     }
     return result;
   }
@@ -122,10 +122,10 @@ public class RefundService {
     if (sameReference.isPresent()) {
       return resultOfRepeat(order, sameReference.get(), earlier, command);
     }
-    Optional<Refusal> refusal =
+    Optional<Refusal> rejection =
         order.refusalToRefund().or(() -> checkReturnLines(order, earlier, command));
-    if (refusal.isPresent()) {
-      return new RefundResult.Refused(refusal.get());
+    if (rejection.isPresent()) {
+      return new RefundResult.Refused(rejection.get());
     }
     List<Refundable> refundable = refundablePayments(order, earlier, command);
     if (command.paymentId() != null && refundable.isEmpty()) {
@@ -199,7 +199,7 @@ public class RefundService {
     }
     long unallocatedMinor =
         amountMinor - parts.values().stream().mapToLong(RefundPart::amountMinor).sum();
-    for (Refundable share : RefundPart.allocate(unallocatedMinor, unusedPayments)) {
+    for (Refundable source : RefundPart.allocate(unallocatedMinor, unusedPayments)) {
       ids.stream()
           .filter(other -> !parts.containsKey(other))
           .findFirst()
@@ -207,7 +207,7 @@ public class RefundService {
               freeId ->
                   parts.put(
                       freeId,
-                      new RefundPart(freeId, share, share.refundableMinor(), Optional.empty())));
+                      new RefundPart(freeId, source, source.refundableMinor(), Optional.empty())));
     }
     return ids.stream().filter(parts::containsKey).map(parts::get).toList();
   }
@@ -269,8 +269,8 @@ public class RefundService {
                 refund.returnedQuantities().get(line.sku()),
                 "refund:" + refund.id(),
                 RETURN_REASON + order.id());
-        if (catalogue.moveStock(command, "refund") instanceof MovementResult.Rejected refused) {
-          throw new ProblemException(refused.problem());
+        if (catalogue.moveStock(command, "refund") instanceof MovementResult.Rejected rejected) {
+          throw new ProblemException(rejected.problem());
         }
       }
     }

@@ -20,7 +20,7 @@ import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 import org.justonce.platform.SqlQuery;
 
-/** Stores this service's refund requests, and reads the refunds that providers reported. */
+/** Stores refund requests, and reads providers' refund reports from the table money_back. */
 @ApplicationScoped
 class RefundStore {
 
@@ -152,8 +152,8 @@ class RefundStore {
   }
 
   /**
-   * The reference of the payment for which the reversal is booked or was requested. This loads no
-   * entity, which would be stale once the order is locked.
+   * The reference of the payment for which the refund or dispute is booked or was requested. This
+   * loads no entity, which would be stale once the order is locked.
    */
   Optional<String> paymentRefOf(PaymentReversalFact fact) {
     String query =

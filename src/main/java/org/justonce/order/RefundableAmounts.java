@@ -96,8 +96,8 @@ class RefundableAmounts {
   }
 
   /**
-   * The refunded or disputed amount. For a share, it includes the amount by which its siblings'
-   * reversals exceed those siblings, unless an operator split the share off for an order.
+   * The refunded or disputed amount. A share also bears whatever its siblings were reversed beyond
+   * their own amounts, unless an operator split the share off for an order.
    */
   long reversedMinor(Payment payment) {
     return reversalStore.reversedMinor(payment)

@@ -158,7 +158,7 @@ public class RiskCalculator {
         .map(payment -> outflowRisk(payment, payment.isReadable() ? payment.amountMinor() : 0, ""));
   }
 
-  /** The risk of {@link OrderService#markPaid}; with a difference, at least the amount due. */
+  /** The risk of {@link OrderService#markPaid}: the payment, or the amount due that it settles. */
   public Optional<MoneyAtRisk> ofPayment(PaymentFact fact, boolean acceptsDifference) {
     return orders
         .lock(TenantScope.ALL, fact.orderId())
@@ -271,7 +271,7 @@ public class RiskCalculator {
         order.id(), order.tenant(), amountMinor, atRiskMinor, earlierMinor, order.currency());
   }
 
-  /** The risk of money leaving an order. Earlier decisions count, except the given refund. */
+  /** The risk of money leaving an order. Earlier decisions count, except {@code refundId}. */
   private MoneyAtRisk outflowRisk(Order order, long atRiskMinor, String refundId) {
     long earlierMinor =
         sum(REFUNDS_OF_ORDER, order.id(), refundId)

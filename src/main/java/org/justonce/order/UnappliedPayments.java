@@ -24,7 +24,7 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredInstant;
 
-/** Refunds payments that belong to no order, and sets aside other applications' payments. */
+/** Refunds payments that paid no order, and records those meant for other applications. */
 @ApplicationScoped
 @Transactional
 public class UnappliedPayments {

@@ -18,7 +18,7 @@ class StartLogTest {
   void theReasonIsTheMessageOfTheApplicationsException(String line) {
     StartLog log = new StartLog();
     log.parseLine(line);
-    assertThat(log.parseLine("\tat a.B.c(B.java:1)")).as("shown").isFalse();
+    assertThat(log.parseLine("\tat a.B.c(B.java:1)")).as("is the line printed").isFalse();
     log.parseLine("[ERROR   ] CWWKZ0002E: An exception occurred while starting the application");
     log.parseLine("[AUDIT   ] CWWKF0011I: The justonce server is ready");
 

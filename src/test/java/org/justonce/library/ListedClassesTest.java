@@ -45,7 +45,7 @@ class ListedClassesTest {
   /** Relies on class scanning, which does not find the library outside a WAR. */
   public static class WithScanning extends WithoutServiceLoading {}
 
-  /** Lists a resource whose sub-resource is protected. */
+  /** Lists a resource whose sub-resource is protected by {@code @Idempotent}. */
   public static class WithLocator extends WithoutServiceLoading {
     @Override
     public Set<Class<?>> getClasses() {

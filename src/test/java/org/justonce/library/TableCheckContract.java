@@ -187,7 +187,7 @@ abstract class TableCheckContract {
   }
 
   @Test
-  void theDdlFileOfEachLayerDefinesExactlyItsTables() throws IOException {
+  void theIdempotencyAndMessagingDdlFilesDefineExactlyTheirTables() throws IOException {
     assertThat(statementsIn("keys")).isEqualTo(statementsOf(IDEMPOTENCY_TABLES));
     assertThat(statementsIn("messages")).isEqualTo(statementsOf(MESSAGE_TABLES));
   }

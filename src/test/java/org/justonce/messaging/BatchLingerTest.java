@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class BatchLingerTest {
 
   private Duration totalSleep = Duration.ZERO;
-  private Duration extraSleep = Duration.ZERO;
+  private Duration oversleepPerCall = Duration.ZERO;
 
   @Test
   void waitsTheFullTimeWhileEventsArrive() throws InterruptedException {
@@ -19,7 +19,7 @@ class BatchLingerTest {
 
   @Test
   void oversleepingCountsTowardsTheWait() throws InterruptedException {
-    extraSleep = Duration.ofMillis(15);
+    oversleepPerCall = Duration.ofMillis(15);
     withEventsFor(Duration.ofHours(1)).await(Duration.ofMillis(100));
     assertThat(totalSleep).hasMillis(100);
   }
@@ -41,6 +41,6 @@ class BatchLingerTest {
     return new BatchLinger(
         () -> Math.min(totalSleep.toMillis(), duration.toMillis()),
         () -> totalSleep.toNanos(),
-        nanos -> totalSleep = totalSleep.plusNanos(nanos).plus(extraSleep));
+        nanos -> totalSleep = totalSleep.plusNanos(nanos).plus(oversleepPerCall));
   }
 }

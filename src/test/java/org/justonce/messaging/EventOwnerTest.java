@@ -11,13 +11,13 @@ import org.justonce.platform.OnEachDatabase;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TestDatabase;
 
-/** Tests that applications which share an outbox table each claim only their own events. */
+/** Tests that applications sharing an outbox each claim (lease for sending) only their events. */
 @OnEachDatabase
 class EventOwnerTest {
   private static final String RELAY_ID = "01a22e55-cd0a-7039-8cf9-e89c9c73454d";
 
-  private final EventOwner shop = application("sales", "shop", null);
-  private final EventOwner bank = application("transfers", "bank", null);
+  private final EventOwner shopApp = application("sales", "shop", null);
+  private final EventOwner bankApp = application("transfers", "bank", null);
   private TestDatabase database;
   private OutboxRows outbox;
 
@@ -65,56 +65,56 @@ class EventOwnerTest {
 
   @Test
   void anApplicationClaimsItsOwnEventsBehindTheBacklogOfAnother() {
-    List.of("e1", "e2", "e3").forEach(id -> append(bank, id, id, 1));
-    append(shop, "e4", "a", 1);
-    assertClaims(shop, "e4");
-    assertClaims(bank, "e1", "e2", "e3");
+    List.of("e1", "e2", "e3").forEach(id -> append(bankApp, id, id, 1));
+    append(shopApp, "e4", "a", 1);
+    assertClaims(shopApp, "e4");
+    assertClaims(bankApp, "e1", "e2", "e3");
   }
 
   @Test
-  void aSharedStreamIsSentInTurns() {
-    append(shop, "e1", "a", 1);
-    append(bank, "e2", "a", 2);
-    append(shop, "e3", "a", 3);
-    assertClaims(bank);
-    outbox.markSent(assertClaims(shop, "e1"));
-    assertClaims(shop);
-    outbox.markSent(assertClaims(bank, "e2"));
-    assertClaims(shop, "e3");
+  void applicationsTakeTurnsToKeepTheirSharedEventStreamInOrder() {
+    append(shopApp, "e1", "a", 1);
+    append(bankApp, "e2", "a", 2);
+    append(shopApp, "e3", "a", 3);
+    assertClaims(bankApp);
+    outbox.markSent(assertClaims(shopApp, "e1"));
+    assertClaims(shopApp);
+    outbox.markSent(assertClaims(bankApp, "e2"));
+    assertClaims(shopApp, "e3");
   }
 
   @Test
-  void anEventKeepsItsOwnerWhenAClaimIsReleasedOrRunsOut() {
-    append(shop, "e1", "a", 1);
-    List<WaitingEvent> claimedEvents = assertClaims(shop, "e1");
+  void anEventKeepsItsOwnerWhenAClaimIsReleasedOrExpires() {
+    append(shopApp, "e1", "a", 1);
+    List<WaitingEvent> claimedEvents = assertClaims(shopApp, "e1");
     outbox.release("another relay", claimedEvents);
-    assertClaims(shop);
+    assertClaims(shopApp);
     outbox.release(RELAY_ID, claimedEvents);
-    assertClaims(bank);
-    assertClaims(shop, "e1");
-    outbox.endClaims();
-    assertClaims(bank);
-    assertClaims(shop, "e1");
+    assertClaims(bankApp);
+    assertClaims(shopApp, "e1");
+    outbox.endClaims(); // Expires all leases.
+    assertClaims(bankApp);
+    assertClaims(shopApp, "e1");
   }
 
   @Test
-  void aRejectedEventKeepsItsOwnerWhenItIsParkedAndRetried() {
-    append(shop, "e1", "a", 1);
-    List<WaitingEvent> claimedEvents = assertClaims(shop, "e1");
+  void aRejectedEventKeepsItsOwnerWhenAnOperatorSuspendsAndRetriesIt() {
+    append(shopApp, "e1", "a", 1);
+    List<WaitingEvent> claimedEvents = assertClaims(shopApp, "e1");
     assertThat(outbox.find("e1").state()).isEqualTo(StoredEvent.State.BEING_SENT);
     assertThat(outbox.park("e1")).isEqualTo(EventParking.Parking.CLAIMED);
     outbox.rest(RELAY_ID, claimedEvents); // back off, as after a rejection by the broker
     assertThat(outbox.find("e1").state()).isEqualTo(StoredEvent.State.WAITING);
     assertThat(outbox.park("e1")).isEqualTo(EventParking.Parking.PARKED);
     outbox.retry("e1");
-    assertClaims(bank);
-    assertClaims(shop, "e1");
+    assertClaims(bankApp);
+    assertClaims(shopApp, "e1");
   }
 
   @Test
   void anApplicationKeepsItsEventsAfterChangingItsTopicOrNameOrAddingAnOwnerSetting() {
-    append(shop, "e1", "a", 1);
-    assertClaims(bank);
+    append(shopApp, "e1", "a", 1);
+    assertClaims(bankApp);
     for (EventOwner next :
         List.of(
             application("sales.v2", "shop", null),
@@ -128,8 +128,8 @@ class EventOwnerTest {
   void anyRelaySendsTheEventsOfAnEarlierReleaseOrOfAnApplicationWithoutATopic() {
     outbox.append("e1", "a", 1);
     append(application(null, "shop", null), "e2", "b", 1);
-    outbox.release(RELAY_ID, assertClaims(bank, "e1", "e2"));
-    assertClaims(shop, "e1", "e2");
+    outbox.release(RELAY_ID, assertClaims(bankApp, "e1", "e2"));
+    assertClaims(shopApp, "e1", "e2");
   }
 
   @Test
@@ -143,12 +143,12 @@ class EventOwnerTest {
   @Test
   void anOldEventOfAnotherApplicationIsFound() {
     outbox.append("e0", "c", 1);
-    append(shop, "e1", "a", 1);
-    append(bank, "e2", "b", 1);
+    append(shopApp, "e1", "a", 1);
+    append(bankApp, "e2", "b", 1);
     database.run(
         em -> {
-          assertThat(new OutboxClaims(em, shop).firstOfOthers("e2")).isEmpty();
-          assertThat(new OutboxClaims(em, shop).firstOfOthers("e3")).contains("e2");
+          assertThat(new OutboxClaims(em, shopApp).firstOfOthers("e2")).isEmpty();
+          assertThat(new OutboxClaims(em, shopApp).firstOfOthers("e3")).contains("e2");
         });
   }
 }

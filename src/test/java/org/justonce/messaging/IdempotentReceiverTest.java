@@ -19,18 +19,18 @@ import org.justonce.platform.Database;
 import org.justonce.platform.LoggedLines;
 import org.justonce.platform.StoreProbe;
 
-/** Tests the receiver with a database that is reachable but rejects statements. */
+/** Tests message delivery while the database is reachable but rejects statements. */
 class IdempotentReceiverTest {
   private static final Delivery DELIVERY = new Delivery("payments", "1", "{}");
   private final RuntimeException inboxPermissionError = permissionError("inbox");
 
   @AutoClose private final LoggedLines log = new LoggedLines(StoreOutage.class);
 
-  /** One action for each coming attempt, which runs before the effect. */
+  /** One action for each coming attempt, which runs before the message's handler. */
   private final Queue<Runnable> attemptHooks = new ArrayDeque<>();
 
   private IdempotentReceiver receiver = receiver(Optional.empty());
-  private int effectCount;
+  private int handledCount;
 
   private IdempotentReceiver receiver(Optional<Duration> maxOutageWait) {
     return new IdempotentReceiver(
@@ -73,15 +73,15 @@ class IdempotentReceiverTest {
     }
   }
 
-  private void deliver(RuntimeException... failuresOfTheEffect) {
-    Queue<RuntimeException> remainingFailures = new ArrayDeque<>(List.of(failuresOfTheEffect));
+  private void deliver(RuntimeException... handlerFailures) {
+    Queue<RuntimeException> remainingFailures = new ArrayDeque<>(List.of(handlerFailures));
     receiver.take(
         () -> DELIVERY,
         delivery -> {
           if (!remainingFailures.isEmpty()) {
             throw remainingFailures.remove();
           }
-          effectCount++;
+          handledCount++;
         },
         duplicate -> {});
   }
@@ -93,7 +93,7 @@ class IdempotentReceiverTest {
     queueInboxFailures(inboxPermissionError, inboxPermissionError);
     deliver();
 
-    assertThat(effectCount).isEqualTo(2);
+    assertThat(handledCount).isEqualTo(2);
     assertThat(log.messages())
         .singleElement()
         .asString()
@@ -143,12 +143,12 @@ class IdempotentReceiverTest {
   void aMissingPrivilegeIsRetriedWithinTheSameDelivery(String sqlState, int code) {
     deliver(new PersistenceException(new SQLException("denied", sqlState, code)));
 
-    assertThat(effectCount).isEqualTo(1);
+    assertThat(handledCount).isEqualTo(1);
   }
 
   @ParameterizedTest
   @CsvSource({"42501,new row violates row-level security policy", "42000,syntax", "23514,check"})
-  void aFaultOfTheEffectFailsTheDelivery(String sqlState, String text) {
+  void anSqlErrorCausedByTheHandlerFailsTheDelivery(String sqlState, String text) {
     RuntimeException fault = new PersistenceException(new SQLException(text, sqlState));
 
     assertThatThrownBy(() -> deliver(fault)).isSameAs(fault);

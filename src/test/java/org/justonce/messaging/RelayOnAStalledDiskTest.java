@@ -18,7 +18,7 @@ import org.justonce.platform.OnPostgres;
 import org.justonce.platform.Pace;
 import org.justonce.platform.TestDatabase;
 
-/** Tests the health that the relay reports for a broker that responds but cannot write. */
+/** Tests the health that the outbox relay reports for a broker that responds but cannot write. */
 @OnPostgres
 @Timeout(180)
 class RelayOnAStalledDiskTest {
@@ -43,7 +43,7 @@ class RelayOnAStalledDiskTest {
             TOPIC.name(),
             Duration.ofMinutes(10),
             10,
-            new Pace());
+            new Pace()); // Pace applies backpressure to requests while the relay lags.
   }
 
   @AfterEach
@@ -67,7 +67,7 @@ class RelayOnAStalledDiskTest {
     assertThat(relay.reachesBroker()).isFalse();
 
     broker.resumeJournal();
-    outbox.endClaims();
+    outbox.endClaims(); // Expires the other relay's lease on the event.
     runUntilAllIsSent();
     assertThat(relay.reachesBroker()).isTrue();
     assertThat(broker.receiveAll()).containsOnly("payload of e1");

@@ -7,12 +7,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.justonce.platform.TestDatabase;
 
-/** Tests outbox claims on a database that can skip locked rows. */
+/** Tests how relays claim (lease) outbox events for sending on a database with SKIP LOCKED. */
 abstract class SkipLockedOutboxClaimsContract extends OutboxClaimsContract {
 
   /** An event's row stays locked when a relay's node pauses or dies while claiming the event. */
   @Test
-  void aLockedFirstEventDoesNotBlockClaimsOfOtherStreams(TestDatabase database) {
+  void aLockedFirstEventDoesNotBlockClaimsOfUnrelatedEvents(TestDatabase database) {
     OutboxRows outbox = new OutboxRows(database);
     outbox.append("e1", "a", 1);
     outbox.append("e2", "b", 1);

@@ -55,7 +55,7 @@ class StalledDiskTest {
     assertThat(broker.receiveAll()).containsExactly("a", "b");
   }
 
-  /** Earlier releases send without a transaction. Artemis then knows the id before it writes. */
+  /** Older releases send non-transacted, so Artemis caches the duplicate id before it writes. */
   @Test
   void aDuplicateOfANonTransactedSendIsConfirmedOnlyOnceOnDisk() throws Exception {
     broker.stallJournal();

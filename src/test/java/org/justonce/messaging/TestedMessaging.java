@@ -7,7 +7,7 @@ public final class TestedMessaging {
 
   private TestedMessaging() {}
 
-  /** An outbox without a relay: its events stay in the table. */
+  /** An outbox whose events stay in the table, because nothing sends them to a broker. */
   public static Outbox outbox(Transactions transactions) {
     return new Outbox(
         transactions.entityManager, new RelayWakeUp(transactions.registry), new EventOwner());

@@ -40,7 +40,7 @@ class InvoicesTest {
   private static final String SERVICE_LINE =
       "{'name':'Consulting','quantity':3,'unitPriceMinor':5000}";
   private TestedOrders shop;
-  private String id;
+  private String id; // A random value per test, used as a SKU or a reference.
 
   @BeforeDatabase
   void createServices(TestDatabase database) {

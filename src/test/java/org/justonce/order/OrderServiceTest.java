@@ -24,7 +24,7 @@ import org.justonce.platform.OnEachDatabase.BeforeDatabase;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
 
-/** Tests placing, paying, cancelling and expiring orders, on every database. */
+/** Tests the life cycle of orders. An unapplied payment is recorded, but pays no order. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
 class OrderServiceTest {
@@ -181,7 +181,7 @@ class OrderServiceTest {
   }
 
   @Test
-  void anOrderExpiresOnceAndOnlyAfterItsTime() {
+  void anOrderExpiresOnceAndOnlyAfterItsDeadline() {
     assertThat(shop.orders.expire(order)).isFalse();
     backdateExpiry();
 
@@ -220,7 +220,7 @@ class OrderServiceTest {
         .containsExactly("UNAPPLIED");
     shop.orders.recordUnreadable("of-globex", order, new Arrival(Door.CALLBACK, "other", "{}"));
     assertThat(shop.queryStrings("SELECT id FROM payment WHERE claimed_order_id = ?", order))
-        .as("what the order's tenant can see and refund")
+        .as("payments that the order's tenant can see and refund")
         .isEmpty();
   }
 }

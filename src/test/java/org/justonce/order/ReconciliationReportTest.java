@@ -43,21 +43,21 @@ class ReconciliationReportTest {
   private final String provider = UUID.randomUUID().toString().substring(0, 30);
 
   private TestDatabase database;
-  private String order;
+  private String orderId;
 
   @BeforeEach
   void insertOrder(TestDatabase testDatabase) {
     database = testDatabase;
-    order = Identifiers.next();
+    orderId = Identifiers.next();
     database.run(
         em -> {
-          em.persist(new Product(order, "EUR", 100, 10));
+          em.persist(new Product(orderId, "EUR", 100, 10));
           em.persist(
               new Order(
-                  order,
+                  orderId,
                   "acme",
                   "EUR",
-                  List.of(new OrderLine(1, order, 1, 100)),
+                  List.of(new OrderLine(1, orderId, 1, 100)),
                   OrderDetails.NONE,
                   Instant.EPOCH,
                   Instant.EPOCH));
@@ -78,7 +78,7 @@ class ReconciliationReportTest {
         provider,
         reference,
         status,
-        isApplied ? order : null,
+        isApplied ? orderId : null,
         amount,
         amount == null ? null : "EUR",
         isApplied ? null : "order-not-found",
@@ -92,6 +92,7 @@ class ReconciliationReportTest {
     return day.length() > 10 ? day : day + " 12:00:00";
   }
 
+  /** Rebooking dismisses a payment in favour of a replacement row with corrected data. */
   private void markRebookedAs(String payment, String replacement) {
     execute(
         """
@@ -107,7 +108,7 @@ class ReconciliationReportTest {
           currency, state, told_at)
         VALUES (%s, %s, %s, %s, %s, %s, %s, 'EUR', %s, %s)""",
         Identifiers.next(),
-        order,
+        orderId,
         kind,
         provider,
         UUID.randomUUID(),
@@ -167,7 +168,7 @@ class ReconciliationReportTest {
   }
 
   @Test
-  void anotherApplicationsMoneyCountsNowhere() {
+  void paymentsOfAnotherApplicationOnTheProviderAccountAreExcluded() {
     addPayment(MONDAY, "UNAPPLIED", "ours", 20L);
     execute(
         "UPDATE payment SET reason = 'other-application' WHERE id = %s",
@@ -186,8 +187,8 @@ class ReconciliationReportTest {
         .singleElement()
         .satisfies(
             item -> {
-              assertThat(item.providerRef()).as("as the provider calls it").isEqualTo("tx-1");
-              assertThat(item.orderId()).isEqualTo(order);
+              assertThat(item.providerRef()).as("the original reference").isEqualTo("tx-1");
+              assertThat(item.orderId()).isEqualTo(orderId);
               assertThat(item.id()).isEqualTo(first);
             });
     assertThat(movements(TUESDAY)).isEmpty();
@@ -205,7 +206,7 @@ class ReconciliationReportTest {
     assertThat(reportRows()).containsExactly("2026-03-02 received 70 applied 70");
     markRebookedAs(correctedPayment, addPayment(FRIDAY, "UNAPPLIED", provider + ":tx-1", 70L));
     assertThat(reportRows())
-        .as("booked once more")
+        .as("after a second rebooking")
         .containsExactly("2026-03-02 received 70 unapplied 70");
     assertThat(movements(MONDAY)).extracting(MoneyMovement::providerRef).containsExactly("tx-1");
   }
@@ -320,17 +321,18 @@ class ReconciliationReportTest {
   }
 
   @Test
-  void aDifferenceFromTheOrdersIsShown() {
+  void aMismatchWithTheOrderBalancesIsReported() {
     assertThat(orderComparison("USD")).isEmpty();
-    database.execute("UPDATE customer_order SET currency = 'CHF' WHERE id = '" + order + "'");
+    database.execute("UPDATE customer_order SET currency = 'CHF' WHERE id = '" + orderId + "'");
     assertThat(orderComparison("CHF")).containsExactly("0 0 0 0", "0 0 0 0", "0 0 0 0");
     addPayment(MONDAY, "APPLIED", "tx-1", 100L);
-    database.execute("UPDATE payment SET currency = 'CHF' WHERE order_id = '" + order + "'");
+    database.execute("UPDATE payment SET currency = 'CHF' WHERE order_id = '" + orderId + "'");
     assertThat(orderComparison("CHF")).containsExactly("100 0 0 100", "0 0 0 0", "0 0 0 0");
-    database.execute("UPDATE customer_order SET status = 'PAID' WHERE id = '" + order + "'");
+    database.execute("UPDATE customer_order SET status = 'PAID' WHERE id = '" + orderId + "'");
     assertThat(orderComparison("CHF")).containsExactly("100 0 100 0", "0 0 0 0", "0 0 0 0");
   }
 
+  /** Each row has the report's sum, its part without an order, the orders' sum, and the gap. */
   private List<String> orderComparison(String currency) {
     return read(report -> report.check(LocalDate.EPOCH)).stream()
         .filter(item -> item.currency().equals(currency))

@@ -95,8 +95,8 @@ class RefundServiceTest {
 
   @Test
   void concurrentRefundsTakeNoMoreThanWasPaid() {
-    try (Rivals callers = new Rivals()) {
-      assertThat(callers.race(8, () -> outcome(requestRefund(40, null))))
+    try (Rivals threads = new Rivals()) {
+      assertThat(threads.race(8, () -> outcome(requestRefund(40, null))))
           .containsOnly("Accepted", "refund-too-high")
           .filteredOn("Accepted"::equals)
           .hasSize(5);
@@ -213,7 +213,7 @@ class RefundServiceTest {
 
   @ParameterizedTest
   @CsvSource({"REFUNDED, DONE, 30", "REFUND_FAILED, FAILED, 0"})
-  void aPendingRefundEndsByAWebhookWithItsAmount(Change change, String status, int refundedMinor) {
+  void onlyAWebhookWithTheMatchingAmountEndsAPendingRefund(Change change, String status, int refundedMinor) {
     RefundRequest refund = pendingRefund(30);
     shop.refundOutcomes.recordResponse(refund, "re" + orderId, RefundStatus.PENDING, null);
 
@@ -335,7 +335,7 @@ class RefundServiceTest {
   }
 
   @Test
-  void eventsNameTheirRefundAndAPaidOrderSaysWhatIsRefundedAlready() {
+  void theRefundEventHasTheRefundIdAndThePaidEventHasEarlierRefunds() {
     RefundRequest refund = pendingRefund(30);
     shop.refundOutcomes.recordResponse(refund, "re" + orderId, RefundStatus.DONE, null);
     assertThat(eventPayload("order.refunded"))
@@ -374,16 +374,16 @@ class RefundServiceTest {
   }
 
   @Test
-  void aVerdictThatIsReportedSeveralTimesAtOnceIsAnnouncedOnce() {
+  void aLostDisputeThatIsReportedConcurrentlyPublishesOneEvent() {
     reportReversal(Change.DISPUTED, "dp", 200);
-    try (Rivals webhooks = new Rivals()) {
-      webhooks.race(8, () -> reportReversal(Change.DISPUTE_LOST, "dp", 200));
+    try (Rivals threads = new Rivals()) {
+      threads.race(8, () -> reportReversal(Change.DISPUTE_LOST, "dp", 200));
     }
     assertThat(shop.eventTypes(orderId)).containsOnlyOnce("order.dispute-lost");
   }
 
   @Test
-  void aDisputeThatIsLostInPartCostsThatPart() {
+  void onlyTheLostAmountOfAPartlyLostDisputeCountsAsDisputed() {
     reportReversal(Change.DISPUTED, "dp", 200);
     reportReversal(Change.DISPUTE_LOST, "dp", 50);
 

@@ -114,8 +114,8 @@ class StockLevelQueriesTest {
       Future<Map<String, Long>> count =
           database.commit(
               em -> {
-                Database payments = new Database(em);
-                payments.execute(
+                Database paymentTx = new Database(em);
+                paymentTx.execute(
                     "UPDATE customer_order SET version = version + 1 WHERE id = ?", orders.get(1));
                 Future<Map<String, Long>> runningQuery =
                     threads.start(
@@ -124,11 +124,11 @@ class StockLevelQueriesTest {
                                 other ->
                                     new StockLevelQueries(other).computeMissingOpeningStock()));
                 await().until(() -> runningQuery.isDone() || database.someoneWaitsForALock());
-                orders.forEach(order -> payments.execute(markPaidSql, order));
+                orders.forEach(order -> paymentTx.execute(markPaidSql, order));
                 return runningQuery;
               });
       assertThat(Rivals.result(count).get(sku))
-          .as("each was paid before the count or after it")
+          .as("opening stock, where each order was paid either before or after the count")
           .isBetween(13L, 16L);
     }
   }
@@ -182,7 +182,7 @@ class StockLevelQueriesTest {
   }
 
   @Test
-  void aPaymentThatIsRolledBackDoesNotFalsifyTheCount() {
+  void aPaymentThatIsRolledBackDoesNotChangeTheOpeningStock() {
     long units =
         database.commit(em -> new StockLevelQueries(em).computeMissingOpeningStock()).get(sku);
     try (Rivals threads = new Rivals()) {

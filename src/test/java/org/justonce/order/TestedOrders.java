@@ -240,7 +240,7 @@ public final class TestedOrders {
     return queryStrings("SELECT type FROM outbox WHERE stream = ? ORDER BY sequence", orderId);
   }
 
-  /** The first column of a query. */
+  /** Runs the query, and returns the first column of each row. */
   public List<String> queryStrings(String query, Object... values) {
     return transactions.commit(
         () -> transactions.database.read(new SqlQuery<>(query, row -> row.getString(1)), values));

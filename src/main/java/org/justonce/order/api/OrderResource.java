@@ -49,21 +49,21 @@ import org.justonce.security.Roles;
 @Path("/v1/orders")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
-@OfOrder
+@OfOrder // The path parameter "id" is an order id.
 @RolesAllowed(Roles.ORDERS)
 public class OrderResource {
 
   @Inject private OrderService orders;
   @Inject private CaptureService captures;
   @Inject private DeadlineService deadlines;
-  @Inject private ApprovalThresholds thresholds;
+  @Inject private ApprovalThresholds approvalThresholds;
   @Inject private OrderQueries queries;
   @Inject private OrderStore store;
 
   @Context private HttpServletRequest request;
   @Context private UriInfo uri;
 
-  /** 201 with the order, or 200 if its reference was placed before; 409 and 422 reserve nothing. */
+  /** 201 with the order, or 200 if its order number is a repeat; 409 and 422 reserve no stock. */
   @POST
   @Idempotent
   @Consumes(MediaType.APPLICATION_JSON)
@@ -95,16 +95,16 @@ public class OrderResource {
   /** 200 with the order, 304 if the ETag matches, 404. */
   @GET
   @Path("{id}")
-  public Response read(@PathParam("id") String id, @Context Request conditions) {
+  public Response read(@PathParam("id") String id, @Context Request preconditions) {
     return store
         .findCommitted(CallerTenant.require(request), id)
-        .map(order -> conditionalResponse(order, conditions))
+        .map(order -> conditionalResponse(order, preconditions))
         .orElseGet(() -> Refusals.orderNotFound(id));
   }
 
-  private static Response conditionalResponse(OrderView order, Request conditions) {
+  private static Response conditionalResponse(OrderView order, Request preconditions) {
     Response.ResponseBuilder notModified =
-        conditions.evaluatePreconditions(new EntityTag(order.version()));
+        preconditions.evaluatePreconditions(new EntityTag(order.version()));
     return notModified != null
         ? notModified.build()
         : Response.ok(order.json()).tag(order.version()).build();
@@ -146,8 +146,8 @@ public class OrderResource {
     RequestDocument emptyBody = RequestDocumentReader.optional(body);
     emptyBody.refuseUnknownMembers();
     emptyBody.throwIfInvalid();
-    if (thresholds.isEnabled() && queries.isInvoiceOrManualCapture(id)) {
-      thresholds.rejectOperatorsIfEnabled();
+    if (approvalThresholds.isEnabled() && queries.isInvoiceOrManualCapture(id)) {
+      approvalThresholds.rejectOperatorsIfEnabled();
     }
     return ChangeResponses.toResponse(
         orders.cancel(tenant(), id, Arrival.byApi()), Response.Status.OK, OrderView::json);
@@ -162,7 +162,7 @@ public class OrderResource {
     TenantScope tenant = tenant();
     ExtendOrder command = ExtendOrder.read(RequestDocumentReader.required(body));
     // An operator could otherwise cancel without a second approval, by setting an early expiry.
-    thresholds.rejectOperatorsIfEnabled();
+    approvalThresholds.rejectOperatorsIfEnabled();
     return ChangeResponses.toResponse(
         deadlines.extend(tenant, id, command, Arrival.byApi()),
         Response.Status.OK,
@@ -173,11 +173,11 @@ public class OrderResource {
   @POST
   @Path("{id}/capture")
   @Idempotent
-  @RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN})
+  @RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN}) // PAYMENTS_IN lacks only the refund right.
   public Response capture(@PathParam("id") String id, byte[] body) {
     TenantScope tenant = tenant();
     CapturePayment command = CapturePayment.read(RequestDocumentReader.optional(body));
-    thresholds.rejectOperatorsIfEnabled();
+    approvalThresholds.rejectOperatorsIfEnabled();
     return ChangeResponses.toResponse(
         captures.capture(tenant, id, command, Arrival.byApi()),
         Response.Status.ACCEPTED,

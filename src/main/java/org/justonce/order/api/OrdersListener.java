@@ -84,20 +84,20 @@ public class OrdersListener implements MessageListener {
 
   private CommandResult execute(OrderMessage message) {
     TenantScope tenant = TenantScope.of(message.tenant());
-    Arrival arrival = new Arrival(Door.QUEUE, null, null);
+    Arrival viaQueue = new Arrival(Door.QUEUE, null, null);
     if (message instanceof OrderMessage.Capture request) {
       return ChangeResponses.toReply(
-          captures.capture(tenant, request.orderId(), request.command(), arrival),
+          captures.capture(tenant, request.orderId(), request.command(), viaQueue),
           Response.Status.ACCEPTED);
     }
     if (message instanceof OrderMessage.Extend request) {
       return ChangeResponses.toReply(
-          deadlines.extend(tenant, request.orderId(), request.command(), arrival),
+          deadlines.extend(tenant, request.orderId(), request.command(), viaQueue),
           Response.Status.OK);
     }
     if (message instanceof OrderMessage.Cancel request) {
       return ChangeResponses.toReply(
-          orders.cancel(tenant, request.orderId(), arrival), Response.Status.OK);
+          orders.cancel(tenant, request.orderId(), viaQueue), Response.Status.OK);
     }
     return place((OrderMessage.Place) message);
   }
@@ -119,8 +119,8 @@ public class OrdersListener implements MessageListener {
     if (result instanceof PlaceResult.Invalid invalid) {
       return new CommandResult.Rejected(Problem.validation(invalid.errors()));
     }
-    Refusal refusal = ((PlaceResult.Refused) result).refusal();
-    return new CommandResult.Rejected(Problem.of(refusal.problem(), refusal.detail()));
+    Refusal rejection = ((PlaceResult.Refused) result).refusal();
+    return new CommandResult.Rejected(Problem.of(rejection.problem(), rejection.detail()));
   }
 
   /** The listener as a CDI bean, for the code that monitors the queue or polls it for messages. */

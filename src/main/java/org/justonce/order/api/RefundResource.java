@@ -45,11 +45,11 @@ import org.justonce.security.Roles;
 @Path("/v1/orders/{id}/refunds")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-@OfOrder
+@OfOrder // The path parameter "id" is an order id.
 @RolesAllowed(Roles.PAYMENTS)
 public class RefundResource {
 
-  @Inject private ApprovalThresholds thresholds;
+  @Inject private ApprovalThresholds approvalThresholds;
   @Inject private AuditTrail audit;
   @Inject private RefundService refunds;
   @Inject private KeyHeader idempotencyKeyHeader;
@@ -65,7 +65,7 @@ public class RefundResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response create(@PathParam("id") String orderId, RequestDocument body) {
     String tenant = CallerTenant.require(request);
-    thresholds.rejectOperatorsIfEnabled();
+    approvalThresholds.rejectOperatorsIfEnabled();
     RefundOrder command =
         RefundOrder.read(body).withIdempotencyKey(idempotencyKeyHeader.fields(request));
     RefundResult result =
@@ -122,7 +122,7 @@ public class RefundResource {
 
   /** 200 with all refunds that were requested through this service, oldest first; 404. */
   @GET
-  @RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN})
+  @RolesAllowed({Roles.PAYMENTS, Roles.PAYMENTS_IN}) // PAYMENTS_IN lacks only the refund right.
   public Response list(@PathParam("id") String orderId) {
     return toListResponse(
         refunds.ofOrder(TenantScope.of(CallerTenant.require(request)), orderId),

@@ -90,7 +90,7 @@ public class PaymentAuthorization {
   private Instant recordedAt;
 
   @Column(name = "sent_at")
-  private Instant sentAt;
+  private Instant sentAt; // When the current capture or release was first sent; null if unsent.
 
   /** When the provider is next called, to look up, capture or release the hold. */
   @Column(name = "due_at")
@@ -129,11 +129,11 @@ public class PaymentAuthorization {
     transitionTo(AuthorizationStatus.HELD, null, null);
   }
 
-  public void beginCapture(long minor) {
-    transitionTo(AuthorizationStatus.CAPTURING, minor, null);
+  public void beginCapture(long amountToCaptureMinor) {
+    transitionTo(AuthorizationStatus.CAPTURING, amountToCaptureMinor, null);
   }
 
-  /** Records the provider's proof that nothing was captured. The next capture gets a new key. */
+  /** Records the provider's proof that nothing was captured. The idempotency key is replaced. */
   public void failCapture(String reasonCode) {
     failedCaptures++;
     keyNumber++;
@@ -220,8 +220,8 @@ public class PaymentAuthorization {
     return amountMinor == totalMinor && currency.equals(orderCurrency);
   }
 
-  public boolean hasCaptureAmount(long minor) {
-    return captureMinor != null && captureMinor == minor;
+  public boolean hasCaptureAmount(long amountToCaptureMinor) {
+    return captureMinor != null && captureMinor == amountToCaptureMinor;
   }
 
   /** Whether the hold waits to be released only because its order had another hold. */

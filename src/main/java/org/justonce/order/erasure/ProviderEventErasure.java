@@ -26,7 +26,7 @@ import org.justonce.platform.StrictJson;
  */
 public final class ProviderEventErasure {
 
-  /** The nested objects that contain the kept fields, in generic events and in Stripe's. */
+  /** The nested objects that contain the kept fields, in Justonce's event format and Stripe's. */
   private static final Set<String> CONTAINERS = Set.of("data", "event", "object", "metadata");
 
   private static final Pattern KEPT_FIELDS =
@@ -42,7 +42,7 @@ public final class ProviderEventErasure {
       List.of("orderId", "orderReference", "reference", "client_reference_id");
 
   /** The queue sources, whose events name their provider in the body. */
-  private static final Set<String> QUEUES = Set.of("queue", "payment-results");
+  private static final Set<String> QUEUE_SOURCES = Set.of("queue", "payment-results");
 
   /** A match on the reference of order o counts only if no other tenant uses that reference. */
   private static final String REFERENCE_IS_UNIQUE =
@@ -152,7 +152,7 @@ public final class ProviderEventErasure {
     JsonObject data = child(event.containsKey("event") ? child(event, "event") : event, "data");
     JsonObject payload = data.containsKey("object") ? child(data, "object") : data;
     String provider =
-        QUEUES.contains(stored.source())
+        QUEUE_SOURCES.contains(stored.source())
             ? payload.getString("provider", "")
             : stored.source().replaceFirst("^webhook:", "");
     String namedOrderId =

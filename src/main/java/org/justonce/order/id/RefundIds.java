@@ -39,7 +39,7 @@ public final class RefundIds {
   /**
    * The id of the next refund of a payment that belongs to no order.
    *
-   * @param reported the provider's refunds, which include failed refunds that a restore has lost
+   * @param reported the provider's refunds, which include failed refunds lost in a database restore
    */
   public static String of(Refundable payment, List<String> usedIds, List<ReportedRefund> reported) {
     return firstUnused(

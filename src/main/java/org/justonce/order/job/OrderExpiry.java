@@ -35,7 +35,7 @@ public class OrderExpiry {
 
   @EJB private OrderService orders;
   @Inject private DeadlineService deadlines;
-  @Inject private RecoveryMonitor recoveries;
+  @Inject private RecoveryMonitor restoreMonitor;
 
   @Inject private OrderQueries queries;
   @Inject private Database database;
@@ -55,8 +55,8 @@ public class OrderExpiry {
       String name,
       BiFunction<OverdueOrder, Integer, List<OverdueOrder>> findBatch,
       Consumer<String> action) {
-    SparingLook throttle = new SparingLook();
-    jobs.every(interval, name, () -> processAll(throttle, findBatch, action));
+    SparingLook queryThrottle = new SparingLook(); // Skips runs after slow queries.
+    jobs.every(interval, name, () -> processAll(queryThrottle, findBatch, action));
   }
 
   /**
@@ -64,15 +64,15 @@ public class OrderExpiry {
    * were tried. It is thrown immediately only when the database is unavailable.
    */
   private void processAll(
-      SparingLook throttle,
+      SparingLook queryThrottle,
       BiFunction<OverdueOrder, Integer, List<OverdueOrder>> findBatch,
       Consumer<String> action) {
     List<RuntimeException> failures = new ArrayList<>();
     List<OverdueOrder> batch =
-        throttle.look(() -> findBatch.apply(null, BATCH_SIZE)).orElse(List.of());
+        queryThrottle.look(() -> findBatch.apply(null, BATCH_SIZE)).orElse(List.of());
     if (!batch.isEmpty()) {
       // Check for a database restore first, which may have lost the payments of these orders.
-      recoveries.checkNow();
+      restoreMonitor.checkNow();
       batch = findBatch.apply(null, BATCH_SIZE);
     }
     while (!batch.isEmpty()) {

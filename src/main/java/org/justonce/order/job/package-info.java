@@ -1,2 +1,2 @@
-/** Periodic work: expires orders, and purges their history. */
+/** Periodic jobs that expire orders, purge their history, and index their metadata. */
 package org.justonce.order.job;

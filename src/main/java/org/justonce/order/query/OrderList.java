@@ -48,18 +48,18 @@ public class OrderList {
   private static final int MAX_IDS_PER_QUERY = 500;
 
   private Database database;
-  private MetadataIndex index;
+  private MetadataIndex metadataIndex;
 
   /** For the container. */
   OrderList() {}
 
   @Inject
-  OrderList(Database database, MetadataIndex index) {
+  OrderList(Database database, MetadataIndex metadataIndex) {
     this.database = database;
-    this.index = index;
+    this.metadataIndex = metadataIndex;
   }
 
-  /** A filter by an order's status, or by its refunds, disputes, due date or hold. */
+  /** A filter by an order's status, or by its refunds, disputes, due date or card authorization. */
   public enum State {
     INVENTORY_RESERVED,
     PAID,
@@ -101,7 +101,7 @@ public class OrderList {
    *
    * @param reference the shop's order number; null for none
    * @param amountMinor the order's total
-   * @param badges the badges of an unpaid order: the status of its hold, and OVERDUE
+   * @param badges the labels shown for an unpaid order: its card authorization's status, OVERDUE
    */
   public record Row(
       String id,
@@ -235,7 +235,7 @@ public class OrderList {
   private SortedQuery queryFor(Filter filter) {
     SortedQuery orders = applyFilter(callersOrders(), filter, database);
     if (filter.metadata() != null) {
-      index.addValueFilter(orders.query(), filter.metadata());
+      metadataIndex.addValueFilter(orders.query(), filter.metadata());
     }
     return orders;
   }

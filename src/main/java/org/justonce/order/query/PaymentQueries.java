@@ -52,7 +52,7 @@ public class PaymentQueries {
     return payments.ofOrder(orderId, limit).stream().map(PaymentView::of).toList();
   }
 
-  /** Returns the shares into which a payment was split. */
+  /** Returns the smaller payments into which an operator split a payment. */
   public List<PaymentView> sharesOf(String paymentId) {
     database.connect();
     return payments.find(paymentId).map(payments::splitInto).orElse(List.of()).stream()

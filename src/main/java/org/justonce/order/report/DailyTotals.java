@@ -18,7 +18,7 @@ import org.justonce.application.json.NullableText;
  *
  * @param day in the business time zone; null in a total
  * @param provider null in a total
- * @param currency null for payments without readable data
+ * @param currency null for payments whose provider event could not be parsed
  * @param sums in minor units
  * @param unreadable the number of payments whose amount is unknown
  */

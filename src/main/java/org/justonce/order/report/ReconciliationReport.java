@@ -193,7 +193,7 @@ public class ReconciliationReport {
     database.limitStatements();
     lockOutWriters();
     List<ReconciliationCheck> checks = new ArrayList<>();
-    String sql = BALANCE_CHECK + database.ofOneMoment();
+    String sql = BALANCE_CHECK + database.ofOneMoment(); // The suffix asks for a consistent read.
     for (Object[] row : rows(query(sql, from, to, TenantScope.ALL))) {
       String currency = (String) row[0];
       if (row[1].equals("ORDERS")) {
@@ -228,7 +228,7 @@ public class ReconciliationReport {
    * check, and one of them may hold a product that the writer ahead of the check needs.
    */
   private void lockOutWriters() {
-    database.holdStill("product", "customer_order");
+    database.holdStill("product", "customer_order"); // Takes shared table locks, on Derby only.
   }
 
   private static ReconciliationCheck checkWithOrderSum(

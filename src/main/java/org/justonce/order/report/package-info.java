@@ -1,2 +1,2 @@
-/** Daily totals, and their check against the orders. */
+/** The daily totals of payments, refunds and disputes, and their check against order balances. */
 package org.justonce.order.report;

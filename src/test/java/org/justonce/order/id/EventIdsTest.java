@@ -13,7 +13,7 @@ class EventIdsTest {
   private static final String ORDER = "01a22e55-cd0a-7052-ae46-43b9dbbc2648";
 
   @Test
-  void knownFactsKeepTheirEventIds() {
+  void theEventIdsOfAPaymentAndARefundNeverChange() {
     PaymentFact payment = new PaymentFact("demo", "pay-1", ORDER, 400, "EUR");
     PaymentReversalFact refund =
         new PaymentReversalFact(PaymentReversalFact.Change.REFUNDED, payment, "re-1", null);

@@ -46,7 +46,7 @@ class ReadModelTest {
     return sql;
   }
 
-  /** The order belongs to acme, and the payment's provider serves globex alone. */
+  /** The order belongs to the tenant acme; the payment's provider serves only the tenant globex. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -57,7 +57,7 @@ class ReadModelTest {
         "payment SET tenant = NULL | [] | []",
         "money_back SET order_id = 'order' | [refund] | [payment]"
       })
-  void theListsAndTheReportGiveMoneyToTheSameSingleOwner(
+  void theListsAndTheReportAssignEachPaymentAndRefundToTheSameTenant(
       String update, String acmeIds, String globexIds, TestDatabase database) {
     database.rollBack(
         entities -> {
