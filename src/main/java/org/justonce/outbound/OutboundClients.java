@@ -77,8 +77,8 @@ public final class OutboundClients {
 
   /** A client that throws {@link ConnectException} if the proxy rejects the login or tunnel. */
   public static HttpClientBuilder builder(HttpClientConnectionManager pool, OutboundProxy proxy) {
-    CredentialsProviderBuilder logins = CredentialsProviderBuilder.create();
-    proxy.credentials().ifPresent(login -> logins.add(proxy.host().orElseThrow(), login));
+    CredentialsProviderBuilder proxyCredentials = CredentialsProviderBuilder.create();
+    proxy.credentials().ifPresent(login -> proxyCredentials.add(proxy.host().orElseThrow(), login));
     return HttpClients.custom()
         .setConnectionManager(pool)
         .setRoutePlanner(
@@ -88,7 +88,7 @@ public final class OutboundClients {
                 return proxy.isUsedFor(target.getHostName()) ? proxy.host().orElseThrow() : null;
               }
             })
-        .setDefaultCredentialsProvider(logins.build())
+        .setDefaultCredentialsProvider(proxyCredentials.build())
         .setDefaultRequestConfig(
             RequestConfig.custom()
                 .setProtocolUpgradeEnabled(false)

@@ -8,13 +8,13 @@ import java.util.regex.Pattern;
  */
 public final class AsciiClass {
 
-  private final boolean[] members = new boolean[128];
+  private final boolean[] isInClass = new boolean[128];
 
   /** Builds the table from a regex that matches one character, such as {@code [a-z_]}. */
   public AsciiClass(String regex) {
     Pattern pattern = Pattern.compile(regex);
-    for (char c = 0; c < members.length; c++) {
-      members[c] = pattern.matcher(String.valueOf(c)).matches();
+    for (char c = 0; c < isInClass.length; c++) {
+      isInClass[c] = pattern.matcher(String.valueOf(c)).matches();
     }
   }
 
@@ -33,6 +33,6 @@ public final class AsciiClass {
   }
 
   private boolean has(char c) {
-    return c < members.length && members[c];
+    return c < isInClass.length && isInClass[c];
   }
 }

@@ -13,6 +13,7 @@ enum ClaimedTable {
   MESSAGE_FAILURE("consumer, message_id, body_hash");
 
   final String table = name().toLowerCase(Locale.ROOT);
+  /** The names of the primary key's columns, separated by commas. */
   final String key;
 
   ClaimedTable(String key) {
@@ -48,12 +49,12 @@ enum ClaimedTable {
 
   /** The INSERT's primary key values; empty unless they and all before them are parameters. */
   private Optional<Object[]> keyValues(String insertSql, Object... values) {
-    String[] lists = insertSql.replaceAll("\\s", "").split("[()]", -1);
-    List<String> columns = List.of(lists[1].split(",", -1));
+    String[] partsBetweenParentheses = insertSql.replaceAll("\\s", "").split("[()]", -1);
+    List<String> columns = List.of(partsBetweenParentheses[1].split(",", -1));
     List<Integer> positions = Stream.of(key.split(", ", -1)).map(columns::indexOf).toList();
     return !positions.contains(-1)
-            && lists.length > 3
-            && lists[3].startsWith("?,".repeat(Collections.max(positions) + 1))
+            && partsBetweenParentheses.length > 3
+            && partsBetweenParentheses[3].startsWith("?,".repeat(Collections.max(positions) + 1))
         ? Optional.of(positions.stream().map(position -> values[position]).toArray())
         : Optional.empty();
   }

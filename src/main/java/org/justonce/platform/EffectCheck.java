@@ -22,7 +22,7 @@ public class EffectCheck {
   /** Source: RFC 9110, section 9.2.2, and RFC 5789. */
   private static final Set<String> NON_IDEMPOTENT_METHODS = Set.of("POST", "PATCH");
 
-  /** The fate of an operation's effects when the operation fails. */
+  /** What happens to the changes that an operation has made when the operation fails. */
   public enum OnFailure {
     /** The operation's transaction is rolled back. Commits of other transactions remain. */
     ROLLED_BACK,

@@ -5,10 +5,11 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 
-/** Produces the libraries' entity manager. With several persistence units, web.xml names one. */
+/** Produces the entity manager for the idempotency and messaging tables. */
 @Dependent
 class EntityManagerProducer {
 
+  /** An application with several persistence units binds this name to one of them in web.xml. */
   @PersistenceContext(name = "justonce/EntityManager")
   private EntityManager entityManager;
 

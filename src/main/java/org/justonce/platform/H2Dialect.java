@@ -49,21 +49,22 @@ final class H2Dialect extends PlainDialect {
   }
 
   @Override
-  Claim claimByInsert(Connection connection, String insert, Duration wait, Object... values)
+  Claim claimByInsert(Connection connection, String insert, Duration lockTimeout, Object... values)
       throws SQLException {
-    return claimWithTimeout(wait, connection, () -> insertIfAbsent(connection, insert, values));
+    return claimWithTimeout(lockTimeout, connection, () -> insertIfAbsent(connection, insert, values));
   }
 
   @Override
-  Claim claimByUpdate(Connection connection, String update, Duration wait, Object... values)
+  Claim claimByUpdate(Connection connection, String update, Duration lockTimeout, Object... values)
       throws SQLException {
-    return claimWithTimeout(wait, connection, () -> update(connection, update, values));
+    return claimWithTimeout(lockTimeout, connection, () -> update(connection, update, values));
   }
 
-  private static Claim claimWithTimeout(Duration wait, Connection connection, ClaimStatement claim)
+  /** Runs a claim (a write that competes for one row) under a temporary lock timeout. */
+  private static Claim claimWithTimeout(Duration lockTimeout, Connection connection, ClaimStatement claim)
       throws SQLException {
     long previousTimeoutMs = queryLongs(connection, "SELECT LOCK_TIMEOUT()").get(0);
-    update(connection, "SET LOCK_TIMEOUT " + wait.toMillis());
+    update(connection, "SET LOCK_TIMEOUT " + lockTimeout.toMillis());
     try {
       return runClaim(claim);
     } finally {

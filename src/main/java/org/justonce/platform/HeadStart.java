@@ -24,6 +24,7 @@ public class HeadStart {
 
   @Inject private Database database;
 
+  /** Returns whether the offered query will run early; always false. */
   public boolean offer(Offer offer) {
     return false;
   }

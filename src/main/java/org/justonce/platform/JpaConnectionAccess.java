@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Lends the JDBC connection of an entity manager's transaction. Jakarta Persistence 3.1 has no
- * standard way: EclipseLink unwraps it, and Hibernate passes it to a callback.
+ * Gives access to the JDBC connection of an entity manager's transaction. Jakarta Persistence 3.1
+ * has no standard way: EclipseLink unwraps it, and Hibernate passes it to a callback.
  */
 final class JpaConnectionAccess {
 
@@ -36,7 +36,7 @@ final class JpaConnectionAccess {
    */
   static JpaConnectionAccess of(EntityManager entityManager) {
     return new JpaConnectionAccess(
-        Stream.of(callProvider(entityManager::getDelegate).getClass().getMethods())
+        Stream.of(callJpaProvider(entityManager::getDelegate).getClass().getMethods())
             .filter(method -> method.getName().equals("doReturningWork"))
             .findFirst());
   }
@@ -48,9 +48,9 @@ final class JpaConnectionAccess {
    */
   <T> T run(EntityManager entityManager, Work<T> work) {
     if (doReturningWork.isPresent()) {
-      return inCallback(doReturningWork.get(), callProvider(entityManager::getDelegate), work);
+      return inCallback(doReturningWork.get(), callJpaProvider(entityManager::getDelegate), work);
     }
-    return runUnchecked(work, callProvider(() -> entityManager.unwrap(Connection.class)));
+    return runUnchecked(work, callJpaProvider(() -> entityManager.unwrap(Connection.class)));
   }
 
   @SuppressWarnings("unchecked") // The session returns the callback's result.
@@ -84,7 +84,7 @@ final class JpaConnectionAccess {
   }
 
   /** Wraps the provider-specific exception that is thrown when there is no connection. */
-  private static <T> T callProvider(Supplier<T> call) {
+  private static <T> T callJpaProvider(Supplier<T> call) {
     try {
       return call.get();
     } catch (PersistenceException e) {

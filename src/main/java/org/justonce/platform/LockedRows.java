@@ -4,8 +4,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.Set;
 
 /**
- * Names the rows that a request will lock, so that admission control can keep requests for one hot
- * row from taking all permits. It is only a hint: no result depends on it.
+ * Names the database rows that a request will lock, so that requests that wait for one contended
+ * row cannot use up the limit on concurrent requests. It is only a hint: no result depends on it.
  */
 @FunctionalInterface
 public interface LockedRows {
@@ -13,7 +13,7 @@ public interface LockedRows {
   /** The row names. Called only for a request that will run, after its body was read. */
   Set<String> names();
 
-  /** Attaches the hint to the request. Call it before the request is admitted. */
+  /** Attaches the hint to the request. Call it before the concurrency limit is applied. */
   static void announce(HttpServletRequest request, LockedRows rows) {
     RequestState.of(request).lockedRows = rows;
   }

@@ -91,7 +91,7 @@ final class MySqlDialect extends PlainDialect {
     return insertUnderNamedLock(connection, true, insert, values);
   }
 
-  /** The shortest lock timeout is a second; a shorter wait is treated as no wait. */
+  /** Competes for a key by inserting it. A wait below InnoDB's minimum of 1 s means no wait. */
   @Override
   Claim claimByInsert(Connection connection, String insert, Duration wait, Object... values)
       throws SQLException {
@@ -102,26 +102,26 @@ final class MySqlDialect extends PlainDialect {
   }
 
   private int insertUnderNamedLock(
-      Connection connection, boolean waits, String insert, Object... values) throws SQLException {
+      Connection connection, boolean waitsForLocks, String insert, Object... values) throws SQLException {
     Optional<SqlChange> keyQuery = ClaimedTable.selectByKeyOf(insert, values);
     if (keyQuery.isEmpty()) {
       return super.insertIfAbsent(connection, insert, values);
     }
     // Read without a lock first, so that two retries of a finished request do not conflict.
-    if (!waits && exists(connection, keyQuery.get(), "")) {
+    if (!waitsForLocks && exists(connection, keyQuery.get(), "")) {
       return 0;
     }
     String lockName = Sha256.hex(connection.getCatalog() + keyQuery.get());
     if (queryLongs(
                 connection,
-                "SELECT GET_LOCK(?, %s)".formatted(waits ? "@@innodb_lock_wait_timeout" : "0"),
+                "SELECT GET_LOCK(?, %s)".formatted(waitsForLocks ? "@@innodb_lock_wait_timeout" : "0"),
                 lockName)
             .get(0)
         != 1) {
       throw new SQLException("Another transaction is inserting this key", LOCK_NOT_AVAILABLE);
     }
     try {
-      return exists(connection, keyQuery.get(), waits ? " FOR UPDATE" : " FOR UPDATE NOWAIT")
+      return exists(connection, keyQuery.get(), waitsForLocks ? " FOR UPDATE" : " FOR UPDATE NOWAIT")
           ? 0
           : super.insertIfAbsent(connection, insert, values);
     } finally {

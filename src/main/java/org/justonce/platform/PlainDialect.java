@@ -67,21 +67,21 @@ abstract class PlainDialect extends SqlDialect {
     try (var selection = connection.prepareStatement(select);
         var deletion = connection.prepareStatement(delete)) {
       int found = 0;
-      Timestamp last = null;
+      Timestamp lastDueAt = null;
       ResultSet row = bind(selection, from == null ? NOTHING : new Object[] {from}).executeQuery();
       while (row.next()) {
         for (int i = 1; i <= rule.key().size(); i++) {
           deletion.setObject(i, row.getObject(i));
         }
         deletion.addBatch();
-        last = row.getTimestamp(rule.key().size() + 1);
+        lastDueAt = row.getTimestamp(rule.key().size() + 1);
         found++;
       }
       int deleted =
           IntStream.of(deletion.executeBatch())
               .map(count -> count == Statement.SUCCESS_NO_INFO ? 1 : count)
               .sum();
-      return new PurgedBatch(deleted, found == rows && deleted > 0, last);
+      return new PurgedBatch(deleted, found == rows && deleted > 0, lastDueAt);
     }
   }
 

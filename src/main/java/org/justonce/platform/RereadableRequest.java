@@ -29,7 +29,7 @@ final class RereadableRequest extends HttpServletRequestWrapper {
 
   private FormRequest bufferedRequest;
   private byte[] body;
-  private Providers providers;
+  private Providers jaxRsProviders;
   private List<BufferedPart> parts;
 
   RereadableRequest(HttpServletRequest request) {
@@ -43,13 +43,13 @@ final class RereadableRequest extends HttpServletRequestWrapper {
         .startsWith("multipart/form-data");
   }
 
-  void setBody(byte[] decoded) {
-    body = decoded;
-    bufferedRequest = new FormRequest((HttpServletRequest) getRequest(), decoded);
+  void setBody(byte[] decodedBody) {
+    body = decodedBody;
+    bufferedRequest = new FormRequest((HttpServletRequest) getRequest(), decodedBody);
   }
 
   void parseWith(Providers parsers) {
-    providers = parsers;
+    jaxRsProviders = parsers;
   }
 
   private ServletRequest delegate() {
@@ -57,13 +57,13 @@ final class RereadableRequest extends HttpServletRequestWrapper {
   }
 
   private boolean hasParts() {
-    return bufferedRequest != null && providers != null && isMultipart(this);
+    return bufferedRequest != null && jaxRsProviders != null && isMultipart(this);
   }
 
   private List<BufferedPart> parts() {
     if (parts == null) {
       try {
-        parts = BufferedPart.parseAll(body, this, providers);
+        parts = BufferedPart.parseAll(body, this, jaxRsProviders);
       } catch (IOException e) {
         throw new ProblemException(
             CommonProblem.MALFORMED_REQUEST, "The body is not valid multipart.");

@@ -64,7 +64,7 @@ final class SharedOpenApiComponents {
   }
 
   /**
-   * Replaces the operation's request headers, response headers and problems by references.
+   * Replaces the operation's request headers, response headers and error responses by references.
    *
    * @param problems the first problem code of each status, which names the shared response
    */

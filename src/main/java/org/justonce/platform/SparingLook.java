@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  */
 public final class SparingLook {
 
-  private static final int IDLE_FACTOR = 19;
+  private static final int IDLE_TO_QUERY_TIME_RATIO = 19;
 
   private final LongSupplier nanoClock;
   private boolean lastRunSucceeded;
@@ -38,7 +38,7 @@ public final class SparingLook {
     lastRunSucceeded = false;
     T result = query.get();
     long end = nanoClock.getAsLong();
-    nextRunAtNanos = end + IDLE_FACTOR * Math.min(end - begin, lastDurationNanos);
+    nextRunAtNanos = end + IDLE_TO_QUERY_TIME_RATIO * Math.min(end - begin, lastDurationNanos);
     lastDurationNanos = end - begin;
     lastRunSucceeded = true;
     return Optional.of(result);

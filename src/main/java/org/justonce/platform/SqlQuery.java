@@ -7,12 +7,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A plain JDBC query, for the few places where JPA's overhead is too high.
- *
- * @param sql the statement, with a question mark for each value
- * @param reader maps a row to a result
- */
+/** A plain JDBC query with {@code ?} parameters, for the few places where JPA costs too much. */
 public record SqlQuery<T>(String sql, RowReader<T> reader) {
 
   public interface RowReader<T> {

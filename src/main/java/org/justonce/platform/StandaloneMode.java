@@ -1,7 +1,7 @@
 package org.justonce.platform;
 
 /**
- * A marker: a bean of this type exists when the libraries run in Justonce itself. Justonce neither
- * swallows database errors nor rewrites responses, so the libraries skip their guards against both.
+ * A marker bean: it exists if the idempotency and messaging libraries run in Justonce's own WAR.
+ * They then skip their guards against code that swallows database errors or rewrites responses.
  */
 public interface StandaloneMode {}

@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import java.util.List;
 import org.justonce.catalogue.ProductBatchWriter;
 
-/** Applies an import to the catalogue in batches, so that no order waits for the whole import. */
+/** Applies a product import in batches, so that orders wait only briefly for product locks. */
 @ApplicationScoped
 class ImportApplier {
 
@@ -23,8 +23,7 @@ class ImportApplier {
 
   /**
    * Applies the remaining rows of an import. It is safe to call again after an exception.
-   *
-   * <p>Transaction: none; each batch is applied and deleted in its own transaction.
+   * Transaction: none; each batch is applied and deleted in its own transaction.
    */
   void apply(ProductImport productImport) {
     boolean hasMore = true;

@@ -55,7 +55,7 @@ class ImportStore {
   }
 
   /**
-   * Stages a batch of rows and renews the import's lease. Transaction: a new one.
+   * Stores rows until they are applied, and renews the import's lease. Transaction: a new one.
    *
    * @throws IllegalStateException if the import was marked as lost
    */
@@ -75,7 +75,7 @@ class ImportStore {
     stagedRows.add(id, lines);
   }
 
-  /** Stores the report and the next state, unless the import is lost. Transaction: a new one. */
+  /** Stores the report and the next state, unless the import is LOST. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void endReading(String id, ImportReport report) {
     database.execute(

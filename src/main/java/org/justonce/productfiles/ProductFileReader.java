@@ -16,7 +16,7 @@ import org.justonce.spreadsheet.TableProblem;
 import org.justonce.spreadsheet.TableReader;
 import org.justonce.spreadsheet.TableSummary;
 
-/** Reads an uploaded product file, stages its rows, and reports its changes and problems. */
+/** Reads an uploaded product file, stores its rows to be applied later, and builds the report. */
 @ApplicationScoped
 class ProductFileReader {
 

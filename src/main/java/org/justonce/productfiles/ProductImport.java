@@ -67,6 +67,7 @@ public class ProductImport {
     return id;
   }
 
+  /** Identifies this import as the origin of the product changes that it makes. */
   ProductBatchWriter.Source source() {
     return new ProductBatchWriter.Source("import-" + id, actor, startedAt);
   }

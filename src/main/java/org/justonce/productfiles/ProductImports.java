@@ -22,9 +22,7 @@ public class ProductImports {
   @Inject private Event<ReceivedFile> fileReceived;
 
   /**
-   * Begins to import a file, which is deleted afterwards.
-   *
-   * <p>Transaction: required.
+   * Begins to import a file, which is deleted afterwards. Transaction: required.
    *
    * @param actor the user who uploaded the file, 1 to 64 characters
    * @param dryRun whether the products change only after the import is {@link #confirm confirmed}

@@ -59,7 +59,7 @@ final class ProductRowParser {
    * @param existing the product; null when it is new
    * @throws TableException when the row cannot be applied
    */
-  ProductLine parse(Row row, Product existing, StockLevel level) {
+  ProductLine parse(Row row, Product existing, StockLevel stockLevel) {
     Cell sku = row.cell(ProductColumns.SKU);
     if (row.isMergedFromAbove(ProductColumns.SKU)) {
       throw sku.problem(
@@ -88,7 +88,7 @@ final class ProductRowParser {
             name.isEmpty() ? null : name.text(),
             currency,
             priceMinor(row, existing, Currency.getInstance(currency)),
-            parseStockCount(row, existing, level),
+            parseStockCount(row, existing, stockLevel),
             parseYesNo(row.cell(ProductColumns.WITHDRAWN)),
             parseYesNo(row.cell(ProductColumns.TRACK_STOCK))));
   }
@@ -124,7 +124,7 @@ final class ProductRowParser {
     return amountMinor;
   }
 
-  private ProductChange.Count parseStockCount(Row row, Product existing, StockLevel level) {
+  private ProductChange.Count parseStockCount(Row row, Product existing, StockLevel stockLevel) {
     Cell cell = stockCell(row);
     if (cell.isEmpty()) {
       return null;
@@ -144,15 +144,16 @@ final class ProductRowParser {
       throw cell.problem(Code.TOO_LARGE, "No stock can be so large.");
     }
     boolean isOnHand = row.has(ProductColumns.ON_HAND);
-    if (isOnHand && quantity < level.reserved()) {
+    if (isOnHand && quantity < stockLevel.reserved()) {
       throw cell.problem(
           Code.NEGATIVE,
           "Unpaid orders have reserved %d units, more than are on hand. Cancel some first, or leave the cell empty."
-              .formatted(level.reserved()));
+              .formatted(stockLevel.reserved()));
     }
-    long available = isOnHand ? quantity - level.reserved() : quantity;
+    long available = isOnHand ? quantity - stockLevel.reserved() : quantity;
+    // The bitwise complement marks an on-hand quantity, which includes the reserved units.
     return new ProductChange.Count(
-        (int) (available - level.available()),
+        (int) (available - stockLevel.available()),
         (int) (isOnHand ? ~quantity : quantity),
         existing == null ? 0 : existing.counted());
   }

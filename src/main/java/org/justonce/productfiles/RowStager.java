@@ -13,7 +13,7 @@ import org.justonce.spreadsheet.RowConsumer;
 import org.justonce.spreadsheet.TableException;
 import org.justonce.spreadsheet.TableProblem;
 
-/** Compares the rows of a product file with the catalogue in batches, and stages the valid rows. */
+/** Validates a product file's rows in batches, and stores the valid ones to be applied later. */
 final class RowStager implements RowConsumer {
   static final int BATCH_SIZE = 500;
 
@@ -44,6 +44,7 @@ final class RowStager implements RowConsumer {
 
   @Override
   public void accept(Row row) {
+    // A handle is the key that the rows of one product's variants share.
     rows.add(variants.withNameOfHandle(row));
     if (rows.size() == BATCH_SIZE) {
       flush();

@@ -103,7 +103,7 @@ class StagedRowStore {
   }
 
   /**
-   * Returns the next rows to apply. Rows without a change are skipped, except after a preview,
+   * Returns the next rows to apply. Rows without a change are skipped, except after a dry run,
    * because their products may have changed since then. Transaction: mandatory.
    */
   @Transactional(Transactional.TxType.MANDATORY)
@@ -153,7 +153,7 @@ class StagedRowStore {
   }
 
   /**
-   * Deletes a batch of the rows of finished imports and expired previews, and returns whether more
+   * Deletes a batch of the rows of finished imports and expired dry runs, and returns whether more
    * rows may be left. Transaction: a new one.
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)

@@ -16,8 +16,8 @@ final class VariantRows {
   private final String nameColumnLabel;
   private final ImportReport report;
   private final BitSet headingRows = new BitSet();
-  private String handle = "";
-  private String name = "";
+  private String currentHandle = "";
+  private String currentProductName = "";
   private int previousRowNumber;
   private Row lastNamedRow;
   private boolean acceptsVariants;
@@ -34,17 +34,17 @@ final class VariantRows {
    * the apostrophe that Shopify writes before a numeric SKU.
    */
   Row withNameOfHandle(Row row) {
-    if (!row.text(ProductColumns.HANDLE).equals(handle)
+    if (!row.text(ProductColumns.HANDLE).equals(currentHandle)
         || !row.text(ProductColumns.NAME).isEmpty()) {
-      handle = row.text(ProductColumns.HANDLE);
-      name = row.text(ProductColumns.NAME);
+      currentHandle = row.text(ProductColumns.HANDLE);
+      currentProductName = row.text(ProductColumns.NAME);
     }
-    if (handle.isEmpty() && !(userMappedHandle && name.isEmpty())) {
+    if (currentHandle.isEmpty() && !(userMappedHandle && currentProductName.isEmpty())) {
       return row;
     }
     String sku = row.text(ProductColumns.SKU);
     return (sku.matches("'[0-9].*") ? row.with(ProductColumns.SKU, sku.substring(1)) : row)
-        .with(ProductColumns.NAME, name);
+        .with(ProductColumns.NAME, currentProductName);
   }
 
   /** A heading in this row ends the variants of the product above it. */

@@ -9,13 +9,13 @@ import org.justonce.application.json.StoredJson;
  * an attempt is sent, since providers reject a different request under a known key.
  *
  * @param key the idempotency key of the attempt
- * @param body JSON, as the generic protocol sends it: {@code orderId}, {@code amountMinor}, {@code
+ * @param body provider-neutral JSON with the fields {@code orderId}, {@code amountMinor}, {@code
  *     currency}, and optionally {@code returnUrl}, {@code cancelUrl}, {@code locale} and {@code
  *     capture}
  * @param begunAt when the attempt was first sent
  * @param orderReference the shop's number of the order; null for none
  * @param orderExpiresAt until when the order waits for its payment
- * @param installationId the id by which this installation recognizes its own payments
+ * @param installationId the id by which this Justonce deployment recognizes its own payments
  */
 public record CheckoutRequest(
     String key,

@@ -16,7 +16,7 @@ import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Stores each payment provider's state: our id there, the polling cursor, and any failure.
+ * Stores each payment provider's state: this deployment's id, the event cursor, and any failure.
  *
  * <p>Transaction: a new one, unless a method says otherwise.
  */
@@ -75,7 +75,7 @@ public class ProviderAccountStore {
     return readOrInsert(provider);
   }
 
-  /** The provider's id of the payment that was opened there last; empty if there is none. */
+  /** The provider's id of the checkout session created last; empty if there is none. */
   public Optional<String> lastOpenedPaymentId(String provider) {
     return database.read(LAST_OPENED_PAYMENT_ID, provider, provider).stream().findFirst();
   }

@@ -68,9 +68,7 @@ public class ProviderEventStore {
   }
 
   /**
-   * Stores a verified event. A redelivery only increases the event's count.
-   *
-   * <p>Transaction: required.
+   * Stores a verified event. A redelivery only increases the event's count. Transaction: required.
    *
    * @param type the event's type; null when it has none
    */
@@ -167,9 +165,7 @@ public class ProviderEventStore {
   }
 
   /**
-   * Returns a page of events, newest first.
-   *
-   * <p>Transaction: required.
+   * Returns a page of events, newest first. Transaction: required.
    *
    * @param provider null for any, as with {@code reason}
    * @param after the last event of the previous page; null for the first page

@@ -60,6 +60,7 @@ public interface ProviderLookups {
   List<WebhookResult.Verified> refunds(String providerRef)
       throws IOException, TimeoutException, InterruptedException;
 
+  /** Whether the provider has an event list that {@link #events} can poll. */
   boolean listsEvents();
 
   /**

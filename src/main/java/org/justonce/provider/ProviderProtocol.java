@@ -42,7 +42,7 @@ public interface ProviderProtocol {
    */
   void configure(Collection<ProviderSettings> providers, Duration maxSignatureAge);
 
-  /** Whether this provider's settings suffice to open payments and make refunds. */
+  /** Whether this provider's settings suffice to create checkout pages and make refunds. */
   boolean opensPayments(ProviderSettings provider);
 
   /** Whether a payment must have a URL to which the customer returns. */
@@ -59,7 +59,7 @@ public interface ProviderProtocol {
       throws IOException, TimeoutException, InterruptedException;
 
   /**
-   * Checks a webhook's signature, and translates it into an event of the generic protocol, which
+   * Checks a webhook's signature, and translates it into a provider-neutral JSON event, which
    * {@link PaymentEventReader} reads. Each delivery of one event must give the same id and text. A
    * webhook carries one event, and gets 200 with a JSON body: set the provider up to send no
    * batches.
@@ -73,7 +73,7 @@ public interface ProviderProtocol {
   /** The lookups that make up for lost webhooks; empty if the provider has none. */
   Optional<ProviderLookups> lookups(ProviderSettings provider);
 
-  /** The capture and release calls; empty if the provider has no holds or cannot be called. */
+  /** The calls that capture and release authorization holds; empty if they are unavailable. */
   default Optional<ProviderAuthorizations> authorizations(ProviderSettings provider) {
     return Optional.empty();
   }

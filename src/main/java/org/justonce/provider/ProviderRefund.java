@@ -19,7 +19,7 @@ public record ProviderRefund(
     @NotNull RefundStatus status,
     String failureCode) {
 
-  /** Normalizes the id to Unicode NFC, so that equivalent ids are equal. */
+  /** Normalizes the id to Unicode NFC, so equivalent ids are equal; drops an invalid code. */
   public ProviderRefund {
     id = Nfc.normalize(id);
     failureCode = PaymentEventReader.code(failureCode);

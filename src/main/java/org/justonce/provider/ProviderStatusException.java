@@ -10,6 +10,7 @@ public final class ProviderStatusException extends IOException {
   private final int status;
   private final boolean isReplayedForSameKey;
 
+  /** The flag is true if each retry with the same idempotency key will get this error again. */
   public ProviderStatusException(int status, boolean isReplayedForSameKey) {
     super("HTTP status " + status + ".");
     this.status = status;

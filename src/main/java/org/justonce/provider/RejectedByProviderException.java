@@ -20,7 +20,6 @@ public final class RejectedByProviderException extends ProblemException {
 
   private final String reason;
 
-  /** A problem type with the given description, marked as not retryable. */
   private record PermanentProblem(Description description) implements ProblemType {
     @Override
     public boolean retryable() {

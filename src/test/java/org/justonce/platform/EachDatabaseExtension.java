@@ -20,16 +20,16 @@ class EachDatabaseExtension
         AfterClassTemplateInvocationCallback,
         AfterEachCallback {
 
-  private record Run(String kind) implements ClassTemplateInvocationContext {
+  private record Run(String databaseKind) implements ClassTemplateInvocationContext {
 
     @Override
     public String getDisplayName(int index) {
-      return kind;
+      return databaseKind;
     }
 
     @Override
     public void prepareInvocation(ExtensionContext context) {
-      DatabaseParameter.select(context, kind);
+      DatabaseParameter.select(context, databaseKind);
     }
   }
 

@@ -27,17 +27,17 @@ class EffectCheckTest {
   private static final String REQUEST_TRANSACTION = "the layer's";
 
   private final List<Synchronization> synchronizations = new ArrayList<>();
-  private final CommitWatch commits = new CommitWatch(stubRegistry());
+  private final CommitWatch commitWatch = new CommitWatch(stubRegistry());
 
   /** The key of the thread's current transaction; null if there is none. */
-  private String transaction = REQUEST_TRANSACTION;
+  private String currentTransactionKey = REQUEST_TRANSACTION;
 
   private TransactionSynchronizationRegistry stubRegistry() {
     return Proxies.of(
         TransactionSynchronizationRegistry.class,
         (registry, invoked, arguments) ->
             switch (invoked.getName()) {
-              case "getTransactionKey" -> transaction;
+              case "getTransactionKey" -> currentTransactionKey;
               case "registerInterposedSynchronization" -> {
                 synchronizations.add((Synchronization) arguments[0]);
                 yield null;
@@ -60,22 +60,22 @@ class EffectCheckTest {
   }
 
   private void simulateBeanCall(String transactionKey, int outcome) {
-    transaction = transactionKey;
-    commits.recordCall();
+    currentTransactionKey = transactionKey;
+    commitWatch.recordCall();
     synchronizations.forEach(listener -> listener.afterCompletion(outcome));
     synchronizations.clear();
-    transaction = REQUEST_TRANSACTION;
+    currentTransactionKey = REQUEST_TRANSACTION;
   }
 
   @Test
   void aRequestThatFailsBeforeItsOperationIsRepeatable() {
-    assertThat(new EffectCheck(commits, false).isRepeatable(request("POST"))).isTrue();
+    assertThat(new EffectCheck(commitWatch, false).isRepeatable(request("POST"))).isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"GET", "PUT", "DELETE"})
   void anIdempotentMethodCanBeSentAgainWhateverItHasDone(String method) {
-    EffectCheck check = new EffectCheck(commits, false);
+    EffectCheck check = new EffectCheck(commitWatch, false);
     HttpServletRequest request = request(method);
     check.operationBegins(request);
     simulateBeanCall("another", Status.STATUS_COMMITTED);
@@ -93,7 +93,7 @@ class EffectCheckTest {
   })
   void theDeclaredOnFailureModeOverridesTheDefault(
       OnFailure onFailure, boolean commitsSeparately, boolean repeatable) {
-    EffectCheck check = new EffectCheck(commits, true);
+    EffectCheck check = new EffectCheck(commitWatch, true);
     HttpServletRequest request = request("POST");
     if (onFailure != null) {
       EffectCheck.expect(request, onFailure);
@@ -106,7 +106,7 @@ class EffectCheckTest {
 
   @Test
   void aStartedOperationIsNotRepeatableByDefault() {
-    EffectCheck check = new EffectCheck(commits, false);
+    EffectCheck check = new EffectCheck(commitWatch, false);
     HttpServletRequest request = request("PATCH");
     check.operationBegins(request);
     assertThat(check.isRepeatable(request)).isFalse();
@@ -116,7 +116,7 @@ class EffectCheckTest {
   @ValueSource(booleans = {true, false})
   void workWithoutATransactionIsRepeatableOnlyIfEffectsAreDeclaredTransactional(
       boolean effectsInTransactions) {
-    EffectCheck check = new EffectCheck(commits, effectsInTransactions);
+    EffectCheck check = new EffectCheck(commitWatch, effectsInTransactions);
     HttpServletRequest request = request("POST");
     EffectCheck.expect(request, OnFailure.ROLLED_BACK);
     check.operationBegins(request);
@@ -126,7 +126,7 @@ class EffectCheckTest {
 
   @Test
   void theOperationsOwnTransactionIsNoSeparateCommit() {
-    CommitWatch.WatchedOperation operation = commits.begin();
+    CommitWatch.WatchedOperation operation = commitWatch.begin();
     simulateBeanCall(REQUEST_TRANSACTION, Status.STATUS_COMMITTED);
     assertThat(operation.hasCommittedSeparately()).isFalse();
   }

@@ -9,24 +9,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the backpressure that delays requests while the outbox relay lags. The relay reports its
- * lag with {@code isWorking}, and that it has caught up with {@code isLevel}.
+ * Tests the delay of requests while the relay, which sends outbox events to the broker, lags. The
+ * relay reports its lag with {@code isWorking}, and that it has caught up with {@code isLevel}.
  */
 class PaceTest {
 
-  private final AtomicLong clock = new AtomicLong(-7);
-  private final Pace backpressure = new Pace(clock::get);
+  private final AtomicLong clockNanos = new AtomicLong(-7);
+  private final Pace backpressure = new Pace(clockNanos::get);
 
   private void advanceClock(Duration time) {
-    clock.addAndGet(time.toNanos());
+    clockNanos.addAndGet(time.toNanos());
   }
 
   @ParameterizedTest
   @CsvSource({"0, 0", "500, 0", "600, 20", "1000, 100", "1500, 200", "3600000, 200"})
-  void thePauseGrowsWithTheRelaysLag(long lagMillis, long pauseMillis) {
+  void theDelayGrowsWithTheRelaysLag(long lagMillis, long delayMillis) {
     backpressure.isWorking(Duration.ofMillis(lagMillis));
     assertThat(backpressure.behind()).isEqualTo(Duration.ofMillis(lagMillis));
-    assertThat(backpressure.currentDelay()).isEqualTo(Duration.ofMillis(pauseMillis));
+    assertThat(backpressure.currentDelay()).isEqualTo(Duration.ofMillis(delayMillis));
   }
 
   @Test
@@ -55,6 +55,6 @@ class PaceTest {
     advanceClock(Duration.ofNanos(1));
     assertThat(backpressure.currentDelay()).isZero();
     backpressure.isWorking(Duration.ofSeconds(20));
-    assertThat(backpressure.currentDelay()).as("it goes on, and has much to do").isPositive();
+    assertThat(backpressure.currentDelay()).as("the delay after the relay resumes").isPositive();
   }
 }

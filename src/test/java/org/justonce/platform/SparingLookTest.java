@@ -6,30 +6,30 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Tests the throttle that skips runs of a periodic query after slow runs. */
+/** Tests the throttle of a periodic query: {@code look} runs it, or skips it and returns empty. */
 class SparingLookTest {
 
-  private final AtomicLong clock = new AtomicLong(-7);
-  private final SparingLook throttle = new SparingLook(clock::get);
+  private final AtomicLong clockNanos = new AtomicLong(-7);
+  private final SparingLook throttle = new SparingLook(clockNanos::get);
 
   @Test
   void afterASlowQueryRunsAreSkippedForNineteenTimesItsDuration() {
-    assertThat(throttle.look(() -> clock.addAndGet(10))).contains(3L);
-    clock.addAndGet(189);
+    assertThat(throttle.look(() -> clockNanos.addAndGet(10))).contains(3L);
+    clockNanos.addAndGet(189);
     assertThat(throttle.look(() -> "too soon")).isEmpty();
-    clock.addAndGet(1);
+    clockNanos.addAndGet(1);
     assertThat(throttle.look(() -> "a look")).contains("a look");
     assertThat(throttle.look(() -> "took no time before")).isPresent();
   }
 
   @Test
   void afterAFastQueryOnlyTwoSlowOnesCauseALongPause() {
-    throttle.look(() -> clock.addAndGet(1));
-    clock.addAndGet(19);
-    assertThat(throttle.look(() -> clock.addAndGet(1000))).isPresent();
-    clock.addAndGet(19);
-    assertThat(throttle.look(() -> clock.addAndGet(1000))).isPresent();
-    clock.addAndGet(18_999);
+    throttle.look(() -> clockNanos.addAndGet(1));
+    clockNanos.addAndGet(19);
+    assertThat(throttle.look(() -> clockNanos.addAndGet(1000))).isPresent();
+    clockNanos.addAndGet(19);
+    assertThat(throttle.look(() -> clockNanos.addAndGet(1000))).isPresent();
+    clockNanos.addAndGet(18_999);
     assertThat(throttle.look(() -> "too soon")).isEmpty();
   }
 
@@ -39,7 +39,7 @@ class SparingLookTest {
             () ->
                 throttle.look(
                     () -> {
-                      clock.addAndGet(10);
+                      clockNanos.addAndGet(10);
                       throw new IllegalStateException();
                     }))
         .isInstanceOf(IllegalStateException.class);

@@ -49,7 +49,6 @@ public final class VirtualClock implements AutoCloseable {
         .replaceAll("{fn TIMESTAMPADD(SQL_TSI_SECOND, " + aheadSeconds + ", $0)}");
   }
 
-  /** Rewrites a statement's SQL before it is prepared. */
   interface SqlRewriter {
     String rewrite(Connection connection, String sql) throws SQLException;
   }

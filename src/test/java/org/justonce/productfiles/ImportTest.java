@@ -32,7 +32,8 @@ import org.justonce.spreadsheet.Xlsx;
 
 /**
  * Tests product imports from the file to the catalogue. Each test begins with one product at 20.00
- * EUR with 50 in stock. In the test files, {@code @} stands for its SKU, and " / " ends a row.
+ * EUR with 50 in stock. In the test files, {@code @} stands for its SKU, and " / " ends a row. A
+ * leading {@code ~} hides an xlsx row. A handle is the key that groups a product's variants.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @OnEachDatabase
@@ -83,7 +84,7 @@ class ImportTest {
     return upload(csv.replace("@", sku).replace(" / ", "\n").getBytes(UTF_8), option);
   }
 
-  /** Applies the import, and returns its problem and warning codes, then the price and stock. */
+  /** Applies the import, and returns the outcome: problem and warning codes, price and stock. */
   private String applyImport(ProductImport preview) {
     shop.transactions.commit(() -> store.tryConfirm(store.find(preview.id()).orElseThrow()));
     new ImportApplier(store, shop.stock.batchWriter()).apply(preview);
@@ -232,7 +233,7 @@ class ImportTest {
         .toList();
   }
 
-  /** The layouts of Squarespace, BigCommerce and Wix, and a file with each URL handle once. */
+  /** The layouts of Squarespace, BigCommerce and Wix, and a file with each product key once. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -256,7 +257,7 @@ class ImportTest {
 
   @ParameterizedTest
   @ValueSource(strings = {",,@-b,2", "pot,,@-b,2", "pot,,, / ,,@-b,2", ",Pot,@-c,3 / ,,@-b,2"})
-  void aNameDoesNotPassToAnotherProduct(String rows) throws IOException {
+  void aRowDoesNotInheritTheNameOfAnotherProduct(String rows) throws IOException {
     String precedingRows = rows.startsWith(",,") ? "" : "cup,Cup,@-a,1 / ";
 
     assertThat(
@@ -334,7 +335,7 @@ class ImportTest {
 
     assertThat(List.of(applyImport(first), applyImport(second)))
         .allMatch(outcome -> outcome.endsWith(" 87"));
-    assertThat(applyImport(upload("sku,stock / @,80", null))).as("counted anew").endsWith(" 80");
+    assertThat(applyImport(upload("sku,stock / @,80", null))).as("a new upload").endsWith(" 80");
   }
 
   @Test

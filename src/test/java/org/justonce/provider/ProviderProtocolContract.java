@@ -39,7 +39,7 @@ public abstract class ProviderProtocolContract {
 
   private final CheckoutRequest checkout = checkoutRequest("key-1");
 
-  /** A response that replaces the stand-in's; status 0 simulates a broken connection. */
+  /** A response that replaces the fake provider's; status 0 simulates a broken connection. */
   private Optional<OutboundResponse> responseOverride = Optional.empty();
 
   private PaymentProvider provider;
@@ -50,7 +50,7 @@ public abstract class ProviderProtocolContract {
   /** The provider's settings, such as {@code url}, without their prefix. */
   protected abstract Map<String, String> settings();
 
-  /** Passes a request to the provider's stand-in, and returns the response. */
+  /** Passes a request to the fake provider, and returns the response. */
   protected abstract OutboundResponse serve(OutboundRequest request) throws IOException;
 
   /** The JSON with which the provider rejects a request, under status 400. */
@@ -64,7 +64,7 @@ public abstract class ProviderProtocolContract {
   /** Pays on the provider's hosted checkout page, and returns the payment's reference. */
   protected abstract String pay(String pageId);
 
-  /** Completes pending refunds, and returns the stand-in's events since the last call. */
+  /** Completes pending refunds, and returns the fake provider's events since the last call. */
   protected abstract List<JsonObject> takeEvents();
 
   /** The webhook of an event, signed at this time with a secret of {@link #settings}. */
@@ -179,15 +179,16 @@ public abstract class ProviderProtocolContract {
 
   @Test
   void aLookupFindsWhatTheWebhookReports() {
-    String page = openPaymentPage();
+    String checkoutPageId = openPaymentPage();
+    // canBeAsked() tells whether lookups are supported, and page() looks up a checkout page.
     if (!provider.canBeAsked()) {
-      assertThat(provider.page(ORDER, page)).isInstanceOf(ProviderOutcome.NotDone.class);
+      assertThat(provider.page(ORDER, checkoutPageId)).isInstanceOf(ProviderOutcome.NotDone.class);
       return;
     }
-    assertThat(resultOf(provider.page(ORDER, page))).isEqualTo(ProviderLookups.PaymentLookup.OPEN);
-    String paymentRef = pay(page);
+    assertThat(resultOf(provider.page(ORDER, checkoutPageId))).isEqualTo(ProviderLookups.PaymentLookup.OPEN);
+    String paymentRef = pay(checkoutPageId);
 
-    ProviderLookups.PaymentLookup paid = resultOf(provider.page(ORDER, page));
+    ProviderLookups.PaymentLookup paid = resultOf(provider.page(ORDER, checkoutPageId));
     assertThat(paid.state()).isEqualTo(ProviderLookups.PaymentState.PAID);
     assertThat(paid.event().map(ProviderProtocolContract::event))
         .contains(settledEvent(paymentRef));
@@ -195,14 +196,14 @@ public abstract class ProviderProtocolContract {
 
   @Test
   void aCheckoutPageEndsOnlyIfItsCancellationSucceeds() {
-    String page = openPaymentPage();
+    String checkoutPageId = openPaymentPage();
     if (!provider.canBeAsked()) {
-      assertThat(provider.cancel(page)).isInstanceOf(ProviderOutcome.NotDone.class);
+      assertThat(provider.cancel(checkoutPageId)).isInstanceOf(ProviderOutcome.NotDone.class);
       return;
     }
 
-    boolean isCancelled = resultOf(provider.cancel(page));
-    assertThat(resultOf(provider.page(ORDER, page)).state())
+    boolean isCancelled = resultOf(provider.cancel(checkoutPageId));
+    assertThat(resultOf(provider.page(ORDER, checkoutPageId)).state())
         .isEqualTo(
             isCancelled ? ProviderLookups.PaymentState.ENDED : ProviderLookups.PaymentState.OPEN);
   }

@@ -12,13 +12,13 @@ import org.justonce.outbound.OutboundResponse;
 import org.justonce.platform.Transactions;
 import org.justonce.stripe.StripeApi;
 
-/** Passes requests to provider stand-ins in memory, and checks that no transaction is active. */
+/** Passes requests to in-memory fake providers, and checks that no transaction is active. */
 public final class StandInHttp extends ProviderHttp {
 
-  private final BiFunction<String, OutboundRequest, StripeApi.Response> providers;
+  private final BiFunction<String, OutboundRequest, StripeApi.Response> fakeProviders;
 
-  public StandInHttp(BiFunction<String, OutboundRequest, StripeApi.Response> providers) {
-    this.providers = providers;
+  public StandInHttp(BiFunction<String, OutboundRequest, StripeApi.Response> fakeProviders) {
+    this.fakeProviders = fakeProviders;
   }
 
   @Override
@@ -26,10 +26,10 @@ public final class StandInHttp extends ProviderHttp {
       throws IOException {
     assertThat(Transactions.isActive()).as("a transaction during a call to the provider").isFalse();
 
-    return toOutboundResponse(providers.apply(provider.name(), request));
+    return toOutboundResponse(fakeProviders.apply(provider.name(), request));
   }
 
-  /** Converts a stand-in's response. Status 0 simulates a broken connection. */
+  /** Converts a fake provider's response. Status 0 simulates a broken connection. */
   public static OutboundResponse toOutboundResponse(StripeApi.Response response)
       throws IOException {
     if (response.status() == 0) {

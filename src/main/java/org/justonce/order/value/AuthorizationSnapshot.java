@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * A snapshot of an authorization hold, for a call that looks it up, captures it or releases it.
  *
- * @param paymentId the id for provider calls: the checkout page's id, or else the hold's reference
+ * @param paymentId the provider's id of the hosted checkout page, or else its id of the hold
  * @param captureMinor the amount to capture; 0 if there is no capture
  * @param keyNumber how often the capture's idempotency key was replaced
  * @param sentAt when the release, or the capture with this key, was first sent; null until then

@@ -4,7 +4,7 @@ import jakarta.validation.constraints.Min;
 import org.justonce.application.json.RequestDocument;
 
 /**
- * The command to capture the money that is held for an order.
+ * The command to capture (collect) the money that a card authorization holds for an order.
  *
  * @param amountMinor in minor units of the order's currency, at least 1; null for the full hold
  */

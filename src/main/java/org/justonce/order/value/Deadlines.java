@@ -97,7 +97,7 @@ public class Deadlines {
     heldUntil = isSuspended() ? NEVER : null;
   }
 
-  /** Postpones the expiry, once per {@link ProviderWait}; returns whether this call did so. */
+  /** Postpones the expiry once while waiting for a provider; returns whether this call did so. */
   public boolean tryPostponeExpiry(Instant now, Instant latestExpiry) {
     if (providerWait == null || heldUntil != null) {
       return false;
@@ -116,7 +116,7 @@ public class Deadlines {
     return NEVER.equals(heldUntil);
   }
 
-  /** Notes that {@code order.overdue} was sent, or is not needed any more. */
+  /** Clears the scheduled {@code order.overdue} event, once it is published or not needed. */
   public void cancelOverdueNotice() {
     overdueAt = null;
   }

@@ -11,7 +11,7 @@ public enum DuplicateRequest implements Outcome {
   REFUND_ALREADY_REQUESTED,
   CAPTURE_ALREADY_REQUESTED;
 
-  /** The metric group. These outcomes have their own, as group "domain" counts only payments. */
+  /** The metric's "layer" label. It is not "domain", because that value counts only payments. */
   @Override
   public String layer() {
     return "domain_requests";

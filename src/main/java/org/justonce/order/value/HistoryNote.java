@@ -19,7 +19,6 @@ public record HistoryNote(
     String reason,
     Arrival arrival) {
 
-  /** A note without an amount. */
   public HistoryNote(
       String type, String provider, String providerRef, String reason, Arrival arrival) {
     this(type, provider, providerRef, null, null, reason, arrival);

@@ -5,7 +5,7 @@ package org.justonce.order.value;
  *
  * @param orderId null when the decision concerns no order, or several
  * @param amountMinor the amount that the decision moves
- * @param atRiskMinor the amount that rests on the operator's word, without a provider's report
+ * @param atRiskMinor the amount that only the operator asserts, and no provider has confirmed
  * @param earlierMinor the sum of operators' earlier decisions in the same direction (in or out) for
  *     this order, or for this payment if it names no order
  * @param currency {@link #UNKNOWN_CURRENCY} when the payment's amount is unreadable

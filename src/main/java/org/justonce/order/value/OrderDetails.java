@@ -32,7 +32,6 @@ public record OrderDetails(
     Instant dueAt,
     boolean manualCapture) {
 
-  /** The details of an order without optional fields. */
   public static final OrderDetails NONE =
       new OrderDetails(null, JsonValue.EMPTY_JSON_OBJECT, List.of(), null, false, null, false);
 

@@ -49,7 +49,6 @@ public record PaymentReversalFact(
 
   /** The stored state of a refund or dispute. */
   public enum State {
-    /** A refund that was made. */
     DONE,
     /** A refund that could not be made, or that the bank returned. */
     FAILED,
@@ -93,7 +92,7 @@ public record PaymentReversalFact(
       };
     }
 
-    /** Whether the change is booked, unlike a pending refund or an inquiry. */
+    /** Whether the change sets a stored {@link State}; false for a pending refund or an inquiry. */
     public boolean isBooked() {
       return state != null;
     }
@@ -116,7 +115,6 @@ public record PaymentReversalFact(
       return state;
     }
 
-    /** The status of a refund after this change. */
     public RefundStatus refundStatus() {
       return switch (this) {
         case REFUND_PENDING -> RefundStatus.PENDING;

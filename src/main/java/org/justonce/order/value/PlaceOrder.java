@@ -33,7 +33,6 @@ public record PlaceOrder(
       @Size(min = 1, max = 255) @StoredText String name,
       @Min(0) @Max(PutProduct.MAX_PRICE_MINOR) Long unitPriceMinor) {
 
-    /** A line for a catalogue product. */
     public Line(String sku, int quantity) {
       this(sku, quantity, null, null);
     }
@@ -80,7 +79,6 @@ public record PlaceOrder(
   private static final int MAX_SKU_LENGTH = 64;
   private static final int MAX_QUANTITY = 1_000_000;
 
-  /** An order without optional fields. */
   public PlaceOrder(String currency, List<Line> lines) {
     this(currency, lines, OrderDetails.NONE);
   }

@@ -30,7 +30,6 @@ public record RefundOrder(
     @Size(min = 1, max = 36) @StoredText String paymentId,
     String idempotencyKey) {
 
-  /** A command that names no payment and has no idempotency key. */
   public RefundOrder(
       long amountMinor, String reason, String reference, List<PlaceOrder.Line> returnLines) {
     this(amountMinor, reason, reference, returnLines, null, null);

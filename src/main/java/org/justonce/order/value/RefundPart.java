@@ -28,15 +28,15 @@ public record RefundPart(
             .findFirst()
             .map(List::of)
             .orElse(payments);
-    List<Refundable> shares = new ArrayList<>();
+    List<Refundable> allocations = new ArrayList<>();
     long unallocatedMinor = amountMinor;
     for (Refundable source : sources) {
-      Refundable share = source.limitedTo(unallocatedMinor);
-      if (share.refundableMinor() > 0) {
-        shares.add(share);
-        unallocatedMinor -= share.refundableMinor();
+      Refundable allocation = source.limitedTo(unallocatedMinor);
+      if (allocation.refundableMinor() > 0) {
+        allocations.add(allocation);
+        unallocatedMinor -= allocation.refundableMinor();
       }
     }
-    return shares;
+    return allocations;
   }
 }

@@ -11,7 +11,7 @@ import org.justonce.platform.StoredInstant;
  * @param providerRef the provider's reference of the payment
  * @param amountMinor in minor units of the currency
  * @param reason free text; null for none
- * @param keyNumber above 0 when an earlier release sent the refund under several idempotency keys
+ * @param keyNumber above 0 when an older Justonce version changed the refund's idempotency key
  * @param firstSentAt when the refund was first sent; null until then
  * @param isToBeSent false once the provider has the refund, or an operator must decide
  * @param refundRef the provider's id of the refund; null until it is known

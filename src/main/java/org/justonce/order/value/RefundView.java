@@ -16,7 +16,9 @@ import org.justonce.application.paging.ListCursor;
  * @param reference the shop's id of the refund
  * @param providerRef the provider's id of the refunded payment
  * @param refundRef the provider's id of the refund
+ * @param failure the code of the reason why the refund failed
  * @param partOf the id of the first refund of a request that spans several payments
+ * @param needsOperator whether the refund stays pending until an operator records its result
  * @param requestedBy the operator who requested the refund; null if the tenant did
  */
 public record RefundView(

@@ -13,7 +13,7 @@ public record Refundable(
   /** The placeholder for a return of goods without a refund of money. */
   public static final Refundable NOTHING = new Refundable("", "none", "none", 0);
 
-  public Refundable limitedTo(long minor) {
-    return new Refundable(paymentId, provider, providerRef, Math.min(minor, refundableMinor));
+  public Refundable limitedTo(long maxMinor) {
+    return new Refundable(paymentId, provider, providerRef, Math.min(maxMinor, refundableMinor));
   }
 }

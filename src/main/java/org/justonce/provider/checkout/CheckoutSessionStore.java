@@ -45,7 +45,7 @@ public class CheckoutSessionStore {
       WHERE\s"""
           .formatted(PAGE_NOT_NEEDED_SQL);
 
-  private PaymentRequestStore store;
+  private PaymentRequestStore attemptStore;
   private OrderService orders;
   private Database database;
 
@@ -53,13 +53,13 @@ public class CheckoutSessionStore {
   CheckoutSessionStore() {}
 
   @Inject
-  public CheckoutSessionStore(PaymentRequestStore store, OrderService orders, Database database) {
-    this.store = store;
+  public CheckoutSessionStore(PaymentRequestStore attemptStore, OrderService orders, Database database) {
+    this.attemptStore = attemptStore;
     this.orders = orders;
     this.database = database;
   }
 
-  /** A provider's payment page. It is needed while its order would accept the payment. */
+  /** A page and the provider's id of it. It is needed while its order would accept the payment. */
   public record PaymentPage(String orderId, String provider, String paymentId, boolean isNeeded) {}
 
   /** The pages of an order at a provider that may still be paid. Transaction: a new one. */
@@ -95,11 +95,11 @@ public class CheckoutSessionStore {
   /** Records a page's state, after its event was processed. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void recordState(PaymentPage page, PaymentState state) {
-    lock(page.orderId(), page.provider(), page.paymentId())
+    lockOrderAndFindAttempt(page.orderId(), page.provider(), page.paymentId())
         .ifPresent(
             attempt -> {
               if (state == PaymentState.PAID && !attempt.isEnded()) {
-                store.end(attempt, page.paymentId(), "paid");
+                attemptStore.end(attempt, page.paymentId(), "paid");
               }
               updatePolling(
                   attempt, state == PaymentState.OPEN || state == PaymentState.PROCESSING);
@@ -109,7 +109,7 @@ public class CheckoutSessionStore {
   /** Stops polling a page, unless its payment is processing. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   public void stopPolling(PaymentPage page) {
-    lock(page.orderId(), page.provider(), page.paymentId())
+    lockOrderAndFindAttempt(page.orderId(), page.provider(), page.paymentId())
         .ifPresent(attempt -> updatePolling(attempt, attempt.isProcessing()));
   }
 
@@ -125,7 +125,7 @@ public class CheckoutSessionStore {
   public void recordPaid(PaymentFact payment, Optional<String> pageId) {
     String orderId = payment.orderId();
     List<PaymentAttempt> matches =
-        store.attempts(orderId, payment.provider()).stream()
+        attemptStore.attempts(orderId, payment.provider()).stream()
             .filter(
                 attempt ->
                     pageId.isPresent()
@@ -136,14 +136,14 @@ public class CheckoutSessionStore {
         && matches.get(0).isPolled()
         && !matches.get(0).isEnded()
         && matches.get(0).isForAmount(payment.amountMinor())) {
-      store
+      attemptStore
           .findOpen(orderId, payment.provider())
           .map(ProviderPayment::id)
           .filter(page -> pageId.orElse(page).equals(page))
           .ifPresent(
               page -> {
                 matches.get(0).stopPolling();
-                store.end(matches.get(0), page, "paid");
+                attemptStore.end(matches.get(0), page, "paid");
               });
     }
   }
@@ -164,10 +164,10 @@ public class CheckoutSessionStore {
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public void recordAuthorized(String orderId, String provider, String page) {
-    Optional<PaymentAttempt> checkoutAttempt = lock(orderId, provider, page);
+    Optional<PaymentAttempt> checkoutAttempt = lockOrderAndFindAttempt(orderId, provider, page);
     checkoutAttempt
         .filter(attempt -> !attempt.isEnded())
-        .ifPresent(attempt -> store.end(attempt, page, "authorized"));
+        .ifPresent(attempt -> attemptStore.end(attempt, page, "authorized"));
     checkoutAttempt.ifPresent(attempt -> updatePolling(attempt, false));
   }
 
@@ -180,20 +180,19 @@ public class CheckoutSessionStore {
     } else {
       attempt.stopPolling();
     }
-    orders.awaitProvider(attempt.orderId(), store.providerWait(attempt.orderId()));
+    orders.awaitProvider(attempt.orderId(), attemptStore.providerWait(attempt.orderId()));
   }
 
   /**
    * Lets the order wait for a payment that is processing, unless its result is already known.
-   *
-   * <p>Transaction: mandatory.
+   * Transaction: mandatory.
    *
    * @return false when no attempt has opened the payment
    */
   @Transactional(Transactional.TxType.MANDATORY)
   public boolean recordProcessing(PaymentEvent.Processing payment, Arrival arrival) {
     Optional<PaymentAttempt> checkoutAttempt =
-        lock(payment.orderId(), payment.provider(), payment.providerRef());
+        lockOrderAndFindAttempt(payment.orderId(), payment.provider(), payment.providerRef());
     checkoutAttempt
         .filter(attempt -> !attempt.isProcessing() && (attempt.isPolled() || !attempt.isEnded()))
         .ifPresent(
@@ -213,8 +212,8 @@ public class CheckoutSessionStore {
     return checkoutAttempt.isPresent();
   }
 
-  private Optional<PaymentAttempt> lock(String orderId, String provider, String paymentId) {
+  private Optional<PaymentAttempt> lockOrderAndFindAttempt(String orderId, String provider, String paymentId) {
     orders.lockDue(TenantScope.ALL, orderId);
-    return store.attemptOf(orderId, provider, paymentId);
+    return attemptStore.attemptOf(orderId, provider, paymentId);
   }
 }

@@ -17,7 +17,7 @@ import org.justonce.platform.StoredInstant;
 @IdClass(PaymentAttempt.Key.class)
 public class PaymentAttempt {
 
-  /** The end reason of an attempt that the provider rejected, so that no payment was opened. */
+  /** The end reason of an attempt that the provider rejected, without creating a checkout page. */
   static final String REJECTED = "payment-refused";
 
   @Id
@@ -110,7 +110,7 @@ public class PaymentAttempt {
     return endedAt != null;
   }
 
-  /** Whether this is the provider's id of the attempt's payment. */
+  /** Whether the provider's id of this attempt's checkout page is the given one. */
   boolean hasPaymentId(String paymentId) {
     return paymentId.equals(Nfc.normalize(providerPaymentId));
   }

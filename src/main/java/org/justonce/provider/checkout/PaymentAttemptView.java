@@ -10,7 +10,7 @@ import org.justonce.application.json.NullableText;
  * An attempt to pay an order at a provider, as the admin API and the console show it.
  *
  * @param attempt counts from 1 for each order and provider
- * @param providerPaymentId null if the provider has not opened a payment
+ * @param providerPaymentId the provider's id of the checkout session; null if none is known
  * @param endedAt null while the attempt is in progress, as is {@code endReason}
  */
 public record PaymentAttemptView(

@@ -13,7 +13,7 @@ import org.justonce.platform.Database;
 @Transactional
 public class PaymentAttempts {
 
-  @Inject private PaymentRequests requests;
+  @Inject private PaymentRequests paymentRequests;
   @Inject private PaymentRequestStore store;
   @Inject private Database database;
 
@@ -43,9 +43,8 @@ public class PaymentAttempts {
   }
 
   /**
-   * Ends an attempt that is under way, so that the next payment request opens a new payment.
-   *
-   * <p>Transaction: required.
+   * Ends an attempt that is under way, so that the next payment request gets a new checkout page.
+   * Transaction: required.
    *
    * @param attempt the attempt's number in the list
    * @param arrival who ends the attempt, and why
@@ -53,6 +52,6 @@ public class PaymentAttempts {
    */
   public boolean end(String orderId, String provider, int attempt, Arrival arrival) {
     database.connect();
-    return requests.endAttempt(orderId, provider, attempt, arrival);
+    return paymentRequests.endAttempt(orderId, provider, attempt, arrival);
   }
 }

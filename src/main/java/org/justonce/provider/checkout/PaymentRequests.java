@@ -50,9 +50,9 @@ public class PaymentRequests {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   PaymentRequestState findOrBeginAttempt(
       String tenant, String orderId, PaymentProvider provider, RequestPayment command) {
-    DueResult found = orders.lockDue(TenantScope.of(tenant), orderId);
-    if (!(found instanceof DueResult.Due due)) {
-      return new PaymentRequestState.Refused(((DueResult.Refused) found).refusal());
+    DueResult dueOrRejection = orders.lockDue(TenantScope.of(tenant), orderId);
+    if (!(dueOrRejection instanceof DueResult.Due due)) {
+      return new PaymentRequestState.Refused(((DueResult.Refused) dueOrRejection).refusal());
     }
     boolean supportsHolds = provider.holds();
     if (due.manualCapture() && !supportsHolds) {
@@ -112,9 +112,9 @@ public class PaymentRequests {
       PaymentAttempt attempt,
       ProviderPayment payment,
       boolean supportsLookups) {
-    DueResult found = orders.lockDue(TenantScope.of(tenant), orderId);
-    if (!(found instanceof DueResult.Due due)) {
-      return new PaymentRequestState.Refused(((DueResult.Refused) found).refusal());
+    DueResult dueOrRejection = orders.lockDue(TenantScope.of(tenant), orderId);
+    if (!(dueOrRejection instanceof DueResult.Due due)) {
+      return new PaymentRequestState.Refused(((DueResult.Refused) dueOrRejection).refusal());
     }
     Attempts current = loadAttempts(orderId, attempt.provider());
     if (!current.hasActive() || !current.attempt().isForAmount(due.amountMinor())) {
@@ -223,9 +223,8 @@ public class PaymentRequests {
   }
 
   /**
-   * Ends an attempt at an operator's request, whether or not it has opened a payment.
-   *
-   * <p>Transaction: required.
+   * Ends an attempt at an operator's request, whether or not it has opened a payment. Transaction:
+   * required.
    *
    * @return false when the attempt is not active
    */

@@ -13,7 +13,7 @@ import org.justonce.platform.StoredText;
 import org.justonce.provider.WebAddress;
 
 /**
- * The command to open the payment of an order.
+ * The command to create a provider's hosted checkout page, on which the customer pays an order.
  *
  * @param provider {@code [a-z0-9-]}, 1 to 32 characters
  * @param returnUrl where the customer goes after paying; null for none

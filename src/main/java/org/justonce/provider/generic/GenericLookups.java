@@ -27,7 +27,7 @@ import org.justonce.provider.ProviderSettings;
 import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.WebhookResult;
 
-/** Looks up and cancels payments, and lists refunds: the generic protocol's optional calls. */
+/** Looks up and cancels payments, and lists refunds, through Justonce's own provider protocol. */
 final class GenericLookups implements ProviderLookups {
 
   private static final int MAX_BODY_BYTES = 1024 * 1024;

@@ -37,8 +37,8 @@ import org.justonce.provider.RejectedByProviderException;
 import org.justonce.provider.WebhookResult;
 
 /**
- * The adapter for the generic protocol, which providers implement directly or through a bridge:
- * JSON over HTTP, and webhooks that are signed according to Standard Webhooks 1.0.
+ * The adapter for Justonce's own (generic) protocol, which payment providers implement directly or
+ * through a translating service: JSON over HTTP, and webhooks signed as in Standard Webhooks 1.0.
  */
 @ApplicationScoped
 public class GenericProtocol implements ProviderProtocol {
@@ -46,15 +46,15 @@ public class GenericProtocol implements ProviderProtocol {
   private static final int MAX_BODY_BYTES = 64 * 1024;
   private static final Set<Integer> SUCCESS = Set.of(200, 201);
 
-  private LoopbackListeners listeners;
+  private LoopbackListeners loopbackOnlyCheck;
   private ProviderHttp http;
 
   /** For the container. */
   GenericProtocol() {}
 
   @Inject
-  public GenericProtocol(LoopbackListeners listeners, ProviderHttp http) {
-    this.listeners = listeners;
+  public GenericProtocol(LoopbackListeners loopbackOnlyCheck, ProviderHttp http) {
+    this.loopbackOnlyCheck = loopbackOnlyCheck;
     this.http = http;
   }
 
@@ -73,7 +73,7 @@ public class GenericProtocol implements ProviderProtocol {
       secrets.put(provider.name(), WebhookSecret.parseAll(provider));
     }
     if (secrets.values().stream().flatMap(List::stream).anyMatch(WebhookSecret::isOfDevelopment)) {
-      listeners.require(
+      loopbackOnlyCheck.require(
           "A payment provider uses the published development secret (webhook-secrets)",
           "Use another secret");
     }

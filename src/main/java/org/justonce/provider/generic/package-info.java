@@ -1,2 +1,2 @@
-/** The adapter for the generic protocol: JSON over HTTP, with Standard Webhooks. */
+/** The adapter for Justonce's own payment provider protocol: JSON over HTTP, Standard Webhooks. */
 package org.justonce.provider.generic;

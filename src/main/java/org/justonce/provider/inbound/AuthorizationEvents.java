@@ -38,14 +38,14 @@ public class AuthorizationEvents {
   }
 
   /** Whether the order uses manual capture, and the provider supports authorization holds. */
-  private boolean isManagedHere(PaymentFact payment) {
+  private boolean usesManualCapture(PaymentFact payment) {
     return providers.find(payment.provider()).filter(PaymentProvider::holds).isPresent()
         && authorizations.acceptsHolds(payment);
   }
 
-  /** Applies the event. Returns false, and changes nothing, if the hold is not managed here. */
+  /** Applies the event. Returns false, and changes nothing, unless manual capture is used. */
   boolean tryApply(PaymentEvent.OfHold event, Arrival arrival) {
-    if (!isManagedHere(event.fact().payment())) {
+    if (!usesManualCapture(event.fact().payment())) {
       return false;
     }
     if (event instanceof PaymentEvent.AuthorizationEnded ended) {
@@ -73,22 +73,22 @@ public class AuthorizationEvents {
    * Links a payment to the hold that it captures, before the payment is booked. Only an event with
    * a hosted checkout page's id or a capture time is considered, so other payments cost no query.
    */
-  void linkCapture(PaymentEvent event, String body, BooleanSupplier hasOurInstallationId) {
+  void linkCapture(PaymentEvent event, String body, BooleanSupplier isTaggedByThisDeployment) {
     if (event instanceof PaymentEvent.Settled settled
         && (body.contains("paymentId") || body.contains(PaymentEventReader.MADE_AT))
-        && isManagedHere(settled.fact())) {
+        && usesManualCapture(settled.fact())) {
       PaymentFact payment = settled.fact();
       String pageId = PaymentEventReader.page(body).orElse(null);
       boolean isOurCheckout =
           pageId == null
-              ? hasOurInstallationId.getAsBoolean()
+              ? isTaggedByThisDeployment.getAsBoolean()
               : checkouts.pageIdsOf(payment.orderId(), payment.provider()).contains(pageId);
       authorizations.linkCapture(
           payment, pageId, PaymentEventReader.madeAt(body).orElse(null), isOurCheckout);
     }
   }
 
-  /** Matches a refund to the release of an uncaptured amount; false for a real refund. */
+  /** Tries to match a reported refund to the release of uncaptured money; false for a real one. */
   boolean tryMatchRelease(PaymentReversalFact refund) {
     return authorizations.tryMatchRelease(refund);
   }

@@ -38,12 +38,12 @@ public class PaymentDeliveries {
   private OrderService orders;
   private UnappliedPayments unappliedPayments;
   private CheckoutSessionStore checkouts;
-  private SharedAccounts accounts;
+  private SharedAccounts sharedAccounts;
   private PaymentProviders providers;
   private PaymentReversalService reversals;
-  private PaymentRequests requests;
-  private AuthorizationEvents holds;
-  private ProviderEventStore events;
+  private PaymentRequests paymentRequests;
+  private AuthorizationEvents authorizationEvents;
+  private ProviderEventStore eventStore;
 
   /** For the container. */
   PaymentDeliveries() {}
@@ -54,28 +54,28 @@ public class PaymentDeliveries {
       OrderService orders,
       UnappliedPayments unappliedPayments,
       CheckoutSessionStore checkouts,
-      SharedAccounts accounts,
+      SharedAccounts sharedAccounts,
       PaymentProviders providers,
       PaymentReversalService reversals,
-      PaymentRequests requests,
-      AuthorizationEvents holds,
-      ProviderEventStore events) {
-    this.holds = holds;
+      PaymentRequests paymentRequests,
+      AuthorizationEvents authorizationEvents,
+      ProviderEventStore eventStore) {
+    this.authorizationEvents = authorizationEvents;
     this.inbox = inbox;
     this.orders = orders;
     this.unappliedPayments = unappliedPayments;
     this.checkouts = checkouts;
-    this.accounts = accounts;
+    this.sharedAccounts = sharedAccounts;
     this.providers = providers;
     this.reversals = reversals;
-    this.requests = requests;
-    this.events = events;
+    this.paymentRequests = paymentRequests;
+    this.eventStore = eventStore;
   }
 
   /**
    * Applies a message from the queue.
    *
-   * <p>Transaction: mandatory, shared with the inbox row.
+   * <p>Transaction: mandatory, shared with the inbox row that deduplicates the message.
    *
    * @throws PaymentEventReader.Unreadable when the body cannot be parsed: the message is
    *     redelivered, then dead-lettered
@@ -93,7 +93,7 @@ public class PaymentDeliveries {
   }
 
   /**
-   * Applies a webhook from the given provider.
+   * Applies a webhook (the channel {@code Door.CALLBACK}) from the given provider.
    *
    * <p>Transaction: a new one, committed when this returns, with inbox row, payment and order.
    *
@@ -107,7 +107,7 @@ public class PaymentDeliveries {
         .once(
             delivery,
             () ->
-                accounts
+                sharedAccounts
                     .assignToOwner(provider, event.get(), delivery.body())
                     .map(ownedEvent -> apply(provider, ownedEvent, delivery, Door.CALLBACK))
                     .orElse(DeliveryOutcome.REDUNDANT))
@@ -125,15 +125,15 @@ public class PaymentDeliveries {
       String provider, WebhookResult.Verified polledEvent, boolean isWebhookOverdue) {
     Delivery delivery = polledEvent.toDelivery(provider);
     PaymentEvent event = PaymentEventReader.ofCallback(provider, polledEvent.body());
-    holds.linkCapture(
+    authorizationEvents.linkCapture(
         event,
         polledEvent.body(),
-        () -> accounts.hasOurInstallationId(provider, polledEvent.body()));
-    if (!events.isInInbox(delivery) && !isRecorded(event)) {
+        () -> sharedAccounts.hasOurInstallationId(provider, polledEvent.body()));
+    if (!eventStore.isInInbox(delivery) && !isRecorded(event)) {
       inbox.once(
           delivery,
           () ->
-              accounts
+              sharedAccounts
                   .assignToOwner(provider, event, polledEvent.body())
                   .filter(ownedEvent -> ownedEvent.equals(event) || !isRecorded(ownedEvent))
                   .map(
@@ -156,14 +156,14 @@ public class PaymentDeliveries {
       String provider, PaymentEvent event, Delivery delivery, boolean isWebhookMissed) {
     DeliveryOutcome outcome = apply(provider, event, delivery, Door.CALLBACK);
     event
-        .typeOfMoney()
+        .typeOfMoney() // empty unless the event moved money
         .filter(type -> isWebhookMissed)
-        .ifPresent(type -> events.record(provider, delivery, Reason.WEBHOOK_MISSED, type));
+        .ifPresent(type -> eventStore.record(provider, delivery, Reason.WEBHOOK_MISSED, type));
     return outcome;
   }
 
   private boolean isOfOtherApplication(String provider, Delivery delivery, Door channel) {
-    return channel == Door.CALLBACK && accounts.lacksOurInstallationId(provider, delivery.body());
+    return channel == Door.CALLBACK && sharedAccounts.lacksOurInstallationId(provider, delivery.body());
   }
 
   private static Arrival arrival(Delivery delivery, Door channel) {
@@ -174,8 +174,8 @@ public class PaymentDeliveries {
       String provider, PaymentEvent event, Delivery delivery, Door channel) {
     Arrival arrival = arrival(delivery, channel);
     if (event instanceof PaymentEvent.Settled settled) {
-      holds.linkCapture(
-          event, delivery.body(), () -> accounts.hasOurInstallationId(provider, delivery.body()));
+      authorizationEvents.linkCapture(
+          event, delivery.body(), () -> sharedAccounts.hasOurInstallationId(provider, delivery.body()));
       return settle(settled.fact(), isOfOtherApplication(provider, delivery, channel), arrival);
     }
     if (event instanceof PaymentEvent.OfHold hold) {
@@ -197,7 +197,7 @@ public class PaymentDeliveries {
       return applyReversal(reversal.fact(), delivery, arrival.withoutEvent());
     }
     PaymentEvent.Unknown unknown = (PaymentEvent.Unknown) event;
-    events.record(
+    eventStore.record(
         provider,
         delivery,
         unknown.type().equals(PaymentEventReader.OF_OTHER_ACCOUNT)
@@ -217,7 +217,7 @@ public class PaymentDeliveries {
         && !isOfOtherApplication) {
       providers
           .find(fact.provider())
-          .filter(PaymentProvider::canBeAsked)
+          .filter(PaymentProvider::canBeAsked) // supports status lookups
           .ifPresent(
               provider ->
                   checkouts.recordPaid(
@@ -230,13 +230,13 @@ public class PaymentDeliveries {
     return DeliveryOutcome.of(result);
   }
 
-  /** A new hold without this installation's id is ignored, even if it names an order here. */
+  /** Ignores a new authorization hold of another application, even if it names an order here. */
   private DeliveryOutcome applyHold(PaymentEvent.OfHold event, Delivery delivery, Arrival arrival) {
     PaymentFact payment = event.fact().payment();
     boolean isOurs =
         !isOfOtherApplication(payment.provider(), delivery, arrival.door())
-            || holds.hasActiveHold(payment);
-    return isOurs && holds.tryApply(event, arrival)
+            || authorizationEvents.hasActiveHold(payment);
+    return isOurs && authorizationEvents.tryApply(event, arrival)
         ? DeliveryOutcome.NOTED
         : recordUnmatchedEvent(payment.provider(), event.type(), delivery, arrival.door());
   }
@@ -249,7 +249,7 @@ public class PaymentDeliveries {
             ended.providerRef(),
             ended.reason(),
             arrival.withoutEvent());
-    if (requests.endPayment(ended.orderId(), ended.provider(), ended.providerRef(), note)) {
+    if (paymentRequests.endPayment(ended.orderId(), ended.provider(), ended.providerRef(), note)) {
       return DeliveryOutcome.NOTED;
     }
     return recordUnmatchedEvent(ended.provider(), ended.type(), delivery, arrival.door());
@@ -260,13 +260,13 @@ public class PaymentDeliveries {
     if (isOfOtherApplication(provider, delivery, channel)) {
       return DeliveryOutcome.REDUNDANT;
     }
-    events.record(provider, delivery, Reason.UNKNOWN_SUBJECT, type);
+    eventStore.record(provider, delivery, Reason.UNKNOWN_SUBJECT, type);
     return DeliveryOutcome.IGNORED;
   }
 
   private DeliveryOutcome applyReversal(
       PaymentReversalFact fact, Delivery delivery, Arrival arrival) {
-    if (holds.tryMatchRelease(fact)) {
+    if (authorizationEvents.tryMatchRelease(fact)) {
       return DeliveryOutcome.REDUNDANT;
     }
     Reason anomaly =
@@ -274,13 +274,13 @@ public class PaymentDeliveries {
           case RECORDED -> null;
           case DUPLICATE_REFUND -> Reason.REFUND_DOUBLED;
           // The release of a hold may be reported as a refund before the hold's end is reported.
-          case UNMATCHED -> holds.hasActiveHold(fact.payment()) ? null : Reason.UNKNOWN_SUBJECT;
+          case UNMATCHED -> authorizationEvents.hasActiveHold(fact.payment()) ? null : Reason.UNKNOWN_SUBJECT;
           case AMOUNT_MISMATCH -> Reason.OTHER_AMOUNT;
         };
     if (anomaly == null) {
       return DeliveryOutcome.NOTED;
     }
-    events.record(fact.payment().provider(), delivery, anomaly, fact.change().type());
+    eventStore.record(fact.payment().provider(), delivery, anomaly, fact.change().type());
     return DeliveryOutcome.IGNORED;
   }
 

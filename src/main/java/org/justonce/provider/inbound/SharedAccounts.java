@@ -26,7 +26,7 @@ public class SharedAccounts {
 
   private PaymentProviders providers;
   private ProviderAccountStore accounts;
-  private AuthorizationStore holds;
+  private AuthorizationStore authorizations;
   private Database database;
 
   /** For the container. */
@@ -36,9 +36,9 @@ public class SharedAccounts {
   public SharedAccounts(
       PaymentProviders providers,
       ProviderAccountStore accounts,
-      AuthorizationStore holds,
+      AuthorizationStore authorizations,
       Database database) {
-    this.holds = holds;
+    this.authorizations = authorizations;
     this.providers = providers;
     this.accounts = accounts;
     this.database = database;
@@ -46,13 +46,13 @@ public class SharedAccounts {
 
   /** Whether the provider tags payments with this deployment's id, and this event lacks it. */
   boolean lacksOurInstallationId(String provider, String body) {
-    return taggingProviders().contains(provider)
+    return providersThatTagPayments().contains(provider)
         && !PaymentEventReader.installation(body)
             .equals(Optional.of(accounts.installationId(provider)));
   }
 
   boolean hasOurInstallationId(String provider, String body) {
-    return taggingProviders().contains(provider) && !lacksOurInstallationId(provider, body);
+    return providersThatTagPayments().contains(provider) && !lacksOurInstallationId(provider, body);
   }
 
   /**
@@ -61,7 +61,7 @@ public class SharedAccounts {
    * @return empty if another provider opened the payment; that provider gets its own webhook
    */
   Optional<PaymentEvent> assignToOwner(String provider, PaymentEvent event, String body) {
-    List<String> candidates = taggingProviders();
+    List<String> candidates = providersThatTagPayments();
     if (candidates.size() < 2 || !candidates.contains(provider)) {
       return Optional.of(event);
     }
@@ -107,7 +107,7 @@ public class SharedAccounts {
             .or(
                 () ->
                     candidates.stream()
-                        .filter(name -> holds.findOrderId(fact.payment().at(name)).isPresent())
+                        .filter(name -> authorizations.findOrderId(fact.payment().at(name)).isPresent())
                         .findFirst())
             .or(
                 () ->
@@ -119,7 +119,7 @@ public class SharedAccounts {
         .withPayment(owner, paymentRef);
   }
 
-  private List<String> taggingProviders() {
+  private List<String> providersThatTagPayments() {
     return providers.all().stream()
         .filter(PaymentProvider::marksPayments)
         .map(PaymentProvider::name)

@@ -1,6 +1,5 @@
 /**
- * Receives providers' events by webhook or queue. {@link
- * org.justonce.provider.inbound.PaymentDeliveries} passes each event through the inbox to the
- * order.
+ * Receives payment providers' events by webhook or queue. {@link
+ * org.justonce.provider.inbound.PaymentDeliveries} deduplicates them and applies them to orders.
  */
 package org.justonce.provider.inbound;

@@ -26,8 +26,8 @@ class DueWork {
   /** The work queue for refunds that operators must make by hand. No provider has this name. */
   static final String MANUAL_LANE = "(manual)";
 
-  /** When events are polled, looking up single pages and refunds is only a safety net. */
-  private static final Duration SAFETY_NET_INTERVAL = Duration.ofHours(1);
+  /** When events are polled, looking up single pages and refunds is only a fallback. */
+  private static final Duration FALLBACK_LOOKUP_INTERVAL = Duration.ofHours(1);
 
   /** An idle provider's events are polled once in this many intervals, at most an hour late. */
   private static final int IDLE_INTERVALS = 8;
@@ -71,7 +71,7 @@ class DueWork {
     this.database = database;
   }
 
-  /** Stores the due work of a provider that opens payments. */
+  /** Stores a provider's due work. The flag skips the lookup interval unless events are polled. */
   void enqueue(PaymentProvider provider, boolean lookUpAllNow) {
     String name = provider.name();
     String due = "<= CURRENT_TIMESTAMP";
@@ -84,9 +84,9 @@ class DueWork {
     boolean pollsEvents =
         accounts.findOrCreateInCallerTransaction(name).failure() == null && provider.showsEvents();
     Duration lookupInterval =
-        pollsEvents ? SAFETY_NET_INTERVAL : lookUpAllNow ? Duration.ZERO : interval;
+        pollsEvents ? FALLBACK_LOOKUP_INTERVAL : lookUpAllNow ? Duration.ZERO : interval;
     Duration idleDelay =
-        Collections.min(List.of(interval.multipliedBy(IDLE_INTERVALS - 1), SAFETY_NET_INTERVAL));
+        Collections.min(List.of(interval.multipliedBy(IDLE_INTERVALS - 1), FALLBACK_LOOKUP_INTERVAL));
     String toLookUp =
         TO_LOOK_UP.formatted(
             database.nowPlus(lookupInterval.negated()),
@@ -97,7 +97,7 @@ class DueWork {
     items.add(name, dueQuery, name, name, name, name, name);
   }
 
-  /** Stores the due refunds of all providers except the given ones in the manual lane. */
+  /** Stores the due refunds of all providers except the given ones in the manual work queue. */
   void enqueueManual(List<String> providers) {
     String placeholders = providers.stream().map(name -> ", ?").collect(Collectors.joining());
     items.add(

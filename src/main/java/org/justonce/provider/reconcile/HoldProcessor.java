@@ -29,7 +29,7 @@ import org.justonce.provider.inbound.PaymentDeliveries;
 @ApplicationScoped
 class HoldProcessor {
 
-  private static final Duration MAX_CHECK_INTERVAL = Duration.ofHours(1);
+  private static final Duration MAX_LOOKUP_INTERVAL = Duration.ofHours(1);
 
   /** A release is abandoned this long after the hold expired. Webhook retries end by then too. */
   private static final Duration RELEASE_TIMEOUT = Duration.ofDays(3);
@@ -38,15 +38,15 @@ class HoldProcessor {
   private static final int AGE_DIVISOR = 10;
 
   private CaptureService captures;
-  private PaymentDeliveries deliveries;
+  private PaymentDeliveries eventReceiver;
 
   /** For the container. */
   HoldProcessor() {}
 
   @Inject
-  HoldProcessor(CaptureService captures, PaymentDeliveries deliveries) {
+  HoldProcessor(CaptureService captures, PaymentDeliveries eventReceiver) {
     this.captures = captures;
-    this.deliveries = deliveries;
+    this.eventReceiver = eventReceiver;
   }
 
   /**
@@ -92,7 +92,7 @@ class HoldProcessor {
         .flatMap(ProviderLookups.PaymentLookup::event)
         .ifPresent(
             event ->
-                deliveries.receivePolledEvent(
+                eventReceiver.receivePolledEvent(
                     provider.name(), event, hold.status() == AuthorizationStatus.HELD));
     return remoteLookup;
   }
@@ -112,7 +112,7 @@ class HoldProcessor {
       AuthorizationSnapshot snapshot,
       ProviderOutcome<ProviderLookups.PaymentLookup> lookup) {
     if (hasState(PaymentState.PAID, lookup) || hasState(PaymentState.ENDED, lookup)) {
-      return unknown("reports an end of the hold that cannot be booked");
+      return unknownOutcome("reports an end of the hold that cannot be booked");
     }
     if (hasState(PaymentState.PROCESSING, lookup)) {
       return scheduleLookup(snapshot, provider.pollInterval());
@@ -138,9 +138,9 @@ class HoldProcessor {
         Duration.between(hold.recordedAt(), StoredInstant.now()).dividedBy(AGE_DIVISOR);
     boolean pollsEventsOrLacksLookups = provider.showsEvents() || !provider.canBeAsked();
     return pollsEventsOrLacksLookups
-        ? MAX_CHECK_INTERVAL
+        ? MAX_LOOKUP_INTERVAL
         : Collections.max(
-            List.of(provider.pollInterval(), Collections.min(List.of(byAge, MAX_CHECK_INTERVAL))));
+            List.of(provider.pollInterval(), Collections.min(List.of(byAge, MAX_LOOKUP_INTERVAL))));
   }
 
   private ProviderOutcome<?> scheduleLookup(AuthorizationSnapshot hold, Duration delay) {
@@ -151,12 +151,12 @@ class HoldProcessor {
   private ProviderOutcome<?> capture(
       PaymentProvider provider, AuthorizationSnapshot hold, boolean isHeld) {
     if (!isHeld && provider.mayHaveForgotten(hold.sentAt())) {
-      return unknown("has not said whether it has captured, and may have forgotten the key");
+      return unknownOutcome("has not said whether it has captured, and may have forgotten the key");
     }
     ProviderOutcome<Optional<WebhookResult.Verified>> response = provider.capture(hold);
     if (response instanceof ProviderOutcome.Done<Optional<WebhookResult.Verified>> done) {
       done.result()
-          .ifPresent(event -> deliveries.receivePolledEvent(provider.name(), event, false));
+          .ifPresent(event -> eventReceiver.receivePolledEvent(provider.name(), event, false));
       return scheduleLookup(hold, provider.pollInterval());
     }
     if (hasCause(Cause.RATE_LIMITED, response)) {
@@ -190,17 +190,17 @@ class HoldProcessor {
     if (isReleased
         || (recheck.resultIfDone().isEmpty()
             && hold.expiresAt().plus(RELEASE_TIMEOUT).isBefore(StoredInstant.now()))) {
-      deliveries.receivePolledEvent(
+      eventReceiver.receivePolledEvent(
           provider.name(), WebhookResult.Verified.ofEndedHold(hold, true), false);
     } else if (!hasState(PaymentState.PAID, recheck) && !hasState(PaymentState.ENDED, recheck)) {
       return response.resultIfDone().isEmpty()
           ? response
-          : recheck.resultIfDone().isEmpty() ? recheck : unknown("has not released the hold");
+          : recheck.resultIfDone().isEmpty() ? recheck : unknownOutcome("has not released the hold");
     }
     return scheduleLookup(hold, provider.pollInterval());
   }
 
-  private static ProviderOutcome<?> unknown(String detail) {
+  private static ProviderOutcome<?> unknownOutcome(String detail) {
     return new ProviderOutcome.Unknown<>(Cause.ITEM_FAILURE, detail);
   }
 }

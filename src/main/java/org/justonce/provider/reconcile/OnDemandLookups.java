@@ -29,11 +29,11 @@ public class OnDemandLookups {
   private static final int MAX_PAYMENTS = 100;
 
   private PaymentProviders providers;
-  private PaymentReconciler checks;
+  private PaymentReconciler paymentReconciler;
   private CheckoutSessionStore checkouts;
   private PaymentQueries payments;
   private RefundOutcomeService refundOutcomes;
-  private HoldProcessor holds;
+  private HoldProcessor holdProcessor;
   private Reconciliation reconciliation;
 
   /** For the container. */
@@ -42,15 +42,15 @@ public class OnDemandLookups {
   @Inject
   OnDemandLookups(
       PaymentProviders providers,
-      PaymentReconciler checks,
+      PaymentReconciler paymentReconciler,
       CheckoutSessionStore checkouts,
       PaymentQueries payments,
       RefundOutcomeService refundOutcomes,
-      HoldProcessor holds,
+      HoldProcessor holdProcessor,
       Reconciliation reconciliation) {
-    this.holds = holds;
+    this.holdProcessor = holdProcessor;
     this.providers = providers;
-    this.checks = checks;
+    this.paymentReconciler = paymentReconciler;
     this.checkouts = checkouts;
     this.payments = payments;
     this.refundOutcomes = refundOutcomes;
@@ -66,11 +66,11 @@ public class OnDemandLookups {
   public Set<String> reconcileOrder(String orderId) {
     Set<String> errors = new TreeSet<>();
     for (CheckoutSessionStore.PaymentPage page : checkouts.ofOrder(orderId)) {
-      lookUp(page.provider(), provider -> checks.reconcilePage(provider, page))
+      lookUp(page.provider(), provider -> paymentReconciler.reconcilePage(provider, page))
           .ifPresent(errors::add);
     }
     for (PaymentProvider candidate : providers.all()) {
-      lookUp(candidate.name(), provider -> holds.lookUp(provider, orderId)).ifPresent(errors::add);
+      lookUp(candidate.name(), provider -> holdProcessor.lookUp(provider, orderId)).ifPresent(errors::add);
     }
     for (PaymentView payment :
         payments.ofOrder(orderId, MAX_PAYMENTS).stream()
@@ -78,7 +78,7 @@ public class OnDemandLookups {
             .toList()) {
       lookUp(
               payment.provider(),
-              provider -> checks.reconcileRefunds(provider, payment.providerRef()))
+              provider -> paymentReconciler.reconcileRefunds(provider, payment.providerRef()))
           .ifPresent(errors::add);
     }
     return errors;
@@ -88,7 +88,7 @@ public class OnDemandLookups {
       String name, Function<PaymentProvider, ProviderOutcome<?>> lookup) {
     return providers
         .find(name)
-        .filter(PaymentProvider::canBeAsked)
+        .filter(PaymentProvider::canBeAsked) // supports status lookups
         .flatMap(provider -> lookup.apply(provider).failureMessage(name));
   }
 
@@ -111,7 +111,7 @@ public class OnDemandLookups {
     Optional<ProviderOutcome<List<PaymentReversalFact>>> refundListing =
         providers
             .find(refund.provider())
-            .map(provider -> checks.reconcileRefunds(provider, refund.providerRef()));
+            .map(provider -> paymentReconciler.reconcileRefunds(provider, refund.providerRef()));
     if (refundListing.orElse(null) instanceof ProviderOutcome.Unknown<?> unknown) {
       throw unknown.toProblem();
     }

@@ -28,21 +28,21 @@ class PaymentReconciler {
   private static final Log LOG = Log.of(PaymentReconciler.class);
 
   /**
-   * How long lookups of an unneeded page may fail while the provider works. Webhook retries end by
-   * then too.
+   * How long to retry the lookup of a page that its order no longer needs, while the provider is
+   * otherwise healthy. Providers stop retrying their webhooks by then too.
    */
   private static final Duration MAX_FAILURE_TIME = Duration.ofDays(3);
 
-  private PaymentDeliveries deliveries;
-  private CheckoutSessionStore pages;
+  private PaymentDeliveries eventReceiver;
+  private CheckoutSessionStore checkoutStore;
 
   /** For the container. */
   PaymentReconciler() {}
 
   @Inject
-  PaymentReconciler(PaymentDeliveries deliveries, CheckoutSessionStore pages) {
-    this.deliveries = deliveries;
-    this.pages = pages;
+  PaymentReconciler(PaymentDeliveries eventReceiver, CheckoutSessionStore checkoutStore) {
+    this.eventReceiver = eventReceiver;
+    this.checkoutStore = checkoutStore;
   }
 
   /**
@@ -53,7 +53,7 @@ class PaymentReconciler {
   ProviderOutcome<?> reconcilePages(
       PaymentProvider provider, String orderId, Duration failingFor, boolean isIsolatedFailure) {
     ProviderOutcome<?> result = ProviderOutcome.success();
-    for (CheckoutSessionStore.PaymentPage page : pages.polledPages(orderId, provider.name())) {
+    for (CheckoutSessionStore.PaymentPage page : checkoutStore.polledPages(orderId, provider.name())) {
       ProviderOutcome<?> outcome = reconcilePage(provider, page);
       if (outcome.resultIfDone().isPresent()) {
         continue;
@@ -70,7 +70,7 @@ class PaymentReconciler {
       } else {
         LOG.warn(
             "Payment page " + page.paymentId() + " cannot be looked up, and is left to webhooks");
-        pages.stopPolling(page);
+        checkoutStore.stopPolling(page);
       }
     }
     return result;
@@ -84,7 +84,7 @@ class PaymentReconciler {
     if (!page.isNeeded() && isOpen(lookup)) {
       ProviderOutcome<Boolean> cancelled = provider.cancel(page.paymentId());
       if (!cancelled.resultIfDone().orElse(false)) {
-        cancelled.resultIfDone().ifPresent(unsupported -> pages.stopPolling(page));
+        cancelled.resultIfDone().ifPresent(unsupported -> checkoutStore.stopPolling(page));
         return cancelled;
       }
       lookup = provider.page(page.orderId(), page.paymentId());
@@ -96,14 +96,14 @@ class PaymentReconciler {
     if (lookup instanceof ProviderOutcome.Done<ProviderLookups.PaymentLookup> done) {
       done.result()
           .event()
-          .ifPresent(event -> deliveries.receivePolledEvent(provider.name(), event, true));
+          .ifPresent(event -> eventReceiver.receivePolledEvent(provider.name(), event, true));
       if (done.result().state() == PaymentState.AUTHORIZED
-          && pages.polledPages(page.orderId(), page.provider()).stream()
+          && checkoutStore.polledPages(page.orderId(), page.provider()).stream()
               .anyMatch(polledPage -> polledPage.paymentId().equals(page.paymentId()))) {
         return new ProviderOutcome.Unknown<>(
             ProviderOutcome.Cause.ITEM_FAILURE, "holds money that is not to be captured from here");
       }
-      pages.recordState(page, done.result().state());
+      checkoutStore.recordState(page, done.result().state());
     }
     return lookup;
   }
@@ -125,7 +125,7 @@ class PaymentReconciler {
     List<WebhookResult.Verified> events = listing.resultIfDone().orElseThrow();
     List<PaymentReversalFact> refunds = new ArrayList<>();
     for (WebhookResult.Verified event : events) {
-      deliveries.receivePolledEvent(provider.name(), event, false);
+      eventReceiver.receivePolledEvent(provider.name(), event, false);
       if (PaymentEventReader.ofCallback(provider.name(), event.body())
           instanceof PaymentEvent.GivenBack refund) {
         refunds.add(refund.fact());

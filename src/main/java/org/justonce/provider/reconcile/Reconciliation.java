@@ -33,10 +33,10 @@ class Reconciliation implements Lane.Work {
   private ProviderAccountStore accounts;
   private DueWork dueWork;
   private WorkItemStore items;
-  private PaymentReconciler checks;
-  private PaymentDeliveries deliveries;
-  private RefundSender refunds;
-  private HoldProcessor holds;
+  private PaymentReconciler paymentReconciler;
+  private PaymentDeliveries eventReceiver;
+  private RefundSender refundSender;
+  private HoldProcessor holdProcessor;
 
   /** For the container. */
   Reconciliation() {}
@@ -47,18 +47,18 @@ class Reconciliation implements Lane.Work {
       ProviderAccountStore accounts,
       DueWork dueWork,
       WorkItemStore items,
-      PaymentReconciler checks,
-      PaymentDeliveries deliveries,
-      RefundSender refunds,
-      HoldProcessor holds) {
-    this.holds = holds;
+      PaymentReconciler paymentReconciler,
+      PaymentDeliveries eventReceiver,
+      RefundSender refundSender,
+      HoldProcessor holdProcessor) {
+    this.holdProcessor = holdProcessor;
     this.providers = providers;
     this.accounts = accounts;
     this.dueWork = dueWork;
     this.items = items;
-    this.checks = checks;
-    this.deliveries = deliveries;
-    this.refunds = refunds;
+    this.paymentReconciler = paymentReconciler;
+    this.eventReceiver = eventReceiver;
+    this.refundSender = refundSender;
   }
 
   @Override
@@ -98,7 +98,7 @@ class Reconciliation implements Lane.Work {
     try {
       outcome =
           provider.isEmpty()
-              ? refunds.leaveToOperator(item.targetId())
+              ? refundSender.leaveToOperator(item.targetId())
               : process(provider.get(), item);
     } catch (RuntimeException e) {
       LOG.trace("An attempt has failed", e);
@@ -134,19 +134,20 @@ class Reconciliation implements Lane.Work {
     return switch (item.kind()) {
       case EVENTS -> poll(provider);
       case PAGE ->
-          checks.reconcilePages(
+          paymentReconciler.reconcilePages(
               provider,
               item.targetId(),
               item.failingFor(),
               item.failure() != null && accounts.findOrCreate(provider.name()).failure() == null);
-      case AUTHORIZATION -> holds.attempt(provider, item.targetId());
-      case REFUND -> refunds.attempt(provider, item.targetId());
+      case AUTHORIZATION -> holdProcessor.attempt(provider, item.targetId());
+      case REFUND -> refundSender.attempt(provider, item.targetId());
     };
   }
 
   /** A provider's health is judged by the event poll if it has one, otherwise by each lookup. */
   private void recordHealth(PaymentProvider provider, WorkItem item, ProviderOutcome<?> outcome) {
     boolean isPoll = item.kind() == WorkItem.Kind.EVENTS;
+    // canBeAsked() means that lookups are supported; showsEvents(), that events can be polled.
     boolean indicatesHealth = provider.canBeAsked() && isPoll == provider.showsEvents();
     if (outcome instanceof ProviderOutcome.Unknown<?> unknown) {
       boolean isRateLimited = unknown.cause() == Cause.RATE_LIMITED;
@@ -170,7 +171,7 @@ class Reconciliation implements Lane.Work {
       if (batch instanceof ProviderOutcome.Done<ProviderLookups.Events> done) {
         done.result()
             .events()
-            .forEach(event -> deliveries.receivePolledEvent(provider.name(), event, true));
+            .forEach(event -> eventReceiver.receivePolledEvent(provider.name(), event, true));
         cursor = done.result().cursor();
         accounts.advanceCursor(provider.name(), cursor);
         hasMore = done.result().hasMore();

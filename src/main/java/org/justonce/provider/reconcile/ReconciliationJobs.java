@@ -51,13 +51,13 @@ public class ReconciliationJobs {
     // The container's executor has few threads, and one slow provider could occupy all of them.
     threads = Executors.newCachedThreadPool(jobs.threads());
     jobs.onStop(this::stop);
-    List<PaymentProvider> all = providers.all();
-    all.forEach(provider -> eventCounts.registerCounters(provider.name()));
-    all.forEach(provider -> scheduleLane(jobs, provider));
+    List<PaymentProvider> allProviders = providers.all();
+    allProviders.forEach(provider -> eventCounts.registerCounters(provider.name()));
+    allProviders.forEach(provider -> scheduleLane(jobs, provider));
     Lane manualLane = lane(DueWork.MANUAL_LANE);
     jobs.every(
         INTERVAL, "Refunds for operators", manualLane::run, wakeUps.get(DueWork.MANUAL_LANE));
-    jobs.every(INTERVAL, "Notes of the last webhooks", () -> all.forEach(this::recordLastWebhook));
+    jobs.every(INTERVAL, "Notes of the last webhooks", () -> allProviders.forEach(this::recordLastWebhook));
   }
 
   private void scheduleLane(JobSchedule jobs, PaymentProvider provider) {

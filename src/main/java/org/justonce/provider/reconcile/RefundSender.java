@@ -25,15 +25,15 @@ class RefundSender {
 
   private static final Log LOG = Log.of(RefundSender.class);
 
-  private PaymentReconciler checks;
+  private PaymentReconciler paymentReconciler;
   private RefundOutcomeService refundOutcomes;
 
   /** For the container. */
   RefundSender() {}
 
   @Inject
-  RefundSender(PaymentReconciler checks, RefundOutcomeService refundOutcomes) {
-    this.checks = checks;
+  RefundSender(PaymentReconciler paymentReconciler, RefundOutcomeService refundOutcomes) {
+    this.paymentReconciler = paymentReconciler;
     this.refundOutcomes = refundOutcomes;
   }
 
@@ -51,27 +51,28 @@ class RefundSender {
       CallContext.current().order(refund.orderId());
     }
     boolean couldListRefunds = provider.listsRefunds();
-    ProviderOutcome<List<PaymentReversalFact>> listing =
-        checks.reconcileRefunds(provider, refund.providerRef());
+    ProviderOutcome<List<PaymentReversalFact>> refundsAtProvider =
+        paymentReconciler.reconcileRefunds(provider, refund.providerRef());
     if (couldListRefunds && !provider.listsRefunds()) {
       // Retry first: only a second 403 shows that the API key may not list refunds.
-      return listing;
+      return refundsAtProvider;
     }
     if (refund.isToBeSent()) {
-      return recordIfListed(refund, listing) ? listing : send(provider, refund, listing);
+      return recordIfListed(refund, refundsAtProvider) ? refundsAtProvider : send(provider, refund, refundsAtProvider);
     }
-    listing.resultIfDone().ifPresent(all -> refundOutcomes.markChecked(refundId));
-    return provider.canBeAsked() ? listing : ProviderOutcome.success();
+    refundsAtProvider.resultIfDone().ifPresent(all -> refundOutcomes.markChecked(refundId));
+    // If the provider supports no lookups, there is nothing to retry.
+    return provider.canBeAsked() ? refundsAtProvider : ProviderOutcome.success();
   }
 
   private ProviderOutcome<?> send(
-      PaymentProvider provider, RefundRequest refund, ProviderOutcome<?> listing) {
-    if (provider.mayHaveForgotten(refund.keyUsedSince(listing.resultIfDone().isPresent()))
+      PaymentProvider provider, RefundRequest refund, ProviderOutcome<?> refundsAtProvider) {
+    if (provider.mayHaveForgotten(refund.keyUsedSince(refundsAtProvider.resultIfDone().isPresent()))
         || refundOutcomes.mayDuplicateLostRefund(refund)) {
       return leaveToOperator(refund.id());
     }
-    if (listing instanceof ProviderOutcome.Unknown) {
-      return listing;
+    if (refundsAtProvider instanceof ProviderOutcome.Unknown) {
+      return refundsAtProvider;
     }
     if (refund.keyNumber() > 0) {
       // An older release used other keys for this refund, so this key cannot prevent a duplicate.
@@ -96,21 +97,21 @@ class RefundSender {
   /** Fails a rejected refund, unless an earlier request has meanwhile succeeded. */
   private ProviderOutcome<?> failUnlessRefunded(
       PaymentProvider provider, RefundRequest refund, String reason) {
-    ProviderOutcome<List<PaymentReversalFact>> listing =
-        checks.reconcileRefunds(provider, refund.providerRef());
-    if (listing instanceof ProviderOutcome.Unknown) {
-      return listing;
+    ProviderOutcome<List<PaymentReversalFact>> refundsAtProvider =
+        paymentReconciler.reconcileRefunds(provider, refund.providerRef());
+    if (refundsAtProvider instanceof ProviderOutcome.Unknown) {
+      return refundsAtProvider;
     }
-    if (!recordIfListed(refund, listing)) {
+    if (!recordIfListed(refund, refundsAtProvider)) {
       refundOutcomes.recordRejection(refund, reason);
     }
     return ProviderOutcome.success();
   }
 
   private boolean recordIfListed(
-      RefundRequest refund, ProviderOutcome<List<PaymentReversalFact>> listing) {
+      RefundRequest refund, ProviderOutcome<List<PaymentReversalFact>> refundsAtProvider) {
     Optional<PaymentReversalFact> match =
-        listing.resultIfDone().orElse(List.of()).stream().filter(refund::isReportedBy).findFirst();
+        refundsAtProvider.resultIfDone().orElse(List.of()).stream().filter(refund::isReportedBy).findFirst();
     match.ifPresent(
         result -> {
           if (result.payment().amountMinor() == refund.amountMinor()) {

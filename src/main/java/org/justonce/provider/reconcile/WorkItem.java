@@ -11,7 +11,7 @@ import org.justonce.platform.StoredInstant;
  * @param claimToken null while the item is unclaimed
  * @param attempts the number of attempts begun, including the current one
  * @param failingSince null until an attempt fails, as is {@code failure}
- * @param dueAt when the next attempt is due; during an attempt, when its claim expires
+ * @param dueAt when the next attempt is due; if read during an attempt, when its claim expires
  */
 public record WorkItem(
     String lane,

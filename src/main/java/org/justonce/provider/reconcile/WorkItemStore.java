@@ -43,7 +43,7 @@ public class WorkItemStore {
   /** A claim tries this many of the oldest items, since other threads compete for them. */
   private static final int MAX_CLAIM_CANDIDATES = 32;
 
-  private static final String KEY = "provider = ? AND kind = ? AND subject = ?";
+  private static final String BY_KEY = "provider = ? AND kind = ? AND subject = ?";
 
   private Database database;
 
@@ -56,7 +56,7 @@ public class WorkItemStore {
   }
 
   /**
-   * The backlog of a lane, which is one provider's share of the queue.
+   * The backlog of a lane, which is one provider's part of the queue.
    *
    * @param due the number of items that wait for a thread
    * @param oldestWait how long the oldest due item has waited; zero for none
@@ -118,7 +118,7 @@ public class WorkItemStore {
                 database.unlocked(
                     "work_item",
                     "provider, kind, subject",
-                    KEY + " AND attempts = ? AND due_at <= " + now));
+                    BY_KEY + " AND attempts = ? AND due_at <= " + now));
     for (WorkItem item : due) {
       if (database.execute(
               update, claimToken, lane, item.kind().name(), item.targetId(), item.attempts())
@@ -141,7 +141,7 @@ public class WorkItemStore {
   /** Deletes a finished item, unless another thread has taken over the claim. */
   void complete(WorkItem item) {
     database.execute(
-        "DELETE FROM work_item WHERE " + KEY + " AND owner = ?",
+        "DELETE FROM work_item WHERE " + BY_KEY + " AND owner = ?",
         item.lane(),
         item.kind().name(),
         item.targetId(),
@@ -154,7 +154,7 @@ public class WorkItemStore {
         """
         UPDATE work_item SET owner = NULL, failure = ?, failing_since = COALESCE(failing_since, %s), due_at = %s
         WHERE %s AND owner = ?"""
-            .formatted(database.now(), database.nowPlus(Backoff.after(item.attempts())), KEY),
+            .formatted(database.now(), database.nowPlus(Backoff.after(item.attempts())), BY_KEY),
         Log.line(failure),
         item.lane(),
         item.kind().name(),
@@ -162,7 +162,7 @@ public class WorkItemStore {
         item.claimToken());
   }
 
-  /** Ends the backoffs of a lane. */
+  /** Makes the lane's failed items due at once, without waiting for their backoff. */
   void retryNow(String lane) {
     database.execute(
         "UPDATE work_item SET due_at = %s WHERE provider = ? AND owner IS NULL AND attempts > 0"

@@ -37,17 +37,17 @@ final class StripeAccounts {
   private final StripeClient existingPaymentsClient;
 
   /** The account for new payments; empty until the settings or the last payment decide it. */
-  private volatile Optional<OpenOn> openOn;
+  private volatile Optional<OpenOn> accountForNewPayments;
 
   /** {@code lastSessionId} reads the id of the Checkout Session that the provider opened last. */
   StripeAccounts(
       ProviderHttp http, ProviderSettings provider, Supplier<Optional<String>> lastSessionId) {
     this.provider = provider;
     this.lastSessionId = lastSessionId;
-    openOn = provider.account().isEmpty() ? Optional.of(OpenOn.PLATFORM) : provider.openOn();
+    accountForNewPayments = provider.account().isEmpty() ? Optional.of(OpenOn.PLATFORM) : provider.openOn();
     searchOrder().forEach(account -> clients.put(account, client(http, () -> List.of(account))));
     existingPaymentsClient = client(http, this::searchOrder);
-    if (openOn.isEmpty()) {
+    if (accountForNewPayments.isEmpty()) {
       LOG.warn(
           "The payment provider %s opens payments where its last one was opened: on the platform, as in 1.0.0, or otherwise on %s. To choose, set %s to platform or account"
               .formatted(
@@ -70,7 +70,7 @@ final class StripeAccounts {
     if (provider.account().isEmpty()) {
       return List.of(OpenOn.PLATFORM);
     }
-    return openOn.orElse(OpenOn.ACCOUNT) == OpenOn.ACCOUNT
+    return accountForNewPayments.orElse(OpenOn.ACCOUNT) == OpenOn.ACCOUNT
         ? List.of(OpenOn.ACCOUNT, OpenOn.PLATFORM)
         : List.of(OpenOn.PLATFORM, OpenOn.ACCOUNT);
   }
@@ -86,10 +86,10 @@ final class StripeAccounts {
    * @throws IOException when the lookup of the last payment fails; the next call retries it
    */
   StripeClient clientForNewPayments() throws IOException, TimeoutException, InterruptedException {
-    Optional<String> last = openOn.isEmpty() ? lastSessionId.get() : Optional.empty();
+    Optional<String> last = accountForNewPayments.isEmpty() ? lastSessionId.get() : Optional.empty();
     if (last.isPresent()) {
       OpenOn found = accountOf(StripeLookups.SESSIONS + ProviderHttp.urlEncode(last.get()));
-      openOn = Optional.of(found);
+      accountForNewPayments = Optional.of(found);
       LOG.info(
           "After a lookup of its last payment, the payment provider %s works as with %s=%s"
               .formatted(

@@ -145,9 +145,9 @@ final class StripeEvent {
     return switch (type) {
       case CAPTURABLE ->
           "requires_capture".equals(text(dataObject, "status"))
-              ? holdEvent(PaymentEventReader.AUTHORIZED, "amount_capturable")
+              ? authorizationEvent(PaymentEventReader.AUTHORIZED, "amount_capturable")
               : new WebhookResult.Ignored();
-      case CANCELED -> holdEvent(PaymentEventReader.AUTHORIZATION_ENDED, "amount");
+      case CANCELED -> authorizationEvent(PaymentEventReader.AUTHORIZATION_ENDED, "amount");
       case SUCCEEDED -> settledEvent(text(dataObject, "id"), "amount_received");
       case COMPLETED, "checkout.session.async_payment_succeeded" -> completedSessionEvent();
       case PROCESSING -> sessionEvent("payment.processing");
@@ -178,19 +178,19 @@ final class StripeEvent {
   private WebhookResult settledEvent(String intent, String amountField) {
     JsonObjectBuilder data = paymentData(intent, dataObject.get(amountField));
     add(data, PaymentEventReader.MADE_AT, isManualCapture() ? time(event, "created", 0) : null);
-    return genericEvent("payment.settled", data);
+    return providerNeutralEvent("payment.settled", data);
   }
 
   private boolean isManualCapture() {
     return "manual".equals(text(dataObject, "capture_method"));
   }
 
-  private WebhookResult holdEvent(String type, String amountField) {
+  private WebhookResult authorizationEvent(String type, String amountField) {
     if (orderId() == null || !isManualCapture()) {
       return new WebhookResult.Ignored();
     }
     JsonObjectBuilder data = paymentData(text(dataObject, "id"), dataObject.get(amountField));
-    return genericEvent(
+    return providerNeutralEvent(
         type,
         type.equals(PaymentEventReader.AUTHORIZED)
             ? data
@@ -201,7 +201,7 @@ final class StripeEvent {
   private WebhookResult sessionEvent(String type) {
     JsonObjectBuilder data = JSON.createObjectBuilder();
     add(data, "providerRef", text(dataObject, "id"));
-    return orderId() == null ? new WebhookResult.Ignored() : genericEvent(type, data);
+    return orderId() == null ? new WebhookResult.Ignored() : providerNeutralEvent(type, data);
   }
 
   private WebhookResult refund() {
@@ -212,7 +212,7 @@ final class StripeEvent {
     if (metadata(StripeProtocol.REFUND_ID) == null) {
       add(data, PaymentEventReader.MADE_AT, time(dataObject, "created", 0));
     }
-    return genericEvent(
+    return providerNeutralEvent(
         PaymentReversalFact.Change.ofRefundStatus(
                 StripeProtocol.refundStatus(text(dataObject, "status")))
             .type(),
@@ -254,7 +254,7 @@ final class StripeEvent {
     return data;
   }
 
-  private WebhookResult genericEvent(String type, JsonObjectBuilder data) {
+  private WebhookResult providerNeutralEvent(String type, JsonObjectBuilder data) {
     add(data, StripeProtocol.ORDER_ID, orderId());
     add(data, StripeProtocol.INSTALLATION, metadata(StripeProtocol.INSTALLATION));
     new TreeMap<>(extraFields).forEach(data::add);

@@ -20,9 +20,10 @@ import org.justonce.stripe.StripeApi.Fault;
 import org.justonce.stripe.StripeApi.Response;
 
 /**
- * An in-memory model of a provider with the generic protocol, with its own ledger. It behaves as
- * badly as {@code providers.md} allows: it forgets idempotency keys after a day, refunds more than
- * was paid, and captures again under a new key. A page is a hosted checkout page.
+ * An in-memory fake of a payment provider that implements Justonce's own (generic) HTTP protocol.
+ * It behaves as badly as {@code providers.md} allows: it forgets idempotency keys after a day,
+ * refunds more than was paid, and captures again under a new key. A page is a hosted checkout page.
+ * Staff are the shop's employees, who use the provider's dashboard. Amounts are in euro cents.
  */
 public final class GenericAccount {
 
@@ -61,15 +62,15 @@ public final class GenericAccount {
   /** Whether captured money gets another reference than its hold had, as at PayPal. */
   public boolean capturesGetNewReference;
 
-  private final GenericPages pages;
+  private final GenericPages checkoutPages;
   private final Map<String, StoredResponse> responsesByKey = new HashMap<>();
-  private final String name;
+  private final String providerName;
   private Supplier<Fault> faults = () -> Fault.NONE;
   private int takenEventCount;
 
-  public GenericAccount(String name) {
-    this.name = name;
-    pages = new GenericPages(this, name);
+  public GenericAccount(String providerName) {
+    this.providerName = providerName;
+    checkoutPages = new GenericPages(this, providerName);
   }
 
   public void injectFaults(Supplier<Fault> faultSource) {
@@ -95,9 +96,9 @@ public final class GenericAccount {
       case FORBIDDEN -> new Response(403, "", false);
       case ERROR_BEFORE_EFFECT, FINISHED_LATE -> new Response(503, "", false);
       default -> {
-        boolean isKeyed = method.equals("POST") && !path.endsWith("/cancel");
+        boolean needsIdempotencyKey = method.equals("POST") && !path.endsWith("/cancel");
         Response response =
-            isKeyed ? executeOnce(path, key, body, fault) : lookUpOrCancel(path.split("/", -1));
+            needsIdempotencyKey ? executeOnce(path, key, body, fault) : lookUpOrCancel(path.split("/", -1));
         yield fault == Fault.RESPONSE_LOST || fault == Fault.ERROR_AFTER_EFFECT
             ? new Response(0, "", false)
             : response;
@@ -123,10 +124,10 @@ public final class GenericAccount {
 
   private Supplier<Response> execute(String path, JsonObject request, Fault fault) {
     if (path.endsWith("/capture")) {
-      return pages.capture(
+      return checkoutPages.capture(
           path.split("/", -1)[2], request.getInt("amountMinor"), fault == Fault.STAYS_PENDING);
     }
-    Response response = path.equals("/payments") ? pages.open(request) : refund(request, fault);
+    Response response = path.equals("/payments") ? checkoutPages.open(request) : refund(request, fault);
     return () -> response;
   }
 
@@ -139,7 +140,7 @@ public final class GenericAccount {
     Refund refund =
         saveAndEmit(
             new Refund(
-                name + "-re-" + refunds.size(),
+                providerName + "-re-" + refunds.size(),
                 ref,
                 request.getInt("amountMinor"),
                 fault == Fault.STAYS_PENDING ? "pending" : "done",
@@ -154,10 +155,10 @@ public final class GenericAccount {
       return lookupOverrides.get(id);
     }
     if (path.length == 3) {
-      return pages.lookUp(id);
+      return checkoutPages.lookUp(id);
     }
     if (path[3].equals("cancel")) {
-      return new Response(pages.cancel(id) ? 200 : 409, "", false);
+      return new Response(checkoutPages.cancel(id) ? 200 : 409, "", false);
     }
     JsonArrayBuilder items = Json.createArrayBuilder();
     refunds.values().stream()
@@ -171,46 +172,46 @@ public final class GenericAccount {
     return new Response(200, body.build().toString(), false);
   }
 
-  public boolean isOpen(String page) {
-    return pages.isOpen(page);
+  public boolean isOpen(String pageId) {
+    return checkoutPages.isOpen(pageId);
   }
 
-  public String orderOf(String page) {
-    return pages.orderOf(page);
+  public String orderOf(String pageId) {
+    return checkoutPages.orderOf(pageId);
   }
 
   /** The ids of the pages whose money is held, or whose capture is pending. */
   public List<String> heldPages() {
-    return pages.heldPageIds();
+    return checkoutPages.heldPageIds();
   }
 
   /** Captures in the provider's dashboard, and returns the payment's reference. */
-  public String captureByStaff(String page, long amount) {
-    return pages.captureByStaff(page, amount);
+  public String captureByStaff(String pageId, long amount) {
+    return checkoutPages.captureByStaff(pageId, amount);
   }
 
-  public void cancelByStaff(String page) {
-    pages.cancelByStaff(page);
+  public void cancelByStaff(String pageId) {
+    checkoutPages.cancelByStaff(pageId);
   }
 
   /** Completes all pending captures successfully, even if their holds would have lapsed. */
   public void completePendingCaptures() {
-    pages.completePendingCaptures();
+    checkoutPages.completePendingCaptures();
   }
 
   /** Expires the authorization holds that are older than 7 days. */
   public void expireHolds() {
-    pages.expireHolds();
+    checkoutPages.expireHolds();
   }
 
   /** Pays on a hosted page, emits a webhook with the page's id, and returns the reference. */
-  public String pay(String page) {
-    return pay(page, true);
+  public String pay(String pageId) {
+    return pay(pageId, true);
   }
 
   /** With manual capture, this only places a hold, whose webhooks always name the page. */
-  public String pay(String page, boolean webhookHasPageId) {
-    return pages.pay(page, webhookHasPageId);
+  public String pay(String pageId, boolean webhookHasPageId) {
+    return checkoutPages.pay(pageId, webhookHasPageId);
   }
 
   /** Records a payment without a page, such as a bank transfer, and returns its reference. */
@@ -233,9 +234,8 @@ public final class GenericAccount {
     emit("payment.settled", Json.createObjectBuilder().add("orderId", order));
   }
 
-  /** Refunds in the provider's dashboard. */
   public void refundByStaff(String ref, long amount) {
-    saveAndEmit(new Refund(name + "-re-" + refunds.size(), ref, amount, "done", null, null));
+    saveAndEmit(new Refund(providerName + "-re-" + refunds.size(), ref, amount, "done", null, null));
   }
 
   public void endRefund(Refund entry, boolean succeeds) {

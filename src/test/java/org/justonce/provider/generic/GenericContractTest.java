@@ -17,13 +17,13 @@ import org.justonce.provider.ProviderProtocol;
 import org.justonce.provider.ProviderProtocolContract;
 import org.justonce.provider.StandInHttp;
 
-/** Runs the provider contract tests against the adapter for the generic protocol. */
+/** Runs the provider contract tests against the adapter for Justonce's own HTTP protocol. */
 class GenericContractTest extends ProviderProtocolContract {
 
   private static final byte[] SECRET =
       "a-secret-of-the-contract-tests".getBytes(StandardCharsets.UTF_8);
 
-  private final GenericAccount account = new GenericAccount(PROVIDER_NAME);
+  private final GenericAccount fakeProvider = new GenericAccount(PROVIDER_NAME);
 
   @Override
   protected ProviderProtocol protocol(ProviderHttp http) {
@@ -44,7 +44,7 @@ class GenericContractTest extends ProviderProtocolContract {
   @Override
   protected OutboundResponse serve(OutboundRequest request) throws IOException {
     return StandInHttp.toOutboundResponse(
-        account.serve(
+        fakeProvider.serve(
             request.method(),
             request.uri().getPath(),
             request.headers().get("Idempotency-Key"),
@@ -58,12 +58,12 @@ class GenericContractTest extends ProviderProtocolContract {
 
   @Override
   protected String pay(String pageId) {
-    return account.pay(pageId);
+    return fakeProvider.pay(pageId);
   }
 
   @Override
   protected List<JsonObject> takeEvents() {
-    return account.takeWebhooks().stream()
+    return fakeProvider.takeWebhooks().stream()
         .map(event -> Json.createObjectBuilder(event.body()).add("id", event.id()).build())
         .toList();
   }

@@ -18,7 +18,7 @@ import org.justonce.provider.ProviderHttp;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderSettings;
 
-/** Tests how the generic adapter looks up and cancels payment pages, and looks up refunds. */
+/** Tests checkout page and refund lookups, and cancellations, in Justonce's provider protocol. */
 class GenericLookupsTest {
   private static final String ORDER = "01a22c69-ad6a-7364-af32-2ddd15494557";
   private final List<String> calls = new ArrayList<>();

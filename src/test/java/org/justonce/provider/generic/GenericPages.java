@@ -17,7 +17,7 @@ import org.justonce.platform.StoredInstant;
 import org.justonce.provider.generic.GenericAccount.Payment;
 import org.justonce.stripe.StripeApi.Response;
 
-/** The hosted payment pages of a {@link GenericAccount}, and their authorization holds. */
+/** The hosted checkout pages of a fake payment provider, and their card authorization holds. */
 final class GenericPages {
 
   private static final class Page {
@@ -42,7 +42,7 @@ final class GenericPages {
       return status.equals("authorized");
     }
 
-    /** Models the worst case, in which the rest of a partial capture is not released. */
+    /** Models the worst case, in which a partial capture leaves the remainder capturable. */
     long capturable() {
       return isHeld() || !captures.isEmpty()
           ? requestedPayment.amount() - captures.stream().mapToLong(Payment::amount).sum()
@@ -50,7 +50,7 @@ final class GenericPages {
     }
   }
 
-  private final Map<String, Page> pages = new LinkedHashMap<>();
+  private final Map<String, Page> pagesById = new LinkedHashMap<>();
   private final Map<Payment, Page> pendingCaptures = new LinkedHashMap<>();
   private final GenericAccount account;
   private final String providerName;
@@ -61,13 +61,13 @@ final class GenericPages {
   }
 
   Response open(JsonObject request) {
-    String id = providerName + "-page-" + pages.size();
-    pages.put(id, new Page(id, request));
+    String id = providerName + "-page-" + pagesById.size();
+    pagesById.put(id, new Page(id, request));
     return ok(Json.createObjectBuilder(Map.of("id", id, "url", "https://pay.example/" + id)));
   }
 
   Response lookUp(String id) {
-    Page page = pages.get(id);
+    Page page = pagesById.get(id);
     Payment payment =
         page.status.equals("paid") && page.isManualCapture
             ? page.captures.get(0)
@@ -78,16 +78,16 @@ final class GenericPages {
   }
 
   boolean isOpen(String id) {
-    return pages.get(id).status.equals("open");
+    return pagesById.get(id).status.equals("open");
   }
 
   String orderOf(String id) {
-    return pages.get(id).requestedPayment.order();
+    return pagesById.get(id).requestedPayment.order();
   }
 
   List<String> heldPageIds() {
     expireHolds();
-    return pages.values().stream()
+    return pagesById.values().stream()
         .filter(page -> page.isHeld() || page.status.equals("processing"))
         .map(page -> page.id)
         .toList();
@@ -97,7 +97,7 @@ final class GenericPages {
     if (!isOpen(id)) {
       throw new IllegalStateException(id + " cannot be paid");
     }
-    Page page = pages.get(id);
+    Page page = pagesById.get(id);
     page.webhooksHavePageId = webhookHasPageId;
     if (page.isManualCapture) {
       page.status = "authorized";
@@ -111,7 +111,7 @@ final class GenericPages {
 
   /** Returns false if the page is neither open nor held. */
   boolean cancel(String id) {
-    Page page = pages.get(id);
+    Page page = pagesById.get(id);
     if (page.isHeld()) {
       release(page, "cancelled");
     } else if (isOpen(id)) {
@@ -124,7 +124,7 @@ final class GenericPages {
 
   /** Returns a supplier, because a retry with the same key gets the capture's current status. */
   Supplier<Response> capture(String id, int amount, boolean staysPending) {
-    Page page = pages.get(id);
+    Page page = pagesById.get(id);
     if (page == null || amount <= 0 || amount > page.capturable()) {
       return () -> new Response(page == null ? 404 : 409, "", false);
     }
@@ -163,17 +163,17 @@ final class GenericPages {
 
   void expireHolds() {
     Instant now = StoredInstant.now();
-    pages.values().stream()
+    pagesById.values().stream()
         .filter(page -> page.isHeld() && !page.captureBefore.isAfter(now))
         .forEach(page -> release(page, "expired"));
   }
 
   private Page requireHeld(String id) {
     expireHolds();
-    if (!pages.get(id).isHeld()) {
+    if (!pagesById.get(id).isHeld()) {
       throw new IllegalStateException(id + " is not held");
     }
-    return pages.get(id);
+    return pagesById.get(id);
   }
 
   /** Each capture after the first gets a new payment reference. */

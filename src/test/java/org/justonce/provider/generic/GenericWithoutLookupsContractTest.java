@@ -3,7 +3,7 @@ package org.justonce.provider.generic;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Runs the provider contract tests for a generic provider that has no status queries. */
+/** Runs the contract tests of Justonce's own provider protocol with status lookups turned off. */
 class GenericWithoutLookupsContractTest extends GenericContractTest {
 
   @Override

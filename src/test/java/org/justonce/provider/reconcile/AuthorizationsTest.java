@@ -25,8 +25,9 @@ import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 
 /**
- * Tests card authorization holds at Stripe and at two generic providers: the provider named "asked"
- * supports status lookups, and "plain" does not. A page is a hosted checkout page.
+ * Tests card authorization holds at Stripe and at two providers with Justonce's generic protocol:
+ * "asked" supports status lookups, and "plain" does not. A page is a hosted checkout page. An order
+ * totals 1300 cents; its summary is its status, its hold's status and the amount paid.
  */
 class AuthorizationsTest extends HeldOrderFixture {
 
@@ -203,9 +204,9 @@ class AuthorizationsTest extends HeldOrderFixture {
   @ParameterizedTest
   @CsvSource({"true,true", "true,false", "false,true", "false,false"})
   void stripesTimestampsDistinguishARefundFromAReleaseOfTheSameAmount(
-      boolean isOldVersion, boolean isLookedUp) {
+      boolean reportsReleasesAsRefunds, boolean isLookedUp) {
     placeHeldOrder("stripe");
-    shop.stripe.holds.reportReleasesAsRefunds(isOldVersion);
+    shop.stripe.holds.reportReleasesAsRefunds(reportsReleasesAsRefunds);
     shop.clock.advance(Duration.ofHours(1));
     captureByStaff(650);
     shop.clock.advance(Duration.ofDays(1));
@@ -292,7 +293,7 @@ class AuthorizationsTest extends HeldOrderFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
-  void aCaptureThatIsRepeatedAfterARestoreTakesNoMore(String providerName) {
+  void aCaptureRepeatedAfterADatabaseRestoreChargesOnlyOnce(String providerName) {
     placeHeldOrder(providerName);
     shop.backUpDatabase();
     shop.capture(order, 600L);

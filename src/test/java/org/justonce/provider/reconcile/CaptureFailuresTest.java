@@ -17,8 +17,9 @@ import org.justonce.platform.Transactions;
 import org.justonce.stripe.StripeApi.Fault;
 
 /**
- * Tests failures and edge cases in capturing card holds, at Stripe and at two generic providers:
- * the provider named "asked" supports status lookups, and "plain" does not.
+ * Tests failures in capturing card authorization holds, at Stripe and at two providers with
+ * Justonce's generic protocol: "asked" supports status lookups, and "plain" does not. An order
+ * totals 1300 cents; its summary is its status, its hold's status and the amount paid.
  */
 class CaptureFailuresTest extends HeldOrderFixture {
 
@@ -26,14 +27,14 @@ class CaptureFailuresTest extends HeldOrderFixture {
   @ValueSource(strings = {"asked", "plain"})
   void aCaptureThatFailsIsKeptAndRetriedUnderItsKey(String providerName) {
     placeHeldOrder(providerName);
-    List<String> keys = recordCaptureKeys();
+    List<String> idempotencyKeys = recordCaptureKeys();
     failCaptures(
         Fault.ERROR_BEFORE_EFFECT, Fault.RATE_LIMITED, Fault.RESPONSE_LOST, Fault.RESPONSE_LOST);
     shop.capture(order, 600L);
 
     shop.advanceMinutes(5);
 
-    assertThat(keys).hasSizeGreaterThan(2).containsOnly(keys.get(0));
+    assertThat(idempotencyKeys).hasSizeGreaterThan(2).containsOnly(idempotencyKeys.get(0));
     assertThat(capturedAmounts()).containsExactly(600L);
     assertThat(orderSummary()).isEqualTo("PAID CAPTURED 600");
   }
@@ -41,16 +42,16 @@ class CaptureFailuresTest extends HeldOrderFixture {
   @Test
   void aReplayedErrorIsRetriedUnderANewKeyOnlyAfterALookupShowsTheHold() {
     placeHeldOrder("stripe");
-    List<String> keys = recordCaptureKeys();
+    List<String> idempotencyKeys = recordCaptureKeys();
     shop.stripeApi.injectFaults(call -> Fault.ERROR_BEFORE_EFFECT);
     shop.capture(order, null);
     shop.advanceMinutes(3);
-    assertThat(keys).hasSize(3).containsOnly(keys.get(0));
+    assertThat(idempotencyKeys).hasSize(3).containsOnly(idempotencyKeys.get(0));
 
     shop.stripeApi.injectFaults(call -> Fault.NONE);
     shop.advanceMinutes(2);
 
-    assertThat(Set.copyOf(keys)).hasSize(2);
+    assertThat(Set.copyOf(idempotencyKeys)).hasSize(2);
     assertThat(orderSummary()).isEqualTo("PAID CAPTURED 1300");
   }
 
@@ -88,7 +89,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
-  void responseAndWebhookCountOnce(String providerName) {
+  void aCaptureReportedByResponseAndWebhookIsBookedOnce(String providerName) {
     placeHeldOrder(providerName);
     shop.stripe.holds.markSessionsPaidOnCapture(true);
     shop.capture(order, 900L);
@@ -104,7 +105,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
   }
 
   @Test
-  void aConfirmationCountsAfterTheRetriesHaveStopped() {
+  void aCaptureWebhookPaysTheOrderEvenAfterTheRetriesHaveStopped() {
     placeHeldOrder("plain");
     failCaptures(Fault.STAYS_PENDING);
     shop.capture(order, 600L);

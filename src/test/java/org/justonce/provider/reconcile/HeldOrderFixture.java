@@ -12,8 +12,9 @@ import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 
 /**
- * The fixture for tests of manual capture. The provider is {@code stripe}, {@code asked} (generic,
- * with lookups) or {@code plain} (generic, without). Webhooks are lost unless a test delivers them.
+ * The fixture for orders whose card payment is authorized (held) and captured later. The provider
+ * is {@code stripe}, or uses Justonce's generic protocol with status lookups ({@code asked}) or
+ * without ({@code plain}). Webhooks are lost unless a test delivers them.
  */
 abstract class HeldOrderFixture extends ShopFixture {
 
@@ -22,7 +23,7 @@ abstract class HeldOrderFixture extends ShopFixture {
   String pageId;
   String paymentRef;
 
-  /** The generic provider's stand-in; null when the provider is Stripe. */
+  /** The fake of the generic provider; null when the provider is Stripe. */
   GenericAccount genericAccount;
 
   /** Resets the shop, places an order and authorizes its payment, without delivering webhooks. */

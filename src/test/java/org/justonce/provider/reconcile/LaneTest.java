@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class LaneTest {
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final Semaphore responses = new Semaphore(0);
+  private final Semaphore hangingCallPermits = new Semaphore(0);
   private final List<WorkItem> dueItems = new ArrayList<>();
   private final Queue<String> completedIds = new ConcurrentLinkedQueue<>();
 
@@ -46,7 +46,7 @@ class LaneTest {
         @Override
         public void attempt(WorkItem item) {
           if (item.targetId().equals("hangs")) {
-            responses.acquireUninterruptibly();
+            hangingCallPermits.acquireUninterruptibly();
           }
           completedIds.add(item.targetId());
         }
@@ -54,7 +54,7 @@ class LaneTest {
 
   @AfterEach
   void stop() {
-    responses.release(1000);
+    hangingCallPermits.release(1000);
     threads.shutdown();
   }
 
@@ -69,7 +69,7 @@ class LaneTest {
   }
 
   private void runUntilHanging(Lane lane, int hangingWorkers) {
-    await().until(() -> lane.run() != null && responses.getQueueLength() == hangingWorkers);
+    await().until(() -> lane.run() != null && hangingCallPermits.getQueueLength() == hangingWorkers);
   }
 
   @Test
@@ -79,7 +79,7 @@ class LaneTest {
     enqueue(1, "alive", "refund", 1);
     new Lane("alive", work, threads).run();
     await().until(() -> completedIds.contains("refund"));
-    assertThat(responses.getQueueLength()).isEqualTo(Lane.MAX_WORKERS);
+    assertThat(hangingCallPermits.getQueueLength()).isEqualTo(Lane.MAX_WORKERS);
   }
 
   @Test
@@ -89,6 +89,6 @@ class LaneTest {
     runUntilHanging(lane, Lane.MAX_WORKERS / 2);
     enqueue(50, "slow", "new", 1);
     await().until(() -> lane.run() != null && completedIds.size() == 50);
-    assertThat(responses.getQueueLength()).isEqualTo(Lane.MAX_WORKERS / 2);
+    assertThat(hangingCallPermits.getQueueLength()).isEqualTo(Lane.MAX_WORKERS / 2);
   }
 }

@@ -102,7 +102,7 @@ class ReconciliationTest extends StripeShopFixture {
   }
 
   @Test
-  void aCustomerWhoPaysWhileThePageIsBeingEndedGetsTheOrder() {
+  void aPaymentMadeWhileTheCheckoutPageIsBeingClosedPaysTheOrder() {
     shop.stripeApi.injectFaults(
         call -> {
           if (call.endsWith("/expire")) {
@@ -158,13 +158,13 @@ class ReconciliationTest extends StripeShopFixture {
     stripe.refund(intent, 400, "succeeded", Map.of());
     shop.advanceTime(24, Duration.ofSeconds(150));
     assertThat(shop.stripeApi.calls().stream().filter(call -> call.startsWith("GET")))
-        .as("reads in an hour; 13 would use up 10,000 a month")
+        .as("GET calls in an hour; Stripe's quota of 10,000 a month allows 13")
         .hasSizeBetween(2, 5);
     assertThat(order().getInt("refundedMinor")).isEqualTo(400);
   }
 
   @Test
-  void aRateLimitIsMetWithGrowingBackoff() {
+  void rateLimitedCallsAreRetriedWithGrowingBackoff() {
     shop.clock.advance(Duration.ofMinutes(31));
     int callsBefore = shop.stripeApi.calls().size();
     shop.stripeApi.injectFaults(call -> Fault.RATE_LIMITED);

@@ -27,9 +27,10 @@ import org.justonce.provider.generic.GenericAccount.Payment;
 /** Tests payments that share a reference, and providers or applications that share an account. */
 class SharedReferencesAndAccountsTest extends ShopFixture {
 
-  private static final Decision DECISION = new Decision("ann", "the statement shows it");
+  private static final Decision OPERATOR_DECISION = new Decision("ann", "the statement shows it");
   private static final List<String> TWO_PROVIDERS = List.of("stripe", "stripe-b");
 
+  /** The ids of the payments that paid no order, and wait for an operator. */
   private List<String> unappliedIds() {
     return shop.services.queryStrings("SELECT id FROM payment WHERE status = 'UNAPPLIED'");
   }
@@ -59,7 +60,7 @@ class SharedReferencesAndAccountsTest extends ShopFixture {
         .extracting(payment::getString)
         .containsExactly("tx", "payment-reference-used", orders.get(1));
     assertThat(payment.getInt("amountMinor")).isEqualTo(amount);
-    shop.services.resolutions.dismiss(payment.getString("id"), DECISION);
+    shop.services.resolutions.dismiss(payment.getString("id"), OPERATOR_DECISION);
     assertThat(unappliedIds()).isEmpty();
   }
 
@@ -68,7 +69,7 @@ class SharedReferencesAndAccountsTest extends ShopFixture {
     List<String> orders = payWithReusedReference(true, TestedShop.ORDER_TOTAL);
     assertThat(
             shop.services.resolutions.apply(
-                unappliedIds().get(0), orders.get(1), null, false, DECISION))
+                unappliedIds().get(0), orders.get(1), null, false, OPERATOR_DECISION))
         .isInstanceOf(ResolutionResult.Resolved.class);
     shop.refund(orders.get(1), 400, null, null);
     shop.runJobs();
@@ -88,7 +89,7 @@ class SharedReferencesAndAccountsTest extends ShopFixture {
     shop.deliverWebhooks();
     RefundResult.Accepted refund =
         (RefundResult.Accepted)
-            shop.services.unappliedPayments.refund(unappliedIds().get(0), DECISION);
+            shop.services.unappliedPayments.refund(unappliedIds().get(0), OPERATOR_DECISION);
     assertThat(refund.parts().get(0).amountMinor()).isEqualTo(300);
   }
 
@@ -122,7 +123,7 @@ class SharedReferencesAndAccountsTest extends ShopFixture {
     shop.advanceTime(2, Duration.ofMinutes(17));
     assertThat(shop.services.queryStrings("SELECT provider FROM payment WHERE amount_minor = 1300"))
         .containsExactly("stripe-b");
-    assertThat(unappliedIds()).as("the other application's").hasSize(1);
+    assertThat(unappliedIds()).as("the other application's payment").hasSize(1);
     assertThat(shop.services.orderJson(order).getInt("refundedMinor")).isEqualTo(400);
   }
 
@@ -170,7 +171,7 @@ class SharedReferencesAndAccountsTest extends ShopFixture {
             .queryStrings(
                 "SELECT id FROM payment WHERE provider = 'stripe-b' AND provider_ref = 'pi_1'")
             .get(0);
-    assertThat(shop.services.unappliedPayments.refund(duplicateId, DECISION))
+    assertThat(shop.services.unappliedPayments.refund(duplicateId, OPERATOR_DECISION))
         .isInstanceOf(RefundResult.Refused.class);
     String migration = Files.readString(Path.of("sql/migration/V42__shared_references.sql"));
     shop.clock.database.execute(migration.substring(migration.indexOf("UPDATE")).replace(";", ""));
@@ -191,8 +192,8 @@ class SharedReferencesAndAccountsTest extends ShopFixture {
     shop.runJobs();
     assertThat(shop.services.queryStrings("SELECT reason FROM payment ORDER BY amount_minor"))
         .containsExactly("other-application", null);
-    assertThat(shop.services.unappliedPayments.refund(unappliedIds().get(0), DECISION))
+    assertThat(shop.services.unappliedPayments.refund(unappliedIds().get(0), OPERATOR_DECISION))
         .isInstanceOf(RefundResult.Refused.class);
-    assertThat(shop.stripe.isOpen(page)).as("our page, which has not brought it").isFalse();
+    assertThat(shop.stripe.isOpen(page)).as("our unused checkout page is open").isFalse();
   }
 }

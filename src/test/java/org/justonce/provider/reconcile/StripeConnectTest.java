@@ -26,14 +26,14 @@ class StripeConnectTest extends ShopFixture {
   private static final String PLATFORM = "platform";
   private static final String CONNECTED = "account";
 
-  private Map<String, StripeLedger> ledgers;
+  private Map<String, StripeLedger> fakeAccounts;
   private Map<String, StripeApi> apis;
 
   @BeforeEach
   void connect() {
     shop.reset();
     StripeLedger connected = new StripeLedger(StoredInstant::now);
-    ledgers = Map.of(PLATFORM, shop.stripe, CONNECTED, connected);
+    fakeAccounts = Map.of(PLATFORM, shop.stripe, CONNECTED, connected);
     apis =
         Map.of(
             PLATFORM,
@@ -73,7 +73,7 @@ class StripeConnectTest extends ShopFixture {
   }
 
   private void deliverAll() {
-    ledgers.values().forEach(ledger -> ledger.takeWebhooks().forEach(shop::deliver));
+    fakeAccounts.values().forEach(fakeAccount -> fakeAccount.takeWebhooks().forEach(shop::deliver));
   }
 
   private int amount(String order, String field) {
@@ -90,7 +90,7 @@ class StripeConnectTest extends ShopFixture {
   @CsvSource({"platform,true", "platform,false", "account,true", "account,false"})
   void newPaymentsUseTheAccountOfTheLastPayment(String account, boolean hasExpired) {
     String earlierSession = openSessionOn(otherThan(account), shop.placeOrder());
-    ledgers.get(otherThan(account)).pay(earlierSession);
+    fakeAccounts.get(otherThan(account)).pay(earlierSession);
     deliverAll();
     openSessionOn(account, shop.placeOrder());
     if (hasExpired) {
@@ -144,7 +144,7 @@ class StripeConnectTest extends ShopFixture {
 
     String session = shop.openPaymentPage(order).orElseThrow();
 
-    assertThat(ledgers.get(account).all("checkout.session", "client_reference_id", order))
+    assertThat(fakeAccounts.get(account).all("checkout.session", "client_reference_id", order))
         .extracting(page -> page.getString("id"))
         .containsExactly(session);
   }
@@ -153,7 +153,7 @@ class StripeConnectTest extends ShopFixture {
   @ValueSource(strings = {PLATFORM, CONNECTED})
   void eventsArePolledWhereTheLastPaymentIs(String account) {
     String order = shop.placeOrder();
-    ledgers.get(account).pay(openSessionOn(account, order));
+    fakeAccounts.get(account).pay(openSessionOn(account, order));
     restartWithAccountAutodetection();
     shop.advanceMinutes(4);
 
@@ -165,7 +165,7 @@ class StripeConnectTest extends ShopFixture {
   void anApiKeyWithoutPermissionsOnTheOtherAccountKeepsWorking(String account) {
     apis.get(otherThan(account)).injectFaults(call -> Fault.FORBIDDEN);
     String order = shop.placeOrder();
-    ledgers.get(account).pay(openSessionOn(account, order));
+    fakeAccounts.get(account).pay(openSessionOn(account, order));
     deliverAll();
     restartWithAccountAutodetection();
     shop.refund(order, 400, null, null);
@@ -192,7 +192,7 @@ class StripeConnectTest extends ShopFixture {
   @Test
   void aRefundDoesNotFailWhileTheAccountOfItsPaymentIsForbidden() {
     String order = shop.placeOrder();
-    ledgers.get(CONNECTED).pay(openSessionOn(CONNECTED, order));
+    fakeAccounts.get(CONNECTED).pay(openSessionOn(CONNECTED, order));
     deliverAll();
     apis.get(CONNECTED).injectFaults(call -> Fault.FORBIDDEN);
     shop.refund(order, 400, null, null);
@@ -205,7 +205,7 @@ class StripeConnectTest extends ShopFixture {
   @ValueSource(strings = {PLATFORM, CONNECTED})
   void aPaymentOnTheOtherAccountIsFoundWithoutWebhooksAndRefundedOnce(String account) {
     String order = shop.placeOrder();
-    String intent = ledgers.get(account).pay(openSessionOn(account, order));
+    String intent = fakeAccounts.get(account).pay(openSessionOn(account, order));
     restartWithPaymentsOn(otherThan(account));
     shop.advanceTime(4, Duration.ofMinutes(10));
     apis.get(account).failNext(Fault.RESPONSE_LOST);
@@ -213,18 +213,18 @@ class StripeConnectTest extends ShopFixture {
     shop.advanceMinutes(3);
 
     assertThat(amount(order, "refundedMinor")).isEqualTo(400);
-    assertThat(ledgers.get(account).refunds(intent)).hasSize(1);
+    assertThat(fakeAccounts.get(account).refunds(intent)).hasSize(1);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {PLATFORM, CONNECTED})
-  void holdsAndPagesOnTheOtherAccountAreCapturedAndCancelled(String account) {
-    StripeLedger ledger = ledgers.get(account);
+  void authorizationsAndCheckoutsOnTheOtherAccountAreCapturedAndCancelled(String account) {
+    StripeLedger fakeAccount = fakeAccounts.get(account);
     String shippedOrder = shop.placeManualCaptureOrder();
     String cancelledOrder = shop.placeManualCaptureOrder();
     String unpaidOrder = shop.placeOrder();
-    ledger.pay(openSessionOn(account, shippedOrder));
-    String releasedIntent = ledger.pay(openSessionOn(account, cancelledOrder));
+    fakeAccount.pay(openSessionOn(account, shippedOrder));
+    String releasedIntent = fakeAccount.pay(openSessionOn(account, cancelledOrder));
     String page = openSessionOn(account, unpaidOrder);
     deliverAll();
     restartWithPaymentsOn(otherThan(account));
@@ -234,21 +234,21 @@ class StripeConnectTest extends ShopFixture {
     shop.advanceMinutes(2);
 
     assertThat(amount(shippedOrder, "paidMinor")).isEqualTo(900);
-    assertThat(ledger.holds.isHeld(releasedIntent)).isFalse();
-    assertThat(ledger.isOpen(page)).isFalse();
+    assertThat(fakeAccount.holds.isHeld(releasedIntent)).isFalse();
+    assertThat(fakeAccount.isOpen(page)).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {PLATFORM, CONNECTED})
   void theUncapturedPartOfAHoldOnTheOtherAccountIsNoRefund(String account) {
-    StripeLedger ledger = ledgers.get(account);
-    ledger.holds.reportReleasesAsRefunds(true);
+    StripeLedger fakeAccount = fakeAccounts.get(account);
+    fakeAccount.holds.reportReleasesAsRefunds(true);
     String order = shop.placeManualCaptureOrder();
-    String intent = ledger.pay(openSessionOn(account, order));
+    String intent = fakeAccount.pay(openSessionOn(account, order));
     deliverAll();
     restartWithPaymentsOn(otherThan(account));
     shop.clock.advance(Duration.ofHours(1));
-    ledger.holds.capture(intent, 900);
+    fakeAccount.holds.capture(intent, 900);
     shop.clock.advance(Duration.ofHours(1));
     shop.inquiries.reconcileOrder(order);
     deliverAll();

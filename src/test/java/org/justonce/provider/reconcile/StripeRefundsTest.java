@@ -35,7 +35,7 @@ import org.justonce.stripe.StripeApi.Fault;
 /** Tests Stripe refunds and disputes when webhooks or calls fail or the database is restored. */
 class StripeRefundsTest extends StripeShopFixture {
 
-  private static final Decision DECISION = new Decision("operator", "the customer has called");
+  private static final Decision OPERATOR_DECISION = new Decision("operator", "the customer has called");
 
   private JsonObject firstRefund() {
     return shop.refunds(order).get(0);
@@ -54,7 +54,7 @@ class StripeRefundsTest extends StripeShopFixture {
             operator,
             () ->
                 dualControl.resolveRefund(
-                    firstRefund().getString("id"), isRefunded, null, DECISION))
+                    firstRefund().getString("id"), isRefunded, null, OPERATOR_DECISION))
         .result()
         .orElseThrow();
   }
@@ -149,7 +149,7 @@ class StripeRefundsTest extends StripeShopFixture {
   }
 
   @Test
-  void anOperatorCannotFailARefundThatStripeIsWorkingOnOrSaysNothingAbout() {
+  void anOperatorCannotFailARefundThatIsPendingAtStripeOrCannotBeLookedUp() {
     pay();
     shop.stripeApi.failNext(Fault.STAYS_PENDING);
     shop.refund(order, 400, null, null);
@@ -176,7 +176,7 @@ class StripeRefundsTest extends StripeShopFixture {
   }
 
   @Test
-  void aPendingRefundOfTheDashboardCountsAgainstTheLimitUntilItFails() {
+  void aPendingDashboardRefundReducesTheRefundableAmountUntilItFails() {
     String pendingRefund = stripe.refund(pay(), 1000, "pending", Map.of());
     shop.deliverWebhooks();
     assertThat(shop.refund(order, 301, null, null)).isInstanceOf(RefundResult.Refused.class);
@@ -189,7 +189,7 @@ class StripeRefundsTest extends StripeShopFixture {
 
   @ParameterizedTest
   @CsvSource({"400, true", "400, false", "1300, true", "1300, false"})
-  void aDisputeCountsWithTheMoneyThatMovedInWhicheverOrderItsEventsCome(
+  void theDisputedAmountIsTheNetWithdrawalInAnyEventOrder(
       int reinstatedMinor, boolean isReversed) {
     String intent = pay();
     stripe.refund(intent, 400, "succeeded", Map.of());
@@ -208,7 +208,7 @@ class StripeRefundsTest extends StripeShopFixture {
 
   @ParameterizedTest
   @CsvSource({"true, 1300", "false, 0"})
-  void aPreventedDisputeCostsWhatWasWithdrawn(boolean withdraws, int disputedMinor) {
+  void aPreventedDisputeIsBookedWithTheAmountThatStripeWithdrew(boolean withdraws, int disputedMinor) {
     stripe.closeDisputeAsPrevented(stripe.openDispute(pay()), withdraws);
     shop.deliverWebhooks();
     assertThat(order().getInt("disputedMinor")).isEqualTo(disputedMinor);
@@ -238,12 +238,12 @@ class StripeRefundsTest extends StripeShopFixture {
     String intent = pay();
     String payment = shop.services.queryStrings("SELECT id FROM payment").get(0);
     shop.backUpDatabase();
-    shop.services.unappliedPayments.refund(payment, DECISION);
+    shop.services.unappliedPayments.refund(payment, OPERATOR_DECISION);
     shop.runJobs();
     stripe.endRefund(stripe.refunds(intent).get(0).getString("id"), false);
     shop.restoreDatabase();
     shop.deliverWebhooks();
-    shop.services.unappliedPayments.refund(payment, DECISION);
+    shop.services.unappliedPayments.refund(payment, OPERATOR_DECISION);
     shop.runJobs();
     assertThat(stripe.refundedAmount(intent, "succeeded")).isEqualTo(TestedShop.ORDER_TOTAL);
   }
@@ -253,31 +253,31 @@ class StripeRefundsTest extends StripeShopFixture {
     shop.cancel(order);
     String intent = pay();
     String payment = shop.services.queryStrings("SELECT id FROM payment").get(0);
-    try (Rivals operators = new Rivals()) {
+    try (Rivals operatorThreads = new Rivals()) {
       assertThat(
-              operators.race(
+              operatorThreads.race(
                   4,
                   () ->
                       shop.services
                           .unappliedPayments
-                          .refund(payment, DECISION)
+                          .refund(payment, OPERATOR_DECISION)
                           .getClass()
                           .getSimpleName()))
           .containsExactlyInAnyOrder("Accepted", "Repeated", "Repeated", "Repeated");
     }
-    assertThat(shop.services.resolutions.apply(payment, shop.placeOrder(), null, true, DECISION))
+    assertThat(shop.services.resolutions.apply(payment, shop.placeOrder(), null, true, OPERATOR_DECISION))
         .isInstanceOf(ResolutionResult.Refused.class);
     shop.runJobs();
 
     assertThat(stripe.refundedAmount(intent, "succeeded")).isEqualTo(TestedShop.ORDER_TOTAL);
     assertThat(shop.services.queryStrings("SELECT status FROM payment"))
         .containsExactly("REFUNDED");
-    assertThat(shop.services.unappliedPayments.refund(payment, DECISION))
+    assertThat(shop.services.unappliedPayments.refund(payment, OPERATOR_DECISION))
         .isInstanceOf(RefundResult.Repeated.class);
   }
 
   @Test
-  void refundsOfDifferentOrdersAreBookedAtOnceWithoutADeadlock() {
+  void refundsOfDifferentOrdersAreBookedConcurrentlyWithoutADeadlock() {
     List<String> orders = Stream.generate(shop::placeOrder).limit(8).toList();
     orders.forEach(orderId -> stripe.pay(shop.openPaymentPage(orderId).orElseThrow()));
     shop.deliverWebhooks();

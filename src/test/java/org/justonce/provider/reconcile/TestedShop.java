@@ -50,10 +50,10 @@ import org.justonce.provider.stripe.StripeProtocol;
 import org.justonce.stripe.StripeApi;
 import org.justonce.stripe.StripeLedger;
 
-/** The real services and the providers' stand-ins under a virtual clock, without a server. */
+/** The real services and fake payment providers under a virtual clock, without a server. */
 public final class TestedShop implements AutoCloseable {
 
-  public static final int ORDER_TOTAL = 1300;
+  public static final int ORDER_TOTAL = 1300; // euro cents
 
   private static final String STRIPE = "stripe";
   private static final String SECRET = "whsec_of-the-tests";
@@ -92,12 +92,12 @@ public final class TestedShop implements AutoCloseable {
   public StripeLedger stripe;
   public StripeApi stripeApi;
 
-  /** The stand-ins of the generic providers, by provider name. */
+  /** The fake providers that use Justonce's own (generic) HTTP protocol, by provider name. */
   public final Map<String, GenericAccount> genericAccounts = new TreeMap<>();
 
   private BiConsumer<OutboundRequest, StripeApi.Response> callListener;
 
-  private final PaymentRequestService requests;
+  private final PaymentRequestService paymentRequestService;
   private final PaymentDeliveries deliveries;
   private final String sku;
 
@@ -107,9 +107,9 @@ public final class TestedShop implements AutoCloseable {
     Transactions container = services.transactions;
     PaymentRequestStore store =
         new PaymentRequestStore(container.entityManager, container.database);
-    PaymentRequests attempts =
+    PaymentRequests paymentRequests =
         container.proxyOf(PaymentRequests.class, new PaymentRequests(store, services.orders));
-    CheckoutSessionStore pages =
+    CheckoutSessionStore checkoutStore =
         container.proxyOf(
             CheckoutSessionStore.class,
             new CheckoutSessionStore(store, services.orders, container.database));
@@ -127,7 +127,7 @@ public final class TestedShop implements AutoCloseable {
                 TestedMessaging.inbox(container),
                 services.orders,
                 services.unappliedPayments,
-                pages,
+                checkoutStore,
                 new SharedAccounts(
                     providers,
                     accounts,
@@ -135,12 +135,12 @@ public final class TestedShop implements AutoCloseable {
                     container.database),
                 providers,
                 services.reversals,
-                attempts,
-                new AuthorizationEvents(services.authorizations, pages, providers),
+                paymentRequests,
+                new AuthorizationEvents(services.authorizations, checkoutStore, providers),
                 new ProviderEventStore(container.entityManager, container.database, noOpCounts)));
-    PaymentReconciler checks = new PaymentReconciler(deliveries, pages);
-    HoldProcessor authorizationSender = new HoldProcessor(services.captures, deliveries);
-    requests = new PaymentRequestService(attempts, accounts);
+    PaymentReconciler paymentReconciler = new PaymentReconciler(deliveries, checkoutStore);
+    HoldProcessor holdProcessor = new HoldProcessor(services.captures, deliveries);
+    paymentRequestService = new PaymentRequestService(paymentRequests, accounts);
     workItems = container.proxyOf(WorkItemStore.class, new WorkItemStore(container.database));
     reconciliation =
         new Reconciliation(
@@ -148,18 +148,18 @@ public final class TestedShop implements AutoCloseable {
             accounts,
             container.proxyOf(DueWork.class, new DueWork(workItems, accounts, container.database)),
             workItems,
-            checks,
+            paymentReconciler,
             deliveries,
-            new RefundSender(checks, services.refundOutcomes),
-            authorizationSender);
+            new RefundSender(paymentReconciler, services.refundOutcomes),
+            holdProcessor);
     inquiries =
         new OnDemandLookups(
             providers,
-            checks,
-            pages,
+            paymentReconciler,
+            checkoutStore,
             services.paymentQueries,
             services.refundOutcomes,
-            authorizationSender,
+            holdProcessor,
             reconciliation);
     sku = services.createProduct(Integer.MAX_VALUE / 2);
     TABLES.forEach(
@@ -177,26 +177,26 @@ public final class TestedShop implements AutoCloseable {
    * Empties the database, and creates provider accounts. Names that begin with {@code stripe} share
    * one account. The others are generic providers, with lookups unless the name is {@code plain}.
    */
-  public void reset(List<String> names) {
-    reset(names, Map.of());
+  public void reset(List<String> providerNames) {
+    reset(providerNames, Map.of());
   }
 
   /** Resets with additional provider settings, such as {@code stripe.account}. */
-  void reset(List<String> names, Map<String, String> extraSettings) {
+  void reset(List<String> providerNames, Map<String, String> extraSettings) {
     clock.reset();
     deleteAllRows();
     stripe = new StripeLedger(StoredInstant::now);
     stripeApi = new StripeApi(stripe);
     genericAccounts.clear();
     callListener = (request, response) -> {};
-    restart(names, extraSettings);
+    restart(providerNames, extraSettings);
     runJobs();
   }
 
   /** Reloads the settings, and keeps the database and the providers' accounts. */
-  void restart(List<String> names, Map<String, String> extraSettings) {
+  void restart(List<String> providerNames, Map<String, String> extraSettings) {
     Map<String, String> settings = new TreeMap<>();
-    for (String name : names) {
+    for (String name : providerNames) {
       settings.put(SETTING_PREFIX + name + ".url", "http://127.0.0.1:1");
       if (name.startsWith(STRIPE)) {
         settings.put(SETTING_PREFIX + name + ".type", STRIPE);
@@ -298,7 +298,7 @@ public final class TestedShop implements AutoCloseable {
   }
 
   public Optional<String> openPaymentPage(String order, String provider) {
-    return requests.open(
+    return paymentRequestService.open(
                 TENANT,
                 order,
                 providers.find(provider).orElseThrow(),

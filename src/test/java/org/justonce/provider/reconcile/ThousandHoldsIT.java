@@ -21,7 +21,7 @@ class ThousandHoldsIT extends HeldOrderFixture {
   private static final int CAPTURES = 1000;
 
   @ParameterizedTest
-  @ValueSource(strings = {"stripe", "asked"}) // "asked" is a generic provider with status lookups
+  @ValueSource(strings = {"stripe", "asked"}) // "asked" is a non-Stripe provider with lookups
   void eachHoldIsCapturedOnceOrReleased(String providerName) {
     authorize(providerName);
     List<String> orders = new ArrayList<>(List.of(order));

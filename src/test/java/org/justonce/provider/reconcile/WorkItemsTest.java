@@ -20,14 +20,14 @@ class WorkItemsTest extends ShopFixture {
 
   private GenericAccount provider;
   private String order;
-  private String page;
+  private String checkoutPageId;
 
   @BeforeEach
   void checkOut() {
     shop.reset(List.of(PROVIDER));
     provider = shop.genericAccounts.get(PROVIDER);
     order = shop.placeOrder();
-    page = shop.openPaymentPage(order, PROVIDER).orElseThrow();
+    checkoutPageId = shop.openPaymentPage(order, PROVIDER).orElseThrow();
   }
 
   private String orderStatus() {
@@ -40,7 +40,7 @@ class WorkItemsTest extends ShopFixture {
 
   @Test
   void aLookupThatAlwaysFailsDelaysNoOtherAndIsShownAsStuck() {
-    provider.lookupOverrides.put(page, new Response(404, "", false));
+    provider.lookupOverrides.put(checkoutPageId, new Response(404, "", false));
     String stuckOrder = order;
     order = shop.placeOrder();
     provider.pay(shop.openPaymentPage(order, PROVIDER).orElseThrow());
@@ -59,19 +59,19 @@ class WorkItemsTest extends ShopFixture {
 
   @Test
   void theBackoffOfAnItemGrowsUntilAnOperatorEndsIt() {
-    provider.lookupOverrides.put(page, new Response(404, "", false));
+    provider.lookupOverrides.put(checkoutPageId, new Response(404, "", false));
     shop.clock.advance(Duration.ofMinutes(3));
     shop.advanceTime(16, Duration.ofSeconds(5));
-    long attempts = lookupCount(page);
+    long attempts = lookupCount(checkoutPageId);
     assertThat(attempts).isBetween(4L, 7L);
     shop.inquiries.checkNow(PROVIDER);
     shop.runJobs();
-    assertThat(lookupCount(page)).isEqualTo(attempts + 1);
+    assertThat(lookupCount(checkoutPageId)).isEqualTo(attempts + 1);
   }
 
   @Test
-  void thePageOfAnEndedOrderIsGivenUpAfterThreeDaysOfFailure() {
-    provider.lookupOverrides.put(page, new Response(404, "", false));
+  void lookupsForAnExpiredOrderStopAfterThreeDaysOfFailure() {
+    provider.lookupOverrides.put(checkoutPageId, new Response(404, "", false));
     shop.advanceTime(3, Duration.ofDays(1));
     assertThat(shop.workItems.backlog(PROVIDER).stuck()).isOne();
     shop.advanceTime(1, Duration.ofDays(2));
@@ -80,7 +80,7 @@ class WorkItemsTest extends ShopFixture {
 
   @Test
   void aPageIsStillPolledAfterDaysOfForbiddenLookups() {
-    provider.pay(page);
+    provider.pay(checkoutPageId);
     provider.injectFaults(() -> Fault.FORBIDDEN);
     shop.advanceTime(3, Duration.ofDays(2));
     assertThat(shop.workItems.stuckItems(PROVIDER, 10).get(0).failure())
@@ -118,8 +118,8 @@ class WorkItemsTest extends ShopFixture {
   }
 
   @Test
-  void aPageWhoseWebhookHasComeCostsNoLookup() {
-    provider.pay(page);
+  void aCheckoutPageIsNotLookedUpAfterItsPaymentWebhook() {
+    provider.pay(checkoutPageId);
     shop.deliverWebhooks();
     shop.advanceTime(2, Duration.ofMinutes(20));
     assertThat(orderStatus()).isEqualTo("PAID");
@@ -130,7 +130,7 @@ class WorkItemsTest extends ShopFixture {
   void aPageIsStillPolledAfterAnotherPaymentOfTheSameAmount() {
     provider.receivePayment(new GenericAccount.Payment("transfer", order, TestedShop.ORDER_TOTAL));
     shop.deliverWebhooks();
-    provider.pay(page);
+    provider.pay(checkoutPageId);
     shop.runJobs();
     assertThat(shop.services.queryStrings("SELECT status FROM payment"))
         .containsExactlyInAnyOrder("APPLIED", "UNAPPLIED");
@@ -148,19 +148,19 @@ class WorkItemsTest extends ShopFixture {
   }
 
   @Test
-  void nodesThatWorkAtOnceClaimEachItemOnce() {
+  void concurrentNodesClaimEachItemOnce() {
     Stream.generate(shop::placeOrder).limit(6).forEach(id -> shop.openPaymentPage(id, PROVIDER));
     shop.clock.advance(Duration.ofMinutes(3));
-    try (Rivals nodes = new Rivals()) {
-      nodes.race(4, () -> shop.reconciliation.enqueueDue(PROVIDER));
-      assertThat(nodes.race(8, () -> shop.workItems.claim(PROVIDER, true).map(WorkItem::targetId)))
+    try (Rivals nodeThreads = new Rivals()) {
+      nodeThreads.race(4, () -> shop.reconciliation.enqueueDue(PROVIDER));
+      assertThat(nodeThreads.race(8, () -> shop.workItems.claim(PROVIDER, true).map(WorkItem::targetId)))
           .doesNotContain(Optional.empty())
           .doesNotHaveDuplicates();
     }
   }
 
   private String payAndRefundWithoutARefundWebhook() {
-    String ref = provider.pay(page);
+    String ref = provider.pay(checkoutPageId);
     shop.deliverWebhooks();
     provider.refundByStaff(ref, 400);
     return ref;
@@ -179,7 +179,7 @@ class WorkItemsTest extends ShopFixture {
 
   @Test
   void aSentRefundIsLeftToAnOperatorWhenTheRefundableAmountDrops() {
-    String ref = provider.pay(page);
+    String ref = provider.pay(checkoutPageId);
     shop.deliverWebhooks();
     shop.refund(order, TestedShop.ORDER_TOTAL, null, null);
     provider.injectFaults(

@@ -22,8 +22,8 @@ class StripeContractTest extends ProviderProtocolContract {
 
   private static final String SECRET = "whsec_of-the-tests";
 
-  private final StripeLedger ledger = new StripeLedger(Instant::now);
-  private final StripeApi api = new StripeApi(ledger);
+  private final StripeLedger fakeStripeAccount = new StripeLedger(Instant::now);
+  private final StripeApi api = new StripeApi(fakeStripeAccount);
 
   @Override
   protected ProviderProtocol protocol(ProviderHttp http) {
@@ -49,12 +49,12 @@ class StripeContractTest extends ProviderProtocolContract {
 
   @Override
   protected String pay(String pageId) {
-    return ledger.pay(pageId);
+    return fakeStripeAccount.pay(pageId);
   }
 
   @Override
   protected List<JsonObject> takeEvents() {
-    return ledger.takeWebhooks();
+    return fakeStripeAccount.takeWebhooks();
   }
 
   @Override
