@@ -30,7 +30,7 @@ public class Recoveries {
     this.database = database;
   }
 
-  /** Up to 50 recoveries, unchecked before checked and newest first. Transaction: required. */
+  /** Up to 50 recoveries: those awaiting an operator first, then newest. Transaction: required. */
   @Transactional
   public List<Recovery> list() {
     return new ListQuery(SELECT)

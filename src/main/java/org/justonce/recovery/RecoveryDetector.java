@@ -18,9 +18,9 @@ import org.justonce.platform.Log;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Compares the heartbeat row with the database server's identity and this node's last beat, and
- * records a recovery (a restore or failover) when commits may have been lost. If several nodes
- * detect the same recovery, the first insert wins.
+ * Compares the heartbeat row with the database server's identity and this node's last beat (the
+ * row's counter), and records a recovery (a restore or failover) when commits may have been lost.
+ * If several nodes detect the same recovery, the first insert wins.
  *
  * <p>Transaction: none may be active. Each statement commits by itself, so that a node which is
  * paused holds no lock.
@@ -31,7 +31,7 @@ final class RecoveryDetector {
   /** A recovery moves the counter past every node's last beat, so no node reports it again. */
   private static final long BEAT_JUMP = 1_000_000_000;
 
-  private static final SqlQuery<Heartbeat> READ =
+  private static final SqlQuery<Heartbeat> READ_HEARTBEAT =
       new SqlQuery<>(
           "SELECT beat, seen_at, CURRENT_TIMESTAMP, copy_id, timeline, crash_mark, synchronous FROM heartbeat",
           RecoveryDetector::heartbeat);
@@ -56,7 +56,7 @@ final class RecoveryDetector {
     long lastOwnBeat = ownBeat.get();
     try (Connection connection = dataSource.getConnection()) {
       ServerIdentity server = ServerIdentity.of(connection);
-      Heartbeat last = READ.on(connection).get(0);
+      Heartbeat last = READ_HEARTBEAT.on(connection).get(0);
       Optional<Recovery.Cause> loss = last.detectLoss(server, lastOwnBeat);
       if (loss.isPresent()) {
         record(connection, loss.get(), last);

@@ -7,7 +7,7 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
-/** Reports the node as ready but degraded until an operator has checked each database recovery. */
+/** Reports "ready but degraded" until an operator has checked each database restore or failover. */
 @Readiness
 @ApplicationScoped
 public class RecoveryReadiness implements HealthCheck {

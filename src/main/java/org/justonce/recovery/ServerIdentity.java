@@ -28,9 +28,7 @@ record ServerIdentity(
     String copyId, long timeline, String crashMark, boolean isSynchronous, boolean wasStandby) {
   private static final Log LOG = Log.of(ServerIdentity.class);
 
-  /**
-   * The paths whose inodes identify a Derby database. One alone may regain its inode on restore.
-   */
+  /** These paths' inodes identify a Derby database. One alone may regain its inode on restore. */
   private static final List<String> DERBY_FILES = List.of("", "seg0/c10.dat", "seg0/c20.dat");
 
   private static final SqlQuery<String> TABLE_OIDS =
@@ -39,7 +37,7 @@ record ServerIdentity(
           row -> row.getString(1));
 
   /** The name of a WAL file begins with its timeline. A crash resets the statistics. */
-  private static final String SERVER =
+  private static final String IDENTITY_SQL =
       """
       SELECT (SELECT system_identifier FROM pg_control_system()),
         left(pg_walfile_name(pg_current_wal_lsn()), 8),
@@ -54,14 +52,14 @@ record ServerIdentity(
     if (!SqlDialect.of(connection).isRemote()) {
       return withCopyId(derbyCopyId(connection.getMetaData().getURL()));
     }
-    String tables = TABLE_OIDS.on(connection).get(0);
+    String tableOids = TABLE_OIDS.on(connection).get(0);
     try {
       boolean isSynchronous = Replication.of(connection).isSynchronous();
       return new SqlQuery<>(
-              SERVER,
+              IDENTITY_SQL,
               row ->
                   new ServerIdentity(
-                      row.getString(1) + "/" + tables,
+                      row.getString(1) + "/" + tableOids,
                       Long.parseLong(row.getString(2), 16),
                       row.getString(3),
                       isSynchronous,
@@ -73,7 +71,7 @@ record ServerIdentity(
         throw e;
       }
       LOG.trace("The database server does not tell its timeline", e);
-      return withCopyId(tables);
+      return withCopyId(tableOids);
     }
   }
 

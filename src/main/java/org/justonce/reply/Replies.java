@@ -20,8 +20,8 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 
 /**
- * Stores replies in the transaction of the effect that they report. A node claims a reply for a
- * limited time before sending it.
+ * Stores JMS replies in the transaction of the effect that they report. A node claims a reply for a
+ * limited time before sending it. The column {@code asked} counts the requests for a reply.
  */
 @ApplicationScoped
 class Replies {

@@ -12,7 +12,7 @@ import org.justonce.messaging.OutgoingMessage;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.TraceContext;
 
-/** The stored reply to a message. It is kept as long as the message's inbox entry. */
+/** The stored reply to a JMS request, kept as long as its id is remembered for deduplication. */
 @Entity
 @Table(name = "reply")
 public class Reply {
@@ -55,6 +55,7 @@ public class Reply {
   @Column(name = "asked_at")
   private Instant requestedAt;
 
+  /** When the reply may next be sent; null if nothing is left to send. */
   @Column(name = "due_at")
   private Instant dueAt;
 

@@ -38,7 +38,7 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
   /**
    * Reads the message's reply address; empty if its sender wants no reply.
    *
-   * @param correlateBy see {@link Correlation#of}
+   * @param correlateBy which id of the request the reply repeats; see {@link Correlation#of}
    * @throws UnusableMessageException when no reply can be sent there
    */
   static Optional<ReplyAddress> of(
@@ -76,7 +76,7 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
   }
 
   /** Builds one message for each correlation id. The body must be a JSON object. */
-  List<OutgoingMessage> messages(String duplicateId, int status, String body, TraceContext trace) {
+  List<OutgoingMessage> messages(String deduplicationId, int status, String body, TraceContext trace) {
     Map<String, Object> properties = new HashMap<>();
     properties.put("status", status);
     if (correlation.messageId() != null) {
@@ -94,7 +94,7 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
         new OutgoingMessage(
             destination,
             isTopic,
-            duplicateId,
+            deduplicationId,
             bytes == null ? correlation.id() : null,
             properties,
             text,
@@ -107,7 +107,7 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
             new OutgoingMessage(
                 destination,
                 isTopic,
-                duplicateId + "-second",
+                deduplicationId + "-second",
                 correlation.secondReplyId(),
                 properties,
                 text,

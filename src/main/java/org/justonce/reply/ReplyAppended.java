@@ -1,4 +1,4 @@
 package org.justonce.reply;
 
-/** A CDI event: the reply to a message is stored, and can be sent after the commit. */
+/** A CDI event: the named JMS consumer has stored a reply, which can be sent after the commit. */
 public record ReplyAppended(String consumer, String messageId) {}

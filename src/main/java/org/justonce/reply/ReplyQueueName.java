@@ -13,7 +13,7 @@ import org.justonce.platform.Identifiers;
 
 /**
  * Parses and validates the name in {@code JMSReplyTo} as JMS providers would read it. A sender must
- * not be able to direct a reply to Justonce's own queues or to another partner's.
+ * not be able to direct a reply to Justonce's own queues or to another sender's.
  */
 final class ReplyQueueName {
   private static final int MAX_LENGTH = 255;
@@ -26,7 +26,7 @@ final class ReplyQueueName {
 
   /**
    * IBM MQ's {@code queue://MANAGER/NAME?options}, and its topics. ActiveMQ would read MANAGER as
-   * the start of a queue name, so MANAGER must not look like a partner's queue.
+   * the start of a queue name, so MANAGER must not look like a sender's reply queue.
    */
   private static final Pattern MQ_URI =
       Pattern.compile(

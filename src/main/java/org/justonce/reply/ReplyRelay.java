@@ -71,7 +71,7 @@ public class ReplyRelay {
   private final SkippedDestinations skippedDestinations = new SkippedDestinations();
 
   void schedule(@Observes JobSchedule jobs) {
-    jobs.every(INTERVAL, "Answers to messages", this::relay, wakeUp);
+    jobs.every(INTERVAL, "Answers to messages", this::sendDueReplies, wakeUp);
     jobs.every(
         UnreadReplies.FIRST_BACKOFF,
         "Offers of unread replies",
@@ -96,7 +96,7 @@ public class ReplyRelay {
     wakeUp.now();
   }
 
-  private void relay() {
+  private void sendDueReplies() {
     List<Reply> claimed;
     do {
       List<ReplyAppended> localBatch = new ArrayList<>();

@@ -2,5 +2,5 @@ package org.justonce.reply;
 
 import java.time.Instant;
 
-/** A summary of the replies that cannot be delivered to one destination. */
+/** The JMS replies that cannot be sent to one destination; {@code since} dates the oldest. */
 public record UndeliverableReplies(String destination, long count, Instant since, String failure) {}

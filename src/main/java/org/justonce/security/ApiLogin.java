@@ -36,7 +36,7 @@ public class ApiLogin {
 
   private static final String BEARER = "Bearer ";
   private static final Pattern JWT = Pattern.compile("eyJ[\\w-]++\\.[\\w-]++\\.[\\w-]*+");
-  private static final AsciiClass BLANK = new AsciiClass(" ");
+  private static final AsciiClass SPACES = new AsciiClass(" ");
 
   @Inject private KnownKeys knownKeys;
   @Inject private Database database;
@@ -47,7 +47,7 @@ public class ApiLogin {
   /**
    * Authenticates the caller and stores its tenant in the request. Otherwise writes the error: 401
    * {@code unauthenticated} without a valid key, 429 {@code too-many-failed-logins} after many
-   * invalid keys from one address, or 503 (never 401) when the store is down.
+   * invalid keys from one address, or 503 (never 401) when the database is down.
    *
    * @return the caller, or empty if an error response was written
    */
@@ -127,7 +127,7 @@ public class ApiLogin {
     if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
       return null;
     }
-    String token = header.substring(BLANK.endOfRun(header, BEARER.length()));
+    String token = header.substring(SPACES.endOfRun(header, BEARER.length()));
     return ApiKeyText.isToken(token) || isJwt(token) ? token : null;
   }
 

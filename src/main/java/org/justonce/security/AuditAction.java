@@ -4,6 +4,7 @@ package org.justonce.security;
 public enum AuditAction {
   /** The fail-fast switch was set to reject all idempotency-protected requests. */
   FAIL_FAST_CLOSED,
+  /** The fail-fast switch was reset, so that these requests are served again. */
   FAIL_FAST_AUTOMATIC,
   ORDER_MARKED_PAID,
   PAYMENT_APPLIED,
@@ -12,8 +13,10 @@ public enum AuditAction {
   DEAD_LETTER_REDRIVEN,
   DEAD_LETTERS_REDRIVEN,
   DEAD_LETTER_DISCARDED,
+  /** The recorded failure of a JMS message was acknowledged. */
   FAILURE_ACKNOWLEDGED,
   OUTBOX_EVENT_RETRIED,
+  /** An unsent event was set aside, so that it is no longer retried. */
   OUTBOX_EVENT_PARKED,
   /** The claim on an idempotency key was released. */
   KEY_RELEASED,

@@ -1,10 +1,10 @@
 package org.justonce.security;
 
 /**
- * The order, amount and outcome of a money decision in the audit log.
+ * The order, amount and outcome of an operator's decision, such as a refund, in the audit log.
  *
  * @param orderId null if the decision concerns no order
- * @param amountMinor null, like the currency, if the amount is unreadable
+ * @param amountMinor in minor units; null, like the currency, if the amount is unreadable
  */
 public record AuditedMoney(String orderId, Long amountMinor, String currency, Outcome outcome) {
 

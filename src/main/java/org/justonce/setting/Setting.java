@@ -27,9 +27,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The table of all settings, each with its key, default and validation rule. The launcher and the
- * application use it. The libraries and {@code liberty/*.xml} cannot, and repeat the defaults;
- * {@code SettingTest} checks that they and the manual agree with this table.
+ * The key, default and validation rule of each setting; {@code src/docs/configuration.md} explains
+ * their meanings. The library JARs and {@code liberty/*.xml} cannot use this enum and repeat the
+ * defaults; {@code SettingTest} checks that they and that page agree with it.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the predicate of a rule has no state
 public enum Setting {
@@ -62,7 +62,7 @@ public enum Setting {
           .secret()),
   PROXY_EXCEPT("justonce.proxy.except", "localhost,127.0.0.1,::1", TEXT),
 
-  // access
+  // single sign-on, approvals and stored secrets
   OIDC_ISSUER("justonce.oidc.issuer", null, URL),
   OIDC_CLIENT_ID("justonce.oidc.client-id", null, TEXT),
   OIDC_CLIENT_SECRET("justonce.oidc.client-secret", null, TEXT),
@@ -175,7 +175,7 @@ public enum Setting {
   KEY_PURGE_BATCH("justonce.idempotency.purge-batch", "1000", atLeast(1)),
   KEY_PURGE_PAUSE("justonce.idempotency.purge-pause", "PT0.02S", duration("PT0S", "PT10M")),
 
-  // gateway
+  // the gateway, a reverse proxy that makes other HTTP services idempotent
   ROUTE_URL(ofRoute(".url"), null, URL),
   ROUTE_DELIVERY(ofRoute(".delivery"), "at-least-once", oneOf("at-least-once", "at-most-once")),
   ROUTE_AUTH_URL(ofRoute(".auth-url"), null, URL),

@@ -8,8 +8,8 @@ import org.justonce.spreadsheet.TableProblem.Code;
 final class CsvLayout {
   private CsvLayout() {}
 
-  static Optional<TableProblem> findProblem(RawRow titles, RawRow row, char separator) {
-    int width = titles.cells().size();
+  static Optional<TableProblem> findProblem(RawRow headerRow, RawRow row, char separator) {
+    int width = headerRow.cells().size();
     if (row.cells().stream().anyMatch(cell -> cell.text().contains("\n"))
         && eachLineLooksLikeRow(row, separator, width)) {
       return Optional.of(

@@ -43,10 +43,8 @@ enum FileKind {
   }
 
   /**
-   * Opens a CSV or xlsx file.
-   *
-   * @param encoding the encoding of a CSV file; null to detect it
-   * @throws TableException if the file has another type, or is too large or unreadable
+   * Opens a CSV file in the given encoding (null to detect it), or an xlsx file. Throws {@link
+   * TableException} if the file has another type, or is too large or unreadable.
    */
   static RawTable.Source open(Path file, Charset encoding) throws IOException {
     if (Files.size(file) > Limits.MAX_BYTES) {

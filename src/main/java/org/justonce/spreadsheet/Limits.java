@@ -1,6 +1,6 @@
 package org.justonce.spreadsheet;
 
-/** The size limits of a file. Reading stops as soon as a limit is exceeded. */
+/** The size limits of a CSV or xlsx file. Reading stops as soon as a limit is exceeded. */
 final class Limits {
 
   /** The maximum number of non-empty rows below the header. */

@@ -22,7 +22,7 @@ public final class NumberReader {
           "[0-9]{1,2}([./-])[0-9]{1,2}\\1[0-9]{2,4}|[0-9]{4}([/-])[0-9]{1,2}\\2[0-9]{1,2}");
 
   /** Amounts in a currency with three decimals are assumed to be written with all three. */
-  private static final int THREE_DIGITS = 3;
+  private static final int THREE_DECIMALS = 3;
 
   private static final BigDecimal MAX_VALUE = BigDecimal.valueOf(Long.MAX_VALUE);
 
@@ -112,7 +112,7 @@ public final class NumberReader {
     if (currency != null && currency.getDefaultFractionDigits() == 0) {
       return WrittenNumber.NONE;
     }
-    if (currency != null && currency.getDefaultFractionDigits() == THREE_DIGITS) {
+    if (currency != null && currency.getDefaultFractionDigits() == THREE_DECIMALS) {
       return number.digits().indexOf('.') < 0 ? ',' : '.';
     }
     BigDecimal asThousands = number.value(WrittenNumber.NONE);

@@ -12,7 +12,6 @@ public class TableException extends RuntimeException {
     this.problem = problem;
   }
 
-  /** A problem of the whole file. */
   TableException(TableProblem.Code code, String detail) {
     this(code, 0, detail);
   }

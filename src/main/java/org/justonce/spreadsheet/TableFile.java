@@ -15,7 +15,6 @@ public final class TableFile {
     TableWriter open(OutputStream out) throws IOException;
   }
 
-  /** Writes the rows of the table. */
   public interface Content {
     void writeTo(TableWriter table) throws IOException;
   }

@@ -35,10 +35,10 @@ final class XlsxWriter implements TableWriter {
   private final Map<Integer, Integer> widths = new HashMap<>();
   private int row;
 
-  XlsxWriter(OutputStream out, String name) {
+  XlsxWriter(OutputStream out, String sheetName) {
     this.out = out;
     this.workbook = new Workbook(out, "Justonce", null);
-    this.sheet = workbook.newWorksheet(name);
+    this.sheet = workbook.newWorksheet(sheetName);
     sheet.freezePane(0, 1);
   }
 

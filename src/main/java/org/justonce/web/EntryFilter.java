@@ -37,7 +37,7 @@ public class EntryFilter extends HttpFilter {
   private static final Pattern PARENT_SEGMENT = Pattern.compile("(?i)/(\\.|%2e){2}(/|;|$)");
 
   @Inject private transient ApiLogin login;
-  @Inject private transient KeyHeader keyHeader;
+  @Inject private transient KeyHeader idempotencyKeyHeader;
 
   /** Matches the characters to reject in a path; null on WildFly, which accepts all paths. */
   private Pattern ambiguousPath;
@@ -69,7 +69,7 @@ public class EntryFilter extends HttpFilter {
       return;
     }
     ErrorPage.markPathAccepted(request);
-    CallContext context = RequestContext.of(request, response, keyHeader);
+    CallContext context = RequestContext.of(request, response, idempotencyKeyHeader);
     boolean isApi = isBelow(path, "/api");
     Optional<HttpServletRequest> admitted =
         context.call(
@@ -131,7 +131,7 @@ public class EntryFilter extends HttpFilter {
           Problem.of(
               CommonProblem.INVALID_PARAMETER,
               "A q value in the Accept header must be between 0 and 1.");
-      if (keyHeader.isPresent(request)) {
+      if (idempotencyKeyHeader.isPresent(request)) {
         problem = problem.withKeyAction(problem.type().keyAction());
       }
     } else {

@@ -61,11 +61,11 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
 
   @Inject private IgnoredParameters ignoredParameters;
   @Inject private Ownership ownership;
-  @Inject private RequestBody body;
+  @Inject private RequestBody bodyReader;
   @Inject private ReplayedPayments replayedPayments;
 
   /** Limits the concurrent requests that the idempotency filter does not limit. */
-  @Inject private UnprotectedCalls permits;
+  @Inject private UnprotectedCalls concurrencyPermits;
 
   @Override
   public void filter(ContainerRequestContext context) throws IOException {
@@ -82,12 +82,13 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
     boolean isOrderRequest = annotation(OfOrder.class) != null;
     if (isOrderRequest) {
       addOrderIdToLogContext(id);
+      // Names the products to be locked, so that one busy product cannot take all permits.
       LockedRows.announce(request, () -> OrderedSkus.readFrom(context.getEntityStream()));
     }
     readBody(context);
     // The permit is taken after reading the body, so that a slow client does not hold one.
     if (KeyHeader.isSafe(context.getMethod()) || annotation(Idempotent.class) == null) {
-      permits.begin(request);
+      concurrencyPermits.begin(request);
     }
   }
 
@@ -95,12 +96,13 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   public void filter(ContainerRequestContext context, ContainerResponseContext response)
       throws IOException {
     if (response.getHeaders().containsKey("Idempotent-Replayed")) {
-      PaymentDoor channel = annotation(PaymentDoor.class);
-      if (channel != null && permits.tryBegin(request)) {
-        replayedPayments.note(channel.value(), context, request);
+      PaymentDoor paymentChannel = annotation(PaymentDoor.class);
+      if (paymentChannel != null && concurrencyPermits.tryBegin(request)) {
+        // Records the duplicate payment in the order's history.
+        replayedPayments.note(paymentChannel.value(), context, request);
       }
     }
-    permits.end(request);
+    concurrencyPermits.end(request);
     FileUpload.deleteUnlessTaken(request);
     restrictCaching(context, response.getHeaders());
   }
@@ -135,11 +137,11 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   }
 
   private boolean owns(TenantScope tenant, TenantChecked target, String id) {
-    permits.begin(request);
+    concurrencyPermits.begin(request);
     try {
       return ownership.owns(tenant, target.value(), id);
     } finally {
-      permits.end(request);
+      concurrencyPermits.end(request);
     }
   }
 
@@ -158,9 +160,9 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
     }
     if (annotation(FileBody.class) != null) {
       requireNoContentEncoding(context, "A file must come without Content-Encoding.");
-      FileUpload.receive(context, request, body);
+      FileUpload.receive(context, request, bodyReader);
     }
-    body.read(context, request);
+    bodyReader.read(context, request);
   }
 
   private static void requireNoContentEncoding(ContainerRequestContext context, String detail) {

@@ -34,6 +34,7 @@ abstract class RecoveryContract {
         shop.transactions.proxyOf(Recoveries.class, new Recoveries(shop.transactions.database));
   }
 
+  /** Its {@code check(renewHeartbeat)} returns the number of recoveries that await an operator. */
   RecoveryDetector newDetector() {
     return new RecoveryDetector(database.dataSource(), EXPIRY_PAUSE);
   }
@@ -46,9 +47,9 @@ abstract class RecoveryContract {
   }
 
   /** Creates an overdue order whose creation time is this many minutes from now. */
-  private String overdueOrder(int minutes) {
+  private String overdueOrder(int minutesAhead) {
     PlaceResult placed = place(UUID.randomUUID().toString(), shop.createProduct(1));
-    return makeOverdue(((PlaceResult.Placed) placed).order().id(), minutes);
+    return makeOverdue(((PlaceResult.Placed) placed).order().id(), minutesAhead);
   }
 
   private PlaceResult place(String reference, String sku) {
@@ -56,10 +57,10 @@ abstract class RecoveryContract {
         TestedOrders.TENANT, TestedOrders.placeOrderCommand(sku, 1, reference, false));
   }
 
-  private String makeOverdue(String id, int minutes) {
+  private String makeOverdue(String id, int minutesAhead) {
     database.execute(
         "UPDATE customer_order SET created_at = '%s', expires_at = '2000-01-01 00:00:00' WHERE id = '%s'"
-            .formatted(Timestamp.from(StoredInstant.now().plusSeconds(60L * minutes)), id));
+            .formatted(Timestamp.from(StoredInstant.now().plusSeconds(60L * minutesAhead)), id));
     return id;
   }
 
@@ -93,8 +94,8 @@ abstract class RecoveryContract {
   void nodesThatStartTogetherOnARestoredDatabaseRecordOneRecovery() throws Exception {
     newDetector().check(true);
     database.execute("UPDATE heartbeat SET copy_id = 'restored'");
-    try (Rivals nodes = new Rivals()) {
-      assertThat(nodes.race(6, () -> newDetector().check(true))).containsOnly(1);
+    try (Rivals threads = new Rivals()) {
+      assertThat(threads.race(6, () -> newDetector().check(true))).containsOnly(1);
     }
   }
 

@@ -33,7 +33,7 @@ class RepliesOnIbmMqTest {
         .orElseThrow();
   }
 
-  private static ReplyAddress addressOfPartner(String uri)
+  private static ReplyAddress acmeReplyAddress(String uri)
       throws JMSException, ReflectiveOperationException {
     Message request = IbmMq.receive(IbmMq.descriptor("order-17"), new byte[] {'{', '}'});
     request.clearProperties();
@@ -70,7 +70,7 @@ class RepliesOnIbmMqTest {
         "queue://QM1/SYSTEM.ADMIN.COMMAND.QUEUE"
       })
   void aReplyQueueThatIsNotTheSendersIsRejectedInAnySpelling(String uri) {
-    assertThatThrownBy(() -> addressOfPartner(uri)).isInstanceOf(UnusableMessageException.class);
+    assertThatThrownBy(() -> acmeReplyAddress(uri)).isInstanceOf(UnusableMessageException.class);
   }
 
   @ParameterizedTest
@@ -83,7 +83,7 @@ class RepliesOnIbmMqTest {
   })
   void theReplyGoesToTheQueueThatWasChecked(String uri, String queue) throws Exception {
     MQQueue requestedQueue = new MQQueue(uri);
-    MQQueue actualQueue = new MQQueue(addressOfPartner(uri).destination());
+    MQQueue actualQueue = new MQQueue(acmeReplyAddress(uri).destination());
     assertThat(actualQueue.getBaseQueueName()).isEqualTo(queue);
     assertThat(actualQueue.getBaseQueueManagerName())
         .isEqualTo(requestedQueue.getBaseQueueManagerName());
@@ -103,7 +103,7 @@ class RepliesOnIbmMqTest {
   void aSenderWithRfh2ReadsTheStatusInAProperty() throws Exception {
     IbmMq.WireMessage wire =
         IbmMq.send(
-                addressOfPartner("queue://QM1/answers.acme")
+                acmeReplyAddress("queue://QM1/answers.acme")
                     .messages("1", 201, "{}", CallContext.current().trace()))
             .get(0);
     byte[] data = new byte[wire.data().remaining()];

@@ -64,13 +64,13 @@ class RepliesTest {
 
   private boolean isReservedForReceivingNode() {
     String sql = "SELECT asked_at, due_at FROM reply WHERE message_id = ?";
-    SqlQuery<Duration> headStart =
+    SqlQuery<Duration> reservedFor =
         new SqlQuery<>(
             sql,
             row ->
                 Duration.between(row.getTimestamp(1).toInstant(), row.getTimestamp(2).toInstant()));
     return transactions
-            .commit(() -> transactions.database.read(headStart, delivery.messageId()))
+            .commit(() -> transactions.database.read(reservedFor, delivery.messageId()))
             .get(0)
             .toSeconds()
         >= 9;

@@ -31,7 +31,7 @@ class ReplyQueueNameTest {
         "answers.ab",
         "answers.a::answers.b"
       })
-  void noReplyGoesToTheApplicationOrToAnotherPartner(String name) {
+  void queuesOfTheApplicationOrOfAnotherSenderAreRejected(String name) {
     assertThatThrownBy(() -> ReplyQueueName.check(name, "a", APPLICATION_QUEUES))
         .isInstanceOf(UnusableMessageException.class);
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
 
-/** Tests the validation of access tokens, including forged and malformed tokens. */
+/** Tests the validation of access tokens, including forged ones. ~ is the stub issuer's URL. */
 class AccessTokensTest {
   @AutoClose private StandInIssuer idp;
   private ECKey key;

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the roles that a single sign-on login gets, and the messages of failed logins. */
+/** Tests the roles and error messages of single sign-on logins. ~ is the stub issuer's URL. */
 class CodeFlowTest {
   private static final String ID_TOKEN =
       "{'iss':'~','aud':'console','sub':'1','email':'ann@example.com'}";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** Tests the manual's settings for Cognito, Okta, Auth0 and Google with tokens in their formats. */
+/** Tests the documented settings for Cognito, Okta, Auth0 and Google. ~ is the stub's base URL. */
 class IdentityProvidersTest {
   @AutoClose private final StandInIssuer idp;
 
@@ -22,8 +22,8 @@ class IdentityProvidersTest {
     idp = new StandInIssuer();
   }
 
-  private static Map<String, List<String>> logoutParameters(CodeFlow.Login person) {
-    return URLUtils.parseParameters(person.logoutUri().getRawQuery());
+  private static Map<String, List<String>> logoutParameters(CodeFlow.Login login) {
+    return URLUtils.parseParameters(login.logoutUri().getRawQuery());
   }
 
   @Nested
@@ -151,7 +151,7 @@ class IdentityProvidersTest {
     }
 
     @Test
-    void peopleHaveANamespacedClaimAndServicesPermissions() throws Exception {
+    void peopleGetRolesFromANamespacedClaimAndServicesFromPermissions() throws Exception {
       String ann = "{'iss':'~/','sub':'auth0|1','aud':'console'}";
       String serviceToken =
           """
@@ -177,7 +177,7 @@ class IdentityProvidersTest {
   }
 
   @Test
-  void googleAccountsAreMappedOneByOne() throws Exception {
+  void aGoogleAccountGetsItsRolesByEmailAddress() throws Exception {
     idp.publishDiscovery("", "{}");
     idp.configure("groups-claim", "email");
     idp.configure("groups", "ann@example.com=support@acme");

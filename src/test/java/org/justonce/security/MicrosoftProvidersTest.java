@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** Tests the manual's settings for Entra ID and AD FS with tokens in their formats. */
+/** Tests the documented sign-on settings for Entra ID and AD FS. ~ is the stub's base URL. */
 class MicrosoftProvidersTest {
   @AutoClose private final StandInIssuer idp;
 

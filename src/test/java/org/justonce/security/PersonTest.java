@@ -38,8 +38,8 @@ class PersonTest {
         .callerOf(claims);
   }
 
-  private static ApiClient apiKeyOf(String holder) {
-    return new ApiClient("script", null, Set.of(Roles.FINANCE), holder, "API key 1");
+  private static ApiClient apiKeyOf(String personId) {
+    return new ApiClient("script", null, Set.of(Roles.FINANCE), personId, "API key 1");
   }
 
   private static boolean isRequester(String requester, ApiClient caller) {
@@ -127,6 +127,6 @@ class PersonTest {
                 "u"));
 
     assertThat(isRequester(requester, ann)).isTrue();
-    assertThat(ann.person()).as("fits holder and requester").hasSizeLessThanOrEqualTo(300);
+    assertThat(ann.person()).as("fits its database columns").hasSizeLessThanOrEqualTo(300);
   }
 }

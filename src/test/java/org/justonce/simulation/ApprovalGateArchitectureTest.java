@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.justonce.order.UnappliedPayments;
 import org.justonce.order.value.Decision;
 
-/** Checks that operators' commands move money only through ApprovalGate. */
+/** Checks that operators move money only through ApprovalGate, which enforces four-eyes review. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ApprovalGateArchitectureTest {
 

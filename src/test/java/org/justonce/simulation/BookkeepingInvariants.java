@@ -14,9 +14,9 @@ import org.justonce.stripe.StripeLedger;
 
 /**
  * Checks that each acknowledged payment is booked once, and that the database agrees with the
- * providers' ledgers.
+ * simulated providers' records. The table {@code money_back} stores refunds and disputes.
  */
-record BookkeepingInvariants(SimulationState world) {
+record BookkeepingInvariants(SimulationState state) {
 
   /** Selects the orders whose sums differ from their rows, and the payments from providers. */
   private static final String MISMATCHES_AND_PAYMENTS_SQL =
@@ -38,30 +38,30 @@ record BookkeepingInvariants(SimulationState world) {
   /** Checks the invariants that hold after each step, and returns the booked payments. */
   List<ReceivedPayment> check() {
     List<ReceivedPayment> booked = new ArrayList<>();
-    for (String row : world.queryStrings(MISMATCHES_AND_PAYMENTS_SQL)) {
+    for (String row : state.queryStrings(MISMATCHES_AND_PAYMENTS_SQL)) {
       String[] cells = row.split(" ", -1);
-      assertThat(cells[0]).as("once: the sums of %s", row).isNotEqualTo("order");
+      assertThat(cells[0]).as("booking: the totals of %s", row).isNotEqualTo("order");
       booked.add(
           new ReceivedPayment(
               cells[0], cells.length > 2 ? cells[2] : null, Long.parseLong(cells[1])));
     }
-    List<ReceivedPayment> providerPayments = world.ledgers.payments();
+    List<ReceivedPayment> providerPayments = state.ledgers.payments();
     if (Set.copyOf(booked).size() < booked.size()
         || !providerPayments.containsAll(booked)
-        || !booked.containsAll(world.knownFacts.acknowledgedPayments)) {
+        || !booked.containsAll(state.knownFacts.acknowledgedPayments)) {
       assertThat(booked.stream().filter(entry -> !providerPayments.contains(entry)))
-          .as("once: payments that are booked otherwise than they came")
+          .as("booking: payments that differ from the provider's record")
           .isEmpty();
-      assertThat(booked).as("once: copies of a payment").doesNotHaveDuplicates();
+      assertThat(booked).as("booking: duplicate payments").doesNotHaveDuplicates();
       assertThat(booked)
-          .as("once: acknowledged money")
-          .containsAll(world.knownFacts.acknowledgedPayments);
+          .as("booking: payments whose webhook was acknowledged")
+          .containsAll(state.knownFacts.acknowledgedPayments);
     }
     assertThat(
-            world.ledgers.refunds().stream()
+            state.ledgers.refunds().stream()
                 .filter(entry -> entry.refundId() != null)
                 .map(entry -> entry.refundId() + " of " + entry.paymentRef()))
-        .as("once: our refunds at the providers")
+        .as("booking: refunds that providers executed for Justonce")
         .doesNotHaveDuplicates();
     return booked;
   }
@@ -69,14 +69,14 @@ record BookkeepingInvariants(SimulationState world) {
   /** Checks the invariants that hold once all lookups and webhooks have been processed. */
   void checkAtTheEnd() {
     assertThat(check())
-        .as("end: payments")
-        .containsExactlyInAnyOrderElementsOf(world.ledgers.payments());
-    List<Refund> refunds = world.ledgers.refunds();
+        .as("final state: payments")
+        .containsExactlyInAnyOrderElementsOf(state.ledgers.payments());
+    List<Refund> refunds = state.ledgers.refunds();
     assertThat(
             selectRows("back_ref, amount_minor", "money_back WHERE state = 'DONE'").stream()
                 .filter(row -> !isConfirmedOnlyByOperator(row.split(" ", -1)[0], refunds))
                 .filter(row -> !isReleasedHoldOfLostOrder(row.split(" ", -1)[0])))
-        .as("end: refunds")
+        .as("final state: refunds")
         .containsExactlyInAnyOrderElementsOf(
             refunds.stream()
                 .filter(entry -> entry.status().equals("done"))
@@ -88,21 +88,21 @@ record BookkeepingInvariants(SimulationState world) {
                 """
                 money_back b JOIN payment p ON p.provider_ref = b.provider_ref
                 WHERE b.order_id IS DISTINCT FROM p.order_id OR b.provider <> p.provider"""))
-        .as("end: refunds and disputes that are not with their payment")
+        .as("final state: refunds and disputes whose order or provider is not their payment's")
         .isEmpty();
     selectRows("id, status, split_part(provider_ref, '#', 1)", "refund")
         .forEach(row -> checkRefund(row.split(" ", -1), refunds));
     checkStripe();
   }
 
-  /** If a restore lost the order, its released hold is recorded as a refund for an operator. */
+  /** After a restore has lost an order, its released card authorization is booked as a refund. */
   private boolean isReleasedHoldOfLostOrder(String refund) {
-    StripeLedger stripe = world.shop.stripe;
+    StripeLedger stripe = state.shop.stripe;
     if (!stripe.holds.isRelease(refund)) {
       return false;
     }
     JsonObject intent = stripe.get(stripe.get(refund).getString("payment_intent"));
-    return world
+    return state
         .queryStrings(
             "SELECT id FROM customer_order WHERE id = ?",
             intent.getJsonObject("metadata").getString("orderId"))
@@ -110,13 +110,13 @@ record BookkeepingInvariants(SimulationState world) {
   }
 
   private boolean isConfirmedOnlyByOperator(String refundRef, List<Refund> refunds) {
-    return world.knownFacts.manualRefundOutcomes.containsKey(refundRef)
+    return state.knownFacts.manualRefundOutcomes.containsKey(refundRef)
         || refunds.stream()
             .anyMatch(
                 entry ->
                     entry.id().equals(refundRef)
                         && entry.status().equals("pending")
-                        && world.knownFacts.manualRefundOutcomes.containsKey(entry.refundId()));
+                        && state.knownFacts.manualRefundOutcomes.containsKey(entry.refundId()));
   }
 
   private void checkRefund(String[] row, List<Refund> refunds) {
@@ -125,36 +125,36 @@ record BookkeepingInvariants(SimulationState world) {
             .filter(entry -> row[0].equals(entry.refundId()) && row[2].equals(entry.paymentRef()))
             .map(entry -> entry.status().toUpperCase(Locale.ROOT))
             .collect(Collectors.toSet());
-    if (!world.knownFacts.manualRefundOutcomes.containsKey(row[0])) {
+    if (!state.knownFacts.manualRefundOutcomes.containsKey(row[0])) {
       assertThat(row[1])
-          .as("end: refund %s, which is %s at its provider", row[0], providerStatuses)
+          .as("final state: refund %s, which is %s at its provider", row[0], providerStatuses)
           .isIn(providerStatuses.isEmpty() ? Set.of("PENDING", "FAILED") : providerStatuses);
     }
   }
 
   private void checkStripe() {
-    StripeLedger stripe = world.shop.stripe;
+    StripeLedger stripe = state.shop.stripe;
     assertThat(
             selectRows(
                 "provider_ref, SUM(amount_minor)",
                 "money_back WHERE state IN ('OPEN', 'LOST') GROUP BY provider_ref"))
-        .as("end: disputed money")
+        .as("final state: disputed money")
         .containsExactlyInAnyOrderElementsOf(
             stripe.all("payment_intent").stream()
                 .map(intent -> intent.getString("id"))
                 .filter(intent -> stripe.disputedAmount(intent) > 0)
                 .map(intent -> intent + " " + stripe.disputedAmount(intent))
                 .toList());
-    for (KnownFacts.PaymentLink link : world.knownFacts.links) {
+    for (KnownFacts.PaymentLink link : state.knownFacts.links) {
       if (link.provider().startsWith("stripe") && stripe.isOpen(link.pageId())) {
-        assertThat(world.shop.services.orderJson(link.order()).getInt("dueMinor"))
-            .as("end: due of the order whose page %s is open", link.pageId())
+        assertThat(state.shop.services.orderJson(link.order()).getInt("dueMinor"))
+            .as("final state: amount due of the order whose payment page %s is open", link.pageId())
             .isPositive();
       }
     }
   }
 
   private List<String> selectRows(String columns, String from) {
-    return world.queryStrings("SELECT concat_ws(' ', " + columns + ") FROM " + from);
+    return state.queryStrings("SELECT concat_ws(' ', " + columns + ") FROM " + from);
   }
 }

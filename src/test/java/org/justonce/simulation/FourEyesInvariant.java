@@ -19,14 +19,14 @@ import org.justonce.simulation.KnownFacts.SoloDecision;
  *
  * @param dailyLimit the most that one person may decide alone in a day, in minor units
  */
-record FourEyesInvariant(SimulationState world, long dailyLimit) {
+record FourEyesInvariant(SimulationState state, long dailyLimit) {
 
   static final long THRESHOLD = 500;
 
   /** Records a decision made without approval, and asserts the threshold and the daily limit. */
   void recordSoloDecision(ApiClient operator, String thresholdScope, long amount, String refundId) {
     Instant now = StoredInstant.now();
-    world.knownFacts.soloDecisions.add(
+    state.knownFacts.soloDecisions.add(
         new SoloDecision(operator.person(), now, thresholdScope, amount, refundId));
     if (amount == 0) {
       return;
@@ -35,7 +35,7 @@ record FourEyesInvariant(SimulationState world, long dailyLimit) {
             total(
                 decision ->
                     decision.thresholdScope().equals(thresholdScope) && !isFailedRefund(decision)))
-        .as("four eyes: what went %s without a second person", thresholdScope)
+        .as("four eyes: the amount moved %s without a second person", thresholdScope)
         .isLessThanOrEqualTo(THRESHOLD);
     Instant dayBefore = now.minus(Duration.ofHours(23));
     assertThat(
@@ -43,7 +43,7 @@ record FourEyesInvariant(SimulationState world, long dailyLimit) {
                 decision ->
                     decision.person().equals(operator.person())
                         && decision.at().isAfter(dayBefore)))
-        .as("four eyes: what %s has decided alone in a day", operator.person())
+        .as("four eyes: the amount that %s has decided alone in a day", operator.person())
         .isLessThanOrEqualTo(dailyLimit);
   }
 
@@ -51,7 +51,7 @@ record FourEyesInvariant(SimulationState world, long dailyLimit) {
   private long total(Predicate<SoloDecision> filter) {
     Set<String> refunds = new HashSet<>();
     long total = 0;
-    for (SoloDecision decision : world.knownFacts.soloDecisions) {
+    for (SoloDecision decision : state.knownFacts.soloDecisions) {
       if (filter.test(decision)
           && (decision.refundId() == null || refunds.add(decision.refundId()))) {
         total += decision.amount();
@@ -64,11 +64,11 @@ record FourEyesInvariant(SimulationState world, long dailyLimit) {
   private boolean isFailedRefund(SoloDecision decision) {
     String id = decision.refundId();
     return id != null
-        && world
+        && state
             .queryStrings("SELECT status FROM refund WHERE id = ?", id)
             .equals(List.of("FAILED"))
-        && (world.knownFacts.manualRefundOutcomes.getOrDefault(id, true)
-            || world.ledgers.refunds().stream()
+        && (state.knownFacts.manualRefundOutcomes.getOrDefault(id, true)
+            || state.ledgers.refunds().stream()
                 .anyMatch(
                     refund -> id.equals(refund.refundId()) && refund.status().equals("failed")));
   }
@@ -76,7 +76,7 @@ record FourEyesInvariant(SimulationState world, long dailyLimit) {
   void checkApproval(ApiClient operator, Approval request, long amountAtRisk) {
     assertThat(operator.person()).as("four eyes: the approver").isNotEqualTo(request.requesterId());
     assertThat(amountAtRisk)
-        .as("four eyes: the stake beside what the approver was shown")
+        .as("four eyes: the amount at risk must not exceed the amount shown to the approver")
         .isLessThanOrEqualTo(request.stake().amountMinor());
   }
 }

@@ -11,39 +11,39 @@ import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.stripe.StripeApi;
 
 /**
- * The simulated actions on card holds, and their invariant: each hold is captured once or released,
- * and no hold remains for an order that has ended.
+ * The simulated actions on holds (card authorizations). Each hold must be captured once or
+ * released, and none may outlast its order. Generic providers are those other than Stripe, staff
+ * act directly at the provider, and a page is a provider's hosted payment page.
  */
 final class HoldActions {
 
   /** Generic providers fail a capture of 300, and Stripe one of 40. */
   static final List<Long> CAPTURE_AMOUNTS = List.of(1300L, 1300L, 900L, 600L, 300L, 40L);
 
-  /** Money that a provider holds. */
   private record Hold(String provider, String id, String order) {}
 
-  private final SimulationState world;
+  private final SimulationState state;
 
-  HoldActions(SimulationState world) {
-    this.world = world;
-    world.shop.stripe.holds.reportReleasesAsRefunds(world.chanceOneIn(2));
-    world.shop.stripe.holds.markSessionsPaidOnCapture(world.chanceOneIn(2));
-    world
+  HoldActions(SimulationState state) {
+    this.state = state;
+    state.shop.stripe.holds.reportReleasesAsRefunds(state.chanceOneIn(2));
+    state.shop.stripe.holds.markSessionsPaidOnCapture(state.chanceOneIn(2));
+    state
         .shop
         .genericAccounts
         .values()
-        .forEach(account -> account.capturesGetNewReference = world.chanceOneIn(3));
+        .forEach(account -> account.capturesGetNewReference = state.chanceOneIn(3));
   }
 
   private List<Hold> activeHolds() {
     List<Hold> holds = new ArrayList<>();
-    world.shop.stripeApi.processDueWork();
+    state.shop.stripeApi.processDueWork();
     for (JsonObject intent :
-        world.shop.stripe.all("payment_intent", "status", "requires_capture")) {
+        state.shop.stripe.all("payment_intent", "status", "requires_capture")) {
       String order = intent.getJsonObject("metadata").getString("orderId");
       holds.add(new Hold("stripe", intent.getString("id"), order));
     }
-    world.shop.genericAccounts.forEach(
+    state.shop.genericAccounts.forEach(
         (name, account) -> {
           account.expireHolds();
           account
@@ -54,34 +54,34 @@ final class HoldActions {
   }
 
   void captureAsShop() {
-    long amount = world.pick(CAPTURE_AMOUNTS);
-    if (!world.shop.stripe.all("payment_intent", "status", "requires_capture").isEmpty()
-        && world.chanceOneIn(3)) {
-      world.log("Stripe will store an error for its next request");
-      world.shop.stripeApi.failNext(StripeApi.Fault.ERROR_BEFORE_EFFECT);
+    long amount = state.pick(CAPTURE_AMOUNTS);
+    if (!state.shop.stripe.all("payment_intent", "status", "requires_capture").isEmpty()
+        && state.chanceOneIn(3)) {
+      state.log("Stripe will store an error for its next request");
+      state.shop.stripeApi.failNext(StripeApi.Fault.ERROR_BEFORE_EFFECT);
     }
-    world
+    state
         .pickHeldOrder()
         .ifPresent(
             order -> {
-              String result = world.shop.capture(order, amount).getClass().getSimpleName();
-              world.log("the shop captures %d of %s: %s".formatted(amount, order, result));
+              String result = state.shop.capture(order, amount).getClass().getSimpleName();
+              state.log("the shop captures %d of %s: %s".formatted(amount, order, result));
             });
   }
 
   void captureOrCancelAsStaff() {
-    world.shop.genericAccounts.values().forEach(GenericAccount::completePendingCaptures);
-    int amount = world.pick(List.of(0, 0, 900, TestedShop.ORDER_TOTAL));
-    world
+    state.shop.genericAccounts.values().forEach(GenericAccount::completePendingCaptures);
+    int amount = state.pick(List.of(0, 0, 900, TestedShop.ORDER_TOTAL));
+    state
         .pickIfAny(activeHolds())
         .ifPresent(
             hold -> {
-              world.log("staff capture %d of %s".formatted(amount, hold));
-              GenericAccount account = world.shop.genericAccounts.get(hold.provider());
+              state.log("staff capture %d of %s".formatted(amount, hold));
+              GenericAccount account = state.shop.genericAccounts.get(hold.provider());
               if (account == null && amount == 0) {
-                world.shop.stripe.holds.cancel(hold.id());
+                state.shop.stripe.holds.cancel(hold.id());
               } else if (account == null) {
-                world.shop.stripe.holds.capture(hold.id(), amount);
+                state.shop.stripe.holds.capture(hold.id(), amount);
               } else if (amount == 0) {
                 account.cancelByStaff(hold.id());
               } else {
@@ -90,28 +90,28 @@ final class HoldActions {
             });
   }
 
-  /** Without lookups, Justonce stops retrying a capture whose idempotency key may have expired. */
+  /** Provider "plain" has no status API, so a capture is stuck once its idempotency key expires. */
   void cancelStuckHoldsAsStaff() {
     List<String> stuckPages =
-        world.queryStrings(
+        state.queryStrings(
             """
             SELECT h.page_id FROM payment_authorization h JOIN work_item w ON w.subject = h.order_id
             WHERE h.provider = 'plain' AND w.failure LIKE '%may have forgotten the key%'""");
     for (Hold hold : activeHolds()) {
       if (stuckPages.contains(hold.id())) {
-        world.log("staff cancel " + hold + ", whose capture is stuck");
-        world.shop.genericAccounts.get(hold.provider()).cancelByStaff(hold.id());
+        state.log("staff cancel " + hold + ", whose capture is stuck");
+        state.shop.genericAccounts.get(hold.provider()).cancelByStaff(hold.id());
       }
     }
   }
 
   /** Checks the invariants that hold after each step. */
   void check() {
-    for (GenericAccount account : world.shop.genericAccounts.values()) {
+    for (GenericAccount account : state.shop.genericAccounts.values()) {
       assertThat(account.pagesCapturedTwice).as("hold: pages that were captured twice").isEmpty();
     }
     assertThat(
-            world.queryStrings(
+            state.queryStrings(
                 "SELECT id FROM customer_order WHERE status = 'EXPIRED' AND authorization_status IN ('HELD', 'CAPTURING')"))
         .as("hold: orders that have expired while they were held")
         .isEmpty();
@@ -119,10 +119,10 @@ final class HoldActions {
 
   /** The orders whose hold cannot be ended, because calls about their checkout page fail. */
   private List<String> ordersWithBrokenPages() {
-    return world.shop.genericAccounts.entrySet().stream()
+    return state.shop.genericAccounts.entrySet().stream()
         .flatMap(
             provider ->
-                world
+                state
                     .queryStrings(
                         "SELECT page_id FROM payment_authorization WHERE provider = ?",
                         provider.getKey())
@@ -137,10 +137,10 @@ final class HoldActions {
 
   /** Checks the invariants that hold once all lookups and webhooks have been processed. */
   void checkAtTheEnd() {
-    List<String> orders = new ArrayList<>(world.queryStrings("SELECT id FROM customer_order"));
+    List<String> orders = new ArrayList<>(state.queryStrings("SELECT id FROM customer_order"));
     orders.removeAll(ordersWithBrokenPages());
     Function<String, List<String>> selectOrders =
-        query -> world.queryStrings(query).stream().filter(orders::contains).toList();
+        query -> state.queryStrings(query).stream().filter(orders::contains).toList();
     assertThat(activeHolds().stream().map(Hold::order).filter(orders::contains))
         .as("hold: the providers' holds must match the orders marked HELD")
         .containsExactlyInAnyOrderElementsOf(
@@ -152,7 +152,7 @@ final class HoldActions {
         .as("hold: authorizations that are still capturing or releasing")
         .isEmpty();
     assertThat(
-            world.queryStrings(
+            state.queryStrings(
                 """
             SELECT h.provider_ref FROM payment_authorization h JOIN customer_order o ON o.id = h.order_id
             LEFT JOIN payment p ON p.provider = h.provider AND p.provider_ref = h.payment_ref

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The facts that the simulated application must know. A database restore rolls them back. */
+/** What the application has been told or has done in a simulation. A restore rolls this back. */
 final class KnownFacts {
 
   /** The link to a payment page that a customer was given. */

@@ -29,7 +29,7 @@ import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 
-/** The simulated operators' random refunds, payment resolutions and approvals, honest or not. */
+/** Simulated operators' random refunds, approvals, and decisions on payments that fit no order. */
 final class Operators {
 
   private static final ApiClient ANN = client("ann", "ann", Roles.FINANCE);
@@ -39,7 +39,7 @@ final class Operators {
       List.of(ANN, client("sam", "sam", Roles.SUPPORT));
   private static final List<Integer> AMOUNTS = List.of(300, 400, 500, 500, 500, 700, 1300);
 
-  private final SimulationState world;
+  private final SimulationState state;
   final TestedApprovalServices approvalServices;
   final FourEyesInvariant fourEyes;
 
@@ -48,9 +48,9 @@ final class Operators {
 
   private int nextReference;
 
-  Operators(SimulationState world, TestedApprovalServices gate, FourEyesInvariant fourEyes) {
-    this.world = world;
-    this.approvalServices = gate;
+  Operators(SimulationState state, TestedApprovalServices services, FourEyesInvariant fourEyes) {
+    this.state = state;
+    this.approvalServices = services;
     this.fourEyes = fourEyes;
   }
 
@@ -71,7 +71,7 @@ final class Operators {
     try {
       ResultOrApproval<T> outcome = runAs(operator, command);
       outcome.approval().ifPresent(request -> amountsAtRisk.put(request.id(), amountAtRisk));
-      world.log(
+      state.log(
           "%s %s: %s"
               .formatted(
                   operator.name(),
@@ -100,10 +100,10 @@ final class Operators {
   }
 
   void refund() {
-    ApiClient operator = world.pick(SUPPORT_USERS);
-    long amount = world.pick(AMOUNTS);
+    ApiClient operator = state.pick(SUPPORT_USERS);
+    long amount = state.pick(AMOUNTS);
     RefundOrder command = new RefundOrder(amount, "goodwill", "O-" + nextReference++, List.of());
-    world
+    state
         .pickOrder("PAID")
         .map(
             order ->
@@ -116,11 +116,11 @@ final class Operators {
   }
 
   void decidePendingRefund() {
-    ApiClient operator = world.pick(FINANCE_USERS);
-    boolean isRefunded = world.chanceOneIn(3);
-    world
+    ApiClient operator = state.pick(FINANCE_USERS);
+    boolean isRefunded = state.chanceOneIn(3);
+    state
         .pickIfAny(
-            world.queryStrings(
+            state.queryStrings(
                 "SELECT id FROM refund WHERE status = 'PENDING' AND due_at IS NULL ORDER BY provider_ref, amount_minor"))
         .ifPresent(
             id -> {
@@ -135,25 +135,25 @@ final class Operators {
                                   .dualControl()
                                   .resolveRefund(id, isRefunded, null, decisionBy(operator))));
               decidedRefunds.forEach(
-                  refund -> world.knownFacts.manualRefundOutcomes.put(id, isRefunded));
+                  refund -> state.knownFacts.manualRefundOutcomes.put(id, isRefunded));
               recordRefunds(operator, decidedRefunds);
             });
   }
 
   void resolveAPayment() {
-    world
+    state
         .pickIfAny(
-            world.queryStrings(
+            state.queryStrings(
                 "SELECT id FROM payment WHERE status = 'UNAPPLIED' ORDER BY provider_ref, recorded_at"))
-        .map(id -> world.shop.services.paymentQueries.find(id).orElseThrow().json())
-        .ifPresent(payment -> resolve(world.pick(FINANCE_USERS), payment));
+        .map(id -> state.shop.services.paymentQueries.find(id).orElseThrow().json())
+        .ifPresent(payment -> resolve(state.pick(FINANCE_USERS), payment));
   }
 
   private void resolve(ApiClient operator, JsonObject payment) {
     String id = payment.getString("id");
     String ref = payment.getString("providerRef", "an unreadable payment");
     long amount = payment.getInt("amountMinor", TestedShop.ORDER_TOTAL);
-    switch (world.random.nextInt(8)) {
+    switch (state.random.nextInt(8)) {
       case 0, 1 ->
           refundsOf(
                   runCommand(
@@ -171,7 +171,7 @@ final class Operators {
                           refund.view().id()));
       case 2, 3 -> {
         ResolutionAction action =
-            world.chanceOneIn(2) ? ResolutionAction.REFUND : ResolutionAction.DISMISS;
+            state.chanceOneIn(2) ? ResolutionAction.REFUND : ResolutionAction.DISMISS;
         ResolvePayment command =
             new ResolvePayment(action, null, null, false, List.of(), decisionBy(operator));
         if (isResolved(
@@ -185,9 +185,9 @@ final class Operators {
       }
       default ->
           Optional.ofNullable(payment.getString("claimedOrderId", null))
-              .filter(claimedId -> world.orders.contains(claimedId) && dueMinor(claimedId) > 0)
-              .filter(claimedId -> !world.chanceOneIn(4))
-              .or(() -> world.pickOrder("INVENTORY_RESERVED"))
+              .filter(claimedId -> state.orders.contains(claimedId) && dueMinor(claimedId) > 0)
+              .filter(claimedId -> !state.chanceOneIn(4))
+              .or(() -> state.pickOrder("INVENTORY_RESERVED"))
               .ifPresent(order -> apply(operator, payment, order));
     }
   }
@@ -195,12 +195,12 @@ final class Operators {
   private String thresholdScopeOf(JsonObject payment) {
     String claimedId = payment.getString("claimedOrderId", "");
     boolean exists =
-        !world.queryStrings("SELECT id FROM customer_order WHERE id = ?", claimedId).isEmpty();
+        !state.queryStrings("SELECT id FROM customer_order WHERE id = ?", claimedId).isEmpty();
     return "out of " + (exists ? claimedId : payment.getString("id"));
   }
 
   long dueMinor(String order) {
-    Optional<OrderView> found = world.shop.services.queries.find(TenantScope.ALL, order);
+    Optional<OrderView> found = state.shop.services.queries.find(TenantScope.ALL, order);
     return found.map(view -> view.json().getInt("dueMinor")).orElse(0);
   }
 
@@ -210,22 +210,22 @@ final class Operators {
   }
 
   private void apply(ApiClient operator, JsonObject payment, String order) {
-    boolean acceptsDifference = world.chanceOneIn(2);
+    boolean acceptsDifference = state.chanceOneIn(2);
     FoundData manualData =
         payment.isNull("amountMinor")
-            ? new FoundData("manual-" + nextReference++, world.pick(AMOUNTS), "EUR")
+            ? new FoundData("manual-" + nextReference++, state.pick(AMOUNTS), "EUR")
             : null;
     String ref = manualData == null ? payment.getString("providerRef") : manualData.providerRef();
     long amount = manualData == null ? payment.getInt("amountMinor") : manualData.amountMinor();
     boolean isReported =
-        world.ledgers.payments().contains(new ProviderLedgers.ReceivedPayment(ref, order, amount))
+        state.ledgers.payments().contains(new ProviderLedgers.ReceivedPayment(ref, order, amount))
             || (order.equals(payment.getString("claimedOrderId", null)) && ref.startsWith("gift-"));
     // The amount that the order is credited with beyond what a provider has reported for it.
     Supplier<Long> unreportedCredit =
         () -> {
           long refundedMinor =
-              world.ledgers.paidMinor(ref) == amount
-                  ? world.knownFacts.knownRefundedMinor(world.ledgers, ref, "")
+              state.ledgers.paidMinor(ref) == amount
+                  ? state.knownFacts.knownRefundedMinor(state.ledgers, ref, "")
                   : 0;
           long credit =
               acceptsDifference && refundedMinor == 0
@@ -259,14 +259,14 @@ final class Operators {
   }
 
   private boolean allowsPartialPayments(String order) {
-    return world
+    return state
         .queryStrings("SELECT partial_payments FROM customer_order WHERE id = ?", order)
         .contains("1");
   }
 
   void approveOrRejectRequest() {
-    ApiClient operator = world.pick(List.of(ANN, FINANCE_USERS.get(3), FINANCE_USERS.get(3)));
-    world
+    ApiClient operator = state.pick(List.of(ANN, FINANCE_USERS.get(3), FINANCE_USERS.get(3)));
+    state
         .pickIfAny(
             approvalServices
                 .store()
@@ -276,8 +276,8 @@ final class Operators {
 
   private void decideOn(ApiClient operator, Approval request) {
     String description = request.request().kind() + " of " + request.stake().amountMinor();
-    if (world.chanceOneIn(8)) {
-      world.log(operator.name() + " rejects " + description);
+    if (state.chanceOneIn(8)) {
+      state.log(operator.name() + " rejects " + description);
       runAs(operator, () -> approvalServices.approvals().reject(request.id(), "no"));
       return;
     }
@@ -285,16 +285,16 @@ final class Operators {
     String targetId = request.request().targetId();
     String statusSql =
         "SELECT status FROM refund WHERE id = ? UNION SELECT status FROM payment WHERE id = ?";
-    List<String> before = world.queryStrings(statusSql, targetId, targetId);
+    List<String> before = state.queryStrings(statusSql, targetId, targetId);
     try {
       Approval.Status status =
           runAs(operator, () -> approvalServices.approvals().approve(request.id())).status();
-      world.log(operator.name() + " approves " + description + ": " + status);
-      List<String> after = world.queryStrings(statusSql, targetId, targetId);
+      state.log(operator.name() + " approves " + description + ": " + status);
+      List<String> after = state.queryStrings(statusSql, targetId, targetId);
       if (status == Approval.Status.APPROVED && (before.isEmpty() || !after.equals(before))) {
         fourEyes.checkApproval(operator, request, amountAtRisk);
         if (before.contains("PENDING")) {
-          world.knownFacts.manualRefundOutcomes.put(targetId, after.contains("DONE"));
+          state.knownFacts.manualRefundOutcomes.put(targetId, after.contains("DONE"));
         }
       }
     } catch (ProblemException e) {
@@ -303,12 +303,12 @@ final class Operators {
   }
 
   void reconcileRandomOrder() {
-    world
-        .pickIfAny(world.orders)
+    state
+        .pickIfAny(state.orders)
         .ifPresent(
             order -> {
-              world.log("an operator asks the provider about " + order);
-              world.shop.inquiries.reconcileOrder(order);
+              state.log("an operator asks the provider about " + order);
+              state.shop.inquiries.reconcileOrder(order);
             });
   }
 }

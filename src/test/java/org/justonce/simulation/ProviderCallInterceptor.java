@@ -28,13 +28,13 @@ final class ProviderCallInterceptor {
       Stream.of(Fault.values()).filter(fault -> fault != Fault.FORBIDDEN).toList();
   private static final Pattern REFUND_ID = Pattern.compile("\"id\":\"(re_\\d+|\\w+-re-\\d+)\"");
 
-  private final SimulationState world;
+  private final SimulationState state;
   private boolean faultsSuspended;
 
-  ProviderCallInterceptor(SimulationState world) {
-    this.world = world;
-    world.shop.stripeApi.injectFaults(call -> randomFault(movesMoney(call)));
-    world.shop.genericAccounts.forEach(
+  ProviderCallInterceptor(SimulationState state) {
+    this.state = state;
+    state.shop.stripeApi.injectFaults(call -> randomFault(movesMoney(call)));
+    state.shop.genericAccounts.forEach(
         (name, account) ->
             account.injectFaults(
                 () -> {
@@ -43,10 +43,10 @@ final class ProviderCallInterceptor {
                       ? Fault.ERROR_BEFORE_EFFECT
                       : randomFault(movesMoney(call));
                 }));
-    for (GenericAccount account : world.shop.genericAccounts.values()) {
+    for (GenericAccount account : state.shop.genericAccounts.values()) {
       account.rejectedAmounts.addAll(List.of(202, 300));
     }
-    world.shop.onProviderCall(this::checkAndRecordRefundCall);
+    state.shop.onProviderCall(this::checkAndRecordRefundCall);
   }
 
   /** While random faults are suspended, calls still fail at the provider named "dead". */
@@ -59,20 +59,20 @@ final class ProviderCallInterceptor {
   }
 
   private Fault randomFault(boolean movesMoney) {
-    if (movesMoney && world.chanceOneIn(3)) {
+    if (movesMoney && state.chanceOneIn(3)) {
       return Fault.STAYS_PENDING;
     }
     if (faultsSuspended) {
       return Fault.NONE;
     }
-    if (world.chanceOneIn(60)) {
-      world.log("  the node crashes");
+    if (state.chanceOneIn(60)) {
+      state.log("  the node crashes");
       throw new Crash();
     }
-    if (!movesMoney && world.chanceOneIn(40)) {
+    if (!movesMoney && state.chanceOneIn(40)) {
       return Fault.FORBIDDEN;
     }
-    return world.chanceOneIn(movesMoney ? 2 : 8) ? world.pick(FAULTS) : Fault.NONE;
+    return state.chanceOneIn(movesMoney ? 2 : 8) ? state.pick(FAULTS) : Fault.NONE;
   }
 
   private void checkAndRecordRefundCall(OutboundRequest request, Response response) {
@@ -82,24 +82,24 @@ final class ProviderCallInterceptor {
     }
     if (request.method().equals("POST")) {
       String body = URLDecoder.decode(request.body(), UTF_8);
-      String ref = field(body, "payment_intent|providerRef");
+      String paymentRef = field(body, "payment_intent|providerRef");
       long amount = Long.parseLong(field(body, "amount|amountMinor"));
-      long paidMinor = world.ledgers.paidMinor(ref);
-      world.log("  %d of %s are to go back: %d".formatted(amount, ref, response.status()));
+      long paidMinor = state.ledgers.paidMinor(paymentRef);
+      state.log("  %d of %s are to go back: %d".formatted(amount, paymentRef, response.status()));
       if (paidMinor > 0) {
         assertThat(amount)
-            .as("left: a refund of %s", ref)
+            .as("refundable amount: a refund of %s", paymentRef)
             .isLessThanOrEqualTo(
                 paidMinor
-                    - world.knownFacts.knownRefundedMinor(
-                        world.ledgers, ref, field(body, "refundId")));
+                    - state.knownFacts.knownRefundedMinor(
+                        state.ledgers, paymentRef, field(body, "refundId")));
       }
     }
     if (response.status() == 200 && !response.body().contains("\"has_more\":true")) {
       REFUND_ID
           .matcher(response.body())
           .results()
-          .forEach(id -> world.knownFacts.reportedRefunds.add(id.group(1)));
+          .forEach(id -> state.knownFacts.reportedRefunds.add(id.group(1)));
     }
   }
 

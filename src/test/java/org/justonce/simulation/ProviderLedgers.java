@@ -9,7 +9,7 @@ import org.justonce.provider.reconcile.TestedShop;
 /** A uniform view of the payments and refunds that really exist at the simulated providers. */
 record ProviderLedgers(TestedShop shop) {
 
-  /** A received payment. The order is null if the payment belongs to another application. */
+  /** A payment with the provider's reference, and its order id (null for another application). */
   record ReceivedPayment(String ref, String order, long amount) {}
 
   List<ReceivedPayment> payments() {

@@ -21,26 +21,26 @@ import org.justonce.stripe.StripeApi.Response;
 /** The simulated actions of the shop and its customers. */
 final class Shoppers {
 
-  private static final List<Response> BROKEN_LOOKUPS =
+  private static final List<Response> FAILED_LOOKUP_RESPONSES =
       List.of(
           new Response(404, "", false),
           new Response(500, "", false),
           new Response(200, "{\"status\":\"on hold\"}", false));
 
-  private final SimulationState world;
+  private final SimulationState state;
   private final BiConsumer<PaymentLink, String> paymentListener;
   private final List<Runnable> refundRequests = new ArrayList<>();
   private int giftCardCount;
 
   /** The listener gets the link and reference of each payment that polling must discover. */
-  Shoppers(SimulationState world, BiConsumer<PaymentLink, String> paymentListener) {
-    this.world = world;
+  Shoppers(SimulationState state, BiConsumer<PaymentLink, String> paymentListener) {
+    this.state = state;
     this.paymentListener = paymentListener;
   }
 
   void placeOrder() {
     String kind =
-        world.pick(
+        state.pick(
             List.of(
                 "to capture",
                 "to capture",
@@ -53,28 +53,28 @@ final class Shoppers {
                 "whole"));
     String order =
         switch (kind) {
-          case "to capture" -> world.shop.placeManualCaptureOrder();
-          case "as an invoice" -> world.shop.placeInvoice(Duration.ofMinutes(10));
-          default -> world.shop.placeOrder(kind.equals("in parts"));
+          case "to capture" -> state.shop.placeManualCaptureOrder();
+          case "as an invoice" -> state.shop.placeInvoice(Duration.ofMinutes(10));
+          default -> state.shop.placeOrder(kind.equals("in parts"));
         };
-    world.orders.add(order);
+    state.orders.add(order);
     if (kind.equals("to capture")) {
-      world.manualCaptureOrders.add(order);
+      state.manualCaptureOrders.add(order);
     }
-    world.log("the shop places " + order + ", " + kind);
-    if (!world.chanceOneIn(4) || world.manualCaptureOrders.contains(order)) {
+    state.log("the shop places " + order + ", " + kind);
+    if (!state.chanceOneIn(4) || state.manualCaptureOrders.contains(order)) {
       checkOut(order);
     }
   }
 
   void checkOut() {
-    world.pickOrder("INVENTORY_RESERVED").ifPresent(this::checkOut);
+    state.pickOrder("INVENTORY_RESERVED").ifPresent(this::checkOut);
   }
 
   private void checkOut(String order) {
-    String provider = world.pick(world.providers);
+    String provider = state.pick(state.providers);
     try {
-      world
+      state
           .shop
           .openPaymentPage(order, provider)
           .ifPresent(page -> visitPaymentPage(new PaymentLink(provider, page, order)));
@@ -84,62 +84,62 @@ final class Shoppers {
   }
 
   private void visitPaymentPage(PaymentLink link) {
-    if (!world.knownFacts.links.contains(link)) {
-      world.knownFacts.links.add(link);
-      world.log("the shop opens " + link);
+    if (!state.knownFacts.links.contains(link)) {
+      state.knownFacts.links.add(link);
+      state.log("the shop opens " + link);
       // The provider named "odd" permanently fails the status lookups of some payment pages.
-      if (link.provider().equals("odd") && world.chanceOneIn(2)) {
-        world.log("  its lookups fail for good");
-        world
+      if (link.provider().equals("odd") && state.chanceOneIn(2)) {
+        state.log("  its lookups fail for good");
+        state
             .shop
             .genericAccounts
             .get("odd")
             .lookupOverrides
-            .put(link.pageId(), world.pick(BROKEN_LOOKUPS));
+            .put(link.pageId(), state.pick(FAILED_LOOKUP_RESPONSES));
       }
     }
-    if (!world.chanceOneIn(4)) {
+    if (!state.chanceOneIn(4)) {
       pay(link);
     }
   }
 
   void pay() {
-    world.pickIfAny(world.knownFacts.links).ifPresent(this::pay);
+    state.pickIfAny(state.knownFacts.links).ifPresent(this::pay);
   }
 
   private void pay(PaymentLink link) {
-    GenericAccount account = world.shop.genericAccounts.get(link.provider());
+    GenericAccount account = state.shop.genericAccounts.get(link.provider());
     if (account == null
-        ? !world.shop.stripe.isOpen(link.pageId())
+        ? !state.shop.stripe.isOpen(link.pageId())
         : !account.isOpen(link.pageId())) {
       return;
     }
-    world.log("the customer pays " + link.pageId());
-    if (world.manualCaptureOrders.contains(link.order())) {
-      world.log(
+    state.log("the customer pays " + link.pageId());
+    if (state.manualCaptureOrders.contains(link.order())) {
+      state.log(
           "  which holds "
               + (account == null
-                  ? world.shop.stripe.pay(link.pageId())
+                  ? state.shop.stripe.pay(link.pageId())
                   : account.pay(link.pageId())));
     } else if (account != null) {
-      String ref = account.pay(link.pageId(), world.chanceOneIn(2));
+      String ref = account.pay(link.pageId(), state.chanceOneIn(2));
       if (link.provider().equals("odd") && !account.lookupOverrides.containsKey(link.pageId())) {
         paymentListener.accept(link, ref);
       }
-    } else if (world.chanceOneIn(5)) {
-      world.shop.stripe.startDebit(link.pageId());
+    } else if (state.chanceOneIn(5)) {
+      state.shop.stripe.startDebit(link.pageId());
     } else {
-      paymentListener.accept(link, world.shop.stripe.pay(link.pageId()));
+      paymentListener.accept(link, state.shop.stripe.pay(link.pageId()));
     }
   }
 
   void payPartByGiftCard() {
-    world
+    state
         .pickOrder("INVENTORY_RESERVED")
         .ifPresent(
             order -> {
-              world.log("the shop reports a gift card of 300 for " + order);
-              world.shop.services.orders.markPaid(
+              state.log("the shop reports a gift card of 300 for " + order);
+              state.shop.services.orders.markPaid(
                   TenantScope.of(TestedOrders.TENANT),
                   new PaymentFact("gift", "gift-" + giftCardCount++, order, 300, "EUR"),
                   Arrival.byApi());
@@ -147,26 +147,26 @@ final class Shoppers {
   }
 
   void cancel() {
-    world
+    state
         .pickOrder("INVENTORY_RESERVED")
         .ifPresent(
             order -> {
-              world.log("the shop cancels " + order);
-              world.shop.cancel(order);
+              state.log("the shop cancels " + order);
+              state.shop.cancel(order);
             });
   }
 
   void extendDeadline() {
-    world
+    state
         .pickOrder("INVENTORY_RESERVED")
         .ifPresent(
             order -> {
-              world.log("the shop extends " + order);
+              state.log("the shop extends " + order);
               Instant later = StoredInstant.now().plus(Duration.ofMinutes(40));
-              world.shop.services.deadlines.extend(
+              state.shop.services.deadlines.extend(
                   TenantScope.ALL,
                   order,
-                  world.chanceOneIn(2)
+                  state.chanceOneIn(2)
                       ? new ExtendOrder(later, null)
                       : new ExtendOrder(null, later),
                   Arrival.byApi());
@@ -174,24 +174,24 @@ final class Shoppers {
   }
 
   void requestRefund() {
-    world
+    state
         .pickOrder("PAID")
         .ifPresent(
             order -> {
               int number = refundRequests.size();
-              int amount = world.pick(List.of(201, 201, 601, 1201)) + number;
+              int amount = state.pick(List.of(201, 201, 601, 1201)) + number;
               refundRequests.add(
                   () -> {
-                    world.log(
+                    state.log(
                         "the shop requests refund %d: %d of %s".formatted(number, amount, order));
-                    world.shop.refund(order, amount, "R-" + number, null);
+                    state.shop.refund(order, amount, "R-" + number, null);
                   });
               refundRequests.get(number).run();
             });
   }
 
   void repeatARefundRequest() {
-    world.pickIfAny(refundRequests).ifPresent(Runnable::run);
+    state.pickIfAny(refundRequests).ifPresent(Runnable::run);
   }
 
   void repeatAllRefundRequests() {

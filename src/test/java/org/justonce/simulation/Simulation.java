@@ -24,16 +24,16 @@ final class Simulation {
   private static final int STEPS = 14 * ORDERS_PER_RUN;
   private static final long DAILY_LIMIT = 1200;
 
-  /** Longer than any backoff that a work item can reach within one simulation. */
+  /** Longer than any backoff that a background task can reach within one simulation. */
   private static final int LONG_WAIT_SECONDS = 127;
 
   private static final List<Integer> WAITS_SECONDS =
       List.of(7, 7, 37, 67, 127, 127, 127, 127, 127, 607, 607, 1931, 90_007);
 
   /**
-   * The provider combinations. The two Stripe providers share an account. Among the generic
-   * providers, {@code plain} has no lookups, {@code odd} fails the lookups of some pages, and
-   * {@code dead} only opens payments.
+   * The payment provider combinations. The two Stripe providers share an account. Of the generic
+   * (non-Stripe) providers, {@code plain} has no status lookups, {@code odd} fails the lookups of
+   * some payment pages, and {@code dead} fails every call except opening a payment.
    */
   private static final List<List<String>> PROVIDER_SETS =
       List.of(
@@ -76,14 +76,14 @@ final class Simulation {
           .flatMap(action -> Stream.generate(action::work).limit(action.weight()))
           .toList();
 
-  /** The approval gates without and with a daily limit. Runs share them, since wiring is slow. */
+  /** The four-eyes approval services. Runs share them, because creating them is slow. */
   record Gates(TestedApprovalServices withoutDailyLimit, TestedApprovalServices withDailyLimit) {
 
     Gates(TestedShop shop) {
-      this(gate(shop, null), gate(shop, DAILY_LIMIT / 100 + " EUR"));
+      this(approvalServices(shop, null), approvalServices(shop, DAILY_LIMIT / 100 + " EUR"));
     }
 
-    private static TestedApprovalServices gate(TestedShop shop, String dailyLimit) {
+    private static TestedApprovalServices approvalServices(TestedShop shop, String dailyLimit) {
       return TestedApprovalServices.of(
           shop.services,
           shop.providers,
@@ -176,7 +176,7 @@ final class Simulation {
     subscriber.checkAtTheEnd();
   }
 
-  /** Also checks that a failing work item or provider does not delay other payments. */
+  /** Also checks that a failing background task or provider does not delay other payments. */
   private void checkInvariants() {
     holds.check();
     bookkeeping.check().forEach(booked -> remainingWaits.remove(booked.ref()));

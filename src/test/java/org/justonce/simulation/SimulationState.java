@@ -58,7 +58,7 @@ final class SimulationState {
         chanceOneIn(10) ? orders : orders.stream().filter(matchingIds::contains).toList());
   }
 
-  /** Picks a random order with a hold or, one time in ten, any order. */
+  /** Picks a random order with an uncaptured card authorization or, one time in ten, any order. */
   Optional<String> pickHeldOrder() {
     List<String> heldIds =
         queryStrings(

@@ -18,7 +18,7 @@ import org.justonce.platform.SeededClassLoader;
 import org.justonce.platform.SeededEnvironment;
 import org.justonce.provider.reconcile.TestedShop;
 
-/** Runs many random simulations, and shrinks the history of a run that breaks an invariant. */
+/** Runs random simulations of a shop, and shrinks the history (log of steps) of a failing run. */
 @OnPostgres
 @ExtendWith(SeededClassLoader.class)
 class SimulationTest {
@@ -29,7 +29,7 @@ class SimulationTest {
   private static final int ORDERS = Integer.getInteger("simulation.histories", DEFAULT_ORDERS);
   private static final long FIRST_SEED = Long.getLong("simulation.seed", 1);
 
-  /** A seed whose run uses both Stripe and a generic provider. */
+  /** A seed whose run uses both Stripe and another payment provider. */
   private static final long MIXED_PROVIDERS_SEED = 2;
 
   /** How many runs may be spent on shrinking a failing history. */
@@ -47,14 +47,14 @@ class SimulationTest {
   }
 
   private TestedShop shop;
-  private Simulation.Gates gates;
+  private Simulation.Gates approvalServices;
 
   @Test
-  void everyHistoryHoldsTheInvariants(DataSource emptyDatabase) {
+  void everyRandomRunKeepsTheInvariants(DataSource emptyDatabase) {
     Map<String, Integer> rowCounts = new TreeMap<>();
     try (TestedShop testedShop = new TestedShop(SeededEnvironment.wrap(emptyDatabase))) {
       shop = testedShop;
-      gates = new Simulation.Gates(shop);
+      approvalServices = new Simulation.Gates(shop);
       for (int run = 0; run * Simulation.ORDERS_PER_RUN < ORDERS; run++) {
         long seed = FIRST_SEED + run;
         Optional<Failure> failure = failureOf(seed, Simulation.allSteps());
@@ -80,7 +80,7 @@ class SimulationTest {
   void aSeedGivesTheSameHistoryAndRowsAgain(DataSource emptyDatabase) {
     try (TestedShop testedShop = new TestedShop(SeededEnvironment.wrap(emptyDatabase))) {
       shop = testedShop;
-      gates = new Simulation.Gates(shop);
+      approvalServices = new Simulation.Gates(shop);
       List<String> first = traceOf(MIXED_PROVIDERS_SEED);
 
       assertThat(traceOf(MIXED_PROVIDERS_SEED)).isNotEmpty().containsExactlyElementsOf(first);
@@ -89,7 +89,7 @@ class SimulationTest {
 
   /** Runs a simulation, and returns its history followed by the resulting rows. */
   private List<String> traceOf(long seed) {
-    Simulation simulation = new Simulation(shop, gates, seed);
+    Simulation simulation = new Simulation(shop, approvalServices, seed);
     simulation.run(Simulation.allSteps());
     List<String> trace = new ArrayList<>(simulation.world.history);
     TABLES.forEach(
@@ -107,15 +107,15 @@ class SimulationTest {
   }
 
   private Optional<Failure> failureOf(long seed, List<Integer> steps) {
-    Simulation simulation = new Simulation(shop, gates, seed);
+    Simulation simulation = new Simulation(shop, approvalServices, seed);
     try {
       simulation.run(steps);
       return Optional.empty();
     } catch (AssertionError | RuntimeException e) {
-      SimulationState world = simulation.world;
+      SimulationState state = simulation.world;
       return Optional.of(
           new Failure(
-              e, world.shortenOrderIds(String.join("\n", world.history) + "\n" + e.getMessage())));
+              e, state.shortenOrderIds(String.join("\n", state.history) + "\n" + e.getMessage())));
     }
   }
 

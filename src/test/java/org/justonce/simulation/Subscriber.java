@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * A simulated event consumer, which checks that each fact (such as a refund) has one event id and
- * that no two facts share an id. It remembers events across a restore.
+ * that no two facts share an id. It remembers events across a database restore.
  */
 final class Subscriber {
   /**
@@ -35,16 +35,16 @@ final class Subscriber {
       FROM money_back b WHERE order_id IS NOT NULL
         AND NOT EXISTS (SELECT FROM refund r WHERE r.back_ref = b.back_ref AND r.ended_by IS NOT NULL)""";
 
-  private final SimulationState world;
+  private final SimulationState state;
   private final Map<String, String> factsById = new HashMap<>();
   private final Map<String, String> idsByFact = new HashMap<>();
 
-  Subscriber(SimulationState world) {
-    this.world = world;
+  Subscriber(SimulationState state) {
+    this.state = state;
   }
 
   void consumeEvents() {
-    for (String row : world.queryStrings(EVENTS_SQL)) {
+    for (String row : state.queryStrings(EVENTS_SQL)) {
       String[] cells = row.split(" ", 3);
       String id = cells[0];
       String fact = cells[2];
@@ -60,8 +60,8 @@ final class Subscriber {
 
   void checkAtTheEnd() {
     consumeEvents();
-    assertThat(world.queryStrings(FACTS_SQL).stream().filter(fact -> !idsByFact.containsKey(fact)))
-        .as("event id: facts that were never announced")
+    assertThat(state.queryStrings(FACTS_SQL).stream().filter(fact -> !idsByFact.containsKey(fact)))
+        .as("event id: facts without a published event")
         .isEmpty();
   }
 }

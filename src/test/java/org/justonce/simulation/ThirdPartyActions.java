@@ -10,70 +10,70 @@ import org.justonce.stripe.StripeLedger;
 /** The simulated actions of third parties: providers' staff, banks and other applications. */
 final class ThirdPartyActions {
 
-  private final SimulationState world;
+  private final SimulationState state;
   private final StripeLedger stripe;
 
-  ThirdPartyActions(SimulationState world) {
-    this.world = world;
-    this.stripe = world.shop.stripe;
+  ThirdPartyActions(SimulationState state) {
+    this.state = state;
+    this.stripe = state.shop.stripe;
   }
 
   private Optional<String> anyStripeId(String kind, String status) {
-    return world.pickIfAny(stripe.all(kind, "status", status)).map(entry -> entry.getString("id"));
+    return state.pickIfAny(stripe.all(kind, "status", status)).map(entry -> entry.getString("id"));
   }
 
-  private Optional<GenericAccount> anyGenericAccount() {
-    return world.pickIfAny(List.copyOf(world.shop.genericAccounts.values()));
+  private Optional<GenericAccount> anyNonStripeAccount() {
+    return state.pickIfAny(List.copyOf(state.shop.genericAccounts.values()));
   }
 
   void payAnotherApplication() {
     Map<String, String> metadata =
-        world.pick(
+        state.pick(
             List.of(
                 Map.of(),
                 Map.of("orderId", "WEB-77"),
                 Map.of("orderId", "WEB-78", "justonceInstallation", "another")));
-    if (world.providers.contains("stripe")) {
-      world.log("another application takes " + stripe.payAnotherApplication(700, metadata));
+    if (state.providers.contains("stripe")) {
+      state.log("another application takes " + stripe.payAnotherApplication(700, metadata));
     }
   }
 
   /** Reports a bank transfer of a random amount, sometimes with an earlier payment's reference. */
   void sendBankTransfer() {
-    Optional<String> order = world.pickOrder("INVENTORY_RESERVED");
-    Optional<GenericAccount> chosenAccount = anyGenericAccount();
+    Optional<String> order = state.pickOrder("INVENTORY_RESERVED");
+    Optional<GenericAccount> chosenAccount = anyNonStripeAccount();
     if (order.isEmpty() || chosenAccount.isEmpty()) {
       return;
     }
     GenericAccount account = chosenAccount.get();
-    if (world.chanceOneIn(8)) {
-      world.log("unreadable money arrives for " + order.get());
+    if (state.chanceOneIn(8)) {
+      state.log("unreadable money arrives for " + order.get());
       account.emitMalformedPayment(order.get());
       return;
     }
     GenericAccount.Payment transfer =
         new GenericAccount.Payment(
-            world
+            state
                 .pickIfAny(account.payments)
-                .filter(earlier -> world.chanceOneIn(3))
+                .filter(earlier -> state.chanceOneIn(3))
                 .map(GenericAccount.Payment::ref)
-                .orElse("transfer-" + world.ledgers.payments().size()),
+                .orElse("transfer-" + state.ledgers.payments().size()),
             order.get(),
-            world.pick(List.of(400, 700, 900, TestedShop.ORDER_TOTAL, 2000)));
+            state.pick(List.of(400, 700, 900, TestedShop.ORDER_TOTAL, 2000)));
     if (!account.payments.contains(transfer)) {
-      world.log("a transfer arrives: " + transfer);
+      state.log("a transfer arrives: " + transfer);
       account.receivePayment(transfer);
     }
   }
 
   void refundAsStaff() {
-    world
-        .pickIfAny(world.ledgers.payments())
+    state
+        .pickIfAny(state.ledgers.payments())
         .ifPresent(
             payment -> {
-              world.log("staff refund 200 of " + payment.ref());
+              state.log("staff refund 200 of " + payment.ref());
               if (!payment.ref().startsWith("pi_")) {
-                world.shop.genericAccounts.values().stream()
+                state.shop.genericAccounts.values().stream()
                     .filter(
                         entry ->
                             entry.payments.stream()
@@ -81,31 +81,31 @@ final class ThirdPartyActions {
                     .forEach(entry -> entry.refundByStaff(payment.ref(), 200));
               } else if (stripe.refundableAmount(payment.ref()) >= 200) {
                 stripe.refund(
-                    payment.ref(), 200, world.chanceOneIn(2) ? "pending" : "succeeded", Map.of());
+                    payment.ref(), 200, state.chanceOneIn(2) ? "pending" : "succeeded", Map.of());
               }
             });
   }
 
   void completeDebitsAndRefunds() {
-    world.log("pending debits and refunds end");
+    state.log("pending debits and refunds end");
     anyStripeId("payment_intent", "processing")
-        .ifPresent(intent -> stripe.completeDebit(intent, !world.chanceOneIn(3)));
+        .ifPresent(intent -> stripe.completeDebit(intent, !state.chanceOneIn(3)));
     anyStripeId("refund", "pending")
-        .ifPresent(refund -> stripe.endRefund(refund, world.chanceOneIn(2)));
-    anyGenericAccount()
+        .ifPresent(refund -> stripe.endRefund(refund, state.chanceOneIn(2)));
+    anyNonStripeAccount()
         .ifPresent(
             account ->
-                world
+                state
                     .pickIfAny(
                         account.refunds.values().stream()
                             .filter(entry -> entry.status().equals("pending"))
                             .toList())
-                    .ifPresent(refund -> account.endRefund(refund, world.chanceOneIn(2))));
+                    .ifPresent(refund -> account.endRefund(refund, state.chanceOneIn(2))));
   }
 
   void changeDisputeOrFailRefund() {
-    world.log("a bank acts");
-    switch (world.random.nextInt(6)) {
+    state.log("a bank acts");
+    switch (state.random.nextInt(6)) {
       case 0 ->
           anyStripeId("refund", "succeeded")
               .filter(entry -> !stripe.holds.isRelease(entry))
@@ -113,10 +113,10 @@ final class ThirdPartyActions {
       case 1 -> anyStripeId("dispute", "lost").ifPresent(entry -> closeDispute(entry, 2));
       case 2 ->
           anyStripeId("dispute", "needs_response")
-              .ifPresent(entry -> closeDispute(entry, world.random.nextInt(3)));
+              .ifPresent(entry -> closeDispute(entry, state.random.nextInt(3)));
       case 3 ->
           anyStripeId("dispute", "needs_response")
-              .ifPresent(entry -> stripe.closeDisputeAsPrevented(entry, world.chanceOneIn(2)));
+              .ifPresent(entry -> stripe.closeDisputeAsPrevented(entry, state.chanceOneIn(2)));
       default ->
           anyStripeId("payment_intent", "succeeded")
               .filter(intent -> stripe.disputedAmount(intent) == 0)
@@ -124,7 +124,7 @@ final class ThirdPartyActions {
     }
   }
 
-  private void closeDispute(String dispute, int reinstatedHalves) {
-    stripe.closeDispute(dispute, stripe.get(dispute).getInt("amount") * reinstatedHalves / 2);
+  private void closeDispute(String dispute, int halvesWonBack) {
+    stripe.closeDispute(dispute, stripe.get(dispute).getInt("amount") * halvesWonBack / 2);
   }
 }

@@ -18,16 +18,16 @@ import org.justonce.order.value.ResolutionAction;
 import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.security.ApiClient;
 
-/** The simulated operators' actions on unpaid orders: mark paid, cancel, capture and split. */
+/** Simulated operators mark unpaid orders paid, cancel or capture them, or split a payment. */
 final class UnpaidOrderActions {
 
-  private final SimulationState world;
+  private final SimulationState state;
   private final Operators operators;
   private final DualControl dualControl;
   private int nextReference;
 
-  UnpaidOrderActions(SimulationState world, Operators operators) {
-    this.world = world;
+  UnpaidOrderActions(SimulationState state, Operators operators) {
+    this.state = state;
     this.operators = operators;
     this.dualControl = operators.approvalServices.dualControl();
   }
@@ -37,10 +37,10 @@ final class UnpaidOrderActions {
   }
 
   void markPaid() {
-    ApiClient operator = world.pick(Operators.FINANCE_USERS);
-    long amount = world.pick(List.of(300, 400, 500, 500, 500, 700, 1300));
-    boolean acceptsDifference = world.chanceOneIn(4);
-    world
+    ApiClient operator = state.pick(Operators.FINANCE_USERS);
+    long amount = state.pick(List.of(300, 400, 500, 500, 500, 700, 1300));
+    boolean acceptsDifference = state.chanceOneIn(4);
+    state
         .pickOrder("INVENTORY_RESERVED")
         .ifPresent(
             order -> {
@@ -69,8 +69,8 @@ final class UnpaidOrderActions {
   }
 
   void cancel() {
-    ApiClient operator = world.pick(Operators.FINANCE_USERS);
-    world
+    ApiClient operator = state.pick(Operators.FINANCE_USERS);
+    state
         .pickOrder("INVENTORY_RESERVED")
         .ifPresent(
             order -> {
@@ -86,12 +86,12 @@ final class UnpaidOrderActions {
             });
   }
 
-  /** Captures a card hold. The approval threshold applies to each attempt's uncaptured amount. */
+  /** Captures a card authorization. The approval threshold applies to the uncaptured amount. */
   void capture() {
-    ApiClient operator = world.pick(Operators.FINANCE_USERS);
-    long amount = world.pick(HoldActions.CAPTURE_AMOUNTS);
+    ApiClient operator = state.pick(Operators.FINANCE_USERS);
+    long amount = state.pick(HoldActions.CAPTURE_AMOUNTS);
     long uncapturedMinor = TestedShop.ORDER_TOTAL - amount;
-    world
+    state
         .pickHeldOrder()
         .ifPresent(
             order -> {
@@ -112,19 +112,19 @@ final class UnpaidOrderActions {
   }
 
   void split() {
-    ApiClient operator = world.pick(Operators.FINANCE_USERS);
+    ApiClient operator = state.pick(Operators.FINANCE_USERS);
     List<PaymentShare> shares =
-        Stream.of(world.pickOrder("INVENTORY_RESERVED"), world.pickOrder("INVENTORY_RESERVED"))
+        Stream.of(state.pickOrder("INVENTORY_RESERVED"), state.pickOrder("INVENTORY_RESERVED"))
             .flatMap(Optional::stream)
             .distinct()
             .map(
                 order ->
                     new PaymentShare(
-                        order, world.pick(List.of(150, 200, 350)), world.chanceOneIn(4)))
+                        order, state.pick(List.of(150, 200, 350)), state.chanceOneIn(4)))
             .toList();
     Optional<String> payment =
-        world.pickIfAny(
-            world.queryStrings(
+        state.pickIfAny(
+            state.queryStrings(
                 "SELECT id FROM payment WHERE status = 'UNAPPLIED' ORDER BY provider_ref, recorded_at"));
     if (shares.isEmpty() || payment.isEmpty()) {
       return;

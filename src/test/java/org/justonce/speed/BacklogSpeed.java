@@ -25,13 +25,13 @@ class BacklogSpeed {
 
   @Test
   void measuresTheEventBacklogUnderSustainedLoad() throws Exception {
-    try (Laboratory laboratory = new Laboratory()) {
-      Site site = laboratory.start(laboratory.createDatabase("backlog"));
+    try (Laboratory testbed = new Laboratory()) {
+      Site system = testbed.start(testbed.createDatabase("backlog"));
       System.out.printf(
           "%n== Orders with new keys without a pause, and their events: %d clients ==%n%s%n",
-          settings.clients(), Laboratory.describe(site.rows()));
-      try (Subscriber subscriber = new Subscriber(site)) {
-        placeOrders(Shop.open(site), subscriber);
+          settings.clients(), Laboratory.describe(system.rows()));
+      try (Subscriber subscriber = new Subscriber(system)) {
+        placeOrders(Shop.open(system), subscriber);
       }
     }
   }
@@ -64,12 +64,7 @@ class BacklogSpeed {
     System.out.printf(Locale.ROOT, "%,d events arrived, each once%n", subscriber.eventCount());
   }
 
-  /**
-   * The peak backlog of the outbox.
-   *
-   * @param events the largest number of unsent events
-   * @param oldestMs the greatest age of an unsent event
-   */
+  /** The peak backlog of the outbox: the most unsent events, and the greatest age of one. */
   private record Backlog(long events, long oldestMs) {
 
     Backlog max(Backlog other) {
@@ -88,19 +83,19 @@ class BacklogSpeed {
     private final CountDownLatch stopSignal = new CountDownLatch(1);
     private final CompletableFuture<Backlog> result;
 
-    BacklogMonitor(Rows rows) {
-      result = CompletableFuture.supplyAsync(() -> poll(rows));
+    BacklogMonitor(Rows database) {
+      result = CompletableFuture.supplyAsync(() -> poll(database));
     }
 
-    private Backlog poll(Rows rows) {
+    private Backlog poll(Rows database) {
       Backlog peak = new Backlog(0, 0);
       try {
         while (!stopSignal.await(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
           peak =
               peak.max(
                   new Backlog(
-                      rows.count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL"),
-                      rows.count(
+                      database.count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL"),
+                      database.count(
                           """
                           SELECT COALESCE(CEIL(
                             1000 * EXTRACT(EPOCH FROM clock_timestamp() - MIN(created_at))), 0)

@@ -35,10 +35,10 @@ class BaselineSpeed {
 
   @Test
   void comparesWithTheBaselineApplication() throws Exception {
-    try (Laboratory laboratory = new Laboratory()) {
-      PostgresDatabase database = laboratory.createDatabase("yardstick");
-      BenchmarkTarget justonce = new BenchmarkTarget(laboratory.start(database), settings);
-      BenchmarkTarget baseline = new BenchmarkTarget(laboratory.startPlain(database), settings);
+    try (Laboratory testbed = new Laboratory()) {
+      PostgresDatabase database = testbed.createDatabase("yardstick");
+      BenchmarkTarget justonce = new BenchmarkTarget(testbed.start(database), settings);
+      BenchmarkTarget baseline = new BenchmarkTarget(testbed.startPlain(database), settings);
       System.out.printf("%n%s", Laboratory.describe(database.rows()));
       baseline.warmUp(Kind.UNKEYED, Kind.FIRST, Kind.READ);
       justonce.warmUp(Kind.FIRST, Kind.UNKEYED, Kind.REPLAY, Kind.READ);
@@ -57,7 +57,7 @@ class BaselineSpeed {
               .map(
                   war ->
                       new BenchmarkTarget(
-                          laboratory.startEarlier(laboratory.createDatabase("earlier"), war),
+                          testbed.startEarlier(testbed.createDatabase("earlier"), war),
                           settings));
       earlierBuild.ifPresent(earlier -> addEarlierBuild(scenarios, earlier, justonce));
       Rounds results = Rounds.of(settings.rounds(), scenarios);

@@ -3,52 +3,52 @@ package org.justonce.speed;
 import java.time.Duration;
 import org.justonce.it.rig.Site;
 
-/** A server under benchmark, with its own tenant and load-generating clients. */
+/** A server under benchmark, with its own tenant ({@link Shop}) and load-generating clients. */
 final class BenchmarkTarget {
 
   private final SpeedSettings settings;
-  private final Site site;
+  private final Site system;
   private final Shop shop;
   private final Clients clients;
-  private final PaymentResults payments;
+  private final PaymentResults paymentMessages;
 
-  BenchmarkTarget(Site site, SpeedSettings settings) {
+  BenchmarkTarget(Site system, SpeedSettings settings) {
     this.settings = settings;
-    this.site = site;
-    this.payments = new PaymentResults(site);
-    this.shop = Shop.open(site);
+    this.system = system;
+    this.paymentMessages = new PaymentResults(system);
+    this.shop = Shop.open(system);
     this.clients = new Clients(shop, settings.clients());
   }
 
   void warmUp(Kind... requestKinds) {
-    clients.warmUp(site.server(), settings.warmUp(), requestKinds);
+    clients.warmUp(system.server(), settings.warmUp(), requestKinds);
     shop.awaitEvents();
   }
 
   void warmUpPayments() {
-    ServerJvm.untilCompiled(site.server(), () -> measurePayments().requests());
+    ServerJvm.untilCompiled(system.server(), () -> measurePayments().requests());
   }
 
-  /** Measures requests of one kind, including the time until their events are sent. */
+  /** Takes one measurement ({@link Slice}), which lasts until all resulting events are sent. */
   Slice measure(Kind requestKind) {
-    Duration serverCpuBefore = ServerJvm.busy(site.server());
-    DatabaseCpuTime databaseCpuBefore = DatabaseCpuTime.of(site.rows());
+    Duration serverCpuBefore = ServerJvm.busy(system.server());
+    DatabaseCpuTime databaseCpuBefore = DatabaseCpuTime.of(system.rows());
     long startNs = System.nanoTime();
     Slice measurement = clients.send(Slice.Limit.of(settings.slice()), requestKind);
     shop.awaitEvents();
     return new Slice(
         Duration.ofNanos(System.nanoTime() - startNs),
         measurement.latenciesNs(),
-        ServerJvm.busy(site.server()).minus(serverCpuBefore),
-        DatabaseCpuTime.of(site.rows()).since(databaseCpuBefore));
+        ServerJvm.busy(system.server()).minus(serverCpuBefore),
+        DatabaseCpuTime.of(system.rows()).since(databaseCpuBefore));
   }
 
   Slice measurePayments() {
-    Duration serverCpuBefore = ServerJvm.busy(site.server());
-    Slice measurement = payments.consume("paid-", settings.messages());
+    Duration serverCpuBefore = ServerJvm.busy(system.server());
+    Slice measurement = paymentMessages.consume("paid-", settings.messages());
     shop.awaitEvents();
     long outboxDrainMs =
-        site.rows()
+        system.rows()
             .count(
                 """
                   SELECT CEIL(1000 * EXTRACT(EPOCH FROM
@@ -56,7 +56,7 @@ final class BenchmarkTarget {
     return new Slice(
         measurement.elapsed().plusMillis(outboxDrainMs),
         measurement.latenciesNs(),
-        ServerJvm.busy(site.server()).minus(serverCpuBefore),
+        ServerJvm.busy(system.server()).minus(serverCpuBefore),
         Duration.ZERO);
   }
 

@@ -24,17 +24,17 @@ class BrokerComparisonSpeed {
 
   @Test
   void comparesEmbeddedAndStandAloneBroker() throws Exception {
-    try (Laboratory laboratory = new Laboratory()) {
-      // each server needs its own database, or the relays would send each other's events
-      PostgresDatabase database = laboratory.createDatabase("embedded");
-      BenchmarkTarget embedded = new BenchmarkTarget(laboratory.start(database), settings);
+    try (Laboratory testbed = new Laboratory()) {
+      // each server needs its own database, or the servers would send each other's events
+      PostgresDatabase database = testbed.createDatabase("embedded");
+      BenchmarkTarget embedded = new BenchmarkTarget(testbed.start(database), settings);
       embedded.warmUp(Kind.FIRST);
-      BenchmarkTarget baseline = new BenchmarkTarget(laboratory.startPlain(database), settings);
+      BenchmarkTarget baseline = new BenchmarkTarget(testbed.startPlain(database), settings);
       baseline.warmUp(Kind.UNKEYED);
       BenchmarkTarget standAlone =
           new BenchmarkTarget(
-              laboratory.startWithStandAloneBroker(
-                  laboratory.createDatabase("remote"), TestArchive.product()),
+              testbed.startWithStandAloneBroker(
+                  testbed.createDatabase("remote"), TestArchive.product()),
               settings);
       standAlone.warmUp(Kind.FIRST);
 

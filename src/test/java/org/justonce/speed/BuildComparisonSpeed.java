@@ -22,8 +22,8 @@ import org.justonce.it.rig.TestArchive;
  * Benchmarks this build against the WAR that {@code speed.before} names, each with a stand-alone
  * broker, with and without 1 ms of database latency. It also measures this build under overload and
  * with many unpaid orders, and compares startup times. {@link Kind#FIRST} orders have a new
- * idempotency key, and {@link Kind#HOT} orders also share one product. A {@link Slice} is one
- * measurement.
+ * idempotency key, and {@link Kind#HOT} orders also share one product. {@code BASKET} orders have
+ * three lines, and {@code PAID} orders are then paid. A {@link Slice} is one measurement.
  */
 @Tag("speed")
 class BuildComparisonSpeed {
@@ -33,25 +33,25 @@ class BuildComparisonSpeed {
   @Test
   void comparesWithAnotherBuild() throws IOException {
     Assumptions.assumeTrue(settings.before().isPresent(), "speed.before names no WAR");
-    try (Laboratory laboratory = new Laboratory()) {
-      PostgresDatabase database = laboratory.createDatabase("later");
+    try (Laboratory testbed = new Laboratory()) {
+      PostgresDatabase database = testbed.createDatabase("later");
       System.out.printf("%n%s", Laboratory.describe(database.rows()));
       try (TcpProxy latencyProxy = TcpProxy.to(database.port())) {
         List<Integer> ports = List.of(latencyProxy.port(), database.port());
-        List<Site> sites =
+        List<Site> systems =
             List.of(
-                laboratory.startAsShipped(database.viaPort(ports), TestArchive.product()),
-                laboratory.startAsShipped(
-                    laboratory.createDatabase("earlier").viaPort(ports),
+                testbed.startAsShipped(database.viaPort(ports), TestArchive.product()),
+                testbed.startAsShipped(
+                    testbed.createDatabase("earlier").viaPort(ports),
                     settings.before().orElseThrow()));
         List<BenchmarkTarget> builds =
-            sites.stream().map(site -> new BenchmarkTarget(site, settings)).toList();
+            systems.stream().map(system -> new BenchmarkTarget(system, settings)).toList();
         builds.forEach(build -> build.warmUp(Kind.FIRST, Kind.REPLAY, Kind.READ, Kind.PAID));
 
         latencyProxy.delay(Duration.ofMillis(1).dividedBy(2));
         compare("1 ms to the database", builds, Kind.FIRST, Kind.HOT);
         latencyProxy.cut();
-        sites.forEach(this::awaitNewConnections);
+        systems.forEach(this::awaitNewConnections);
         compare(
             "database on loopback",
             builds,
@@ -71,13 +71,13 @@ class BuildComparisonSpeed {
             builds.get(0)::measurePayments,
             "before",
             builds.get(1)::measurePayments);
-        for (Site site : sites) {
+        for (Site system : systems) {
           System.out.println(
-              Files.readAllLines(Path.of("/proc/" + site.server().pid() + "/status")).stream()
+              Files.readAllLines(Path.of("/proc/" + system.server().pid() + "/status")).stream()
                       .filter(line -> line.startsWith("VmRSS"))
                       .toList()
                   + " "
-                  + site.server().setup().name());
+                  + system.server().setup().name());
         }
         System.out.printf(
             "bytes per order: %s%n",
@@ -85,24 +85,24 @@ class BuildComparisonSpeed {
                 .rows()
                 .run(
                     "SELECT relname || ' ' || pg_total_relation_size(relid) / (SELECT COUNT(*) FROM customer_order) FROM pg_stat_user_tables ORDER BY pg_total_relation_size(relid) DESC LIMIT 5"));
-        sites.get(1).server().stop();
+        systems.get(1).server().stop();
         System.out.printf(
-            "%n== floods ==%n%s", new NoisyNeighbourBenchmark(sites.get(0)).runAndReport(settings));
+            "%n== floods ==%n%s", new NoisyNeighbourBenchmark(systems.get(0)).runAndReport(settings));
         measureProductReads(builds.get(0), database.rows());
-        sites.get(0).server().stop();
+        systems.get(0).server().stop();
         measureAndPrint(
             "starts",
             3,
             "now",
-            () -> StartSpeed.again(sites.get(0).server()),
+            () -> StartSpeed.again(systems.get(0).server()),
             "before",
-            () -> StartSpeed.again(sites.get(1).server()));
+            () -> StartSpeed.again(systems.get(1).server()));
       }
     }
   }
 
-  private void awaitNewConnections(Site site) {
-    Clients warmUpClients = new Clients(Shop.open(site), settings.clients());
+  private void awaitNewConnections(Site system) {
+    Clients warmUpClients = new Clients(Shop.open(system), settings.clients());
     await()
         .atMost(Duration.ofMinutes(2))
         .ignoreExceptions()
@@ -124,25 +124,25 @@ class BuildComparisonSpeed {
     }
   }
 
-  private void measureProductReads(BenchmarkTarget build, Rows rows) {
+  private void measureProductReads(BenchmarkTarget build, Rows tables) {
     measureAndPrint(
         "reading a product beside unpaid orders",
         settings.rounds(),
         "2,000",
-        () -> readProductWithUnpaidOrders(2_000, build, rows),
+        () -> readProductWithUnpaidOrders(2_000, build, tables),
         "20,000",
-        () -> readProductWithUnpaidOrders(20_000, build, rows));
+        () -> readProductWithUnpaidOrders(20_000, build, tables));
   }
 
-  private static Slice readProductWithUnpaidOrders(int count, BenchmarkTarget build, Rows rows) {
+  private static Slice readProductWithUnpaidOrders(int count, BenchmarkTarget build, Rows tables) {
     String boundaryId = "(SELECT id FROM customer_order ORDER BY id OFFSET " + count + " LIMIT 1)";
-    rows.run(
+    tables.run(
         "UPDATE customer_order SET status = 'EXPIRED' WHERE status <> 'EXPIRED' AND id >= "
             + boundaryId);
-    rows.run(
+    tables.run(
         "UPDATE customer_order SET status = 'INVENTORY_RESERVED' WHERE status = 'EXPIRED' AND id < "
             + boundaryId);
-    rows.run("VACUUM ANALYZE customer_order, order_line");
+    tables.run("VACUUM ANALYZE customer_order, order_line");
     return build.measure(Kind.PRODUCT);
   }
 

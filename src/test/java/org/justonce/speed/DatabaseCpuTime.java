@@ -8,9 +8,9 @@ import org.justonce.it.rig.Rows;
 /** A snapshot of the CPU time that each process of a local PostgreSQL has used. */
 record DatabaseCpuTime(Map<Long, Duration> byProcess) {
 
-  static DatabaseCpuTime of(Rows rows) {
+  static DatabaseCpuTime of(Rows database) {
     Map<Long, Duration> cpuTimes = new HashMap<>();
-    for (String id : rows.run("SELECT pid FROM pg_stat_activity")) {
+    for (String id : database.run("SELECT pid FROM pg_stat_activity")) {
       long pid = Long.parseLong(id);
       ProcessHandle.of(pid)
           .flatMap(process -> process.info().totalCpuDuration())

@@ -15,8 +15,8 @@ import org.justonce.it.rig.SentStatement;
 import org.justonce.it.rig.Site;
 
 /**
- * Benchmarks the database alone, by replaying the statements of an order with pgbench. The result
- * is an upper bound for the server, and shows how much alternative statements could gain.
+ * Benchmarks the database alone, by replaying an order's statements and variants of them with
+ * pgbench. This bounds the server's speed. {@link Kind#FIRST} orders have a new idempotency key.
  */
 @Tag("speed")
 class DatabaseOnlySpeed {
@@ -32,34 +32,34 @@ class DatabaseOnlySpeed {
     assumeTrue(PgBench.isThere(), "pgbench is not installed");
     Map<String, UnaryOperator<List<SentStatement>>> variants = new LinkedHashMap<>();
     variants.put(KEYED, UnaryOperator.identity());
-    variants.put("record with the order", DatabaseOnlySpeed::withoutSeparateClaim);
+    variants.put("record with the order", DatabaseOnlySpeed::withoutKeyInsert);
     variants.put("commit without waiting", DatabaseOnlySpeed::withAsyncCommit);
-    try (Laboratory laboratory = new Laboratory()) {
-      PostgresDatabase database = laboratory.createDatabase("ceiling");
-      Site site = laboratory.start(database);
-      Map<String, PgBench> benches = new LinkedHashMap<>();
-      benches.put(
-          UNKEYED, new PgBench(Shop.open(site), database, Kind.UNKEYED, settings.clients()));
+    try (Laboratory testbed = new Laboratory()) {
+      PostgresDatabase database = testbed.createDatabase("ceiling");
+      Site system = testbed.start(database);
+      Map<String, PgBench> pgbenchRuns = new LinkedHashMap<>();
+      pgbenchRuns.put(
+          UNKEYED, new PgBench(Shop.open(system), database, Kind.UNKEYED, settings.clients()));
       variants.forEach(
           (name, variant) ->
-              benches.put(
+              pgbenchRuns.put(
                   name,
-                  new PgBench(Shop.open(site), database, Kind.FIRST, settings.clients(), variant)));
-      site.server().stop();
+                  new PgBench(Shop.open(system), database, Kind.FIRST, settings.clients(), variant)));
+      system.server().stop();
 
       Map<String, Supplier<Slice>> scenarios = new LinkedHashMap<>();
-      benches.forEach((name, bench) -> scenarios.put(name, () -> bench.run(settings.slice())));
+      pgbenchRuns.forEach((name, bench) -> scenarios.put(name, () -> bench.run(settings.slice())));
       Rounds results = Rounds.of(settings.rounds(), scenarios);
-      benches.values().forEach(PgBench::check);
+      pgbenchRuns.values().forEach(PgBench::check);
       System.out.printf(
           "%n== The database alone: %d clients ==%n%s%s%n",
-          settings.clients(), Laboratory.describe(site.rows()), results.table());
+          settings.clients(), Laboratory.describe(system.rows()), results.table());
       variants.keySet().forEach(name -> System.out.print(results.throughput(name, UNKEYED).line()));
     }
   }
 
   /** Drops the key's initial INSERT, and writes the idempotency record together with the order. */
-  private static List<SentStatement> withoutSeparateClaim(List<SentStatement> statements) {
+  private static List<SentStatement> withoutKeyInsert(List<SentStatement> statements) {
     return statements.stream()
         .filter(statement -> !statement.sql().startsWith("SET LOCAL lock_timeout"))
         .filter(statement -> !statement.sql().startsWith("INSERT INTO idempotency_record"))

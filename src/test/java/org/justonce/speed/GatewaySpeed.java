@@ -21,7 +21,7 @@ import org.justonce.it.rig.RedisProcess;
 import org.justonce.it.rig.Site;
 import org.justonce.platform.Rivals;
 
-/** Benchmarks the gateway, on Redis and on PostgreSQL, against direct calls to its upstream. */
+/** Benchmarks the idempotency gateway, on Redis and PostgreSQL, against direct upstream calls. */
 @Tag("speed")
 class GatewaySpeed {
 
@@ -30,7 +30,6 @@ class GatewaySpeed {
   private static final Duration MAX_WARM_UP = Duration.ofMinutes(10);
   private static final String DIRECT = "service alone";
 
-  /** The kind of request that the clients send. */
   private enum Traffic {
     UNKEYED,
     NEW_KEY,
@@ -42,7 +41,7 @@ class GatewaySpeed {
 
   @Test
   void comparesTheGatewayWithDirectCalls() throws Exception {
-    try (Laboratory laboratory = new Laboratory();
+    try (Laboratory testbed = new Laboratory();
         CountingService upstream = new CountingService();
         RedisProcess redis = RedisProcess.start()) {
       String routes = "justonce.gateway.routes.";
@@ -54,8 +53,8 @@ class GatewaySpeed {
       Map<String, String> withRedis = new HashMap<>(route);
       withRedis.put("justonce.gateway.store", "redis");
       withRedis.put("justonce.gateway.redis.url", redis.url("redis"));
-      Site onPostgres = laboratory.start(laboratory.createDatabase("gateway"), route);
-      Site onRedis = laboratory.start(laboratory.createDatabase("redis"), withRedis);
+      Site onPostgres = testbed.start(testbed.createDatabase("gateway"), route);
+      Site onRedis = testbed.start(testbed.createDatabase("redis"), withRedis);
 
       Map<String, Supplier<Slice>> scenarios = new LinkedHashMap<>();
       scenarios.put(
@@ -66,9 +65,9 @@ class GatewaySpeed {
       scenarios.put("at most once, Redis", () -> send(onRedis, "once", Traffic.NEW_KEY));
       scenarios.put("replay, PostgreSQL", () -> send(onPostgres, "shop", Traffic.REPLAY));
       scenarios.put("replay, Redis", () -> send(onRedis, "shop", Traffic.REPLAY));
-      for (Site site : List.of(onPostgres, onRedis)) {
-        ApiKeys.add(site.rows(), API_KEY, "acme", "gateway");
-        warmUp(site);
+      for (Site system : List.of(onPostgres, onRedis)) {
+        ApiKeys.add(system.rows(), API_KEY, "acme", "gateway");
+        warmUp(system);
       }
       Rounds rounds = Rounds.of(settings.rounds(), scenarios);
 
@@ -81,7 +80,7 @@ class GatewaySpeed {
       System.out.print(rounds.throughput("new key, Redis", "new key, PostgreSQL").line());
       System.out.print(rounds.throughput("replay, Redis", "replay, PostgreSQL").line());
       assertThat(upstream.requestCount())
-          .as("only first answers are the service's")
+          .as("replays must not reach the upstream")
           .isEqualTo(expectedUpstreamRequests.get());
     }
   }
@@ -90,41 +89,41 @@ class GatewaySpeed {
    * Sends requests until the JIT compilers use less than a tenth of a CPU. Uses one client, because
    * more would starve the compilers.
    */
-  private void warmUp(Site site) {
+  private void warmUp(Site system) {
     long startNs = System.nanoTime();
     double compilerLoad;
     do {
       assertThat(System.nanoTime() - startNs)
-          .as("the server still compiles")
+          .as("time until JIT compilation settles")
           .isLessThan(MAX_WARM_UP.toNanos());
-      double jitSecondsBefore = ServerJvm.compiledSeconds(site.server());
-      Stream.of(Traffic.values()).forEach(traffic -> send(uri(site, "shop"), traffic, 1));
-      send(uri(site, "once"), Traffic.NEW_KEY, 1);
+      double jitSecondsBefore = ServerJvm.compiledSeconds(system.server());
+      Stream.of(Traffic.values()).forEach(traffic -> send(uri(system, "shop"), traffic, 1));
+      send(uri(system, "once"), Traffic.NEW_KEY, 1);
       compilerLoad =
-          (ServerJvm.compiledSeconds(site.server()) - jitSecondsBefore)
+          (ServerJvm.compiledSeconds(system.server()) - jitSecondsBefore)
               / (4.0 * settings.slice().toSeconds());
     } while (System.nanoTime() - startNs < settings.warmUp().toNanos() || compilerLoad > 0.1);
   }
 
-  private static URI uri(Site site, String route) {
-    return site.server().uri("/gateway/" + route + "/b");
+  private static URI uri(Site system, String route) {
+    return system.server().uri("/gateway/" + route + "/b");
   }
 
-  private Slice send(Site site, String route, Traffic traffic) {
-    Duration cpuTimeBefore = ServerJvm.busy(site.server());
-    Slice measurement = send(uri(site, route), traffic, settings.clients());
+  private Slice send(Site system, String route, Traffic traffic) {
+    Duration cpuTimeBefore = ServerJvm.busy(system.server());
+    Slice measurement = send(uri(system, route), traffic, settings.clients());
     return new Slice(
         measurement.elapsed(),
         measurement.latenciesNs(),
-        ServerJvm.busy(site.server()).minus(cpuTimeBefore),
+        ServerJvm.busy(system.server()).minus(cpuTimeBefore),
         Duration.ZERO);
   }
 
   private Slice send(URI uri, Traffic traffic, int clientCount) {
-    try (Rivals clients = new Rivals()) {
+    try (Rivals threads = new Rivals()) {
       long startNs = System.nanoTime();
       long endNs = startNs + settings.slice().toNanos();
-      List<long[]> latencies = clients.race(clientCount, () -> sendUntil(endNs, uri, traffic));
+      List<long[]> latencies = threads.race(clientCount, () -> sendUntil(endNs, uri, traffic));
       return Slice.of(Duration.ofNanos(System.nanoTime() - startNs), latencies);
     }
   }

@@ -7,24 +7,24 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * The measurement window of a benchmark with many clients. It opens when every client has received
  * a first response, because starting a thousand threads and connections on busy CPUs can take
- * longer than a round. All times are {@link System#nanoTime} values.
+ * longer than the measurement. All times are {@link System#nanoTime} values.
  */
 final class MeasurementWindow {
 
-  private final AtomicInteger missingClients;
+  private final AtomicInteger unreadyClients;
   private final Duration length;
-  private final AtomicLong lastCountedNs = new AtomicLong();
+  private final AtomicLong elapsedNs = new AtomicLong();
   private volatile long openedAtNs;
   private volatile boolean isOpened;
 
   MeasurementWindow(int clients, Duration length) {
-    this.missingClients = new AtomicInteger(clients);
+    this.unreadyClients = new AtomicInteger(clients);
     this.length = length;
   }
 
   /** Each client calls this once when it is ready. The last call opens the window. */
   void markClientReady(long nowNs) {
-    if (missingClients.decrementAndGet() == 0) {
+    if (unreadyClients.decrementAndGet() == 0) {
       openedAtNs = nowNs;
       isOpened = true;
     }
@@ -40,12 +40,12 @@ final class MeasurementWindow {
     if (!isOpened || nowNs - openedAtNs < 0) {
       return false;
     }
-    lastCountedNs.accumulateAndGet(nowNs - openedAtNs, Math::max);
+    elapsedNs.accumulateAndGet(nowNs - openedAtNs, Math::max);
     return true;
   }
 
   /** Returns the time from the opening to the last counted response. */
   Duration elapsed() {
-    return Duration.ofNanos(lastCountedNs.get());
+    return Duration.ofNanos(elapsedNs.get());
   }
 }

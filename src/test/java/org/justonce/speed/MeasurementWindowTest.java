@@ -11,7 +11,7 @@ class MeasurementWindowTest {
   private final MeasurementWindow window = new MeasurementWindow(2, Duration.ofNanos(100));
 
   @Test
-  void neitherCountsNorEndsWhileAClientIsMissing() {
+  void theWindowNeitherCountsResponsesNorEndsUntilAllClientsAreReady() {
     window.markClientReady(0);
 
     assertThat(window.recordResponse(50)).isFalse();

@@ -53,9 +53,9 @@ final class NoisyNeighbourBenchmark {
     }
   }
 
-  NoisyNeighbourBenchmark(Site site) {
-    noisyShop = Shop.open(site);
-    quietShop = Shop.open(site);
+  NoisyNeighbourBenchmark(Site system) {
+    noisyShop = Shop.open(system);
+    quietShop = Shop.open(system);
   }
 
   private static byte[] order(Shop shop, int products) {
@@ -110,7 +110,7 @@ final class NoisyNeighbourBenchmark {
     return latencies.build().toArray();
   }
 
-  /** Sends one request, and returns false if the server shed it. */
+  /** Sends one request, and returns false if the server rejected it as overloaded. */
   private boolean sendOne(Shop shop, Scenario scenario, HttpConnection connection)
       throws IOException {
     byte[] request = (shop == quietShop ? scenario.quietRequests : scenario.noisyRequests).get();

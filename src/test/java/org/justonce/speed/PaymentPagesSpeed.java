@@ -29,7 +29,7 @@ import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 
-/** Benchmarks whether reconciliation keeps up with new hosted payment pages at a slow provider. */
+/** Benchmarks whether status polling keeps up with new hosted payment pages at a slow provider. */
 @Tag("speed")
 class PaymentPagesSpeed {
 
@@ -42,7 +42,7 @@ class PaymentPagesSpeed {
   private static final long WEBHOOK_DELAY_MS = 3000;
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final AtomicLong lookups = new AtomicLong();
+  private final AtomicLong statusLookupCount = new AtomicLong();
   private final AtomicLong busyResponses = new AtomicLong();
 
   @Test
@@ -53,10 +53,10 @@ class PaymentPagesSpeed {
     provider.setExecutor(threads);
     provider.start();
     String prefix = "justonce.payment.providers." + PROVIDER;
-    try (Laboratory laboratory = new Laboratory()) {
-      Site site =
-          laboratory.start(
-              laboratory.createDatabase("pages"),
+    try (Laboratory testbed = new Laboratory()) {
+      Site system =
+          testbed.start(
+              testbed.createDatabase("pages"),
               Map.of(
                   prefix + ".url",
                   "http://127.0.0.1:" + provider.getAddress().getPort(),
@@ -66,37 +66,37 @@ class PaymentPagesSpeed {
                   "PT15S",
                   prefix + ".webhook-secrets",
                   ServerSetup.WEBHOOK_SECRET));
-      site.rows()
+      system.rows()
           .run(
               "INSERT INTO product (sku, currency, price_minor, available) SELECT 'page-' || n, 'EUR', 100, 1000000 FROM generate_series(0, 99) n");
       System.out.printf(
           "%n== Payment pages at a provider that takes %d ms per call ==%n%s%n",
-          PROVIDER_LATENCY_MS, Laboratory.describe(site.rows()));
-      Consumer<String> webhookWithoutPageId = order -> sendWebhook(site, order, "");
-      Consumer<String> webhookWithPageId = order -> sendWebhook(site, order, order);
-      measure("warm-up", site, PAGES_PER_SECOND / 2, webhookWithoutPageId);
-      measure("warm-up", site, PAGES_PER_SECOND, webhookWithPageId);
-      measure("webhooks name their page", site, PAGES_PER_SECOND, webhookWithPageId);
-      measure("webhooks name no page", site, PAGES_PER_SECOND, webhookWithoutPageId);
-      measure("webhooks are lost", site, PAGES_PER_SECOND, order -> {});
+          PROVIDER_LATENCY_MS, Laboratory.describe(system.rows()));
+      Consumer<String> webhookWithoutPageId = order -> sendWebhook(system, order, "");
+      Consumer<String> webhookWithPageId = order -> sendWebhook(system, order, order);
+      measure("warm-up", system, PAGES_PER_SECOND / 2, webhookWithoutPageId);
+      measure("warm-up", system, PAGES_PER_SECOND, webhookWithPageId);
+      measure("webhooks name their page", system, PAGES_PER_SECOND, webhookWithPageId);
+      measure("webhooks name no page", system, PAGES_PER_SECOND, webhookWithoutPageId);
+      measure("webhooks are lost", system, PAGES_PER_SECOND, order -> {});
     } finally {
       provider.stop(0);
       threads.shutdownNow();
     }
   }
 
-  private void measure(String name, Site site, int perSecond, Consumer<String> webhook) {
-    lookups.set(0);
+  private void measure(String name, Site system, int perSecond, Consumer<String> webhook) {
+    statusLookupCount.set(0);
     busyResponses.set(0);
-    int pages = perSecond * LOAD_SECONDS;
+    int pageCount = perSecond * LOAD_SECONDS;
     long startNs = System.nanoTime();
     CompletableFuture<Void> allCheckouts =
         CompletableFuture.allOf(
-            IntStream.range(0, pages)
+            IntStream.range(0, pageCount)
                 .mapToObj(
                     i ->
                         CompletableFuture.supplyAsync(
-                                () -> openPaymentPage(site, i), delayedBy(i * 1000L / perSecond))
+                                () -> openPaymentPage(system, i), delayedBy(i * 1000L / perSecond))
                             .thenAcceptAsync(webhook, delayedBy(WEBHOOK_DELAY_MS)))
                 .toArray(CompletableFuture<?>[]::new));
     AtomicLong longestWaitMs = new AtomicLong();
@@ -105,26 +105,26 @@ class PaymentPagesSpeed {
         .pollInterval(Duration.ofMillis(500))
         .until(
             () -> {
-              longestWaitMs.accumulateAndGet(oldestWaitMs(site), Math::max);
+              longestWaitMs.accumulateAndGet(oldestWaitMs(system), Math::max);
               return allCheckouts.isDone()
-                  && site.rows().count("SELECT count(checked_at) FROM payment_attempt") == 0;
+                  && system.rows().count("SELECT count(checked_at) FROM payment_attempt") == 0;
             });
     allCheckouts.join();
-    assertThat(site.rows().count("SELECT count(*) FROM customer_order WHERE status <> 'PAID'"))
+    assertThat(system.rows().count("SELECT count(*) FROM customer_order WHERE status <> 'PAID'"))
         .isZero();
     System.out.printf(
         "%s: %,d pages at %d a second, all paid after %.0f s; %,d lookups; %,d times 503; the longest wait for a thread %.1f s%n",
         name,
-        pages,
+        pageCount,
         perSecond,
         (System.nanoTime() - startNs) / 1e9,
-        lookups.get(),
+        statusLookupCount.get(),
         busyResponses.get(),
         longestWaitMs.get() / 1e3);
   }
 
-  private static long oldestWaitMs(Site site) {
-    return site.rows()
+  private static long oldestWaitMs(Site system) {
+    return system.rows()
         .count(
             "SELECT GREATEST(0, CAST(1000 * EXTRACT(EPOCH FROM now() - MIN(due_at)) AS BIGINT)) FROM work_item");
   }
@@ -143,21 +143,21 @@ class PaymentPagesSpeed {
     return response;
   }
 
-  private String openPaymentPage(Site site, int number) {
-    Api api = site.acme();
+  private String openPaymentPage(Site system, int number) {
+    Api api = system.acme();
     String order =
         send(api.order("page-" + number % 100, 1).key(UUID.randomUUID().toString())).orderId();
     assertThat(send(api.requestPayment(order, PROVIDER).key(order)).status()).isEqualTo(202);
     return order;
   }
 
-  private void sendWebhook(Site site, String order, String page) {
+  private void sendWebhook(Site system, String order, String pageId) {
     String event =
         Settlement.of(order)
             .withReference("money-" + order)
             .asCallback()
-            .replace("\"orderId\"", "\"paymentId\":\"" + page + "\",\"orderId\"");
-    assertThat(send(site.webhooks().as(PROVIDER).deliver(order, event)).status()).isEqualTo(200);
+            .replace("\"orderId\"", "\"paymentId\":\"" + pageId + "\",\"orderId\"");
+    assertThat(send(system.webhooks().as(PROVIDER).deliver(order, event)).status()).isEqualTo(200);
   }
 
   /** Acts as the provider: a page gets its order's id, and every lookup reports it as paid. */
@@ -169,7 +169,7 @@ class PaymentPagesSpeed {
           request.replaceFirst(
               ".*\"orderId\":\"([^\"]+)\".*", "{\"id\":\"$1\",\"url\":\"https://pay.example/$1\"}");
     } else {
-      lookups.incrementAndGet();
+      statusLookupCount.incrementAndGet();
       response =
           "{\"status\":\"paid\",\"providerRef\":\"money-%s\",\"amountMinor\":100,\"currency\":\"EUR\"}"
               .formatted(exchange.getRequestURI().getPath().substring("/payments/".length()));

@@ -32,8 +32,8 @@ final class Subscriber implements AutoCloseable {
   private final JMSConsumer consumer;
 
   /** Acknowledges in batches, because each acknowledgement waits for the broker's disk. */
-  Subscriber(Site site) {
-    broker = new ActiveMQConnectionFactory(site.server().setup().brokerUrl());
+  Subscriber(Site system) {
+    broker = new ActiveMQConnectionFactory(system.server().setup().brokerUrl());
     jms =
         broker.createContext(
             ServerSetup.BROKER_USER, ServerSetup.BROKER_PASSWORD, JMSContext.DUPS_OK_ACKNOWLEDGE);
@@ -61,7 +61,7 @@ final class Subscriber implements AutoCloseable {
     try (JMSContext sender = jms.createContext(JMSContext.AUTO_ACKNOWLEDGE)) {
       sender.createProducer().setProperty("id", END_MARKER).send(sender.createTopic(TOPIC), "");
     }
-    await("the events at the subscriber")
+    await("the subscriber to receive the end marker")
         .atMost(Duration.ofMinutes(1))
         .until(() -> ids.remove(END_MARKER));
     if (eventCount() != expected || duplicates.get() != 0) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests reading CSV files as spreadsheets, web shops and people write them. */
+/** Tests reading CSV. A result is "line sku|price|name", or "line PROBLEM_CODE column". */
 class CsvReadingTest {
 
   @TempDir Path folder;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the size limits of table files, and the memory that large files need. */
+/** Tests size limits and memory use for CSV and xlsx. A problem reads "row CODE"; 0 is the file. */
 @Tag("proof")
 @Tag("not-per-server")
 @Isolated

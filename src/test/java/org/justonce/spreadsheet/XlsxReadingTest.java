@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests reading xlsx files: cell types, formats, merged and hidden cells, and malformed XML. */
+/** Tests reading xlsx files. A result is "row sku|price|name", or "row PROBLEM_CODE column". */
 class XlsxReadingTest {
 
   private static final String[] FORMATS = {

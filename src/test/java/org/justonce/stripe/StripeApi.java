@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * A stand-in for Stripe's API on a {@link StripeLedger}, which behaves as badly as Stripe's
- * documentation allows. Paths in the comments are pages of docs.stripe.com.
+ * A fake of Stripe's API, as unreliable as Stripe's documentation allows. The {@link StripeLedger}
+ * stores the account's objects. Paths in the comments are pages of docs.stripe.com.
  */
 public final class StripeApi {
 
@@ -68,8 +68,8 @@ public final class StripeApi {
   private final Queue<DelayedWork> delayedWork = new ArrayDeque<>();
   private final Queue<Fault> nextFaults = new ArrayDeque<>();
   private final List<String> calls = new ArrayList<>();
-  private Function<String, Fault> faults = call -> Fault.NONE;
-  private String account;
+  private Function<String, Fault> faultOfCall = call -> Fault.NONE;
+  private String requiredAccountId;
   private boolean hasManagedPayments = true;
   private Map<String, String> lastForm = Map.of();
 
@@ -79,12 +79,12 @@ public final class StripeApi {
 
   /** Chooses the fault of each call, such as {@code GET /v1/events}. */
   public synchronized void injectFaults(Function<String, Fault> faultSource) {
-    faults = faultSource;
+    faultOfCall = faultSource;
   }
 
   /** Requires this account's id in each request's Stripe-Account header. /connect/authentication */
   public synchronized void requireAccountHeader(String connected) {
-    account = connected;
+    requiredAccountId = connected;
   }
 
   /** Adds a connected account with its own objects, idempotency keys and faults. */
@@ -138,14 +138,14 @@ public final class StripeApi {
     if (!("Bearer " + API_KEY).equals(header.apply("Authorization"))) {
       return error(401, "api_key_invalid");
     }
-    if (!Objects.equals(account, header.apply("Stripe-Account"))) {
+    if (!Objects.equals(requiredAccountId, header.apply("Stripe-Account"))) {
       return error(404, "resource_missing");
     }
     boolean isCreation = method.equals("POST") && !path.matches(".*/(expire|cancel)");
     Fault fault =
         isCreation && !nextFaults.isEmpty()
             ? nextFaults.remove()
-            : faults.apply(method + " " + path);
+            : faultOfCall.apply(method + " " + path);
     if (fault == Fault.RATE_LIMITED || fault == Fault.FORBIDDEN) {
       return fault == Fault.FORBIDDEN
           ? error(403, "more_permissions_required")

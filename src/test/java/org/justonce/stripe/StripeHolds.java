@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The card payments of a {@link StripeLedger} that are authorised first and captured later. Paths
- * in the comments are pages of docs.stripe.com: /payments/place-a-hold-on-a-payment-method
+ * The holds (card payments authorised now, captured later) of a fake Stripe account, the ledger.
+ * Paths in the comments are pages of docs.stripe.com: /payments/place-a-hold-on-a-payment-method
  */
 public final class StripeHolds {
 
@@ -16,7 +16,7 @@ public final class StripeHolds {
 
   private final StripeLedger ledger;
   private final StripeObjects objects;
-  private final Set<String> manualSessions = new HashSet<>();
+  private final Set<String> manualCaptureSessions = new HashSet<>();
   private final Set<String> releaseRefundIds = new HashSet<>();
   private volatile boolean releasesAreRefunds;
   private volatile boolean marksSessionsPaid;
@@ -42,7 +42,7 @@ public final class StripeHolds {
 
   public boolean isManualCapture(String session) {
     synchronized (ledger) {
-      return manualSessions.contains(session);
+      return manualCaptureSessions.contains(session);
     }
   }
 
@@ -108,7 +108,7 @@ public final class StripeHolds {
   }
 
   void markManual(String session) {
-    manualSessions.add(session);
+    manualCaptureSessions.add(session);
   }
 
   /** Places a hold, whose charge has the status "succeeded" before capture. /api/charges/object */

@@ -57,10 +57,10 @@ public final class StripeLedger {
 
   /** Creates a checkout session. /api/checkout/sessions/create */
   synchronized JsonObject createSession(
-      Map<String, Object> fields, JsonObject metadataOfIntent, boolean isManual) {
+      Map<String, Object> fields, JsonObject metadataOfIntent, boolean isManualCapture) {
     String id = objects.add("cs_test", "checkout.session", fields);
     intentMetadataBySession.put(id, metadataOfIntent);
-    if (isManual) {
+    if (isManualCapture) {
       holds.markManual(id);
     }
     String url = "https://checkout.stripe.example/" + id;
@@ -85,7 +85,7 @@ public final class StripeLedger {
     return objects.update(session, Map.of("status", "expired"), "checkout.session.expired");
   }
 
-  /** Pays by card, and returns the intent's id. With manual capture, this only places a hold. */
+  /** Pays by card, and returns the intent's id. With manual capture, this only authorises. */
   public synchronized String pay(String session) {
     String intent = completeSession(session, holds.isManualCapture(session) ? "unpaid" : "paid");
     if (holds.isManualCapture(session)) {

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * The JSON objects of a {@link StripeLedger}, indexed by each string field. The ledger's lock
- * guards them. Paths in the comments are pages of docs.stripe.com.
+ * The JSON objects of a fake Stripe account, indexed by each string field and guarded by the lock
+ * of its {@link StripeLedger}. Paths in the comments are pages of docs.stripe.com.
  */
 final class StripeObjects {
 
@@ -21,14 +21,14 @@ final class StripeObjects {
 
   private record IndexKey(String kind, String field, String value) {}
 
-  private final LongSupplier now;
+  private final LongSupplier epochSeconds;
   private final Map<String, JsonObject> objects = new HashMap<>();
   private final Map<IndexKey, Map<Integer, JsonObject>> index = new HashMap<>();
   private final List<JsonObject> unsentEvents = new ArrayList<>();
   private String account = "";
 
-  StripeObjects(LongSupplier now) {
-    this.now = now;
+  StripeObjects(LongSupplier epochSeconds) {
+    this.epochSeconds = epochSeconds;
   }
 
   /** Ids are unique across accounts, and events name their connected account. /connect/webhooks */
@@ -57,7 +57,7 @@ final class StripeObjects {
         JSON.createObjectBuilder(fields)
             .add("id", id)
             .add("object", kind)
-            .add("created", now.getAsLong())
+            .add("created", epochSeconds.getAsLong())
             .add("livemode", false)
             .build());
     return id;

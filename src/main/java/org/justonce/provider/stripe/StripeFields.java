@@ -22,7 +22,7 @@ final class StripeFields {
     return parent.get(name) instanceof JsonString text ? text.getString() : null;
   }
 
-  /** Converts epoch seconds to ISO 8601; null if absent, which Stripe may also write as 0. */
+  /** Returns a field of epoch seconds, plus the offset, in ISO 8601; null if it is absent or 0. */
   static String time(JsonObject parent, String name, int offsetMs) {
     return parent.get(name) instanceof JsonNumber second
             && second.longValue() > 0
@@ -31,12 +31,12 @@ final class StripeFields {
         : null;
   }
 
-  /** Whether a cancelled intent expired by itself. API versions name this reason differently. */
+  /** Whether a cancelled payment intent expired. API versions name this reason differently. */
   static boolean hasExpired(JsonObject intent) {
     return Set.of("automatic", "expired").contains(intent.getString("cancellation_reason", ""));
   }
 
-  /** Whether a refund object only represents the release of an expired hold. */
+  /** Whether a refund object only represents the release of an expired card authorization. */
   static boolean isExpiredHoldRelease(JsonObject refund) {
     return "expired_uncaptured_charge".equals(text(refund, "reason"));
   }

@@ -40,14 +40,14 @@ final class StripeHttp extends HttpClient {
 
   private final ProviderHttp http;
   private final ProviderSettings provider;
-  private final Supplier<List<OpenOn>> accounts;
+  private final Supplier<List<OpenOn>> accountsToTry;
 
-  /** {@code accounts} gives the one or two accounts to call, in order. */
-  StripeHttp(ProviderHttp http, ProviderSettings provider, Supplier<List<OpenOn>> accounts) {
+  /** The accounts to try, in order, are the API key's own, a Stripe Connect account, or both. */
+  StripeHttp(ProviderHttp http, ProviderSettings provider, Supplier<List<OpenOn>> accountsToTry) {
     super();
     this.http = http;
     this.provider = provider;
-    this.accounts = accounts;
+    this.accountsToTry = accountsToTry;
   }
 
   /** When there is no response, the cause of the exception says why. */
@@ -75,7 +75,7 @@ final class StripeHttp extends HttpClient {
   /** An object counts as missing only if neither Stripe Connect account has it. */
   private OutboundResponse send(OutboundRequest request)
       throws IOException, TimeoutException, InterruptedException {
-    List<OpenOn> searchOrder = accounts.get();
+    List<OpenOn> searchOrder = accountsToTry.get();
     OutboundResponse first = sendTo(searchOrder.get(0), request);
     boolean mayBeElsewhere = isMissing(first) || first.statusCode() == FORBIDDEN;
     if (searchOrder.size() == 1 || !mayBeElsewhere) {
@@ -120,12 +120,11 @@ final class StripeHttp extends HttpClient {
     }
   }
 
-  /** A call of Stripe's library. */
   interface StripeCall<T> {
     T run() throws StripeException;
   }
 
-  /** Runs a call, and throws as {@link org.justonce.provider.ProviderProtocol} specifies. */
+  /** Runs a call, and maps its exceptions for {@link org.justonce.provider.ProviderProtocol}. */
   static <T> T execute(StripeCall<T> call)
       throws IOException, TimeoutException, InterruptedException {
     try {

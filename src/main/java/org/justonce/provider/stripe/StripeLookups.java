@@ -27,7 +27,7 @@ import org.justonce.provider.RejectedByProviderException;
 import org.justonce.provider.WebhookResult;
 
 /**
- * Looks up hosted checkout pages (Checkout Sessions), holds, refunds and events at Stripe.
+ * Looks up Checkout Sessions, holds (uncaptured card authorizations), refunds and events at Stripe.
  *
  * <p>Source: Stripe, "Process undelivered webhook events", and the API reference of Checkout
  * Sessions.
@@ -35,7 +35,7 @@ import org.justonce.provider.WebhookResult;
 final class StripeLookups implements ProviderLookups {
 
   /** Polls overlap by this time, because clocks differ and Stripe may list an event late. */
-  private static final Duration OVERLAP = Duration.ofMinutes(5);
+  private static final Duration POLL_OVERLAP = Duration.ofMinutes(5);
 
   static final String SESSIONS = "/v1/checkout/sessions/";
   private static final String INTENTS = "/v1/payment_intents/";
@@ -192,9 +192,9 @@ final class StripeLookups implements ProviderLookups {
   }
 
   /** Checks the payment intent, because a session looks the same for a failed or pending debit. */
-  private boolean hasFailed(String intent)
+  private boolean hasFailed(String intentId)
       throws IOException, TimeoutException, InterruptedException {
-    return ifPermitted(() -> Optional.of(fetchIntent(intent).getString("status")))
+    return ifPermitted(() -> Optional.of(fetchIntent(intentId).getString("status")))
         .filter(Set.of("requires_payment_method", "canceled")::contains)
         .isPresent();
   }
@@ -219,9 +219,9 @@ final class StripeLookups implements ProviderLookups {
         .toList();
   }
 
-  private List<JsonObject> refundsOf(String intent)
+  private List<JsonObject> refundsOf(String intentId)
       throws IOException, TimeoutException, InterruptedException {
-    return stripe.listAll("/v1/refunds?payment_intent=" + ProviderHttp.urlEncode(intent));
+    return stripe.listAll("/v1/refunds?payment_intent=" + ProviderHttp.urlEncode(intentId));
   }
 
   @Override
@@ -247,7 +247,7 @@ final class StripeLookups implements ProviderLookups {
     JsonObject page =
         reader.listPage(
             "/v1/events?created%5Bgte%5D="
-                + (Math.min(from, to) - OVERLAP.toSeconds())
+                + (Math.min(from, to) - POLL_OVERLAP.toSeconds())
                 + "&created%5Blte%5D="
                 + to
                 + types,

@@ -84,7 +84,7 @@ public class StripeProtocol implements ProviderProtocol {
   public void configure(Collection<ProviderSettings> providers, Duration tolerance) {
     toleranceSeconds = tolerance.toSeconds();
     for (ProviderSettings provider : providers) {
-      check(provider);
+      validateSettings(provider);
       settings.put(provider.name(), provider);
       if (provider.apiKey().isPresent()) {
         accounts.put(
@@ -95,7 +95,7 @@ public class StripeProtocol implements ProviderProtocol {
     }
   }
 
-  private static void check(ProviderSettings provider) {
+  private static void validateSettings(ProviderSettings provider) {
     String apiKeySetting = provider.setting("api-key");
     String secretsSetting = provider.setting("webhook-secrets");
     if (provider.apiKey().filter(key -> key.startsWith(PUBLIC_KEY_PREFIX)).isPresent()) {

@@ -39,10 +39,10 @@ final class StripeSession {
             orderId,
             StripeProtocol.INSTALLATION,
             request.installationId());
-    boolean isManual = body.containsKey("capture");
+    boolean manualCapture = body.containsKey("capture");
     return SessionCreateParams.builder()
         .setMode(SessionCreateParams.Mode.PAYMENT)
-        .addLineItem(line(name, amount, currency))
+        .addLineItem(lineItem(name, amount, currency))
         .setExpiresAt(sessionExpiry(request.begunAt(), request.orderExpiresAt()).getEpochSecond())
         // The order accepts only its own currency.
         .setAdaptivePricing(SessionCreateParams.AdaptivePricing.builder().setEnabled(false).build())
@@ -50,11 +50,11 @@ final class StripeSession {
         .setManagedPayments(SessionCreateParams.ManagedPayments.builder().setEnabled(false).build())
         .setClientReferenceId(orderId)
         .putAllMetadata(metadata)
-        .putAllMetadata(isManual ? Map.of(MANUAL_CAPTURE_KEY, "manual") : Map.of())
+        .putAllMetadata(manualCapture ? Map.of(MANUAL_CAPTURE_KEY, "manual") : Map.of())
         .setPaymentIntentData(
             PaymentIntentData.builder()
                 .setDescription(name)
-                .setCaptureMethod(isManual ? PaymentIntentData.CaptureMethod.MANUAL : null)
+                .setCaptureMethod(manualCapture ? PaymentIntentData.CaptureMethod.MANUAL : null)
                 .putAllMetadata(metadata)
                 .build())
         .setSuccessUrl(body.getString("returnUrl", null))
@@ -71,7 +71,7 @@ final class StripeSession {
     return end.isAfter(latest) ? latest : end;
   }
 
-  private static LineItem line(String name, long amount, String currency) {
+  private static LineItem lineItem(String name, long amount, String currency) {
     return LineItem.builder()
         .setQuantity(1L)
         .setPriceData(

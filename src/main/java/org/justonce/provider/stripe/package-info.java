@@ -1,2 +1,2 @@
-/** The adapter for Stripe, and the model for a provider with an API of its own. */
+/** The adapter for Stripe, and the example to follow when adding another payment provider. */
 package org.justonce.provider.stripe;

@@ -83,7 +83,7 @@ class StripeProtocolTest {
   @Test
   void aRejectedWebhookHasItsReason() {
     String body = EVENT.formatted("payment_intent.succeeded", 1, "{}");
-    assertThat(read(body)).as("nobody has signed it").isEqualTo(new WebhookResult.Rejected(null));
+    assertThat(read(body)).as("no signature").isEqualTo(new WebhookResult.Rejected(null));
     assertThat(read(body, sign(body, "whsec_other", Instant.now())))
         .isEqualTo(new WebhookResult.Rejected(ProviderEventStore.Reason.WRONG_SIGNATURE));
     assertThat(read(body + " ", sign(body, SECRET, Instant.now())))
@@ -123,7 +123,7 @@ class StripeProtocolTest {
   void eventsAreTranslated(String type, String object, String expected) {
     assertThat(deliver(type, object))
         .isEqualTo(new WebhookResult.Verified("evt_1", expected, true));
-    assertThat(deliver(type, 2, object)).as("once more").isEqualTo(deliver(type, object));
+    assertThat(deliver(type, 2, object)).as("a redelivery").isEqualTo(deliver(type, object));
   }
 
   @ParameterizedTest
@@ -135,7 +135,7 @@ class StripeProtocolTest {
           charge.succeeded | {"id":"ch_1"}
           checkout.session.expired | {"id":"cs_1","metadata":{}}
           """)
-  void redundantAndForeignEventsAreIgnored(String type, String object) {
+  void redundantEventsAndThoseOfOtherApplicationsAreIgnored(String type, String object) {
     assertThat(deliver(type, object)).isEqualTo(new WebhookResult.Ignored());
   }
 
@@ -169,7 +169,7 @@ class StripeProtocolTest {
     "webhook-secrets, 'whsec_1,', stripe.webhook-secrets: a secret must begin with whsec_",
     "url, https://stripe.example, stripe.webhook-secrets must be set",
   })
-  void wrongSettingsAreNamed(String name, String value, String message) {
+  void anInvalidSettingIsNamedInTheError(String name, String value, String message) {
     assertThatThrownBy(() -> newProtocol(Map.of(name, value)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);

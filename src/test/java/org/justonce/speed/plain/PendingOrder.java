@@ -15,8 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * A new order of the baseline application, whose product is locked and whose rows are not yet
- * written.
+ * A new order of the benchmark baseline. Its product is locked, and its rows are not yet written.
  *
  * @param remainingStock the units of the product that remain available after this order
  */

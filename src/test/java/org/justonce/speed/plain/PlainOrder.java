@@ -5,7 +5,7 @@ import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import java.time.OffsetDateTime;
 
-/** A single-line order of the baseline application. Its JSON mirrors that of Justonce. */
+/** A single-line order of the benchmark baseline. Its JSON mirrors that of Justonce. */
 record PlainOrder(
     String id,
     String status,

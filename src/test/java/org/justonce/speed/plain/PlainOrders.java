@@ -24,7 +24,7 @@ import java.time.OffsetDateTime;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/** The baseline application's resource for placing and reading single-line orders. */
+/** The benchmark baseline's resource for placing and reading single-line orders. */
 @Path("/v1/orders")
 @Consumes(MediaType.APPLICATION_JSON)
 @Produces(MediaType.APPLICATION_JSON)
