@@ -26,8 +26,8 @@ record Verdict(Evidence evidence, boolean shouldRetry) {
 
   /**
    * Any 5xx problem code not listed here may have had an effect, including future codes, {@code
-   * busy} and {@code idempotency-unavailable}, since the operation may already have called
-   * another system.
+   * busy} and {@code idempotency-unavailable}, since the operation may already have called another
+   * system.
    */
   private static final Set<String> SERVER_ERRORS_WITHOUT_EFFECT =
       Set.of("overloaded", "service-unreachable", "login-check-failed");

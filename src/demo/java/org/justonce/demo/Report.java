@@ -26,8 +26,8 @@ final class Report {
   }
 
   /**
-   * Prints how many copies of a request took effect, and which deduplication layers (API, domain
-   * or message) stopped the others.
+   * Prints how many copies of a request took effect, and which deduplication layers (API, domain or
+   * message) stopped the others.
    *
    * @param expected the outcome of each copy, in any order, since copies may be sent concurrently
    */

@@ -43,7 +43,7 @@ public class BacklogMetrics {
     jobs.every(
         INTERVAL,
         "Count of lapsing holds",
-        () -> expiringAuthorizations = backlogs.lapsingAuthorizations().count());
+        () -> expiringAuthorizations = backlogs.expiringAuthorizations().count());
   }
 
   private static double ageSeconds(Backlog backlog) {

@@ -18,6 +18,7 @@ record DeliveryWindow(int size, int running, int runningRetries) {
   }
 
   int freeRetrySlots(boolean isDown) {
-    return Math.max(0, Math.min(freeSlots(isDown), (isDown ? SIZE_WHILE_DOWN : size) / 2 - runningRetries));
+    return Math.max(
+        0, Math.min(freeSlots(isDown), (isDown ? SIZE_WHILE_DOWN : size) / 2 - runningRetries));
   }
 }

@@ -35,7 +35,10 @@ final class ServiceClient implements AutoCloseable {
   private final CloseableHttpClient http;
 
   ServiceClient(
-      Route route, int maxBufferedBytes, ScheduledExecutorService timeoutTimer, OutboundProxy proxy) {
+      Route route,
+      int maxBufferedBytes,
+      ScheduledExecutorService timeoutTimer,
+      OutboundProxy proxy) {
     this.route = route;
     this.maxBufferedBytes = maxBufferedBytes;
     this.timeoutTimer = timeoutTimer;

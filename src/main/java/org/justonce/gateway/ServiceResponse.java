@@ -87,7 +87,8 @@ final class ServiceResponse implements AutoCloseable {
    */
   boolean arrivesWithin(Duration time) throws NoResponseException {
     long endNanos =
-        System.nanoTime() + Math.min(time.toNanos(), timeoutTask.getDelay(TimeUnit.NANOSECONDS) / 2);
+        System.nanoTime()
+            + Math.min(time.toNanos(), timeoutTask.getDelay(TimeUnit.NANOSECONDS) / 2);
     while (isBuffering()) {
       long remainingMs = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
       if (remainingMs <= 0) {

@@ -39,7 +39,8 @@ class FormerScope {
         formerResult instanceof ClaimResult.Abandoned
             || (formerResult instanceof ClaimResult.Completed completed
                 && completed.fingerprint().isSameAs(claim.fingerprint()));
-    if ((!isRunning && !hasRun) || !(claimAndRollBack(claim.id(), claim) instanceof ClaimResult.Claimed)) {
+    if ((!isRunning && !hasRun)
+        || !(claimAndRollBack(claim.id(), claim) instanceof ClaimResult.Claimed)) {
       return Optional.empty();
     }
     if (isRunning) {

@@ -47,7 +47,7 @@ public class Backlogs {
   }
 
   /** Counts uncaptured payment authorizations that expire within a day. */
-  public Backlog lapsingAuthorizations() {
+  public Backlog expiringAuthorizations() {
     return count("recorded_at", OrderList.expiringHoldsSql(database));
   }
 

@@ -215,7 +215,8 @@ public class Search {
         .flatMap(
             condition ->
                 spellings.stream()
-                    .flatMap(spelling -> read(table, from -> from + " AND " + condition, spelling)));
+                    .flatMap(
+                        spelling -> read(table, from -> from + " AND " + condition, spelling)));
   }
 
   private static boolean isUuidPrefix(String text) {

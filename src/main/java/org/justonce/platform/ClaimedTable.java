@@ -13,11 +13,12 @@ enum ClaimedTable {
   MESSAGE_FAILURE("consumer, message_id, body_hash");
 
   final String table = name().toLowerCase(Locale.ROOT);
+
   /** The names of the primary key's columns, separated by commas. */
-  final String key;
+  final String keyColumns;
 
   ClaimedTable(String key) {
-    this.key = key;
+    this.keyColumns = key;
   }
 
   /** Returns the table that the INSERT writes to; empty if it is not one of these. */
@@ -43,7 +44,8 @@ enum ClaimedTable {
                             SqlChange.of(
                                 "SELECT 1 FROM %s WHERE %s = ?"
                                     .formatted(
-                                        candidate.table, candidate.key.replace(", ", " = ? AND ")),
+                                        candidate.table,
+                                        candidate.keyColumns.replace(", ", " = ? AND ")),
                                 key)));
   }
 
@@ -51,7 +53,7 @@ enum ClaimedTable {
   private Optional<Object[]> keyValues(String insertSql, Object... values) {
     String[] partsBetweenParentheses = insertSql.replaceAll("\\s", "").split("[()]", -1);
     List<String> columns = List.of(partsBetweenParentheses[1].split(",", -1));
-    List<Integer> positions = Stream.of(key.split(", ", -1)).map(columns::indexOf).toList();
+    List<Integer> positions = Stream.of(keyColumns.split(", ", -1)).map(columns::indexOf).toList();
     return !positions.contains(-1)
             && partsBetweenParentheses.length > 3
             && partsBetweenParentheses[3].startsWith("?,".repeat(Collections.max(positions) + 1))

@@ -51,7 +51,8 @@ final class H2Dialect extends PlainDialect {
   @Override
   Claim claimByInsert(Connection connection, String insert, Duration lockTimeout, Object... values)
       throws SQLException {
-    return claimWithTimeout(lockTimeout, connection, () -> insertIfAbsent(connection, insert, values));
+    return claimWithTimeout(
+        lockTimeout, connection, () -> insertIfAbsent(connection, insert, values));
   }
 
   @Override
@@ -61,8 +62,8 @@ final class H2Dialect extends PlainDialect {
   }
 
   /** Runs a claim (a write that competes for one row) under a temporary lock timeout. */
-  private static Claim claimWithTimeout(Duration lockTimeout, Connection connection, ClaimStatement claim)
-      throws SQLException {
+  private static Claim claimWithTimeout(
+      Duration lockTimeout, Connection connection, ClaimStatement claim) throws SQLException {
     long previousTimeoutMs = queryLongs(connection, "SELECT LOCK_TIMEOUT()").get(0);
     update(connection, "SET LOCK_TIMEOUT " + lockTimeout.toMillis());
     try {

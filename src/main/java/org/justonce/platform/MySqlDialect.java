@@ -102,7 +102,8 @@ final class MySqlDialect extends PlainDialect {
   }
 
   private int insertUnderNamedLock(
-      Connection connection, boolean waitsForLocks, String insert, Object... values) throws SQLException {
+      Connection connection, boolean waitsForLocks, String insert, Object... values)
+      throws SQLException {
     Optional<SqlChange> keyQuery = ClaimedTable.selectByKeyOf(insert, values);
     if (keyQuery.isEmpty()) {
       return super.insertIfAbsent(connection, insert, values);
@@ -114,14 +115,16 @@ final class MySqlDialect extends PlainDialect {
     String lockName = Sha256.hex(connection.getCatalog() + keyQuery.get());
     if (queryLongs(
                 connection,
-                "SELECT GET_LOCK(?, %s)".formatted(waitsForLocks ? "@@innodb_lock_wait_timeout" : "0"),
+                "SELECT GET_LOCK(?, %s)"
+                    .formatted(waitsForLocks ? "@@innodb_lock_wait_timeout" : "0"),
                 lockName)
             .get(0)
         != 1) {
       throw new SQLException("Another transaction is inserting this key", LOCK_NOT_AVAILABLE);
     }
     try {
-      return exists(connection, keyQuery.get(), waitsForLocks ? " FOR UPDATE" : " FOR UPDATE NOWAIT")
+      return exists(
+              connection, keyQuery.get(), waitsForLocks ? " FOR UPDATE" : " FOR UPDATE NOWAIT")
           ? 0
           : super.insertIfAbsent(connection, insert, values);
     } finally {

@@ -176,7 +176,7 @@ class PostgresDialect extends SqlDialect {
   private String ifAbsent(String insert) {
     return insert
         + " ON CONFLICT "
-        + ClaimedTable.of(insert).map(table -> "(" + table.key + ") ").orElse("")
+        + ClaimedTable.of(insert).map(table -> "(" + table.keyColumns + ") ").orElse("")
         + "DO NOTHING";
   }
 

@@ -76,7 +76,8 @@ record ReplyAddress(String destination, boolean isTopic, Correlation correlation
   }
 
   /** Builds one message for each correlation id. The body must be a JSON object. */
-  List<OutgoingMessage> messages(String deduplicationId, int status, String body, TraceContext trace) {
+  List<OutgoingMessage> messages(
+      String deduplicationId, int status, String body, TraceContext trace) {
     Map<String, Object> properties = new HashMap<>();
     properties.put("status", status);
     if (correlation.messageId() != null) {

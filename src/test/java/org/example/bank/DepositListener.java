@@ -36,7 +36,7 @@ public class DepositListener implements MessageListener {
   @Override
   public void onMessage(Message message) {
     receiver.receive("deposits", message, delivery -> deposit(delivery.body()));
-    deposits.noteAcknowledgement();
+    deposits.signalMessageProcessed();
   }
 
   private void deposit(String customer) {

@@ -28,7 +28,7 @@ public class DepositResource {
     return acknowledged.tryAcquire(1, TimeUnit.MINUTES) ? "acknowledged" : "not acknowledged";
   }
 
-  public void noteAcknowledgement() {
+  public void signalMessageProcessed() {
     acknowledged.release();
   }
 }

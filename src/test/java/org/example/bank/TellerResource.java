@@ -60,7 +60,7 @@ public class TellerResource {
   }
 
   @GET
-  public String archive() {
+  public String deploymentName() {
     return DEPLOYMENT_NAME;
   }
 }

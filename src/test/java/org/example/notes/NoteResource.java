@@ -41,7 +41,7 @@ public class NoteResource {
   @POST
   @Path("unprotected")
   @Transactional
-  public Response writeUnprotected(Draft draft) {
+  public Response writeWithoutIdempotency(Draft draft) {
     return insertThenFailIfRequested(draft);
   }
 

@@ -51,7 +51,11 @@ public class ShopResource {
   @POST
   @Path("microprofile/{sku}")
   public String byMicroProfile(@PathParam("sku") String sku, @QueryParam("key") String key) {
-    return describeOutcome(() -> key == null ? orders.place(orderForOneUnit(sku)) : orders.place(key, orderForOneUnit(sku)));
+    return describeOutcome(
+        () ->
+            key == null
+                ? orders.place(orderForOneUnit(sku))
+                : orders.place(key, orderForOneUnit(sku)));
   }
 
   @POST
@@ -90,7 +94,7 @@ public class ShopResource {
   /** Places the order through {@link PatientFilter}, which retries for up to two minutes. */
   @POST
   @Path("patient/{sku}")
-  public String patiently(@PathParam("sku") String sku, @QueryParam("port") int port) {
+  public String withLongDeadline(@PathParam("sku") String sku, @QueryParam("port") int port) {
     try (BareOrders ordersClient =
         RestClientBuilder.newBuilder()
             .baseUri(URI.create("http://127.0.0.1:" + port))
@@ -110,7 +114,7 @@ public class ShopResource {
   /** Returns the status of a DELETE, its replay header and whether it has a body. */
   @POST
   @Path("raw")
-  public String raw() {
+  public String describeDeleteResponse() {
     try (Client client = ClientBuilder.newClient().register(JustonceFilter.class);
         Response response = client.target(serverUrl).request().delete()) {
       return response.getStatus()
@@ -130,7 +134,7 @@ public class ShopResource {
   /** The readiness probe of the tests, which wait for a 401. */
   @GET
   @Path("guarded")
-  public Response guarded() {
+  public Response readinessProbe() {
     return Response.status(Response.Status.UNAUTHORIZED).build();
   }
 

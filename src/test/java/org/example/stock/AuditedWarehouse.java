@@ -22,7 +22,7 @@ public class AuditedWarehouse {
     @Inject private Finder itemStore;
 
     @AroundInvoke
-    Object note(InvocationContext call) throws Exception {
+    Object writeAuditRow(InvocationContext call) throws Exception {
       Object result = call.proceed();
       itemStore.persist(
           new Item((String) call.getParameters()[0], "journal " + call.getParameters()[1]));

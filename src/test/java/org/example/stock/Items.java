@@ -26,13 +26,13 @@ public class Items {
     return item;
   }
 
-  public Item addAndAnnounce(String shelf, String name) {
+  public Item addAndFireEvent(String shelf, String name) {
     Item item = add(shelf, name);
     addedEvent.fire(new Journal.Added(shelf, name, item));
     return item;
   }
 
-  public void addAndComplain(String shelf, String name) throws ComplaintException {
+  public void addAndThrowChecked(String shelf, String name) throws ComplaintException {
     add(shelf, name);
     throw new ComplaintException();
   }

@@ -24,11 +24,11 @@ public class Journal {
   @Inject private Items items;
 
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void note(@Observes(during = TransactionPhase.AFTER_SUCCESS) Added added) {
+  public void writeRow(@Observes(during = TransactionPhase.AFTER_SUCCESS) Added added) {
     entityManager.persist(new Item(added.shelf(), "journal " + added.name()));
   }
 
-  public void note(@Observes(during = TransactionPhase.AFTER_SUCCESS) Seen seen) {
+  public void writeRow(@Observes(during = TransactionPhase.AFTER_SUCCESS) Seen seen) {
     items.add(seen.shelf(), "journal " + seen.name());
   }
 }

@@ -36,7 +36,7 @@ public class Mishaps {
   @Inject private Items items;
   @Inject private Database database;
 
-  public void suffer(Mishap fault) {
+  public void injectFault(Mishap fault) {
     try {
       switch (fault) {
         case NONE -> {}

@@ -202,7 +202,8 @@ class OutcomeTest {
     "no-stock, REFUSED, REFUSED",
     "created, DONE, DONE"
   })
-  void aCallersKeyCountsAsPossiblySentBeforeExceptWithSendFirst(String response, Kind ifSentBefore, Kind ifNewKey) {
+  void aCallersKeyCountsAsPossiblySentBeforeExceptWithSendFirst(
+      String response, Kind ifSentBefore, Kind ifNewKey) {
     fixture.server.setScript(script(response));
     JustonceClient client = fixture.client().build();
     assertThat(client.send(fixture.post().build(), "mine").kind()).isEqualTo(ifSentBefore);

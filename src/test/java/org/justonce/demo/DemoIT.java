@@ -55,7 +55,8 @@ class DemoIT {
           @Override
           public PrintStream printf(String format, Object... values) {
             if (List.of(values).contains("order by JMS, resent")) {
-              assertThat(deployment.globex().order(Product.KETTLE.sku, 1).send().status()).isEqualTo(201);
+              assertThat(deployment.globex().order(Product.KETTLE.sku, 1).send().status())
+                  .isEqualTo(201);
             }
             return super.printf(format, values);
           }

@@ -37,7 +37,8 @@ class EndpointClientTest {
   private static final Duration LONG_TIMEOUT = Duration.ofSeconds(50);
   private static final String BODY = "{\"reference\":\"Bär 李\"}";
 
-  private final ScheduledExecutorService timeoutTimer = Executors.newSingleThreadScheduledExecutor();
+  private final ScheduledExecutorService timeoutTimer =
+      Executors.newSingleThreadScheduledExecutor();
   private final Receiver receiver = new Receiver();
   private final Secrets secrets = Secrets.generate();
   private final Queue<String> dnsResults = new ConcurrentLinkedQueue<>();

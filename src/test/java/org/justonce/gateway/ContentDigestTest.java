@@ -35,8 +35,8 @@ class ContentDigestTest {
           false | ["\u00e4"]                            | ["\u00f6"]
           false | {"a":                                 | {"b":
           """)
-  void aJsonDigestIgnoresOnlyFieldOrderWhitespaceAndEscapes(boolean isSame, String one, String other)
-      throws IOException {
+  void aJsonDigestIgnoresOnlyFieldOrderWhitespaceAndEscapes(
+      boolean isSame, String one, String other) throws IOException {
     assertThat(
             Arrays.equals(
                 digest("application/json", one),

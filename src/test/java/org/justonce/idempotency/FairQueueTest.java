@@ -39,7 +39,8 @@ class FairQueueTest {
   }
 
   private void startGrantedRequests() {
-    List<Permit> grantedOrRejected = waiting.stream().filter(permit -> !permit.isWaiting()).toList();
+    List<Permit> grantedOrRejected =
+        waiting.stream().filter(permit -> !permit.isWaiting()).toList();
     waiting.removeAll(grantedOrRejected);
     grantedOrRejected.stream().filter(permit -> permit.await(Duration.ZERO)).forEach(running::add);
     assertThat(running).hasSizeLessThanOrEqualTo(PERMITS);

@@ -65,11 +65,11 @@ public class ServerExtension implements LoadableExtension {
       String prefix = "justonce-arquillian-" + kind + "-";
       String name = prefix + ProcessHandle.current().pid();
       int httpPort = freePort();
-      container.overrideProperty("wlpHome", BuildOutput.liberty().toString());
+      container.overrideProperty("wlpHome", BuildOutput.libertyHome().toString());
       container.overrideProperty("serverName", name);
       container.overrideProperty("httpPort", String.valueOf(httpPort));
 
-      Path servers = BuildOutput.liberty().resolve("usr/servers");
+      Path servers = BuildOutput.libertyHome().resolve("usr/servers");
       deleteServersOfEarlierRuns(servers, prefix);
       Path server = servers.resolve(name);
       copy(servers.resolve("justonce-test"), server);

@@ -213,7 +213,8 @@ class RefundServiceTest {
 
   @ParameterizedTest
   @CsvSource({"REFUNDED, DONE, 30", "REFUND_FAILED, FAILED, 0"})
-  void onlyAWebhookWithTheMatchingAmountEndsAPendingRefund(Change change, String status, int refundedMinor) {
+  void onlyAWebhookWithTheMatchingAmountEndsAPendingRefund(
+      Change change, String status, int refundedMinor) {
     RefundRequest refund = pendingRefund(30);
     shop.refundOutcomes.recordResponse(refund, "re" + orderId, RefundStatus.PENDING, null);
 

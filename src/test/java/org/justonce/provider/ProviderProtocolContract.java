@@ -185,7 +185,8 @@ public abstract class ProviderProtocolContract {
       assertThat(provider.page(ORDER, checkoutPageId)).isInstanceOf(ProviderOutcome.NotDone.class);
       return;
     }
-    assertThat(resultOf(provider.page(ORDER, checkoutPageId))).isEqualTo(ProviderLookups.PaymentLookup.OPEN);
+    assertThat(resultOf(provider.page(ORDER, checkoutPageId)))
+        .isEqualTo(ProviderLookups.PaymentLookup.OPEN);
     String paymentRef = pay(checkoutPageId);
 
     ProviderLookups.PaymentLookup paid = resultOf(provider.page(ORDER, checkoutPageId));

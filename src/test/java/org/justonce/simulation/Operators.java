@@ -308,7 +308,7 @@ final class Operators {
         .ifPresent(
             order -> {
               state.log("an operator asks the provider about " + order);
-              state.shop.inquiries.reconcileOrder(order);
+              state.shop.onDemandLookups.reconcileOrder(order);
             });
   }
 }

@@ -87,13 +87,13 @@ final class Simulation {
       return TestedApprovalServices.of(
           shop.services,
           shop.providers,
-          shop.inquiries,
+          shop.onDemandLookups,
           FourEyesInvariant.THRESHOLD / 100 + " EUR",
           dailyLimit);
     }
   }
 
-  final SimulationState world;
+  final SimulationState state;
   private final long seed;
   private final ProviderCallInterceptor providerCalls;
   private final Webhooks webhooks;
@@ -115,21 +115,21 @@ final class Simulation {
     List<String> providers = PROVIDER_SETS.get(Math.floorMod(seed, PROVIDER_SETS.size()));
     SeededEnvironment.reset(seed);
     shop.reset(providers);
-    world = new SimulationState(shop, providers, new SplittableRandom(seed));
-    providerCalls = new ProviderCallInterceptor(world);
-    webhooks = new Webhooks(world);
-    shoppers = new Shoppers(world, (link, ref) -> remainingWaits.put(ref, allowedWaits(ref)));
-    thirdParties = new ThirdPartyActions(world);
+    state = new SimulationState(shop, providers, new SplittableRandom(seed));
+    providerCalls = new ProviderCallInterceptor(state);
+    webhooks = new Webhooks(state);
+    shoppers = new Shoppers(state, (link, ref) -> remainingWaits.put(ref, allowedWaits(ref)));
+    thirdParties = new ThirdPartyActions(state);
     operators =
-        world.chanceOneIn(4)
+        state.chanceOneIn(4)
             ? new Operators(
-                world, gates.withDailyLimit(), new FourEyesInvariant(world, DAILY_LIMIT))
+                state, gates.withDailyLimit(), new FourEyesInvariant(state, DAILY_LIMIT))
             : new Operators(
-                world, gates.withoutDailyLimit(), new FourEyesInvariant(world, Long.MAX_VALUE));
-    unpaidOrders = new UnpaidOrderActions(world, operators);
-    holds = new HoldActions(world);
-    bookkeeping = new BookkeepingInvariants(world);
-    subscriber = new Subscriber(world);
+                state, gates.withoutDailyLimit(), new FourEyesInvariant(state, Long.MAX_VALUE));
+    unpaidOrders = new UnpaidOrderActions(state, operators);
+    holds = new HoldActions(state);
+    bookkeeping = new BookkeepingInvariants(state);
+    subscriber = new Subscriber(state);
   }
 
   /** A Stripe payment gets two waits, because one poll may not read all of Stripe's events. */
@@ -144,12 +144,12 @@ final class Simulation {
   /** Runs the given steps, and then lets all pending work finish without faults. */
   void run(List<Integer> steps) {
     for (int step : steps) {
-      world.random = new SplittableRandom(seed * STEPS + step).split();
+      state.random = new SplittableRandom(seed * STEPS + step).split();
       try {
         if (step % 10 == 0 && step / 10 < ORDERS_PER_RUN) {
           shoppers.placeOrder();
         } else {
-          world.pick(ACTIONS).accept(this);
+          state.pick(ACTIONS).accept(this);
         }
       } catch (ProviderCallInterceptor.Crash e) {
         // The crashed node's claims remain until they expire.
@@ -159,17 +159,17 @@ final class Simulation {
       subscriber.consumeEvents();
     }
     providerCalls.suspendFaults(true);
-    world.log("everything comes to rest");
+    state.log("everything comes to rest");
     for (int i = 0; i < 3; i++) {
-      world.shop.advanceTime(1, Duration.ofMinutes(17));
-      world.shop.genericAccounts.values().forEach(GenericAccount::completePendingCaptures);
+      state.shop.advanceTime(1, Duration.ofMinutes(17));
+      state.shop.genericAccounts.values().forEach(GenericAccount::completePendingCaptures);
       holds.cancelStuckHoldsAsStaff();
       webhooks.resendGenericEvents();
     }
-    world.shop.advanceTime(1, Duration.ofMinutes(17));
-    webhooks.deliverTheRest();
+    state.shop.advanceTime(1, Duration.ofMinutes(17));
+    webhooks.deliverAllInTransit();
     webhooks.resendGenericEvents();
-    world.shop.advanceTime(2, Duration.ofSeconds(5));
+    state.shop.advanceTime(2, Duration.ofSeconds(5));
     webhooks.resendGenericEvents();
     bookkeeping.checkAtTheEnd();
     holds.checkAtTheEnd();
@@ -185,17 +185,17 @@ final class Simulation {
   }
 
   private void waitAWhile() {
-    int seconds = world.pick(WAITS_SECONDS);
-    boolean isFaultFree = world.chanceOneIn(2);
-    world.log(seconds + (isFaultFree ? " calm" : "") + " seconds pass");
+    int seconds = state.pick(WAITS_SECONDS);
+    boolean isFaultFree = state.chanceOneIn(2);
+    state.log(seconds + (isFaultFree ? " calm" : "") + " seconds pass");
     if (!isFaultFree || seconds < LONG_WAIT_SECONDS) {
       remainingWaits.replaceAll((ref, waits) -> allowedWaits(ref));
-      world.shop.advanceTime(1, Duration.ofSeconds(seconds));
+      state.shop.advanceTime(1, Duration.ofSeconds(seconds));
       return;
     }
     List<String> unsentRefunds = new ArrayList<>(refundsToSend());
     providerCalls.suspendFaults(true);
-    world.shop.advanceTime(1, Duration.ofSeconds(seconds));
+    state.shop.advanceTime(1, Duration.ofSeconds(seconds));
     providerCalls.suspendFaults(false);
     remainingWaits.replaceAll((ref, waits) -> waits - 1);
     unsentRefunds.retainAll(refundsToSend());
@@ -204,20 +204,20 @@ final class Simulation {
 
   /** Excludes Stripe, which replays a failure for as long as it remembers the key. */
   private List<String> refundsToSend() {
-    return world.queryStrings(
+    return state.queryStrings(
         "SELECT id FROM refund WHERE due_at IS NOT NULL AND provider NOT IN ('dead', 'stripe', 'stripe-b')");
   }
 
   /** After a restore, providers resend their webhooks and the shop repeats its refund requests. */
   private void backUpOrRestore() {
     if (factsAtBackup == null) {
-      world.log("the database is dumped");
-      world.shop.backUpDatabase();
-      factsAtBackup = world.knownFacts.copy();
-    } else if (world.chanceOneIn(3)) {
-      world.log("the database is restored");
-      world.shop.restoreDatabase();
-      world.knownFacts = factsAtBackup;
+      state.log("the database is dumped");
+      state.shop.backUpDatabase();
+      factsAtBackup = state.knownFacts.copy();
+    } else if (state.chanceOneIn(3)) {
+      state.log("the database is restored");
+      state.shop.restoreDatabase();
+      state.knownFacts = factsAtBackup;
       factsAtBackup = null;
       remainingWaits.clear();
       webhooks.resendGenericEvents();

@@ -91,7 +91,7 @@ class SimulationTest {
   private List<String> traceOf(long seed) {
     Simulation simulation = new Simulation(shop, approvalServices, seed);
     simulation.run(Simulation.allSteps());
-    List<String> trace = new ArrayList<>(simulation.world.history);
+    List<String> trace = new ArrayList<>(simulation.state.history);
     TABLES.forEach(
         table -> trace.addAll(shop.services.queryStrings("SELECT t::text FROM " + table + " t")));
     return trace;
@@ -112,7 +112,7 @@ class SimulationTest {
       simulation.run(steps);
       return Optional.empty();
     } catch (AssertionError | RuntimeException e) {
-      SimulationState state = simulation.world;
+      SimulationState state = simulation.state;
       return Optional.of(
           new Failure(
               e, state.shortenOrderIds(String.join("\n", state.history) + "\n" + e.getMessage())));

@@ -35,7 +35,7 @@ final class Webhooks {
     }
   }
 
-  void deliverTheRest() {
+  void deliverAllInTransit() {
     inTransit.forEach(Runnable::run);
     inTransit.clear();
   }

@@ -57,8 +57,7 @@ class BaselineSpeed {
               .map(
                   war ->
                       new BenchmarkTarget(
-                          testbed.startEarlier(testbed.createDatabase("earlier"), war),
-                          settings));
+                          testbed.startEarlier(testbed.createDatabase("earlier"), war), settings));
       earlierBuild.ifPresent(earlier -> addEarlierBuild(scenarios, earlier, justonce));
       Rounds results = Rounds.of(settings.rounds(), scenarios);
       baseline.verifyStoredOrders();

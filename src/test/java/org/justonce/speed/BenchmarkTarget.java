@@ -48,7 +48,8 @@ final class BenchmarkTarget {
     Slice measurement = paymentMessages.consume("paid-", settings.messages());
     shop.awaitEvents();
     long outboxDrainMs =
-        system.rows()
+        system
+            .rows()
             .count(
                 """
                   SELECT CEIL(1000 * EXTRACT(EPOCH FROM

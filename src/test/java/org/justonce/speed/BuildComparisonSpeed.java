@@ -87,7 +87,8 @@ class BuildComparisonSpeed {
                     "SELECT relname || ' ' || pg_total_relation_size(relid) / (SELECT COUNT(*) FROM customer_order) FROM pg_stat_user_tables ORDER BY pg_total_relation_size(relid) DESC LIMIT 5"));
         systems.get(1).server().stop();
         System.out.printf(
-            "%n== floods ==%n%s", new NoisyNeighbourBenchmark(systems.get(0)).runAndReport(settings));
+            "%n== floods ==%n%s",
+            new NoisyNeighbourBenchmark(systems.get(0)).runAndReport(settings));
         measureProductReads(builds.get(0), database.rows());
         systems.get(0).server().stop();
         measureAndPrint(

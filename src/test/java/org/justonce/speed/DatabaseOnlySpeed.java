@@ -44,7 +44,8 @@ class DatabaseOnlySpeed {
           (name, variant) ->
               pgbenchRuns.put(
                   name,
-                  new PgBench(Shop.open(system), database, Kind.FIRST, settings.clients(), variant)));
+                  new PgBench(
+                      Shop.open(system), database, Kind.FIRST, settings.clients(), variant)));
       system.server().stop();
 
       Map<String, Supplier<Slice>> scenarios = new LinkedHashMap<>();

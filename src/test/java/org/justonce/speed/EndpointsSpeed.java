@@ -50,7 +50,8 @@ class EndpointsSpeed {
       List<String> urls =
           List.of(unresponsive.url(), broken.url(), "http://127.0.0.1:" + Ports.free());
       for (int i = 0; i < DEAD_ENDPOINTS; i++) {
-        addEndpoint(tables, "dead-" + i, urls.get(i % urls.size()), PENDING_EVENTS / DEAD_ENDPOINTS);
+        addEndpoint(
+            tables, "dead-" + i, urls.get(i % urls.size()), PENDING_EVENTS / DEAD_ENDPOINTS);
       }
       addEndpoint(tables, "good", healthy.url(), 0);
       tables.run(

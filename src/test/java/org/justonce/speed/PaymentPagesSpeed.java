@@ -66,7 +66,8 @@ class PaymentPagesSpeed {
                   "PT15S",
                   prefix + ".webhook-secrets",
                   ServerSetup.WEBHOOK_SECRET));
-      system.rows()
+      system
+          .rows()
           .run(
               "INSERT INTO product (sku, currency, price_minor, available) SELECT 'page-' || n, 'EUR', 100, 1000000 FROM generate_series(0, 99) n");
       System.out.printf(
@@ -124,7 +125,8 @@ class PaymentPagesSpeed {
   }
 
   private static long oldestWaitMs(Site system) {
-    return system.rows()
+    return system
+        .rows()
         .count(
             "SELECT GREATEST(0, CAST(1000 * EXTRACT(EPOCH FROM now() - MIN(due_at)) AS BIGINT)) FROM work_item");
   }

@@ -101,8 +101,7 @@ class ApprovalGate {
     Approval added =
         approvals.add(
             request,
-            new Approval.Stake(
-                risk.orderId(), risk.tenant(), risk.atRiskMinor(), risk.currency()),
+            new Approval.Stake(risk.orderId(), risk.tenant(), risk.atRiskMinor(), risk.currency()),
             caller);
     auditApproval(added, AuditAction.APPROVAL_REQUESTED, request.reason(), Outcome.WAITING);
     return added;

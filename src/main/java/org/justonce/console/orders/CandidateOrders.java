@@ -70,6 +70,9 @@ public class CandidateOrders {
   private static Candidate candidate(OrderList.Row order, boolean isNamed, long amount) {
     long dueMinor = order.amountMinor() - order.paidMinor();
     return new Candidate(
-        order, isNamed, dueMinor, order.partialPayments() && amount < dueMinor ? 0 : amount - dueMinor);
+        order,
+        isNamed,
+        dueMinor,
+        order.partialPayments() && amount < dueMinor ? 0 : amount - dueMinor);
   }
 }

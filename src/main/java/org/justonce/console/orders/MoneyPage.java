@@ -87,7 +87,8 @@ public class MoneyPage {
     return PageUrls.of("money", "from", period.from())
         + "&"
         + PageUrls.parameter("to", period.to())
-        + period.tenant()
+        + period
+            .tenant()
             .singleTenant()
             .map(name -> "&" + PageUrls.parameter("tenant", name))
             .orElse("");
@@ -113,7 +114,9 @@ public class MoneyPage {
 
   /** Whether the orders of these days agree with their payments, refunds and disputes. */
   public boolean isBalanced() {
-    return comparisons.stream().map(ReconciliationCheck::difference).allMatch(BigInteger.ZERO::equals);
+    return comparisons.stream()
+        .map(ReconciliationCheck::difference)
+        .allMatch(BigInteger.ZERO::equals);
   }
 
   /** Returns the selected tenant, or null for all tenants. */

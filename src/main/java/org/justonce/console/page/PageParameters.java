@@ -90,8 +90,8 @@ public final class PageParameters {
   }
 
   /**
-   * Reads the days {@code from} and {@code to}, or else the last {@code hours}. The REST API's
-   * two timestamp parameters narrow the range further.
+   * Reads the days {@code from} and {@code to}, or else the last {@code hours}. The REST API's two
+   * timestamp parameters narrow the range further.
    *
    * @param prefix "created" selects the parameters {@code createdAfter} and {@code createdBefore}
    */

@@ -53,7 +53,8 @@ public class CheckoutSessionStore {
   CheckoutSessionStore() {}
 
   @Inject
-  public CheckoutSessionStore(PaymentRequestStore attemptStore, OrderService orders, Database database) {
+  public CheckoutSessionStore(
+      PaymentRequestStore attemptStore, OrderService orders, Database database) {
     this.attemptStore = attemptStore;
     this.orders = orders;
     this.database = database;
@@ -71,7 +72,7 @@ public class CheckoutSessionStore {
 
   /** All pages of an order, polled or not. Transaction: a new one. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public List<PaymentPage> ofOrder(String orderId) {
+  public List<PaymentPage> pagesOfOrder(String orderId) {
     return read("a.order_id = ?", orderId);
   }
 
@@ -212,7 +213,8 @@ public class CheckoutSessionStore {
     return checkoutAttempt.isPresent();
   }
 
-  private Optional<PaymentAttempt> lockOrderAndFindAttempt(String orderId, String provider, String paymentId) {
+  private Optional<PaymentAttempt> lockOrderAndFindAttempt(
+      String orderId, String provider, String paymentId) {
     orders.lockDue(TenantScope.ALL, orderId);
     return attemptStore.attemptOf(orderId, provider, paymentId);
   }

@@ -163,7 +163,8 @@ public class PaymentDeliveries {
   }
 
   private boolean isOfOtherApplication(String provider, Delivery delivery, Door channel) {
-    return channel == Door.CALLBACK && sharedAccounts.lacksOurInstallationId(provider, delivery.body());
+    return channel == Door.CALLBACK
+        && sharedAccounts.lacksOurInstallationId(provider, delivery.body());
   }
 
   private static Arrival arrival(Delivery delivery, Door channel) {
@@ -175,7 +176,9 @@ public class PaymentDeliveries {
     Arrival arrival = arrival(delivery, channel);
     if (event instanceof PaymentEvent.Settled settled) {
       authorizationEvents.linkCapture(
-          event, delivery.body(), () -> sharedAccounts.hasOurInstallationId(provider, delivery.body()));
+          event,
+          delivery.body(),
+          () -> sharedAccounts.hasOurInstallationId(provider, delivery.body()));
       return settle(settled.fact(), isOfOtherApplication(provider, delivery, channel), arrival);
     }
     if (event instanceof PaymentEvent.OfHold hold) {
@@ -274,7 +277,8 @@ public class PaymentDeliveries {
           case RECORDED -> null;
           case DUPLICATE_REFUND -> Reason.REFUND_DOUBLED;
           // The release of a hold may be reported as a refund before the hold's end is reported.
-          case UNMATCHED -> authorizationEvents.hasActiveHold(fact.payment()) ? null : Reason.UNKNOWN_SUBJECT;
+          case UNMATCHED ->
+              authorizationEvents.hasActiveHold(fact.payment()) ? null : Reason.UNKNOWN_SUBJECT;
           case AMOUNT_MISMATCH -> Reason.OTHER_AMOUNT;
         };
     if (anomaly == null) {

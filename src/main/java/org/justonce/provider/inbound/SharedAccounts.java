@@ -107,7 +107,8 @@ public class SharedAccounts {
             .or(
                 () ->
                     candidates.stream()
-                        .filter(name -> authorizations.findOrderId(fact.payment().at(name)).isPresent())
+                        .filter(
+                            name -> authorizations.findOrderId(fact.payment().at(name)).isPresent())
                         .findFirst())
             .or(
                 () ->

@@ -86,7 +86,8 @@ class DueWork {
     Duration lookupInterval =
         pollsEvents ? FALLBACK_LOOKUP_INTERVAL : lookUpAllNow ? Duration.ZERO : interval;
     Duration idleDelay =
-        Collections.min(List.of(interval.multipliedBy(IDLE_INTERVALS - 1), FALLBACK_LOOKUP_INTERVAL));
+        Collections.min(
+            List.of(interval.multipliedBy(IDLE_INTERVALS - 1), FALLBACK_LOOKUP_INTERVAL));
     String toLookUp =
         TO_LOOK_UP.formatted(
             database.nowPlus(lookupInterval.negated()),

@@ -195,7 +195,9 @@ class HoldProcessor {
     } else if (!hasState(PaymentState.PAID, recheck) && !hasState(PaymentState.ENDED, recheck)) {
       return response.resultIfDone().isEmpty()
           ? response
-          : recheck.resultIfDone().isEmpty() ? recheck : unknownOutcome("has not released the hold");
+          : recheck.resultIfDone().isEmpty()
+              ? recheck
+              : unknownOutcome("has not released the hold");
     }
     return scheduleLookup(hold, provider.pollInterval());
   }

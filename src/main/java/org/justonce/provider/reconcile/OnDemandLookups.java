@@ -65,12 +65,13 @@ public class OnDemandLookups {
    */
   public Set<String> reconcileOrder(String orderId) {
     Set<String> errors = new TreeSet<>();
-    for (CheckoutSessionStore.PaymentPage page : checkouts.ofOrder(orderId)) {
+    for (CheckoutSessionStore.PaymentPage page : checkouts.pagesOfOrder(orderId)) {
       lookUp(page.provider(), provider -> paymentReconciler.reconcilePage(provider, page))
           .ifPresent(errors::add);
     }
     for (PaymentProvider candidate : providers.all()) {
-      lookUp(candidate.name(), provider -> holdProcessor.lookUp(provider, orderId)).ifPresent(errors::add);
+      lookUp(candidate.name(), provider -> holdProcessor.lookUp(provider, orderId))
+          .ifPresent(errors::add);
     }
     for (PaymentView payment :
         payments.ofOrder(orderId, MAX_PAYMENTS).stream()

@@ -53,7 +53,8 @@ class PaymentReconciler {
   ProviderOutcome<?> reconcilePages(
       PaymentProvider provider, String orderId, Duration failingFor, boolean isIsolatedFailure) {
     ProviderOutcome<?> result = ProviderOutcome.success();
-    for (CheckoutSessionStore.PaymentPage page : checkoutStore.polledPages(orderId, provider.name())) {
+    for (CheckoutSessionStore.PaymentPage page :
+        checkoutStore.polledPages(orderId, provider.name())) {
       ProviderOutcome<?> outcome = reconcilePage(provider, page);
       if (outcome.resultIfDone().isPresent()) {
         continue;

@@ -57,7 +57,10 @@ public class ReconciliationJobs {
     Lane manualLane = lane(DueWork.MANUAL_LANE);
     jobs.every(
         INTERVAL, "Refunds for operators", manualLane::run, wakeUps.get(DueWork.MANUAL_LANE));
-    jobs.every(INTERVAL, "Notes of the last webhooks", () -> allProviders.forEach(this::recordLastWebhook));
+    jobs.every(
+        INTERVAL,
+        "Notes of the last webhooks",
+        () -> allProviders.forEach(this::recordLastWebhook));
   }
 
   private void scheduleLane(JobSchedule jobs, PaymentProvider provider) {

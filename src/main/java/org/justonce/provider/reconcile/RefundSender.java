@@ -58,7 +58,9 @@ class RefundSender {
       return refundsAtProvider;
     }
     if (refund.isToBeSent()) {
-      return recordIfListed(refund, refundsAtProvider) ? refundsAtProvider : send(provider, refund, refundsAtProvider);
+      return recordIfListed(refund, refundsAtProvider)
+          ? refundsAtProvider
+          : send(provider, refund, refundsAtProvider);
     }
     refundsAtProvider.resultIfDone().ifPresent(all -> refundOutcomes.markChecked(refundId));
     // If the provider supports no lookups, there is nothing to retry.
@@ -111,7 +113,9 @@ class RefundSender {
   private boolean recordIfListed(
       RefundRequest refund, ProviderOutcome<List<PaymentReversalFact>> refundsAtProvider) {
     Optional<PaymentReversalFact> match =
-        refundsAtProvider.resultIfDone().orElse(List.of()).stream().filter(refund::isReportedBy).findFirst();
+        refundsAtProvider.resultIfDone().orElse(List.of()).stream()
+            .filter(refund::isReportedBy)
+            .findFirst();
     match.ifPresent(
         result -> {
           if (result.payment().amountMinor() == refund.amountMinor()) {

@@ -44,7 +44,8 @@ final class StripeAccounts {
       ProviderHttp http, ProviderSettings provider, Supplier<Optional<String>> lastSessionId) {
     this.provider = provider;
     this.lastSessionId = lastSessionId;
-    accountForNewPayments = provider.account().isEmpty() ? Optional.of(OpenOn.PLATFORM) : provider.openOn();
+    accountForNewPayments =
+        provider.account().isEmpty() ? Optional.of(OpenOn.PLATFORM) : provider.openOn();
     searchOrder().forEach(account -> clients.put(account, client(http, () -> List.of(account))));
     existingPaymentsClient = client(http, this::searchOrder);
     if (accountForNewPayments.isEmpty()) {
@@ -86,7 +87,8 @@ final class StripeAccounts {
    * @throws IOException when the lookup of the last payment fails; the next call retries it
    */
   StripeClient clientForNewPayments() throws IOException, TimeoutException, InterruptedException {
-    Optional<String> last = accountForNewPayments.isEmpty() ? lastSessionId.get() : Optional.empty();
+    Optional<String> last =
+        accountForNewPayments.isEmpty() ? lastSessionId.get() : Optional.empty();
     if (last.isPresent()) {
       OpenOn found = accountOf(StripeLookups.SESSIONS + ProviderHttp.urlEncode(last.get()));
       accountForNewPayments = Optional.of(found);

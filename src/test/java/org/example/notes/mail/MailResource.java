@@ -31,7 +31,7 @@ public class MailResource {
   @Inject private OutboxEvents events;
 
   @POST
-  public String take(@PathParam("id") String id, String body) {
+  public String processOnce(@PathParam("id") String id, String body) {
     return inbox.once(new Delivery("mail", id, body), () -> appendEvent(id)).orElse("duplicate");
   }
 
@@ -42,13 +42,13 @@ public class MailResource {
 
   @POST
   @Path("failures")
-  public void fail(@PathParam("id") String id, String reason) {
+  public void recordFailure(@PathParam("id") String id, String reason) {
     failures.note(new Delivery("mail", id, "a letter"), 1, reason);
   }
 
   /** Counts the message's inbox entries ("taken"), failures and outbox events ("told"). */
   @GET
-  public String story(@PathParam("id") String id) {
+  public String describeCounts(@PathParam("id") String id) {
     MessageFilter byMessageId = new MessageFilter("mail", id, null, null);
     return "%d taken, %d failed, %d told"
         .formatted(

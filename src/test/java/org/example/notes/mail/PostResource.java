@@ -75,7 +75,7 @@ public class PostResource {
 
   @GET
   @Path("{text}")
-  public String waiting(@PathParam("text") String text) throws JMSException {
+  public String countQueuedMessages(@PathParam("text") String text) throws JMSException {
     try (JMSContext jms = connect()) {
       Enumeration<?> messages =
           jms.createBrowser(jms.createQueue(QUEUE), "note = '" + text + "'").getEnumeration();
@@ -89,7 +89,7 @@ public class PostResource {
    */
   @POST
   @Path("take")
-  public void take(String text) {
+  public void receive(String text) {
     Message message;
     try (JMSContext jms = connect()) {
       message = jms.createConsumer(jms.createQueue(QUEUE), "note = '" + text + "'").receive(10_000);

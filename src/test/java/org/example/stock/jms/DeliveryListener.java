@@ -22,6 +22,6 @@ public class DeliveryListener implements MessageListener {
 
   @Override
   public void onMessage(Message message) {
-    mail.take(message);
+    mail.process(message);
   }
 }

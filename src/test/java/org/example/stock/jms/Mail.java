@@ -44,7 +44,7 @@ public class Mail {
   @Inject private Outbox outbox;
 
   /** Adds one item for each distinct message, and appends an outbox event for the item. */
-  public void take(Message message) {
+  public void process(Message message) {
     Consumer<Message> handler = nextMessageHandler.getAndSet(null);
     if (handler != null) {
       handler.accept(message);

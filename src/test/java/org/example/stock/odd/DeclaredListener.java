@@ -13,6 +13,6 @@ public class DeclaredListener implements MessageListener {
 
   @Override
   public void onMessage(Message message) {
-    CDI.current().select(Mail.class).get().take(message);
+    CDI.current().select(Mail.class).get().process(message);
   }
 }

@@ -9,7 +9,8 @@ import org.example.stock.Journal;
 @ApplicationScoped
 public class Stamp {
 
-  void stamp(@Observes(during = TransactionPhase.BEFORE_COMPLETION) Journal.Added added) {
+  void changeItemBeforeCommit(
+      @Observes(during = TransactionPhase.BEFORE_COMPLETION) Journal.Added added) {
     added.item().setSecret("stamped");
   }
 }

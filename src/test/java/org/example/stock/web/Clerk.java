@@ -34,18 +34,18 @@ public class Clerk {
    *
    * @param firstItemId the id of the item named "first"
    */
-  public Response follow(String scriptText, String shelf, long firstItemId)
+  public Response runScript(String scriptText, String shelf, long firstItemId)
       throws ComplaintException {
-    return follow(scriptText, shelf, firstItemId, () -> {});
+    return runScript(scriptText, shelf, firstItemId, () -> {});
   }
 
   /** Runs the script in the caller's transaction, where a new item has no id until a flush. */
-  public Response followInATransaction(String scriptText, String shelf, long firstItemId)
+  public Response runScriptInTransaction(String scriptText, String shelf, long firstItemId)
       throws ComplaintException {
-    return follow(scriptText, shelf, firstItemId, itemStore::flush);
+    return runScript(scriptText, shelf, firstItemId, itemStore::flush);
   }
 
-  private Response follow(String scriptText, String shelf, long firstItemId, Runnable assignIds)
+  private Response runScript(String scriptText, String shelf, long firstItemId, Runnable assignIds)
       throws ComplaintException {
     Script script = Script.valueOf(scriptText);
     Item item = Item.copyOf(firstItemId, shelf, "first");
@@ -56,7 +56,7 @@ public class Clerk {
         case ADD -> item = items.add(shelf, name);
         case ADD_BY_EJB -> item = warehouse.get().add(shelf, name);
         case ADD_BY_AUDITED_EJB -> item = auditedWarehouse.get().add(shelf, name);
-        case ADD_AND_ANNOUNCE -> item = items.addAndAnnounce(shelf, name);
+        case ADD_AND_ANNOUNCE -> item = items.addAndFireEvent(shelf, name);
         case RENAME -> {
           assignIds.run();
           item = items.rename(item.getId(), name);
@@ -67,7 +67,7 @@ public class Clerk {
         case HIDE_SECRET -> item.setSecret(null);
         case SAVE -> item = items.save(item);
         case ANNOUNCE -> seenEvent.fire(new Journal.Seen(shelf, name));
-        case CATCH_CHECKED -> notes.append(failureOf(() -> items.addAndComplain(shelf, name)));
+        case CATCH_CHECKED -> notes.append(failureOf(() -> items.addAndThrowChecked(shelf, name)));
         case CATCH_UNCHECKED -> notes.append(failureOf(() -> items.addAndFail(shelf, name)));
         case TRANSLATE_UNCHECKED ->
             throw new ProblemException(

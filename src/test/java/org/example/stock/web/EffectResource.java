@@ -31,23 +31,24 @@ public class EffectResource {
 
   @Inject private Clerk scriptRunner;
   @Inject private Mishaps faultInjector;
-  @Inject private Inbox inbox;
+  @Inject private Inbox runInInbox;
   @Inject private Mail messaging;
 
   @POST
   @Idempotent
   @Transactional
   public Response operation(@Context UriInfo uri, String script) throws Items.ComplaintException {
-    Response response = scriptRunner.followInATransaction(script, shelf(uri), initialItemId(uri));
-    faultInjector.suffer(requestedFault(uri));
+    Response response = scriptRunner.runScriptInTransaction(script, shelf(uri), initialItemId(uri));
+    faultInjector.injectFault(requestedFault(uri));
     return response;
   }
 
   @POST
   @Path("inbox")
-  public String inbox(@Context UriInfo uri, String script) {
+  public String runInInbox(@Context UriInfo uri, String script) {
     try {
-      inbox.once(new Delivery("deliveries", shelf(uri), script), effect(uri, script), () -> {});
+      runInInbox.once(
+          new Delivery("deliveries", shelf(uri), script), effect(uri, script), () -> {});
       return "acknowledged";
     } catch (RuntimeException e) {
       return "failed";
@@ -56,7 +57,7 @@ public class EffectResource {
 
   @POST
   @Path("listener")
-  public String listener(@Context UriInfo uri, String script) throws NamingException {
+  public String runInListener(@Context UriInfo uri, String script) throws NamingException {
     return messaging.deliverOnce(shelf(uri), effect(uri, script)) ? "acknowledged" : "failed";
   }
 
@@ -76,11 +77,11 @@ public class EffectResource {
     Mishaps.Mishap fault = requestedFault(uri);
     return () -> {
       try {
-        scriptRunner.followInATransaction(script, shelf, firstItemId);
+        scriptRunner.runScriptInTransaction(script, shelf, firstItemId);
       } catch (Items.ComplaintException e) {
         throw new IllegalStateException(e);
       }
-      faultInjector.suffer(fault);
+      faultInjector.injectFault(fault);
     };
   }
 

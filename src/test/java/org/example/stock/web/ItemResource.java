@@ -27,19 +27,19 @@ public class ItemResource {
   /** Runs the test steps ({@link Script}) in the request body, starting on the given item. */
   @POST
   @Idempotent
-  public Response follow(
+  public Response runScript(
       @PathParam("shelf") String shelf, @QueryParam("first") long firstItemId, String script)
       throws Items.ComplaintException {
-    return scriptRunner.follow(script, shelf, firstItemId);
+    return scriptRunner.runScript(script, shelf, firstItemId);
   }
 
   @POST
   @Path("key-required")
   @Idempotent(keyRequired = true)
-  public Response followWithAKey(
+  public Response runScriptWithRequiredKey(
       @PathParam("shelf") String shelf, @QueryParam("first") long firstItemId, String script)
       throws Items.ComplaintException {
-    return scriptRunner.follow(script, shelf, firstItemId);
+    return scriptRunner.runScript(script, shelf, firstItemId);
   }
 
   /** Adds an item under a new name each time that it runs. */

@@ -20,13 +20,14 @@ public class MailResource {
 
   @POST
   @Path("{shelf}")
-  public String deliver(@PathParam("shelf") String shelf, @QueryParam("copies") int copies)
+  public String sendCopiesAndAwaitEvent(
+      @PathParam("shelf") String shelf, @QueryParam("copies") int copies)
       throws JMSException, NamingException {
     return messaging.deliver(shelf, copies);
   }
 
   @GET
-  public String received() {
+  public String receivedCount() {
     return String.valueOf(messaging.received());
   }
 }

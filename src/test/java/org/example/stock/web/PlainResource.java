@@ -32,10 +32,10 @@ public class PlainResource {
 
     @POST
     @Idempotent
-    public Response follow(
+    public Response runScript(
         @PathParam("shelf") String shelf, @QueryParam("first") long firstItemId, String script)
         throws Items.ComplaintException {
-      return scriptRunner.follow(script, shelf, firstItemId);
+      return scriptRunner.runScript(script, shelf, firstItemId);
     }
   }
 }

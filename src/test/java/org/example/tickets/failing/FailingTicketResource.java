@@ -47,10 +47,10 @@ public class FailingTicketResource {
       throws Exception {
     switch (transactionKind) {
       case JOINED -> cdiSeller.sell(holder);
-      case APART -> cdiSeller.sellApart(holder);
+      case APART -> cdiSeller.sellInNewTransaction(holder);
       case EJB -> ejbSeller.sell(holder);
       case BEAN_MANAGED -> beanManagedSeller.sell(holder);
-      case AT_ONCE -> cdiSeller.sellAtOnce(holder);
+      case AT_ONCE -> cdiSeller.sellWithAutoCommit(holder);
       default -> throw new IllegalArgumentException(transactionKind.name());
     }
     return switch (failure) {

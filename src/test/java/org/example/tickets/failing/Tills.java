@@ -30,12 +30,12 @@ public class Tills {
   }
 
   @Transactional(Transactional.TxType.REQUIRES_NEW)
-  public void sellApart(String holder) {
+  public void sellInNewTransaction(String holder) {
     sell(entityManager, holder);
   }
 
   @Transactional(Transactional.TxType.NOT_SUPPORTED)
-  public void sellAtOnce(String holder) throws SQLException {
+  public void sellWithAutoCommit(String holder) throws SQLException {
     try (Connection connection = dataSource.getConnection();
         PreparedStatement sale = connection.prepareStatement(SELL)) {
       sale.setString(1, UUID.randomUUID().toString());

@@ -57,7 +57,8 @@ class ApprovalAmountTest {
   void createServices(DataSource emptyDatabase) {
     shop = new TestedShop(emptyDatabase);
     services =
-        TestedApprovalServices.of(shop.services, shop.providers, shop.inquiries, "5 EUR", null);
+        TestedApprovalServices.of(
+            shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null);
     dualControl = services.dualControl();
   }
 
@@ -177,7 +178,8 @@ class ApprovalAmountTest {
   void applyingAPaymentToItsOwnOrderCountsOnlyTheDifference(long amount, boolean needsApproval) {
     String order = shop.placeOrder(false);
     assertThat(
-            resolve(receivePaymentAndGetId(order, amount), ResolutionAction.APPLY, order, true).isPresent())
+            resolve(receivePaymentAndGetId(order, amount), ResolutionAction.APPLY, order, true)
+                .isPresent())
         .isEqualTo(needsApproval);
   }
 
@@ -223,7 +225,8 @@ class ApprovalAmountTest {
   @Test
   void theDailyLimitSpansOrdersLoginsAndConcurrentRequestsFor24Hours() {
     DualControl limited =
-        TestedApprovalServices.of(shop.services, shop.providers, shop.inquiries, null, "10 EUR")
+        TestedApprovalServices.of(
+                shop.services, shop.providers, shop.onDemandLookups, null, "10 EUR")
             .dualControl();
     Queue<String> orders =
         new ConcurrentLinkedQueue<>(Stream.generate(this::paidOrder).limit(7).toList());

@@ -77,7 +77,8 @@ class InvoicePaymentsTest {
   void createServices(DataSource emptyDatabase) {
     shop = new TestedShop(emptyDatabase);
     services =
-        TestedApprovalServices.of(shop.services, shop.providers, shop.inquiries, "5 EUR", null);
+        TestedApprovalServices.of(
+            shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null);
   }
 
   @BeforeEach
@@ -259,7 +260,8 @@ class InvoicePaymentsTest {
         .isEmpty();
     shop.advanceTime(1, Duration.ofSeconds(5));
 
-    assertThat(List.of(statusAndPaidAmount(invoice), statusAndPaidAmount(other))).containsExactly("PAID 799", "PAID 1300");
+    assertThat(List.of(statusAndPaidAmount(invoice), statusAndPaidAmount(other)))
+        .containsExactly("PAID 799", "PAID 1300");
   }
 
   @Test

@@ -72,7 +72,8 @@ class OnlineMigrationTest {
   }
 
   private void awaitBlockedIndexBuild(String condition) {
-    await("an index build waits for a lock").until(() -> sql("SELECT pid" + WAITING_BUILDS + condition) != null);
+    await("an index build waits for a lock")
+        .until(() -> sql("SELECT pid" + WAITING_BUILDS + condition) != null);
   }
 
   private String indexNamesAndValidity() throws SQLException {

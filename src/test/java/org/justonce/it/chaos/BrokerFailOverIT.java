@@ -51,11 +51,12 @@ class BrokerFailOverIT {
 
   private static void assertResumes(
       String fault, Runnable takeOver, BrokerPair pair, CampaignProbe client) {
-    List<Site> nodes = client.sites();
+    List<Site> nodes = client.nodes();
     Rows database = nodes.get(0).rows();
     await("healthy nodes").until(() -> nodes.stream().allMatch(BrokerFailOverIT::isHealthy));
     long before = database.count("SELECT count(*) FROM inbox");
-    await("more messages are processed").until(() -> database.count("SELECT count(*) FROM inbox") > before + 5);
+    await("more messages are processed")
+        .until(() -> database.count("SELECT count(*) FROM inbox") > before + 5);
     long faultNanos = System.nanoTime();
     takeOver.run();
     long takeoverNanos = System.nanoTime();

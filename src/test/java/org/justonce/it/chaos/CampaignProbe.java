@@ -37,7 +37,7 @@ final class CampaignProbe {
     this.sender = new CampaignSender(http, environment.nodes(), auditRecords, new Random());
   }
 
-  List<Site> sites() {
+  List<Site> nodes() {
     return environment.nodes().stream()
         .map(node -> new Site(node.server(), environment.rows()))
         .toList();

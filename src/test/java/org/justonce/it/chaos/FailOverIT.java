@@ -77,14 +77,16 @@ class FailOverIT {
     killDuringConcurrentRequests(cluster.awaitHealthy());
     switchOver(cluster.awaitHealthy());
     cluster.awaitHealthy();
-    probe.sites().forEach(FailOverIT::assertNeedsNoOperator);
+    probe.nodes().forEach(FailOverIT::assertNeedsNoOperator);
   }
 
   private static void assertNeedsNoOperator(Site node) {
     await("a healthy node")
         .until(() -> node.server().readiness().contains("\"replication\":\"synchronous\""));
     assertThat(node.server().console()).doesNotContain("standbys are asynchronous");
-    assertThat(node.rows().run("SELECT cause FROM recovery")).as("failovers that may have lost commits").isEmpty();
+    assertThat(node.rows().run("SELECT cause FROM recovery"))
+        .as("failovers that may have lost commits")
+        .isEmpty();
     assertThat(node.rows().count("SELECT timeline FROM heartbeat")).isGreaterThan(1);
   }
 
@@ -95,9 +97,9 @@ class FailOverIT {
     try {
       newPrimary = awaitResumption("frozen", primary, payments);
       String order = probe.placeOrder(0, newKey()).join();
-      primary.continuePostgres();
+      primary.resumeOnlyPostgres();
       assertThat(primary.isPrimary()).as("two primaries").isTrue();
-      for (Site node : probe.sites()) {
+      for (Site node : probe.nodes()) {
         assertNoStaleRead(node, order, newPrimary);
       }
     } finally {
@@ -136,7 +138,7 @@ class FailOverIT {
   private void killDuringConcurrentRequests(PatroniMember primary) {
     List<Settlement> payments = paymentsForNewOrders();
     Settlement first = Settlement.of(probe.placeOrder(0, newKey()).join());
-    Site node = probe.sites().get(0);
+    Site node = probe.nodes().get(0);
     node.rows()
         .run(
             "UPDATE customer_order SET expires_at = now() + interval '1 hour' WHERE id = ?",
@@ -166,7 +168,8 @@ class FailOverIT {
       walReceivers.forEach(Signal.STOP::send);
       try {
         gate.open();
-        await("both commits wait for a standby").until(() -> sessionsWaitingFor(primary, "SyncRep") >= 2);
+        await("both commits wait for a standby")
+            .until(() -> sessionsWaitingFor(primary, "SyncRep") >= 2);
         primary.kill();
       } finally {
         walReceivers.forEach(Signal.CONT::send);

@@ -94,8 +94,10 @@ class FullDiskIT {
     List<String> laterOrders = placeOrders();
     orders.addAll(laterOrders);
     CompletableFuture<Void> sent = sender.send(payments(laterOrders));
-    await("readiness reports a degraded node").until(() -> app.server().readiness().contains("\"degraded\":true"));
-    await("the full disk is logged").until(() -> app.server().console().contains("No room for the embedded broker"));
+    await("readiness reports a degraded node")
+        .until(() -> app.server().readiness().contains("\"degraded\":true"));
+    await("the full disk is logged")
+        .until(() -> app.server().console().contains("No room for the embedded broker"));
     assertThat(app.server().status("/health/ready")).isEqualTo(200);
     assertThat(sent).isNotDone();
 
@@ -167,14 +169,13 @@ class FullDiskIT {
 
     disk.free();
     await("the redrive succeeds").until(() -> redrive(id).status() == 200);
-    await("redelivery fails").until(() -> deadLetter(id).filter(now -> !now.equals(letter)).isPresent());
+    await("redelivery fails")
+        .until(() -> deadLetter(id).filter(now -> !now.equals(letter)).isPresent());
     assertThat(deadLetters(id)).hasSize(1);
   }
 
   private Answer redrive(String messageId) {
-    return app.as(Api.OPERATOR)
-        .redrive(deadLetter(messageId).orElseThrow().getString("id"))
-        .send();
+    return app.as(Api.OPERATOR).redrive(deadLetter(messageId).orElseThrow().getString("id")).send();
   }
 
   private Optional<JsonObject> deadLetter(String messageId) {

@@ -140,8 +140,7 @@ class LostCommitsIT {
   }
 
   private void awaitOutboxSent() {
-    await()
-        .until(() -> app.rows().count("SELECT count(*) FROM outbox WHERE sent_at IS NULL") == 0);
+    await().until(() -> app.rows().count("SELECT count(*) FROM outbox WHERE sent_at IS NULL") == 0);
   }
 
   /** Shows that the expiry job runs: an order placed after the failover still expires. */

@@ -121,13 +121,13 @@ final class PatroniMember {
   }
 
   /** Resumes only PostgreSQL, which is not demoted while Patroni stays frozen. */
-  void continuePostgres() {
+  void resumeOnlyPostgres() {
     postgresProcesses().forEach(Signal.CONT::send);
   }
 
   /** Resumes the frozen Patroni and PostgreSQL. */
   void thaw() {
-    continuePostgres();
+    resumeOnlyPostgres();
     Signal.CONT.send(patroni.toHandle());
   }
 

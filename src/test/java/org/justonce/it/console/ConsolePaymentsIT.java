@@ -43,10 +43,7 @@ class ConsolePaymentsIT {
 
   private String placePaidOrder() {
     String order = placeOrder("");
-    app.acme()
-        .pay(Settlement.of(order).withAmount(200).withReference(id))
-        .send()
-        .assertStatus(201);
+    app.acme().pay(Settlement.of(order).withAmount(200).withReference(id)).send().assertStatus(201);
     return order;
   }
 

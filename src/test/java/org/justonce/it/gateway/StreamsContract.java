@@ -58,7 +58,7 @@ abstract class StreamsContract {
   private final BrokerProcess broker;
   private final Api api;
   private String id;
-  final Site site;
+  final Site app;
 
   StreamsContract(TestBed bed, ServerKind kind, UnaryOperator<ServerSetup> customizer) {
     String name = "streams_" + kind.name().toLowerCase(Locale.ROOT);
@@ -69,7 +69,7 @@ abstract class StreamsContract {
             .with("justonce.gateway.routes.shop.max-concurrent", "1")
             .with("justonce.gateway.max-streams", "2");
     broker = bed.keep(BrokerProcess.startAsEmbedded(setup));
-    site =
+    app =
         new Site(
             bed.launch(
                 customizer.apply(
@@ -78,15 +78,15 @@ abstract class StreamsContract {
                         .with("justonce.broker.port", String.valueOf(broker.port()))),
                 kind),
             database.rows());
-    site.server().awaitReady();
-    ApiKeys.add(site.rows(), API_KEY, "acme", "gateway");
-    api = site.as(API_KEY);
+    app.server().awaitReady();
+    ApiKeys.add(app.rows(), API_KEY, "acme", "gateway");
+    api = app.as(API_KEY);
   }
 
   @BeforeEach
   void awaitNoStreams() {
     id = UUID.randomUUID().toString();
-    await().until(() -> Metrics.of(site).value("justonce_gateway_streams") == 0);
+    await().until(() -> Metrics.of(app).value("justonce_gateway_streams") == 0);
   }
 
   @AfterEach
@@ -96,7 +96,7 @@ abstract class StreamsContract {
 
   @AfterAll
   void stopServers() {
-    site.server().close();
+    app.server().close();
     broker.close();
     service.close();
   }
@@ -113,7 +113,7 @@ abstract class StreamsContract {
             .version(version)
             .build()
             .send(
-                HttpRequest.newBuilder(site.server().uri(path()))
+                HttpRequest.newBuilder(app.server().uri(path()))
                     .method(method, HttpRequest.BodyPublishers.noBody())
                     .timeout(Duration.ofMinutes(1))
                     .header("Authorization", "Bearer " + API_KEY)
@@ -157,8 +157,7 @@ abstract class StreamsContract {
   @ValueSource(strings = {"events", "sized"})
   void aStreamWhoseKeyWasTakenOverIsAborted(String stubMode) throws Exception {
     try (InputStream postBody = openStream("POST", stubMode, HttpClient.Version.HTTP_1_1)) {
-      site.rows()
-          .run("UPDATE idempotency_record SET owner = 'other' WHERE idempotency_key = ?", id);
+      app.rows().run("UPDATE idempotency_record SET owner = 'other' WHERE idempotency_key = ?", id);
       service.release(id);
 
       assertThatThrownBy(postBody::readAllBytes).isInstanceOf(IOException.class);
@@ -197,7 +196,7 @@ abstract class StreamsContract {
       service.release(id);
 
       assertThatThrownBy(events::readAllBytes).isInstanceOf(IOException.class);
-      await().until(() -> site.server().log().contains("broke off: "));
+      await().until(() -> app.server().log().contains("broke off: "));
     }
   }
 
@@ -212,7 +211,7 @@ abstract class StreamsContract {
       assertThat(api.get(path()).header("X-Do", "stream 10").send().body()).hasSize(10);
       assertThat(api.post(path(), "{}").header("X-Do", "stream 2000000").send().body())
           .hasSize(2_000_000);
-      assertThat(site.acme().get(Api.ORDERS).send().status()).isEqualTo(200);
+      assertThat(app.acme().get(Api.ORDERS).send().status()).isEqualTo(200);
 
       try (InputStream postBody = openStream("POST", "json", HttpClient.Version.HTTP_1_1)) {
         service.release(id);
@@ -241,7 +240,7 @@ abstract class StreamsContract {
             "/..%2Fa",
             "/..%2F..%2F..%2Fapi/v1/admin/orders",
             "%2F%2E%2E%2F%2E%2E%2F%2E%2E%2FWEB-INF/web.xml")) {
-      assertThat(site.as(Api.OPERATOR).get(path() + traversal).send().status())
+      assertThat(app.as(Api.OPERATOR).get(path() + traversal).send().status())
           .as(traversal)
           .isIn(400, 404);
     }
@@ -258,7 +257,7 @@ abstract class StreamsContract {
         api.post(path(), "{}").key(id).header("X-Do", "wait " + id).sendAsync();
     await().until(() -> service.requests(id).size() == 1);
 
-    CompletableFuture<Void> stopped = CompletableFuture.runAsync(site.server()::stop);
+    CompletableFuture<Void> stopped = CompletableFuture.runAsync(app.server()::stop);
     await()
         .during(Duration.ofSeconds(8))
         .failFast(response::isDone)
@@ -274,7 +273,7 @@ abstract class StreamsContract {
     assertThat(response.join().status()).isEqualTo(201);
     stopped.join();
     assertThat(
-            site.rows().run("SELECT status FROM idempotency_record WHERE idempotency_key = ?", id))
+            app.rows().run("SELECT status FROM idempotency_record WHERE idempotency_key = ?", id))
         .containsExactly("201");
   }
 }

@@ -51,7 +51,7 @@ class StreamsOnLibertyIT extends StreamsContract {
                 "npm install --ignore-scripts --no-audit --no-fund && timeout 600 node --test-reporter=tap differential.js \"$@\"",
                 "sh",
                 String.valueOf(EXPRESS_PORT),
-                site.server().uri("/gateway/express").toString(),
+                app.server().uri("/gateway/express").toString(),
                 System.getProperty("justonce.test.chromium", "/usr/bin/chromium"))
             .directory(folder.toFile())
             .redirectErrorStream(true)

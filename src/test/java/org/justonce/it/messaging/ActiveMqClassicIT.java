@@ -156,8 +156,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
       await("dead letter " + id).until(() -> deadLetters(id, PaymentQueue.RESULTS).size() == 1);
       assertThat(deadLetters(id, ORDER_QUEUE)).isEmpty();
       assertThat(
-              app.rows()
-                  .run("SELECT delivery_count FROM message_failure WHERE message_id = ?", id))
+              app.rows().run("SELECT delivery_count FROM message_failure WHERE message_id = ?", id))
           .containsExactly("10");
     }
 

@@ -219,8 +219,7 @@ class AsyncApiIT {
       assertThat(assertValid("OrderReply", reply)).contains(line);
       assertThat(app.acme().get(Api.ORDERS + "/" + reply.getString("id")).send().json())
           .isEqualTo(reply);
-      assertThat(
-              ConsolePages.of(app, Api.OPERATOR).read("order.xhtml?id=" + reply.getString("id")))
+      assertThat(ConsolePages.of(app, Api.OPERATOR).read("order.xhtml?id=" + reply.getString("id")))
           .contains("Consulting");
     }
   }

@@ -24,15 +24,14 @@ abstract class BrokerFaultsContract extends RealClientsContract {
   }
 
   private String awaitPageText(String page, String text) {
-    ConsolePages operator = ConsolePages.of(site, Api.OPERATOR);
+    ConsolePages operator = ConsolePages.of(app, Api.OPERATOR);
     return await(text)
         .pollInterval(Duration.ofSeconds(1))
         .until(() -> operator.read(page), content -> content.contains(text));
   }
 
   private void awaitDegraded(boolean isDegraded) {
-    await()
-        .until(site.server()::readiness, health -> health.contains("\"degraded\":" + isDegraded));
+    await().until(app.server()::readiness, health -> health.contains("\"degraded\":" + isDegraded));
   }
 
   private void assertOrdersAreConsumed() throws ClientException {
@@ -46,36 +45,36 @@ abstract class BrokerFaultsContract extends RealClientsContract {
 
   @Test
   void theAdminQueuesPageCountsTheWaitingMessages() throws ClientException {
-    console.call("queue." + ORDERS, "pause");
+    brokerAdmin.call("queue." + ORDERS, "pause");
     try {
       for (String copy : List.of("a", "b", "c")) {
         partner.sendByAmqp(ORDERS, Message.create(orderJson("acme")).messageId(id + copy));
       }
-      assertThat(ConsolePages.of(site, Api.OPERATOR).read("queues.xhtml"))
+      assertThat(ConsolePages.of(app, Api.OPERATOR).read("queues.xhtml"))
           .containsPattern(ORDERS + " (Consuming|Failing) 3 ");
     } finally {
-      console.call("queue." + ORDERS, "resume");
+      brokerAdmin.call("queue." + ORDERS, "resume");
     }
     awaitPageText("queues.xhtml", ORDERS + " Consuming 0 ");
   }
 
   @Test
   void aDeletedQueueIsReportedAndConsumedAgainWhenItIsBack() throws ClientException {
-    console.delete(ORDERS);
+    brokerAdmin.delete(ORDERS);
     try {
       awaitPageText("index.xhtml", "Queue justonce.orders is not consumed");
       awaitDegraded(true);
-      assertThat(site.as(null).get("/metrics").send().text())
+      assertThat(app.as(null).get("/metrics").send().text())
           .containsPattern("justonce_queue_consumers\\{.*\"justonce.orders\".*} 0");
     } finally {
-      console.create(ORDERS);
+      brokerAdmin.create(ORDERS);
     }
     assertOrdersAreConsumed();
   }
 
   @Test
   void aPolicyThatDropsEventsIsReported() {
-    console.call(
+    brokerAdmin.call(
         "broker",
         "addAddressSettings",
         "justonce.order-events",
@@ -85,10 +84,10 @@ abstract class BrokerFaultsContract extends RealClientsContract {
       awaitDegraded(true);
     } finally {
       // Restore the address settings of broker.xml.
-      console.giveUpAsConfigured("justonce.order-events");
+      brokerAdmin.giveUpAsConfigured("justonce.order-events");
     }
     awaitDegraded(false);
-    assertThat(console.abandonedTemporaryQueues()).as("leaked reply queues").isLessThan(2);
+    assertThat(brokerAdmin.abandonedTemporaryQueues()).as("leaked reply queues").isLessThan(2);
   }
 
   @Test
@@ -97,11 +96,11 @@ abstract class BrokerFaultsContract extends RealClientsContract {
         ORDERS, Message.create(orderJson("acme")).messageId(id).replyTo("missing." + id));
 
     awaitPageText("queues.xhtml", "missing." + id);
-    assertThat(Metrics.of(site).value("justonce_replies_undeliverable")).isEqualTo(1);
-    site.rows()
+    assertThat(Metrics.of(app).value("justonce_replies_undeliverable")).isEqualTo(1);
+    app.rows()
         .run("UPDATE reply SET asked_at = asked_at - INTERVAL '1 day' WHERE message_id = ?", id);
-    await().until(() -> site.server().log().contains("Gave up the reply to message " + id));
-    assertThat(site.rows().count("SELECT COUNT(*) FROM reply WHERE due_at IS NOT NULL")).isZero();
+    await().until(() -> app.server().log().contains("Gave up the reply to message " + id));
+    assertThat(app.rows().count("SELECT COUNT(*) FROM reply WHERE due_at IS NOT NULL")).isZero();
     assertOrdersAreConsumed();
   }
 
@@ -120,7 +119,7 @@ abstract class BrokerFaultsContract extends RealClientsContract {
 
     assertThat(awaitDeadLetter(id + "-behind").toString()).contains("no JSON");
     for (String messageId : messageIds.split(", ", -1)) {
-      assertThat(console.call("queue.DLQ", "removeMessage", Long.parseLong(messageId)))
+      assertThat(brokerAdmin.call("queue.DLQ", "removeMessage", Long.parseLong(messageId)))
           .isEqualTo("true");
     }
   }
@@ -128,16 +127,16 @@ abstract class BrokerFaultsContract extends RealClientsContract {
   @Test
   void anOrderForADeletedQueueIsListedOnlyAmongThatQueuesDeadLetters() {
     try (MessagePartner acme = MessagePartner.at(broker.url(), "acme", "answers.acme." + id)) {
-      console.delete(ORDERS);
+      brokerAdmin.delete(ORDERS);
       try {
         acme.send("orders.acme", id, orderJson("acme"));
       } finally {
-        console.create(ORDERS);
+        brokerAdmin.create(ORDERS);
       }
 
       String deadLetterId = awaitDeadLetter("acme/" + id).getString("id");
-      assertThat(site.as(Api.OPERATOR).get(Api.DEAD_LETTERS).send().text()).doesNotContain(id);
-      site.as(Api.OPERATOR)
+      assertThat(app.as(Api.OPERATOR).get(Api.DEAD_LETTERS).send().text()).doesNotContain(id);
+      app.as(Api.OPERATOR)
           .post(Api.DEAD_LETTERS + "/" + deadLetterId + "/redrive?queue=" + ORDERS)
           .send()
           .assertStatus(200);

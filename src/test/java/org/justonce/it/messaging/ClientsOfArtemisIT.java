@@ -26,12 +26,12 @@ import org.justonce.it.rig.TestBed;
 class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesContract {
   ClientsOfArtemisIT(TestBed bed) {
     super(bed, "clients", BrokerProcess.start());
-    console.giveUpSoon(PaymentQueue.RESULTS); // Dead-letters a message after two deliveries.
+    brokerAdmin.giveUpSoon(PaymentQueue.RESULTS); // Dead-letters a message after two deliveries.
   }
 
   @Override
   public Site site() {
-    return site;
+    return app;
   }
 
   @Override
@@ -45,7 +45,7 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
     Requester sender = newOrderSender();
     String queue = "answers." + sender.id();
     String partnerRole = "order-partners";
-    console.call(
+    brokerAdmin.call(
         "broker",
         "addSecuritySettings",
         queue,
@@ -65,7 +65,7 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
     await()
         .untilAsserted(
             () ->
-                assertThat(site.server().log())
+                assertThat(app.server().log())
                     .containsPattern(
                         queue + ".*browse and consume.*justonce.messages.correlate-by"));
     assertThat(sender.nextReply().getJMSCorrelationID()).isEqualTo(jmsMessageId);
@@ -80,21 +80,20 @@ class ClientsOfArtemisIT extends BrokerFaultsContract implements UnreadRepliesCo
   @Test
   void aReplyThatIsRepeatedWhileTheDiskStallsSurvivesTheCrash() throws IOException {
     String replies = "answers." + id;
-    await()
-        .until(() -> site.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
+    await().until(() -> app.rows().count("SELECT COUNT(*) FROM outbox WHERE sent_at IS NULL") == 0);
     try (MessagePartner partnerBeforeCrash =
             MessagePartner.at(broker.url(), BrokerUsers.PARTNER, replies);
         StalledBroker stall = new StalledBroker(broker)) {
       partnerBeforeCrash.send(ORDERS, id, orderJson("nobody"));
       stall.awaitSends(2);
-      assertThat(site.rows().count("SELECT COUNT(due_at) FROM reply WHERE message_id = ?", id))
+      assertThat(app.rows().count("SELECT COUNT(due_at) FROM reply WHERE message_id = ?", id))
           .isOne();
       broker.kill();
     } finally {
       broker.restartIfStopped();
     }
 
-    await().atMost(Duration.ofMinutes(4)).until(() -> console.messages(replies) > 0);
+    await().atMost(Duration.ofMinutes(4)).until(() -> brokerAdmin.messages(replies) > 0);
     try (MessagePartner partnerAfterCrash =
         MessagePartner.at(broker.url(), BrokerUsers.PARTNER, replies)) {
       assertThat(partnerAfterCrash.receive().correlationId()).isEqualTo(id);

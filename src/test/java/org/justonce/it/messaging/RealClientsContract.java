@@ -38,18 +38,18 @@ abstract class RealClientsContract {
   static final String ORDERS = "justonce.orders";
 
   final BrokerProcess broker;
-  final BrokerConsole console;
+  final BrokerConsole brokerAdmin;
   final ThirdPartyClients partner;
-  final Site site;
+  final Site app;
   String id; // Each test has its own, and uses it as message id and order reference.
 
   RealClientsContract(TestBed bed, String name, BrokerProcess broker) {
     this.broker = bed.keep(broker);
-    console = new BrokerConsole(broker.url());
-    console.giveUpSoon(ORDERS); // The broker dead-letters a message after two deliveries.
+    brokerAdmin = new BrokerConsole(broker.url());
+    brokerAdmin.giveUpSoon(ORDERS); // The broker dead-letters a message after two deliveries.
     partner = new ThirdPartyClients(broker, BrokerUsers.PARTNER);
     PostgresDatabase database = bed.postgres().create(name);
-    site =
+    app =
         new Site(
             bed.start(
                 ServerSetup.postgres(name, bed.testArchive(), database)
@@ -65,7 +65,7 @@ abstract class RealClientsContract {
 
   @AfterAll
   void close() {
-    site.server().close();
+    app.server().close();
     broker.close();
   }
 
@@ -79,7 +79,7 @@ abstract class RealClientsContract {
     return await("the dead letter")
         .until(
             () ->
-                site.as(Api.OPERATOR)
+                app.as(Api.OPERATOR)
                     .get("/api/v1/admin/dead-letters?queue=justonce.orders&messageId=" + messageId)
                     .send()
                     .json()
@@ -150,7 +150,7 @@ abstract class RealClientsContract {
     assertThat(deadLetter.toString()).contains("no tenant with an API key");
 
     assertThat(
-            site.as(Api.OPERATOR)
+            app.as(Api.OPERATOR)
                 .post(
                     "/api/v1/admin/dead-letters/"
                         + deadLetter.getString("id")

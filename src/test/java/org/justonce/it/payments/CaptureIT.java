@@ -148,8 +148,7 @@ class CaptureIT {
     String event =
         "{\"type\":\"payment.settled\",\"data\":{\"orderId\":\"INV-1\",\"providerRef\":\"%s\",\"amountMinor\":29800,\"currency\":\"EUR\"}}";
     app.webhooks().as("test-pay").deliver(first, event.formatted(first)).send();
-    String transfer =
-        app.rows().run("SELECT id FROM payment WHERE provider_ref = ?", first).get(0);
+    String transfer = app.rows().run("SELECT id FROM payment WHERE provider_ref = ?", first).get(0);
     ConsolePages console = ConsolePages.of(app, Api.OPERATOR);
 
     console.submit(

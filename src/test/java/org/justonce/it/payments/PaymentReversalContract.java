@@ -342,8 +342,7 @@ abstract class PaymentReversalContract {
     assertThat(report("payment.refunded", "re-1", payment().withAmount(50))).isEqualTo(NOTED);
     assertThat(report("payment.refunded", "re-2", payment())).isEqualTo("IGNORED");
     assertThat(balance()).isEqualTo("PAID refunded " + (50 + Api.PRICE) + " disputed 0");
-    assertThat(
-            app.rows().run("SELECT reason FROM provider_event WHERE delivery_id = ?", id + "-2"))
+    assertThat(app.rows().run("SELECT reason FROM provider_event WHERE delivery_id = ?", id + "-2"))
         .containsExactly("other-amount");
   }
 

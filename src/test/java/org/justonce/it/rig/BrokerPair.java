@@ -50,7 +50,7 @@ public final class BrokerPair implements AutoCloseable {
   public static BrokerPair withoutQuorum() throws IOException {
     return new BrokerPair(
         false,
-        role -> configuration(replication(role).replaceAll("(?s)<manager>.*</manager>", "")));
+        role -> configuration(replicationPolicy(role).replaceAll("(?s)<manager>.*</manager>", "")));
   }
 
   /** The documented {@code broker.xml} of one broker of a pair, with this {@code ha-policy}. */
@@ -66,7 +66,7 @@ public final class BrokerPair implements AutoCloseable {
         .replace("primary>", role + ">");
   }
 
-  static String replication(String role) {
+  static String replicationPolicy(String role) {
     String both = readExample("broker-replication.xml");
     return both.substring(both.indexOf("<ha-policy"))
         .replaceAll(

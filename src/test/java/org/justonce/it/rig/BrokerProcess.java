@@ -113,7 +113,7 @@ public final class BrokerProcess implements AutoCloseable {
 
   /** The class path entries that a broker needs to use ZooKeeper. The product lacks these jars. */
   private static String lockManagerClassPath() {
-    try (Stream<Path> jars = Files.list(BuildOutput.artemis().resolve("lib"))) {
+    try (Stream<Path> jars = Files.list(BuildOutput.artemisHome().resolve("lib"))) {
       return jars.filter(jar -> jar.getFileName().toString().matches(LOCK_MANAGER_JARS))
           .map(jar -> File.pathSeparator + jar)
           .collect(Collectors.joining());
@@ -207,7 +207,7 @@ public final class BrokerProcess implements AutoCloseable {
   private static void create(Path folder, Path instance) {
     ProcessBuilder create =
         new ProcessBuilder(
-            BuildOutput.artemis().resolve("bin/artemis").toString(),
+            BuildOutput.artemisHome().resolve("bin/artemis").toString(),
             "create",
             "--silent",
             "--require-login",

@@ -13,7 +13,7 @@ public final class BuildOutput {
 
   private BuildOutput() {}
 
-  public static Path liberty() {
+  public static Path libertyHome() {
     return existing(FOLDER.resolve("liberty/wlp"));
   }
 
@@ -60,7 +60,7 @@ public final class BuildOutput {
     return folder;
   }
 
-  static Path artemis() {
+  static Path artemisHome() {
     return onlyEntryOf("artemis");
   }
 

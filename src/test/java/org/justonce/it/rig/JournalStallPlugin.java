@@ -19,7 +19,7 @@ import org.justonce.messaging.StalledJournal;
  */
 public final class JournalStallPlugin implements ActiveMQServerMessagePlugin {
 
-  static final String FILE = "stall";
+  static final String CONTROL_FILE = "stall";
 
   private final Path file;
   private final ActiveMQServer broker;
@@ -27,7 +27,7 @@ public final class JournalStallPlugin implements ActiveMQServerMessagePlugin {
 
   public JournalStallPlugin(ActiveMQServer broker, Path folder) {
     this.broker = broker;
-    this.file = folder.resolve(FILE);
+    this.file = folder.resolve(CONTROL_FILE);
   }
 
   @Override

@@ -38,7 +38,7 @@ public final class ServerFolder implements ServerHome {
 
   /** The installed server. */
   static Path installation() {
-    return BuildOutput.liberty();
+    return BuildOutput.libertyHome();
   }
 
   /** The server as the build has made it, with the libraries beside it. */

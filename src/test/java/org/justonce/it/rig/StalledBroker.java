@@ -13,7 +13,7 @@ public final class StalledBroker implements AutoCloseable {
   private final Path controlFile;
 
   public StalledBroker(BrokerProcess broker) throws IOException {
-    controlFile = Files.createFile(broker.folder().resolve(JournalStallPlugin.FILE));
+    controlFile = Files.createFile(broker.folder().resolve(JournalStallPlugin.CONTROL_FILE));
   }
 
   /** Waits until this many sends, including retries, have reached the stalled broker. */

@@ -52,7 +52,7 @@ public final class ZooKeeper implements AutoCloseable {
 
   /** The documented {@code ha-policy} of a primary or a backup, with this server as its quorum. */
   public String policy(String role) {
-    return BrokerPair.replication(role).replaceAll("zk1[^\"]+", "127.0.0.1:" + port);
+    return BrokerPair.replicationPolicy(role).replaceAll("zk1[^\"]+", "127.0.0.1:" + port);
   }
 
   @Override

@@ -98,7 +98,9 @@ public final class GenericAccount {
       default -> {
         boolean needsIdempotencyKey = method.equals("POST") && !path.endsWith("/cancel");
         Response response =
-            needsIdempotencyKey ? executeOnce(path, key, body, fault) : lookUpOrCancel(path.split("/", -1));
+            needsIdempotencyKey
+                ? executeOnce(path, key, body, fault)
+                : lookUpOrCancel(path.split("/", -1));
         yield fault == Fault.RESPONSE_LOST || fault == Fault.ERROR_AFTER_EFFECT
             ? new Response(0, "", false)
             : response;
@@ -127,7 +129,8 @@ public final class GenericAccount {
       return checkoutPages.capture(
           path.split("/", -1)[2], request.getInt("amountMinor"), fault == Fault.STAYS_PENDING);
     }
-    Response response = path.equals("/payments") ? checkoutPages.open(request) : refund(request, fault);
+    Response response =
+        path.equals("/payments") ? checkoutPages.open(request) : refund(request, fault);
     return () -> response;
   }
 
@@ -235,7 +238,8 @@ public final class GenericAccount {
   }
 
   public void refundByStaff(String ref, long amount) {
-    saveAndEmit(new Refund(providerName + "-re-" + refunds.size(), ref, amount, "done", null, null));
+    saveAndEmit(
+        new Refund(providerName + "-re-" + refunds.size(), ref, amount, "done", null, null));
   }
 
   public void endRefund(Refund entry, boolean succeeds) {

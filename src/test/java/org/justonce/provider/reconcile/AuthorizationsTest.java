@@ -44,7 +44,7 @@ class AuthorizationsTest extends HeldOrderFixture {
 
   @Test
   void ofConcurrentCapturesAndACancellationOneWins() {
-    placeHeldOrder("asked");
+    placeAuthorizedOrder("asked");
     AtomicLong amounts = new AtomicLong(100);
     try (Rivals threads = new Rivals()) {
       assertThat(
@@ -63,7 +63,7 @@ class AuthorizationsTest extends HeldOrderFixture {
   @CsvSource({"stripe,40,amount_too_small", "asked,300,failed", "plain,300,failed"})
   void aHoldCanBeCapturedAgainAfterARejectedCapture(
       String providerName, long amount, String reason) {
-    placeHeldOrder(providerName);
+    placeAuthorizedOrder(providerName);
     shop.genericAccounts.values().forEach(generic -> generic.rejectedAmounts.add(300));
     shop.capture(order, amount);
     runJobs();
@@ -80,7 +80,7 @@ class AuthorizationsTest extends HeldOrderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked"})
   void afterACancellationInTheDashboardTheCustomerCanPayAgain(String providerName) {
-    placeHeldOrder(providerName);
+    placeAuthorizedOrder(providerName);
     cancelByStaff();
     shop.advanceMinutes(4);
     assertThat(orderSummary()).isEqualTo("INVENTORY_RESERVED RELEASED 0");
@@ -95,7 +95,7 @@ class AuthorizationsTest extends HeldOrderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked"})
   void aCaptureOfAHoldThatHasJustEndedFails(String providerName) {
-    placeHeldOrder(providerName);
+    placeAuthorizedOrder(providerName);
     cancelByStaff();
 
     shop.capture(order, null);
@@ -129,7 +129,7 @@ class AuthorizationsTest extends HeldOrderFixture {
   @ParameterizedTest
   @CsvSource({"1300,PAID RELEASED 1300", "900,INVENTORY_RESERVED HELD 0"})
   void anotherPaymentReleasesTheHoldOnlyIfItPaysTheTotal(long amount, String state) {
-    placeHeldOrder("plain");
+    placeAuthorizedOrder("plain");
 
     genericAccount.receivePayment(new GenericAccount.Payment("transfer", order, amount));
     shop.deliverWebhooks();
@@ -140,7 +140,7 @@ class AuthorizationsTest extends HeldOrderFixture {
 
   @Test
   void aHoldCannotBeMarkedPaidButACaptureWithAnUnknownOutcomeCan() {
-    placeHeldOrder("plain");
+    placeAuthorizedOrder("plain");
     PaymentFact payment = new PaymentFact("plain", paymentRef, order, 1300, "EUR");
     assertThat(
             Stream.of(Arrival.byApi(), Arrival.byOperator("ann"))
@@ -159,7 +159,7 @@ class AuthorizationsTest extends HeldOrderFixture {
   @CsvSource({"plain,RESPONSE_LOST,CAPTURED", "asked,ERROR_BEFORE_EFFECT,RELEASED"})
   void anOperatorsCancellationDoesNotLoseACaptureThatWasSent(
       String providerName, Fault fault, String finalStatus) {
-    placeHeldOrder(providerName);
+    placeAuthorizedOrder(providerName);
     failCaptures(fault);
     shop.capture(order, null);
     runJobs();
@@ -174,7 +174,7 @@ class AuthorizationsTest extends HeldOrderFixture {
 
   @Test
   void aCustomerMayPayAgainOnThePageOfAHoldThatHasEnded() {
-    placeHeldOrder("plain");
+    placeAuthorizedOrder("plain");
     cancelByStaff();
     shop.deliverWebhooks();
     String event =
@@ -189,7 +189,7 @@ class AuthorizationsTest extends HeldOrderFixture {
 
   @Test
   void aFailingReleaseIsAbandonedSomeDaysAfterTheHoldExpires() {
-    placeHeldOrder("asked");
+    placeAuthorizedOrder("asked");
     genericAccount.injectFaults(() -> Fault.ERROR_BEFORE_EFFECT);
     shop.cancel(order);
 
@@ -205,7 +205,7 @@ class AuthorizationsTest extends HeldOrderFixture {
   @CsvSource({"true,true", "true,false", "false,true", "false,false"})
   void stripesTimestampsDistinguishARefundFromAReleaseOfTheSameAmount(
       boolean reportsReleasesAsRefunds, boolean isLookedUp) {
-    placeHeldOrder("stripe");
+    placeAuthorizedOrder("stripe");
     shop.stripe.holds.reportReleasesAsRefunds(reportsReleasesAsRefunds);
     shop.clock.advance(Duration.ofHours(1));
     captureByStaff(650);
@@ -215,7 +215,7 @@ class AuthorizationsTest extends HeldOrderFixture {
     Collections.reverse(events);
 
     if (isLookedUp) {
-      shop.inquiries.reconcileOrder(order);
+      shop.onDemandLookups.reconcileOrder(order);
     }
     events.forEach(shop::deliver);
 
@@ -227,7 +227,7 @@ class AuthorizationsTest extends HeldOrderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"asked", "plain"})
   void aCaptureMayHaveAnotherReferenceThanItsHold(String providerName) {
-    placeHeldOrder(providerName);
+    placeAuthorizedOrder(providerName);
     genericAccount.capturesGetNewReference = true;
 
     captureByStaff(900);
@@ -252,7 +252,7 @@ class AuthorizationsTest extends HeldOrderFixture {
       Collections.shuffle(events, new Random(seed));
 
       events.forEach(shop::deliver);
-      shop.inquiries.reconcileOrder(order);
+      shop.onDemandLookups.reconcileOrder(order);
 
       String finalStatus =
           captured == 0 ? "INVENTORY_RESERVED (RELEASED|none) 0" : "PAID CAPTURED " + captured;
@@ -266,12 +266,12 @@ class AuthorizationsTest extends HeldOrderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"/v1/events", "/v1/refunds"})
   void theTimeOfACaptureIsNotGuessedWhileStripeForbidsReadingIt(String path) {
-    placeHeldOrder("stripe");
+    placeAuthorizedOrder("stripe");
     shop.stripe.holds.reportReleasesAsRefunds(true);
     captureByStaff(900);
     shop.clock.advance(Duration.ofHours(1));
     shop.stripeApi.injectFaults(call -> call.contains(path) ? Fault.FORBIDDEN : Fault.NONE);
-    shop.inquiries.reconcileOrder(order);
+    shop.onDemandLookups.reconcileOrder(order);
 
     shop.deliverWebhooks();
 
@@ -281,7 +281,7 @@ class AuthorizationsTest extends HeldOrderFixture {
 
   @Test
   void aLaterRefundThatEqualsTheUncapturedAmountIsBooked() {
-    placeHeldOrder("stripe");
+    placeAuthorizedOrder("stripe");
     shop.capture(order, 900L);
     shop.advanceMinutes(2);
 
@@ -294,7 +294,7 @@ class AuthorizationsTest extends HeldOrderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
   void aCaptureRepeatedAfterADatabaseRestoreChargesOnlyOnce(String providerName) {
-    placeHeldOrder(providerName);
+    placeAuthorizedOrder(providerName);
     shop.backUpDatabase();
     shop.capture(order, 600L);
     runJobs();

@@ -26,7 +26,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"asked", "plain"})
   void aCaptureThatFailsIsKeptAndRetriedUnderItsKey(String providerName) {
-    placeHeldOrder(providerName);
+    placeAuthorizedOrder(providerName);
     List<String> idempotencyKeys = recordCaptureKeys();
     failCaptures(
         Fault.ERROR_BEFORE_EFFECT, Fault.RATE_LIMITED, Fault.RESPONSE_LOST, Fault.RESPONSE_LOST);
@@ -41,7 +41,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
 
   @Test
   void aReplayedErrorIsRetriedUnderANewKeyOnlyAfterALookupShowsTheHold() {
-    placeHeldOrder("stripe");
+    placeAuthorizedOrder("stripe");
     List<String> idempotencyKeys = recordCaptureKeys();
     shop.stripeApi.injectFaults(call -> Fault.ERROR_BEFORE_EFFECT);
     shop.capture(order, null);
@@ -58,7 +58,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
   void anErrorAfterTheCaptureStillPaysTheOrderOnce(String providerName) {
-    placeHeldOrder(providerName);
+    placeAuthorizedOrder(providerName);
     failCaptures(Fault.ERROR_AFTER_EFFECT, Fault.ERROR_AFTER_EFFECT);
     shop.capture(order, 600L);
 
@@ -72,7 +72,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
   void whileACaptureIsUnknownNoSecondOneBeginsAndTheShopCannotCancel(String providerName) {
-    placeHeldOrder(providerName);
+    placeAuthorizedOrder(providerName);
     failCaptures(Fault.FINISHED_LATE);
     assertThat(outcome(shop.capture(order, 600L))).isEqualTo("done");
     runJobs();
@@ -90,7 +90,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
   void aCaptureReportedByResponseAndWebhookIsBookedOnce(String providerName) {
-    placeHeldOrder(providerName);
+    placeAuthorizedOrder(providerName);
     shop.stripe.holds.markSessionsPaidOnCapture(true);
     shop.capture(order, 900L);
     runJobs();
@@ -106,7 +106,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
 
   @Test
   void aCaptureWebhookPaysTheOrderEvenAfterTheRetriesHaveStopped() {
-    placeHeldOrder("plain");
+    placeAuthorizedOrder("plain");
     failCaptures(Fault.STAYS_PENDING);
     shop.capture(order, 600L);
     shop.advanceTime(60, Duration.ofHours(1));
@@ -127,7 +127,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
   void anExpiredHoldIsDetectedWithoutAWebhookAndCannotBeCaptured(String providerName) {
-    placeHeldOrder(providerName);
+    placeAuthorizedOrder(providerName);
     shop.advanceTime(5, Duration.ofDays(1));
     assertThat(expiringHoldCount()).isZero();
     shop.advanceTime(1, Duration.ofHours(25));
@@ -145,7 +145,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
   private long expiringHoldCount() {
     Transactions transactions = shop.services.transactions;
     return transactions.commit(
-        () -> new Backlogs(transactions.database).lapsingAuthorizations().count());
+        () -> new Backlogs(transactions.database).expiringAuthorizations().count());
   }
 
   @ParameterizedTest
@@ -195,7 +195,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
 
   @Test
   void aRefundBeforeTheCaptureIsRejectedAndLeavesTheHold() {
-    placeHeldOrder("stripe");
+    placeAuthorizedOrder("stripe");
 
     assertThat(shop.refund(order, 100, "R-1", null)).isInstanceOf(RefundResult.Refused.class);
     runJobs();
@@ -225,7 +225,7 @@ class CaptureFailuresTest extends HeldOrderFixture {
   @ParameterizedTest
   @ValueSource(strings = {"stripe", "asked", "plain"})
   void refundsAreLimitedByWhatWasCaptured(String providerName) {
-    placeHeldOrder(providerName);
+    placeAuthorizedOrder(providerName);
     shop.capture(order, 900L);
     runJobs();
 

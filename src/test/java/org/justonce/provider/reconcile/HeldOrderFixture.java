@@ -41,7 +41,7 @@ abstract class HeldOrderFixture extends ShopFixture {
   }
 
   /** Like {@link #authorize}, but also delivers the webhooks and runs the background jobs. */
-  void placeHeldOrder(String providerName) {
+  void placeAuthorizedOrder(String providerName) {
     authorize(providerName);
     shop.deliverWebhooks();
     runJobs();

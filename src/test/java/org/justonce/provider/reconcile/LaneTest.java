@@ -69,7 +69,8 @@ class LaneTest {
   }
 
   private void runUntilHanging(Lane lane, int hangingWorkers) {
-    await().until(() -> lane.run() != null && hangingCallPermits.getQueueLength() == hangingWorkers);
+    await()
+        .until(() -> lane.run() != null && hangingCallPermits.getQueueLength() == hangingWorkers);
   }
 
   @Test

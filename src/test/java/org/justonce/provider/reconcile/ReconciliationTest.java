@@ -30,7 +30,7 @@ class ReconciliationTest extends StripeShopFixture {
 
   @Test
   void withoutAnyWebhookEveryPaidOrderIsPaidWithinFiveMinutes() {
-    stripe.pay(session);
+    stripe.pay(sessionId);
     IntStream.range(0, 9)
         .forEach(i -> stripe.pay(shop.openPaymentPage(shop.placeOrder()).orElseThrow()));
     shop.advanceMinutes(4);
@@ -58,7 +58,7 @@ class ReconciliationTest extends StripeShopFixture {
 
   @Test
   void theCompletedSessionAlonePaysTheOrder() {
-    String intent = stripe.pay(session);
+    String intent = stripe.pay(sessionId);
     shop.deliver(stripe.all("event", "type", "checkout.session.completed").get(0));
 
     assertThat(order().getJsonObject("payment").getString("providerRef")).isEqualTo(intent);
@@ -68,7 +68,7 @@ class ReconciliationTest extends StripeShopFixture {
   @ValueSource(strings = {"PT70S", "P40D"})
   void aPageIsLookedUpBeforeItsOrderExpiresHoweverLongNoNodeRan(Duration downtime) {
     shop.advanceTime(1, Duration.ofMinutes(29));
-    stripe.pay(session);
+    stripe.pay(sessionId);
     shop.advanceTime(1, downtime);
 
     assertThat(orderStatus()).isEqualTo("PAID");
@@ -78,7 +78,7 @@ class ReconciliationTest extends StripeShopFixture {
   @ValueSource(strings = {"cancelled", "expired", "1300", "500"})
   void closingAPageIsRetriedAfterItsOrderEndsOrTheAmountDueChanges(String change) {
     shop.advanceMinutes(1);
-    assertThat(stripe.isOpen(session)).isTrue();
+    assertThat(stripe.isOpen(sessionId)).isTrue();
     switch (change) {
       case "cancelled" -> shop.cancel(order);
       case "expired" -> shop.clock.advance(Duration.ofMinutes(29));
@@ -90,7 +90,7 @@ class ReconciliationTest extends StripeShopFixture {
     shop.stripeApi.injectFaults(call -> Fault.NONE);
     shop.advanceTime(2, Duration.ofSeconds(5));
 
-    assertThat(stripe.isOpen(session)).isFalse();
+    assertThat(stripe.isOpen(sessionId)).isFalse();
     assertThat(orderStatus().equals("EXPIRED")).isEqualTo(change.equals("expired"));
   }
 
@@ -106,7 +106,7 @@ class ReconciliationTest extends StripeShopFixture {
     shop.stripeApi.injectFaults(
         call -> {
           if (call.endsWith("/expire")) {
-            stripe.pay(session);
+            stripe.pay(sessionId);
           }
           return Fault.NONE;
         });
@@ -132,7 +132,7 @@ class ReconciliationTest extends StripeShopFixture {
   @ParameterizedTest
   @CsvSource({"true, PAID", "false, EXPIRED"})
   void aPendingDirectDebitDelaysExpiryAndBlocksNewPages(boolean succeeds, String finalStatus) {
-    String intent = stripe.startDebit(session);
+    String intent = stripe.startDebit(sessionId);
     shop.advanceTime(3, Duration.ofDays(2));
 
     assertThat(order().getBoolean("paymentProcessing")).isTrue();
@@ -144,7 +144,7 @@ class ReconciliationTest extends StripeShopFixture {
 
   @Test
   void aPendingDirectDebitDelaysExpiryByAtMostFourteenDays() {
-    stripe.startDebit(session);
+    stripe.startDebit(sessionId);
     shop.advanceTime(2, Duration.ofHours(167));
     assertThat(orderStatus()).isEqualTo("INVENTORY_RESERVED");
 
@@ -175,7 +175,7 @@ class ReconciliationTest extends StripeShopFixture {
 
   @Test
   void oneNodeClaimsAWorkItemAtATimeAndAnExpiredClaimChangesNothing() {
-    stripe.pay(session);
+    stripe.pay(sessionId);
     shop.clock.advance(Duration.ofMinutes(3));
     shop.reconciliation.enqueueDue("stripe");
     WorkItem staleClaim = shop.workItems.claim("stripe", true).orElseThrow();
@@ -232,7 +232,7 @@ class ReconciliationTest extends StripeShopFixture {
 
   @Test
   void anEventOfAnotherModeOrAccountIsKeptWithoutEffect() {
-    stripe.pay(session);
+    stripe.pay(sessionId);
     List<JsonObject> events = stripe.takeWebhooks();
     shop.deliver(Json.createObjectBuilder(events.get(0)).add("livemode", true).build());
     shop.deliver(Json.createObjectBuilder(events.get(1)).add("account", "acct_other").build());
@@ -281,9 +281,9 @@ class ReconciliationTest extends StripeShopFixture {
 
   @Test
   void anOperatorsLookupBooksPaymentAndRefundsWithoutAPoll() {
-    stripe.refund(stripe.pay(session), 400, "succeeded", Map.of());
+    stripe.refund(stripe.pay(sessionId), 400, "succeeded", Map.of());
 
-    assertThat(shop.inquiries.reconcileOrder(order)).isEmpty();
+    assertThat(shop.onDemandLookups.reconcileOrder(order)).isEmpty();
 
     assertThat(orderStatus()).isEqualTo("PAID");
     assertThat(order().getInt("refundedMinor")).isEqualTo(400);

@@ -250,7 +250,7 @@ class StripeConnectTest extends ShopFixture {
     shop.clock.advance(Duration.ofHours(1));
     fakeAccount.holds.capture(intent, 900);
     shop.clock.advance(Duration.ofHours(1));
-    shop.inquiries.reconcileOrder(order);
+    shop.onDemandLookups.reconcileOrder(order);
     deliverAll();
 
     assertThat(amount(order, "paidMinor")).isEqualTo(900);

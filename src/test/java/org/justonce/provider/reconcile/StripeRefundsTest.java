@@ -35,7 +35,8 @@ import org.justonce.stripe.StripeApi.Fault;
 /** Tests Stripe refunds and disputes when webhooks or calls fail or the database is restored. */
 class StripeRefundsTest extends StripeShopFixture {
 
-  private static final Decision OPERATOR_DECISION = new Decision("operator", "the customer has called");
+  private static final Decision OPERATOR_DECISION =
+      new Decision("operator", "the customer has called");
 
   private JsonObject firstRefund() {
     return shop.refunds(order).get(0);
@@ -48,7 +49,7 @@ class StripeRefundsTest extends StripeShopFixture {
   private RefundResult decideAsOperator(boolean isRefunded) {
     ApiClient operator = new ApiClient("operator", null, Set.of(Roles.OPS), "operator", "test");
     DualControl dualControl =
-        TestedApprovalServices.of(shop.services, shop.providers, shop.inquiries, null, null)
+        TestedApprovalServices.of(shop.services, shop.providers, shop.onDemandLookups, null, null)
             .dualControl();
     return TestedCaller.runAs(
             operator,
@@ -189,8 +190,7 @@ class StripeRefundsTest extends StripeShopFixture {
 
   @ParameterizedTest
   @CsvSource({"400, true", "400, false", "1300, true", "1300, false"})
-  void theDisputedAmountIsTheNetWithdrawalInAnyEventOrder(
-      int reinstatedMinor, boolean isReversed) {
+  void theDisputedAmountIsTheNetWithdrawalInAnyEventOrder(int reinstatedMinor, boolean isReversed) {
     String intent = pay();
     stripe.refund(intent, 400, "succeeded", Map.of());
     String dispute = stripe.openDispute(intent);
@@ -208,7 +208,8 @@ class StripeRefundsTest extends StripeShopFixture {
 
   @ParameterizedTest
   @CsvSource({"true, 1300", "false, 0"})
-  void aPreventedDisputeIsBookedWithTheAmountThatStripeWithdrew(boolean withdraws, int disputedMinor) {
+  void aPreventedDisputeIsBookedWithTheAmountThatStripeWithdrew(
+      boolean withdraws, int disputedMinor) {
     stripe.closeDisputeAsPrevented(stripe.openDispute(pay()), withdraws);
     shop.deliverWebhooks();
     assertThat(order().getInt("disputedMinor")).isEqualTo(disputedMinor);
@@ -265,7 +266,9 @@ class StripeRefundsTest extends StripeShopFixture {
                           .getSimpleName()))
           .containsExactlyInAnyOrder("Accepted", "Repeated", "Repeated", "Repeated");
     }
-    assertThat(shop.services.resolutions.apply(payment, shop.placeOrder(), null, true, OPERATOR_DECISION))
+    assertThat(
+            shop.services.resolutions.apply(
+                payment, shop.placeOrder(), null, true, OPERATOR_DECISION))
         .isInstanceOf(ResolutionResult.Refused.class);
     shop.runJobs();
 

@@ -9,14 +9,14 @@ abstract class StripeShopFixture extends ShopFixture {
 
   StripeLedger stripe;
   String order;
-  String session;
+  String sessionId;
 
   @BeforeEach
   void checkOut() {
     shop.reset();
     stripe = shop.stripe;
     order = shop.placeOrder();
-    session = shop.openPaymentPage(order).orElseThrow();
+    sessionId = shop.openPaymentPage(order).orElseThrow();
   }
 
   JsonObject order() {
@@ -29,7 +29,7 @@ abstract class StripeShopFixture extends ShopFixture {
 
   /** Pays the order, delivers the webhooks, and returns the payment intent's id. */
   String pay() {
-    String intent = stripe.pay(session);
+    String intent = stripe.pay(sessionId);
     shop.deliverWebhooks();
     return intent;
   }

@@ -88,7 +88,7 @@ public final class TestedShop implements AutoCloseable {
   public final ProviderAccountStore accounts;
   final WorkItemStore workItems;
   final Reconciliation reconciliation;
-  public final OnDemandLookups inquiries;
+  public final OnDemandLookups onDemandLookups;
   public StripeLedger stripe;
   public StripeApi stripeApi;
 
@@ -152,7 +152,7 @@ public final class TestedShop implements AutoCloseable {
             deliveries,
             new RefundSender(paymentReconciler, services.refundOutcomes),
             holdProcessor);
-    inquiries =
+    onDemandLookups =
         new OnDemandLookups(
             providers,
             paymentReconciler,

@@ -64,7 +64,7 @@ class WorkItemsTest extends ShopFixture {
     shop.advanceTime(16, Duration.ofSeconds(5));
     long attempts = lookupCount(checkoutPageId);
     assertThat(attempts).isBetween(4L, 7L);
-    shop.inquiries.checkNow(PROVIDER);
+    shop.onDemandLookups.checkNow(PROVIDER);
     shop.runJobs();
     assertThat(lookupCount(checkoutPageId)).isEqualTo(attempts + 1);
   }
@@ -153,7 +153,9 @@ class WorkItemsTest extends ShopFixture {
     shop.clock.advance(Duration.ofMinutes(3));
     try (Rivals nodeThreads = new Rivals()) {
       nodeThreads.race(4, () -> shop.reconciliation.enqueueDue(PROVIDER));
-      assertThat(nodeThreads.race(8, () -> shop.workItems.claim(PROVIDER, true).map(WorkItem::targetId)))
+      assertThat(
+              nodeThreads.race(
+                  8, () -> shop.workItems.claim(PROVIDER, true).map(WorkItem::targetId)))
           .doesNotContain(Optional.empty())
           .doesNotHaveDuplicates();
     }
