@@ -14,24 +14,32 @@ class OutboxClaimsDerbyTest extends OutboxClaimsContract {
 
   /** Else the further behind relays are, the slower they become. */
   @Test
-  void aLookSortsWhatItTakesAndNotTheWholeBacklog(TestDatabase database) {
+  void aClaimReadsTheBacklogInIndexOrderWithoutSortingIt(TestDatabase database) {
     OutboxRows outbox = new OutboxRows(database);
     for (int order = 1000; order < 2000; order++) {
       outbox.append("e" + order, "stream-" + order, 1);
     }
     claimExplained(database, "SORTS", 20);
     assertThat(database.number("SELECT MAX(no_input_rows) FROM sorts.sysxplain_sort_props"))
+        .isZero();
+    assertThat(
+            database.number(
+                "SELECT MAX(returned_rows) FROM sorts.sysxplain_resultsets WHERE parent_rs_id IS NULL"))
         .isEqualTo(20);
   }
 
   @Test
-  void aLookSortsNoMoreOfALongStreamThanItTakes(TestDatabase database) {
+  void aClaimReadsNoMoreEventsOfALongStreamThanItTakes(TestDatabase database) {
     OutboxRows outbox = new OutboxRows(database);
     for (int sequence = 1; sequence <= 1000; sequence++) {
       outbox.append("l%04d".formatted(sequence), "long", sequence);
     }
     claimExplained(database, "LONGS", 20);
     assertThat(database.number("SELECT MAX(no_input_rows) FROM longs.sysxplain_sort_props"))
+        .isZero();
+    assertThat(
+            database.number(
+                "SELECT MAX(returned_rows) FROM longs.sysxplain_resultsets WHERE parent_rs_id IS NULL"))
         .isEqualTo(20);
   }
 
@@ -45,7 +53,7 @@ class OutboxClaimsDerbyTest extends OutboxClaimsContract {
             database.number(
                 """
                 SELECT COUNT(*) FROM texts.sysxplain_statements
-                WHERE stmt_text LIKE 'SELECT %FROM outbox t0%'"""))
+                WHERE stmt_text LIKE 'SELECT %FROM outbox %ORDER BY%'"""))
         .isEqualTo(2);
     assertThat(
             database.number(
