@@ -28,7 +28,7 @@ record TableShape(Map<String, Integer> widths, Set<Set<String>> uniqueKeys, Set<
         AND i.indpred IS NULL AND i.indexprs IS NULL""";
 
   /** Reads the structure of the table that this name resolves to in a query. */
-  static TableShape of(Connection connection, String kind, String table) {
+  static TableShape of(Connection connection, String product, String table) {
     try (Statement statement = connection.createStatement()) {
       ResultSetMetaData columns =
           statement.executeQuery("SELECT * FROM " + table + " WHERE 1 = 0").getMetaData();
@@ -48,7 +48,7 @@ record TableShape(Map<String, Integer> widths, Set<Set<String>> uniqueKeys, Set<
       }
       Map<String, Set<String>> keys = new HashMap<>();
       try (ResultSet indexColumns =
-          switch (kind) {
+          switch (product) {
             case "postgresql" -> statement.executeQuery(KEYS_ON_POSTGRES.formatted(table));
             case "mariadb", "mysql" ->
                 statement.executeQuery(

@@ -113,7 +113,11 @@ abstract class PlainDialect extends SqlDialect {
     return new SqlQuery<>(query, row -> row.getLong(1)).on(connection, values);
   }
 
-  /** Updates the rows that nobody has locked, one by one: a subquery would wait or scan. */
+  /**
+   * Updates the rows that nobody has locked, one by one: a subquery would wait or scan.
+   *
+   * @param rows for each row, the bind values of the assignments, then those of the condition
+   */
   static int[] lockAndUpdate(
       Connection connection,
       String table,

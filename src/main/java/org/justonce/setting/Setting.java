@@ -129,6 +129,7 @@ public enum Setting {
   CORRELATE_BY(
       "justonce.messages.correlate-by", "auto", oneOf("auto", "messageId", "JMSMessageID", "both")),
   DEAD_LETTER_QUEUE("justonce.messages.dead-letter-queue", "DLQ", TEXT),
+  /** The JNDI name of a connection factory for polling queues without message-driven beans. */
   PULL_FACTORY("justonce.messages.pull-factory", null, TEXT),
   INBOX_RETENTION("justonce.messages.inbox-retention", "P30D", RETENTION),
   FAILURE_RETENTION("justonce.messages.failure-retention", "P90D", RETENTION),
@@ -137,6 +138,7 @@ public enum Setting {
   OUTBOX_TOPIC("justonce.outbox.topic", "justonce.order-events", TEXT),
   DUPLICATE_ID_PROPERTY("justonce.outbox.duplicate-id-property", "_AMQ_DUPL_ID", TEXT),
   OUTBOX_POLL_INTERVAL("justonce.outbox.poll-interval", "PT1S", POSITIVE_DURATION),
+  /** How long one node has the sole right to send an order's events. */
   OUTBOX_CLAIM("justonce.outbox.claim", "PT10S", duration("PT1S")),
   OUTBOX_BATCH("justonce.outbox.batch", "200", atLeast(1)),
   OUTBOX_TRANSACTED_FACTORY("justonce.outbox.transacted-factory", null, TEXT),
@@ -151,8 +153,10 @@ public enum Setting {
   KEY_REQUIRED("justonce.idempotency.key-required", "false", BOOLEAN),
   REUSED_STATUS("justonce.idempotency.reused-status", "409", oneOf("409", "422")),
   KEY_RETENTION("justonce.idempotency.retention", "PT24H", RETENTION.inWholeSeconds()),
+  /** How long after its retention an idempotency key is rejected rather than treated as new. */
   TOMBSTONES("justonce.idempotency.tombstones", null, RETENTION.inWholeSeconds()),
   KEEP_REQUESTS("justonce.idempotency.keep-requests", "true", BOOLEAN),
+  /** Whether operations write only in container-managed transactions on the request's thread. */
   EFFECTS_IN_TRANSACTIONS("justonce.idempotency.effects-in-transactions", "true", BOOLEAN),
   LEASE("justonce.idempotency.lease", "PT30S", duration("PT3S", "P1D").inWholeSeconds()),
   CLAIM_WAIT("justonce.idempotency.claim-wait", "PT0.1S", duration("PT0.001S", "PT10S")),
@@ -221,6 +225,7 @@ public enum Setting {
       listOf(" *[^,\\s][^,]{0,63} *", "none, or metadata keys, separated by commas")),
   TIME_ZONE("justonce.time-zone", "UTC", ZONE),
   ORDER_EXPIRY_INTERVAL("justonce.order.expiry-interval", "PT5S", POSITIVE_DURATION),
+  /** How long unpaid orders do not expire after a database restore that nobody has checked. */
   ORDER_RECOVERY_HOLD("justonce.order.recovery-hold", "P1D", POSITIVE_DURATION),
   HISTORY_RETENTION("justonce.order.history-retention", "P90D", duration("PT1S")),
   HISTORY_PURGE_INTERVAL("justonce.order.history-purge-interval", "PT10M", POSITIVE_DURATION),

@@ -54,7 +54,8 @@ class RefundSender {
     ProviderOutcome<List<PaymentReversalFact>> refundsAtProvider =
         paymentReconciler.reconcileRefunds(provider, refund.providerRef());
     if (couldListRefunds && !provider.listsRefunds()) {
-      // Retry first: only a second 403 shows that the API key may not list refunds.
+      // This lookup got a 403, which turned listsRefunds() off. Retry before sending: only a
+      // second 403 shows that the API key may not list refunds.
       return refundsAtProvider;
     }
     if (refund.isToBeSent()) {
@@ -69,7 +70,10 @@ class RefundSender {
 
   private ProviderOutcome<?> send(
       PaymentProvider provider, RefundRequest refund, ProviderOutcome<?> refundsAtProvider) {
-    if (provider.mayHaveForgotten(refund.keyUsedSince(refundsAtProvider.resultIfDone().isPresent()))
+    boolean isAbsentAtProvider = refundsAtProvider.resultIfDone().isPresent();
+    // Sending could refund twice if the idempotency key has expired at the provider, or if a
+    // database restore has lost an equal refund.
+    if (provider.mayHaveForgotten(refund.keyUsedSince(isAbsentAtProvider))
         || refundOutcomes.mayDuplicateLostRefund(refund)) {
       return leaveToOperator(refund.id());
     }
