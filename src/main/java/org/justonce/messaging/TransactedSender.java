@@ -104,6 +104,7 @@ public final class TransactedSender {
     }
   }
 
+  /** An item that the broker has rejected. */
   public record Rejection<T>(T item, RuntimeException reason) {}
 
   /**

@@ -10,6 +10,7 @@ import java.util.List;
 /** A plain JDBC query with {@code ?} parameters, for the few places where JPA costs too much. */
 public record SqlQuery<T>(String sql, RowReader<T> reader) {
 
+  /** Converts the rows of a result to objects. */
   public interface RowReader<T> {
     /** Maps the current row, without advancing the result set. */
     T read(ResultSet row) throws SQLException;
