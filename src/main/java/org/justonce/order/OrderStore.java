@@ -1,6 +1,5 @@
 package org.justonce.order;
 
-
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
