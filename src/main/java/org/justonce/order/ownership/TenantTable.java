@@ -82,7 +82,13 @@ public enum TenantTable {
       case CUSTOMER_ORDER, APPROVAL -> Stream.of("tenant = ?");
       case PAYMENT -> Stream.of(ownsOrder(orderOfPayment("payment")));
       case PAYMENT_ATTEMPT -> Stream.of(ownsOrder("payment_attempt.order_id"));
-      case REFUND, MONEY_BACK ->
+      // With a plain join on order_id, PostgreSQL reads a period's open disputes of all tenants.
+      case MONEY_BACK ->
+          Stream.of(
+              ownsOrder(
+                  "COALESCE(money_back.order_id, (SELECT %s FROM payment its WHERE %s))"
+                      .formatted(orderOfPayment("its"), joinsPayment(table()))));
+      case REFUND ->
           Stream.of(
               ownsOrder(table() + ".order_id"),
               "order_id IS NULL AND EXISTS (SELECT 1 FROM payment its, customer_order own WHERE %s AND own.id = %s AND own.tenant = ?)"
