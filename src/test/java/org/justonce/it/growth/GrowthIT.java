@@ -142,7 +142,13 @@ class GrowthIT {
   @Test
   @Order(1)
   void noRequestOrJobReadsMuchMoreInAnOldShopThanInAYoungOne() throws IOException {
+    // The pool may open a connection during any request. The server's start gives the baseline of
+    // the standby check that each new connection runs.
+    Map<String, Cost> connectionCosts = pageCounter.sinceLastReset();
+    connectionCosts.values().removeIf(cost -> !cost.sql().matches("DO .*pg_stat_replication.*"));
+    assertThat(connectionCosts).hasSize(1);
     Map<String, Map<String, Cost>> youngCosts = measureAll();
+    youngCosts.put("new connections", connectionCosts);
     List<String> smallTables =
         rows.run(
             "SELECT relname FROM pg_class WHERE relkind = 'r' AND reltuples < "

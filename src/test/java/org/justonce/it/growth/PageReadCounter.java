@@ -27,6 +27,11 @@ final class PageReadCounter {
   Map<String, Cost> measure(Runnable action) {
     rows.run("SELECT pg_stat_statements_reset()");
     action.run();
+    return sinceLastReset();
+  }
+
+  /** The costs by statement id since the last measurement began, or since the database started. */
+  Map<String, Cost> sinceLastReset() {
     return rows
         .run(
             """
