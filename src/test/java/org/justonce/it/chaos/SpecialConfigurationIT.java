@@ -94,7 +94,7 @@ class SpecialConfigurationIT {
     List<String> replay =
         print(
             "a replay",
-            log.transactionsWith("CURRENT_TIMESTAMP FROM idempotency_record").stream()
+            log.transactionsWith("AS read_at FROM idempotency_record").stream()
                 .reduce((one, later) -> later)
                 .orElseThrow());
     assertThat(unkeyed).hasSize(1 + ROUND_TRIPS_PER_ORDER + 1);
