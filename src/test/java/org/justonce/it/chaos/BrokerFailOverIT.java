@@ -7,21 +7,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.justonce.it.rig.BrokerPair;
-import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Rows;
-import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 import org.justonce.it.rig.ZooKeeper;
 
 /** A short chaos test in which the primary of a replicated broker pair is frozen, then killed. */
-@OwnServers
-@Order(RunOrder.LONG_RUNNING)
+@Isolated("It measures how soon the nodes resume.")
 @Tag("proof")
 @Tag("not-per-server")
 class BrokerFailOverIT {
