@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The holds (card payments authorised now, captured later) of a fake Stripe account, the ledger.
@@ -18,6 +19,8 @@ public final class StripeHolds {
   private final StripeObjects objects;
   private final Set<String> manualCaptureSessions = new HashSet<>();
   private final Set<String> releaseRefundIds = new HashSet<>();
+  private final Map<String, Integer> pendingCaptureAmounts = new TreeMap<>();
+  private volatile boolean capturesStayPending;
   private volatile boolean releasesAreRefunds;
   private volatile boolean marksSessionsPaid;
 
@@ -63,24 +66,63 @@ public final class StripeHolds {
   /** Captures the amount, releases the rest and returns the intent. /api/payment_intents/capture */
   public JsonObject capture(String intent, int amount) {
     synchronized (ledger) {
-      int remainder = heldAmount(intent) - amount;
-      if (amount <= 0 || remainder < 0) {
+      if (amount <= 0 || amount > heldAmount(intent)) {
         throw new IllegalArgumentException(amount + " cannot be captured of " + intent);
       }
-      objects.update(
-          chargeOf(intent), Map.of("captured", true, "amount_captured", amount), "charge.captured");
-      if (remainder > 0 && releasesAreRefunds) {
-        // No documented field distinguishes this release from a refund made in the dashboard.
-        release(intent, remainder, Map.of("balance_transaction", "txn_" + intent));
+      if (!capturesStayPending) {
+        return markCaptured(intent, amount);
       }
-      if (marksSessionsPaid) {
-        objects.update(ledger.sessionOf(intent), Map.of("payment_status", "paid"));
-      }
+      pendingCaptureAmounts.put(intent, amount);
       return objects.update(
           intent,
-          Map.of("status", "succeeded", "amount_capturable", 0, "amount_received", amount),
-          "payment_intent.succeeded");
+          Map.of("status", "processing", "amount_capturable", 0),
+          "payment_intent.processing");
     }
+  }
+
+  /**
+   * Sets whether a capture moves its intent to {@code processing}.
+   * /payments/paymentintents/lifecycle
+   */
+  public void keepCapturesPending(boolean enabled) {
+    capturesStayPending = enabled;
+  }
+
+  /** Ends all pending captures. The intent of a failed one needs a new payment method. */
+  public void completePendingCaptures(boolean succeed) {
+    synchronized (ledger) {
+      pendingCaptureAmounts.forEach(
+          (intent, amount) -> {
+            if (succeed) {
+              markCaptured(intent, amount);
+            } else {
+              objects.update(
+                  chargeOf(intent), Map.of("status", "failed", "paid", false), "charge.failed");
+              objects.update(
+                  intent,
+                  Map.of("status", "requires_payment_method"),
+                  "payment_intent.payment_failed");
+            }
+          });
+      pendingCaptureAmounts.clear();
+    }
+  }
+
+  private JsonObject markCaptured(String intent, int amount) {
+    int remainder = objects.get(intent).getInt("amount") - amount;
+    objects.update(
+        chargeOf(intent), Map.of("captured", true, "amount_captured", amount), "charge.captured");
+    if (remainder > 0 && releasesAreRefunds) {
+      // No documented field distinguishes this release from a refund made in the dashboard.
+      release(intent, remainder, Map.of("balance_transaction", "txn_" + intent));
+    }
+    if (marksSessionsPaid) {
+      objects.update(ledger.sessionOf(intent), Map.of("payment_status", "paid"));
+    }
+    return objects.update(
+        intent,
+        Map.of("status", "succeeded", "amount_capturable", 0, "amount_received", amount),
+        "payment_intent.succeeded");
   }
 
   /** Releases the hold; returns the intent. /api/payment_intents/cancel */

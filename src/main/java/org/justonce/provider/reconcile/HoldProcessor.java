@@ -3,6 +3,7 @@ package org.justonce.provider.reconcile;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +31,9 @@ import org.justonce.provider.inbound.PaymentDeliveries;
 class HoldProcessor {
 
   private static final Duration MAX_LOOKUP_INTERVAL = Duration.ofHours(1);
+
+  /** A capture that is pending for longer counts as failing, so that operators see it as stuck. */
+  private static final Duration MAX_PENDING_TIME = Duration.ofHours(1);
 
   /** A release is abandoned this long after the hold expired. Webhook retries end by then too. */
   private static final Duration RELEASE_TIMEOUT = Duration.ofDays(3);
@@ -115,7 +119,7 @@ class HoldProcessor {
       return unknownOutcome("reports an end of the hold that cannot be booked");
     }
     if (hasState(PaymentState.PROCESSING, lookup)) {
-      return scheduleLookup(snapshot, provider.pollInterval());
+      return awaitPendingCapture(provider, snapshot);
     }
     if (hasCause(Cause.RATE_LIMITED, lookup)) {
       return lookup;
@@ -148,6 +152,15 @@ class HoldProcessor {
     return ProviderOutcome.success();
   }
 
+  /** A capture that was made in the provider's dashboard is timed from the start of its hold. */
+  private ProviderOutcome<?> awaitPendingCapture(
+      PaymentProvider provider, AuthorizationSnapshot hold) {
+    Instant since = hold.sentAt() == null ? hold.recordedAt() : hold.sentAt();
+    return since.plus(MAX_PENDING_TIME).isBefore(StoredInstant.now())
+        ? unknownOutcome("still reports the capture as pending")
+        : scheduleLookup(hold, provider.pollInterval());
+  }
+
   private ProviderOutcome<?> capture(
       PaymentProvider provider, AuthorizationSnapshot hold, boolean isHeld) {
     if (!isHeld && provider.mayHaveForgotten(hold.sentAt())) {
@@ -157,7 +170,9 @@ class HoldProcessor {
     if (response instanceof ProviderOutcome.Done<Optional<WebhookResult.Verified>> done) {
       done.result()
           .ifPresent(event -> eventReceiver.receivePolledEvent(provider.name(), event, false));
-      return scheduleLookup(hold, provider.pollInterval());
+      return done.result().isEmpty()
+          ? awaitPendingCapture(provider, hold)
+          : scheduleLookup(hold, provider.pollInterval());
     }
     if (hasCause(Cause.RATE_LIMITED, response)) {
       return response;

@@ -99,7 +99,8 @@ final class StripeLookups implements ProviderLookups {
     return switch (intent.getString("status")) {
       case "requires_capture", "succeeded" ->
           heldOrPaidResult(intent, hold.paymentId(), hold.hold().captureBefore() == null);
-      case "canceled" ->
+      // After a capture has failed, the intent holds no money and needs a new payment method.
+      case "canceled", "requires_payment_method" ->
           new PaymentLookup(
               PaymentState.ENDED,
               WebhookResult.Verified.ofEndedHold(hold, !StripeFields.hasExpired(intent)));

@@ -14,6 +14,7 @@ import org.justonce.inquiry.Backlogs;
 import org.justonce.order.RefundResult;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.Transactions;
+import org.justonce.provider.generic.GenericAccount;
 import org.justonce.stripe.StripeApi.Fault;
 
 /**
@@ -102,6 +103,48 @@ class CaptureFailuresTest extends HeldOrderFixture {
     assertThat(shop.services.queryStrings("SELECT status FROM payment")).containsExactly("APPLIED");
     assertThat(events()).containsExactly("authorized", "paid");
     assertThat(shop.providerEventReasons()).isEmpty();
+  }
+
+  @Test
+  void aPendingCaptureThatFailsAtStripeEndsTheHold() {
+    placeAuthorizedOrder("stripe");
+    shop.stripe.holds.keepCapturesPending(true);
+    shop.capture(order, 600L);
+    shop.advanceMinutes(2);
+    assertThat(orderSummary()).isEqualTo("INVENTORY_RESERVED CAPTURING 0");
+
+    shop.stripe.holds.completePendingCaptures(false);
+    shop.deliverWebhooks();
+    shop.advanceMinutes(2);
+
+    assertThat(orderSummary()).isEqualTo("INVENTORY_RESERVED RELEASED 0");
+    assertThat(events()).containsExactly("authorized", "capture-failed", "authorization-ended");
+    assertThat(shop.openPaymentPage(order, "stripe")).get().isNotEqualTo(pageId);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stripe", "asked", "plain"})
+  void aPendingCaptureShowsAsStuckAfterAnHourUntilItEnds(String providerName) {
+    placeAuthorizedOrder(providerName);
+    shop.stripe.holds.keepCapturesPending(true);
+    failCaptures(Fault.STAYS_PENDING);
+    shop.capture(order, 600L);
+    shop.advanceTime(6, Duration.ofMinutes(10));
+    assertThat(shop.workItems.stuckItems(providerName, 9)).isEmpty();
+
+    shop.advanceTime(3, Duration.ofMinutes(10));
+    assertThat(shop.workItems.stuckItems(providerName, 9))
+        .singleElement()
+        .extracting(WorkItem::failure)
+        .asString()
+        .contains("capture as pending");
+
+    shop.stripe.holds.completePendingCaptures(true);
+    shop.genericAccounts.values().forEach(GenericAccount::completePendingCaptures);
+    shop.deliverWebhooks();
+    shop.advanceMinutes(2);
+    assertThat(orderSummary()).isEqualTo("PAID CAPTURED 600");
+    assertThat(shop.workItems.stuckItems(providerName, 9)).isEmpty();
   }
 
   @Test
