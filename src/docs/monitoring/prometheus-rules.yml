@@ -112,6 +112,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A payment arrived that fits no order. Apply or refund it in the console."
+      - alert: JustonceReversalsUnassigned
+        expr: max(justonce_reversals_unassigned) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "It is unclear which order a refund or dispute belongs to. Assign it in the console."
       - alert: JustonceQueueNotConsumed
         expr: justonce_queue_consumers == 0 or justonce_queue_stalled == 1
         for: 2m

@@ -1329,6 +1329,26 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Approval"
+  /api/v1/admin/reversals:
+    get:
+      operationId: listUnassignedReversals
+      tags: [admin payments]
+      summary: List the refunds and disputes that an operator must assign, oldest first
+      description: Follow the `Link` header for the next page. Role `viewer` or above.
+      x-problems: [invalid-parameter]
+      parameters:
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
+      responses:
+        "200":
+          description: A page of refunds and disputes.
+          headers:
+            Link:
+              $ref: "#/components/headers/Link"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UnassignedReversalPage"
   /api/v1/admin/refunds:
     get:
       operationId: listAllRefunds
@@ -2548,6 +2568,21 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/MoneyMovement"
+    UnassignedReversal:
+      type: object
+      properties:
+        id: {type: string, format: uuid}
+        at: {type: string, format: date-time, description: when it was first reported}
+        paymentId: {type: string, format: uuid, description: a payment of its receipt}
+        amountMinor: {type: integer, format: int64, description: "its whole amount, which the shares of an assignment must add up to"}
+        currency: {type: string}
+    UnassignedReversalPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/UnassignedReversal"
     MoneyCheck:
       type: object
       properties:

@@ -11,7 +11,7 @@ import org.justonce.inquiry.Backlogs;
 import org.justonce.platform.Meters;
 import org.justonce.platform.StoredInstant;
 
-/** Publishes metrics of waiting approval requests and of payment authorizations near expiry. */
+/** Publishes metrics of approval requests, expiring holds and unassigned refunds and disputes. */
 @ApplicationScoped
 public class BacklogMetrics {
 
@@ -23,6 +23,7 @@ public class BacklogMetrics {
   private volatile Backlog approvals = new Backlog(0, null);
 
   private volatile long expiringAuthorizations;
+  private volatile long unassignedReversals;
 
   void schedule(@Observes JobSchedule jobs) {
     metrics.gauge(
@@ -44,6 +45,13 @@ public class BacklogMetrics {
         INTERVAL,
         "Count of lapsing holds",
         () -> expiringAuthorizations = backlogs.expiringAuthorizations().count());
+    metrics.gauge(
+        metadata("justonce_reversals_unassigned", "Refunds and disputes that are not assigned."),
+        () -> (double) unassignedReversals);
+    jobs.every(
+        INTERVAL,
+        "Count of unassigned reversals",
+        () -> unassignedReversals = backlogs.unassignedReversals().count());
   }
 
   private static double ageSeconds(Backlog backlog) {

@@ -13,7 +13,10 @@ import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.TimeRange;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.console.page.Concern;
+import org.justonce.console.page.PageUrls;
+import org.justonce.inquiry.Backlogs;
 import org.justonce.inquiry.DisputeList;
+import org.justonce.inquiry.UnassignedReversal;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
 import org.justonce.order.RefundService;
@@ -36,6 +39,7 @@ class BusinessConcerns {
   @Inject private PaymentList payments;
   @Inject private DisputeList disputes;
   @Inject private OrderList orders;
+  @Inject private Backlogs backlogs;
   @Inject private RefundService refunds;
 
   List<Concern> find() {
@@ -45,6 +49,7 @@ class BusinessConcerns {
             Payment.Status.UNAPPLIED, null, null, null, null, TimeRange.UNBOUNDED, false);
     return Stream.of(
             pendingApprovals(),
+            unassignedReversals(),
             overrefundedOrders(),
             expiringAuthorizations(),
             concern(
@@ -83,6 +88,16 @@ class BusinessConcerns {
         "approval request",
         "A second person with the role finance approves or rejects it.",
         "approvals.xhtml");
+  }
+
+  Concern unassignedReversals() {
+    List<UnassignedReversal> found =
+        backlogs.unassignedReversals(CurrentCaller.scope(), OLDEST_FIRST);
+    return concern(
+        found.stream().map(UnassignedReversal::at),
+        "unassigned reversal",
+        "Finance says which orders each refund or dispute belongs to. The link opens the oldest.",
+        PageUrls.of("payment", "id", found.isEmpty() ? "" : found.get(0).paymentId()));
   }
 
   Concern overrefundedOrders() {

@@ -78,6 +78,7 @@ class ConcernFinder {
               moneyConcerns(),
               Stream.of(
                   businessConcerns.pendingApprovals(),
+                  businessConcerns.unassignedReversals(),
                   businessConcerns.overrefundedOrders(),
                   businessConcerns.expiringAuthorizations()),
               providerConcerns(),

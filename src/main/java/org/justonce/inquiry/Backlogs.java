@@ -7,6 +7,10 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.justonce.application.TenantScope;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.SortedQuery;
+import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
 import org.justonce.order.report.MovementSql;
@@ -40,6 +44,23 @@ public class Backlogs {
   /** Counts payments not applied to an order, except those made for other applications. */
   public Backlog unappliedPayments() {
     return count("recorded_at", "payment WHERE " + PaymentList.NEEDS_OPERATOR);
+  }
+
+  /** Counts the refunds and disputes that an operator must assign to parts of their receipts. */
+  public Backlog unassignedReversals() {
+    return count("told_at", "money_back WHERE unassigned_minor > 0");
+  }
+
+  /** Returns a page of the unassigned reversals of the receipts in which the tenant has a part. */
+  public List<UnassignedReversal> unassignedReversals(TenantScope tenant, Paging page) {
+    String paymentId =
+        tenant.isAll() ? "payment_id" : "(SELECT MIN(its.id) FROM " + TenantTable.OWN_PARTS + ")";
+    String select = "SELECT id, told_at, " + paymentId + ", amount_minor, currency FROM money_back";
+    return new SortedQuery(select, "told_at", "amount_minor")
+        .withSelectValues(tenant.singleTenant().stream().toList())
+        .and("unassigned_minor > 0")
+        .and(paymentId + " IS NOT NULL", tenant.singleTenant())
+        .read(database, page, UnassignedReversal::read);
   }
 
   public Backlog pendingApprovals() {

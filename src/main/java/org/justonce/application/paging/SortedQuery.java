@@ -36,6 +36,12 @@ public final class SortedQuery {
     this.amountSql = amountSql;
   }
 
+  /** Sets the parameters of the SQL before WHERE. Call it before adding any condition. */
+  public SortedQuery withSelectValues(List<?> values) {
+    query.andAll(null, values);
+    return this;
+  }
+
   /** Adds a condition, unless it is null. */
   public SortedQuery and(String condition) {
     query.and(condition);

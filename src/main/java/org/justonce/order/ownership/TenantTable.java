@@ -18,7 +18,7 @@ import org.justonce.platform.ListQuery;
  * <p>A payment belongs to the tenant of the order that it has paid or was meant to pay. If no such
  * order exists, it belongs to its provider's only tenant at the time, or to none if the provider
  * was shared. A refund or dispute belongs to the tenant of its order or, without an order, to the
- * owner of its payment. So no row has two owners.
+ * owner of its payment. Only one that is divided among several payments can have several owners.
  */
 public enum TenantTable {
   CUSTOMER_ORDER,
@@ -28,6 +28,11 @@ public enum TenantTable {
   REFUND,
   /** The refunds and disputes that providers have reported. */
   MONEY_BACK;
+
+  /** SQL for a tenant's payments {@code its} in the receipt of a divided {@code money_back} row. */
+  public static final String OWN_PARTS =
+      "payment its WHERE (its.id = money_back.payment_id OR its.receipt_id = money_back.payment_id) AND %s = ?"
+          .formatted(tenantOfPayment("its"));
 
   public static Optional<TenantTable> ofTable(String table) {
     return Stream.of(values()).filter(owned -> owned.table().equals(table)).findFirst();
@@ -87,7 +92,11 @@ public enum TenantTable {
           Stream.of(
               ownsOrder(
                   "COALESCE(money_back.order_id, (SELECT %s FROM payment its WHERE %s))"
-                      .formatted(orderOfPayment("its"), joinsPayment(table()))));
+                      .formatted(orderOfPayment("its"), joinsPayment(table()))),
+              """
+              unassigned_minor IS NOT NULL AND EXISTS (SELECT 1 FROM %s AND (money_back.unassigned_minor > 0
+                OR its.id IN (SELECT s.payment_id FROM reversal_share s WHERE s.reversal_id = money_back.id)))"""
+                  .formatted(OWN_PARTS));
       case REFUND ->
           Stream.of(
               ownsOrder(table() + ".order_id"),
@@ -113,11 +122,14 @@ public enum TenantTable {
    * alias. An unreadable payment has no reference, so it is looked up by its id.
    */
   public static String tenantOfMovement(String alias) {
-    String ofPayment =
-        "SELECT COALESCE(%s, its.tenant) FROM payment its"
-            .formatted(tenantOfOrder(orderOfPayment("its")));
+    String ofPayment = "SELECT " + tenantOfPayment("its") + " FROM payment its";
     return "COALESCE(%1$s, (%2$s WHERE %3$s), (%2$s WHERE its.id = %4$s.id))"
         .formatted(tenantOfOrder(alias + ".order_id"), ofPayment, joinsPayment(alias), alias);
+  }
+
+  /** Returns an SQL expression for the owner of the payment with this table alias. */
+  public static String tenantOfPayment(String alias) {
+    return "COALESCE(%s, %s.tenant)".formatted(tenantOfOrder(orderOfPayment(alias)), alias);
   }
 
   private static String ownsOrder(String id) {
