@@ -27,12 +27,15 @@ import org.justonce.stripe.StripeApi.Response;
  */
 public final class GenericAccount {
 
-  /** A received payment. Several payments can share a reference. */
+  /** A received payment. Several payments can share a reference, and the order may be null. */
   public record Payment(String ref, String order, long amount) {}
 
-  /** A refund. {@code refundId} and {@code order} come from Justonce; null if staff made it. */
+  /** A refund. {@code refundId} is null if staff made it, and {@code order} if none is named. */
   public record Refund(
       String id, String paymentRef, long amount, String status, String refundId, String order) {}
+
+  /** A dispute over all or part of a payment. */
+  public record Dispute(String id, String paymentRef, long amount, String order) {}
 
   public record Event(String id, JsonObject body) {}
 
@@ -61,6 +64,12 @@ public final class GenericAccount {
 
   /** Whether captured money gets another reference than its hold had, as at PayPal. */
   public boolean capturesGetNewReference;
+
+  /** Whether the webhooks of refunds and disputes have the optional field {@code orderId}. */
+  public boolean reversalsHaveOrderId;
+
+  /** Whether the webhooks of refunds have the optional field {@code refundId}. Lookups have it. */
+  public boolean refundsHaveRefundId = true;
 
   private final GenericPages checkoutPages;
   private final Map<String, StoredResponse> responsesByKey = new HashMap<>();
@@ -226,8 +235,7 @@ public final class GenericAccount {
     payments.add(payment);
     emit(
         "payment.settled",
-        paymentJson(payment.ref(), payment.amount())
-            .add("orderId", payment.order())
+        withOrder(paymentJson(payment.ref(), payment.amount()), payment.order())
             .addAll(Json.createObjectBuilder(extraFields)));
     return payment.ref();
   }
@@ -238,8 +246,26 @@ public final class GenericAccount {
   }
 
   public void refundByStaff(String ref, long amount) {
-    saveAndEmit(
-        new Refund(providerName + "-re-" + refunds.size(), ref, amount, "done", null, null));
+    refundByStaff(ref, amount, null);
+  }
+
+  /** Refunds in the provider's dashboard, where staff may name an order. */
+  public Refund refundByStaff(String ref, long amount, String order) {
+    return saveAndEmit(
+        new Refund(providerName + "-re-" + refunds.size(), ref, amount, "done", null, order));
+  }
+
+  /** Reports a dispute by a webhook of this type, such as {@code payment.dispute-won}. */
+  public void emitDispute(String type, Dispute dispute) {
+    JsonObjectBuilder data =
+        paymentJson(dispute.paymentRef(), dispute.amount()).add("disputeRef", dispute.id());
+    // The newest timestamp counts, so no two events may have the same one.
+    Instant time = StoredInstant.now().plusMillis(events.size());
+    emit(
+        Json.createObjectBuilder()
+            .add("type", type)
+            .add("timestamp", time.toString())
+            .add("data", withOrder(data, reversalsHaveOrderId ? dispute.order() : null)));
   }
 
   public void endRefund(Refund entry, boolean succeeds) {
@@ -256,9 +282,12 @@ public final class GenericAccount {
 
   private Refund saveAndEmit(Refund refund) {
     refunds.put(refund.id(), refund);
+    JsonObjectBuilder data =
+        refundsHaveRefundId ? json(refund) : paymentJson(refund.paymentRef(), refund.amount());
     emit(
         refund.status().equals("done") ? "payment.refunded" : "payment.refund-" + refund.status(),
-        json(refund).add("refundRef", refund.id()));
+        withOrder(data, reversalsHaveOrderId ? refund.order() : null)
+            .add("refundRef", refund.id()));
     return refund;
   }
 
@@ -274,10 +303,15 @@ public final class GenericAccount {
         .add("currency", "EUR");
   }
 
+  private static JsonObjectBuilder withOrder(JsonObjectBuilder data, String order) {
+    return order == null ? data : data.add("orderId", order);
+  }
+
   void emit(String type, JsonObjectBuilder data) {
-    events.add(
-        new Event(
-            "evt-" + events.size(),
-            Json.createObjectBuilder().add("type", type).add("data", data).build()));
+    emit(Json.createObjectBuilder().add("type", type).add("data", data));
+  }
+
+  private void emit(JsonObjectBuilder body) {
+    events.add(new Event("evt-" + events.size(), body.build()));
   }
 }
