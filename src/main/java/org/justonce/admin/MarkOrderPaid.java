@@ -1,15 +1,16 @@
 package org.justonce.admin;
 
 import org.justonce.application.json.RequestDocument;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentFact;
 
 /**
  * The command to settle an order by a payment of which an operator knows.
  *
- * @param acceptDifference whether another amount than what is due pays the order
+ * @param rule what happens if the amount is not what is due
  */
-public record MarkOrderPaid(PaymentFact fact, boolean acceptDifference, Decision decision) {
+public record MarkOrderPaid(PaymentFact fact, AmountRule rule, Decision decision) {
 
   /**
    * Reads the command.
@@ -21,9 +22,9 @@ public record MarkOrderPaid(PaymentFact fact, boolean acceptDifference, Decision
     PaymentFact fact = PaymentFact.read(document, orderId);
     Reason reason = new Reason(document.text("reason"));
     document.check(reason);
-    boolean acceptDifference = document.optionalTruth("acceptDifference");
+    AmountRule rule = AmountRule.read(document);
     document.refuseUnknownMembers();
     document.throwIfInvalid();
-    return new MarkOrderPaid(fact, acceptDifference, new Decision(operator, reason.reason()));
+    return new MarkOrderPaid(fact, rule, new Decision(operator, reason.reason()));
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.justonce.application.json.RequestDocument;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.PaymentShare;
@@ -20,14 +21,14 @@ import org.justonce.platform.StoredText;
  * @param orderId to which it is applied; null for other actions
  * @param found what an operator has found out about a payment without readable data; null when the
  *     request says nothing of it
- * @param acceptDifference whether another amount than what is due pays the order
+ * @param rule what happens if the amount is not what is due
  * @param shares into which it is split; empty for other actions
  */
 public record ResolvePayment(
     ResolutionAction action,
     String orderId,
     FoundData found,
-    boolean acceptDifference,
+    AmountRule rule,
     List<PaymentShare> shares,
     Decision decision) {
 
@@ -61,12 +62,12 @@ public record ResolvePayment(
     }
     String orderId = null;
     FoundData found = null;
-    boolean acceptDifference = false;
+    AmountRule rule = AmountRule.MUST_FIT;
     if (action.equals(Optional.of(ResolutionAction.APPLY))) {
       Target target = new Target(document.text("orderId"));
       document.check(target);
       orderId = target.orderId();
-      acceptDifference = document.optionalTruth("acceptDifference");
+      rule = AmountRule.read(document);
       found = FoundData.MEMBERS.stream().anyMatch(document::has) ? FoundData.read(document) : null;
     }
     List<PaymentShare> shares =
@@ -76,12 +77,7 @@ public record ResolvePayment(
     document.refuseUnknownMembers();
     document.throwIfInvalid();
     return new ResolvePayment(
-        action.orElseThrow(),
-        orderId,
-        found,
-        acceptDifference,
-        shares,
-        new Decision(operator, head.note()));
+        action.orElseThrow(), orderId, found, rule, shares, new Decision(operator, head.note()));
   }
 
   /** The orders that are to get money. */

@@ -11,7 +11,7 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.justonce.order.Refund;
+import org.justonce.order.money.Refund;
 import org.justonce.order.value.RefundView;
 import org.justonce.platform.Database;
 

@@ -104,7 +104,8 @@ public class AuditPage extends ListPage<AuditList.Row> {
     return switch (action) {
       case FAIL_FAST_CLOSED, FAIL_FAST_AUTOMATIC -> "fail-fast.xhtml";
       case RECOVERY_CHECKED -> "recoveries.xhtml";
-      case LOGGED_IN, LOGIN_FAILED, LOGGED_OUT -> PageUrls.of("audit", "target", target);
+      case REVERSAL_ASSIGNED, LOGGED_IN, LOGIN_FAILED, LOGGED_OUT ->
+          PageUrls.of("audit", "target", target);
       case APPROVAL_REQUESTED, APPROVAL_GRANTED, APPROVAL_REJECTED ->
           PageUrls.of("approval", "id", target);
       case PRODUCT_SAVED, PRODUCT_WITHDRAWN, STOCK_MOVED -> PageUrls.of("product", "sku", target);
@@ -113,13 +114,19 @@ public class AuditPage extends ListPage<AuditList.Row> {
       case REFUND_RESOLVED -> PageUrls.of("refund", "id", target);
       case ORDER_MARKED_PAID,
           ORDER_CANCELLED,
+          ORDER_WRITTEN_OFF,
           PAYMENT_CAPTURED,
           ORDER_REFUNDED,
           PAYMENT_ATTEMPT_ENDED,
           PROVIDER_ASKED,
           METADATA_ERASED ->
           PageUrls.of("order", "id", target);
-      case PAYMENT_APPLIED, PAYMENT_REFUNDED, PAYMENT_DISMISSED, PAYMENT_SPLIT ->
+      case PAYMENT_APPLIED,
+          PAYMENT_REFUNDED,
+          PAYMENT_DISMISSED,
+          PAYMENT_SPLIT,
+          PAYMENTS_MERGED,
+          PAYMENT_MOVED ->
           PageUrls.of("payment", "id", target);
       case DEAD_LETTER_REDRIVEN -> PageUrls.of("search", "q", target);
       case DEAD_LETTERS_REDRIVEN -> "dead-letters.xhtml";

@@ -19,7 +19,7 @@ import org.justonce.inquiry.DisputeList;
 import org.justonce.inquiry.UnassignedReversal;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
-import org.justonce.order.RefundService;
+import org.justonce.order.money.RefundService;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentList;
 import org.justonce.order.value.RefundStatus;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.authorization.AuthorizationView;
 import org.justonce.order.authorization.PaymentAuthorization;
+import org.justonce.order.receipt.Claim;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.Door;
@@ -55,18 +56,42 @@ class AuthorizationLifecycle {
 
   /** Makes a hold the order's current one if the order can use it, and otherwise releases it. */
   void attachOrRelease(Order order, PaymentAuthorization hold, Arrival arrival) {
-    if (!order.isWaiting()) {
+    Optional<Payment> claim = findClaim(order, hold);
+    if (claim.isPresent()) {
+      claim.get().setClaim(Claim.HELD);
+      attach(order, hold, arrival);
+    } else if (!order.isWaiting()) {
       releaseUnneeded(order);
     } else if (!hold.hasAmount(order.totalMinor(), order.currency())) {
       requestRelease(order, hold, OrderProblem.AMOUNT_MISMATCH.code());
     } else if (order.isHeld()) {
       requestRelease(order, hold, PaymentAuthorization.SECOND_AUTHORIZATION);
     } else {
-      hold.markAttachedToOrder();
-      order.setCurrentHold(hold);
-      addToHistory(order, hold.toHistoryNote("authorized", null, arrival));
-      publish(order, hold, "order.authorized", "", JSON.createObjectBuilder());
+      attach(order, hold, arrival);
     }
+  }
+
+  private void attach(Order order, PaymentAuthorization hold, Arrival arrival) {
+    hold.markAttachedToOrder();
+    order.setCurrentHold(hold);
+    addToHistory(order, hold.toHistoryNote("authorized", null, arrival));
+    publish(order, hold, "order.authorized", "", JSON.createObjectBuilder());
+  }
+
+  /**
+   * Finds the order's payment that was claimed for this hold, and that no provider has confirmed.
+   */
+  Optional<Payment> findClaim(Order order, PaymentAuthorization hold) {
+    return payments.of(order).stream()
+        .filter(
+            payment -> payment.mayBeUnconfirmedClaim() && hold.isClaimedAs(payment.factFor(order)))
+        .findFirst();
+  }
+
+  /** Whether the order is unpaid, or was marked as paid by money that this hold only reserves. */
+  boolean needs(Order order, PaymentAuthorization hold) {
+    return order.isWaiting()
+        || findClaim(order, hold).filter(claim -> claim.claim() == Claim.HELD).isPresent();
   }
 
   void requestCapture(Order order, PaymentAuthorization hold, long amountMinor, Arrival arrival) {
@@ -93,6 +118,9 @@ class AuthorizationLifecycle {
   void releaseUnneeded(Order order) {
     for (PaymentAuthorization hold :
         order.isWaiting() ? List.<PaymentAuthorization>of() : holdsOf(order)) {
+      if (needs(order, hold)) {
+        continue;
+      }
       Optional<Payment> appliedPayment =
           findPayment(hold).filter(payment -> payment.isAppliedTo(order));
       if (hold.isCaptureSent()) {
@@ -107,14 +135,17 @@ class AuthorizationLifecycle {
   /** Rejects a reported payment that is only an uncaptured hold. */
   Optional<Refusal> rejectIfUncaptured(Order order, PaymentFact fact, Door channel) {
     return holdsOf(order).stream()
-        .filter(hold -> hold.matches(fact) && hold.status().isHeldOrCapturing())
+        .filter(hold -> !channel.keepsRefused() && !hold.is(AuthorizationStatus.CAPTURED))
+        .filter(hold -> hold.status().isActive() ? hold.isClaimedAs(fact) : hold.matches(fact))
         .filter(hold -> channel != Door.OPERATOR || !hold.isCaptureSent())
         .findFirst()
         .map(
             hold ->
                 new Refusal(
                     OrderProblem.ORDER_STATE_CONFLICT,
-                    "This payment is only authorized. Capture it to pay the order."));
+                    hold.status().isHeldOrCapturing()
+                        ? "This payment is only authorized. Capture it to pay the order."
+                        : "This payment was only authorized, and is " + hold.status() + "."));
   }
 
   /** Finds the recorded payment that has the hold's provider reference. */
@@ -123,15 +154,13 @@ class AuthorizationLifecycle {
   }
 
   /**
-   * Marks the matching hold as captured when a provider reports a payment, before it is booked.
-   *
-   * @return whether the payment is a partial capture, which settles the order below its total
+   * Marks and returns the hold that a provider's payment captures, before the payment is booked.
    */
-  boolean recordCapture(Order order, PaymentFact fact) {
+  Optional<PaymentAuthorization> recordCapture(Order order, PaymentFact fact) {
     Optional<PaymentAuthorization> matchingHold =
         holdsOf(order).stream().filter(hold -> hold.matches(fact)).findFirst();
     matchingHold.ifPresent(hold -> markCaptured(order, hold, fact));
-    return matchingHold.filter(hold -> isPartialCapture(order, hold, fact)).isPresent();
+    return matchingHold;
   }
 
   static boolean isPartialCapture(Order order, PaymentAuthorization hold, PaymentFact captured) {

@@ -9,6 +9,8 @@ import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.authorization.PaymentAuthorization;
+import org.justonce.order.receipt.Receipt;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AuthorizationFact;
 import org.justonce.order.value.AuthorizationStatus;
@@ -17,6 +19,7 @@ import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.ProviderTenants;
+import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -31,10 +34,12 @@ import org.justonce.platform.StoredInstant;
 public class AuthorizationService {
 
   private OrderStore orders;
+  private PaymentStore payments;
   private AuthorizationStore store;
   private AuthorizationLifecycle lifecycle;
-  private PaymentReversalStore reversals;
-  private PaymentResolutionService resolutions;
+  private Allocations allocations;
+  private Claims claims;
+  private ReceiptBookkeeper bookkeeper;
   private ProviderTenants providerTenants;
 
   /** For the container. */
@@ -43,16 +48,20 @@ public class AuthorizationService {
   @Inject
   AuthorizationService(
       OrderStore orders,
+      PaymentStore payments,
       AuthorizationStore store,
       AuthorizationLifecycle lifecycle,
-      PaymentReversalStore reversals,
-      PaymentResolutionService resolutions,
+      Allocations allocations,
+      Claims claims,
+      ReceiptBookkeeper bookkeeper,
       ProviderTenants providerTenants) {
     this.orders = orders;
+    this.payments = payments;
     this.store = store;
     this.lifecycle = lifecycle;
-    this.reversals = reversals;
-    this.resolutions = resolutions;
+    this.allocations = allocations;
+    this.claims = claims;
+    this.bookkeeper = bookkeeper;
     this.providerTenants = providerTenants;
   }
 
@@ -103,9 +112,9 @@ public class AuthorizationService {
           fact.pageId() == null && matchingHolds(order, fact.withPageId(fallbackPageId)).isEmpty();
       PaymentAuthorization hold =
           store.add(usesFallback ? fact.withPageId(fallbackPageId) : fact, StoredInstant.now());
-      // Only a provider's report proves a capture. keepsRefused() is true for its channels.
+      // Only a provider's report proves a capture.
       Optional<Payment> reported =
-          lifecycle.findPayment(hold).filter(payment -> payment.door().keepsRefused());
+          lifecycle.findPayment(hold).filter(payment -> !payment.mayBeUnconfirmedClaim());
       reported.ifPresentOrElse(
           payment -> applyEarlyCapture(order, hold, payment),
           () -> lifecycle.attachOrRelease(order, hold, arrival));
@@ -125,10 +134,20 @@ public class AuthorizationService {
       PaymentAuthorization endedHold = store.add(fact, StoredInstant.now());
       endedHold.end(isCancelled, StoredInstant.now());
       store.deleteReleaseRefund(endedHold);
+      dismissClaim(order, endedHold, arrival);
     }
-    holds.stream()
-        .filter(hold -> hold.status().isActive())
-        .forEach(hold -> lifecycle.end(order, hold, isCancelled, arrival));
+    for (PaymentAuthorization hold : holds) {
+      if (hold.status().isActive()) {
+        dismissClaim(order, hold, arrival);
+        lifecycle.end(order, hold, isCancelled, arrival);
+      }
+    }
+  }
+
+  private void dismissClaim(Order order, PaymentAuthorization hold, Arrival arrival) {
+    lifecycle
+        .findClaim(order, hold)
+        .ifPresent(claim -> claims.dismissUncaptured(claim, order, arrival));
   }
 
   /**
@@ -159,29 +178,44 @@ public class AuthorizationService {
     for (PaymentAuthorization hold : holds) {
       if (!hold.is(AuthorizationStatus.CAPTURED)) {
         hold.setCaptureDetails(paymentFact.providerRef(), capturedAt);
-        lifecycle.findPayment(hold).ifPresent(payment -> applyEarlyCapture(order, hold, payment));
+        lifecycle
+            .findPayment(hold)
+            .filter(payment -> !payment.isUnconfirmedClaim() || payment.hasAmountOf(paymentFact))
+            .ifPresent(payment -> applyEarlyCapture(order, hold, payment));
       }
     }
   }
 
   /** Handles a capture that was booked before its hold was known, perhaps as an amount mismatch. */
   private void applyEarlyCapture(Order order, PaymentAuthorization hold, Payment payment) {
-    PaymentFact paymentFact = payment.factFor(order);
-    lifecycle.markCaptured(order, hold, paymentFact);
-    if (OrderProblem.AMOUNT_MISMATCH.code().equals(payment.reason())
-        && payment.isFor(order.id())
-        && order.canAccept(paymentFact)
-        && AuthorizationLifecycle.isPartialCapture(order, hold, paymentFact)) {
-      reversals.reopenUnlessRefunded(payment);
-      orders.flush();
-      resolutions.apply(
-          payment.id(),
-          order.id(),
-          null,
-          true,
-          new Decision(
-              PaymentReversalStore.PROVIDER_ACTOR_PREFIX + paymentFact.provider(),
-              "It was captured from the order's authorization."));
+    PaymentFact capture = payment.factFor(order);
+    lifecycle.markCaptured(order, hold, capture);
+    // That may have deleted a refund, which was really the release of the uncaptured amount.
+    bookkeeper.book(payment.id());
+    Receipt receipt = payments.receipts().of(payment.id());
+    boolean isPartial =
+        payment.isFor(order.id()) && AuthorizationLifecycle.isPartialCapture(order, hold, capture);
+    if (isPartial && payment.isAppliedTo(order)) {
+      allocations.writeOffUncaptured(order, capture.amountMinor());
+    } else if (isPartial
+        && order.isWaiting()
+        && OrderProblem.AMOUNT_MISMATCH.code().equals(payment.reason())
+        && payment
+            .refusalTo(ResolutionAction.APPLY)
+            .or(() -> receipt.refusalToUse(payment.id()))
+            .or(() -> allocations.check(order, capture, AmountRule.ACCEPT_DIFFERENCE))
+            .isEmpty()) {
+      Decision decision =
+          Decision.byProvider(
+              capture.provider(), "It was captured from the order's authorization.");
+      allocations.allocate(
+          receipt,
+          payment,
+          order,
+          AmountRule.ACCEPT_DIFFERENCE,
+          decision,
+          Arrival.byOperator(decision.operator()));
+      bookkeeper.rebook(receipt);
     }
     lifecycle.releaseUnneeded(order);
   }

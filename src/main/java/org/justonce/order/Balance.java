@@ -5,14 +5,11 @@ import jakarta.persistence.Embeddable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import org.justonce.order.receipt.OrderBalance;
 import org.justonce.order.value.Adjustment;
 import org.justonce.order.value.OrderDetails;
-import org.justonce.order.value.PaymentFact;
 
-/**
- * An order's total and its paid, refunded and disputed amounts, in minor units of its currency.
- * Callers must check the order's status before they change the balance.
- */
+/** The columns in which an order stores its {@link OrderBalance}. */
 @Embeddable
 public class Balance {
 
@@ -34,6 +31,13 @@ public class Balance {
   @Column(name = "disputed_minor")
   private long disputedMinor;
 
+  @Column(name = "lost_minor")
+  private long lostMinor;
+
+  /** Null if the write-off is what a paid order's payments lack of its total. */
+  @Column(name = "written_off_minor")
+  private Long writtenOffMinor;
+
   /** For JPA. */
   protected Balance() {}
 
@@ -52,6 +56,8 @@ public class Balance {
     paidMinor = row.getObject("paid_minor", Long.class);
     refundedMinor = row.getLong("refunded_minor");
     disputedMinor = row.getLong("disputed_minor");
+    lostMinor = row.getLong("lost_minor");
+    writtenOffMinor = row.getObject("written_off_minor", Long.class);
   }
 
   private static long total(List<OrderLine> lines, List<Adjustment> adjustments) {
@@ -65,39 +71,19 @@ public class Balance {
     return total;
   }
 
-  /** Whether the payment has this currency and is the amount due or an allowed part of it. */
-  boolean accepts(PaymentFact payment) {
-    return payment.currency().equals(currency)
-        && (allowsPartialPayments()
-            ? payment.amountMinor() <= dueMinor()
-            : payment.amountMinor() == dueMinor());
+  OrderBalance amounts(boolean isPaid) {
+    return OrderBalance.ofColumns(
+        isPaid, totalMinor, paidMinor, refundedMinor, disputedMinor, lostMinor, writtenOffMinor);
   }
 
-  /** Whether the currency matches, but the amount differs from the amount due. */
-  boolean hasAmountMismatch(PaymentFact payment) {
-    return payment.currency().equals(currency) && payment.amountMinor() != dueMinor();
-  }
-
-  /** Adds a payment that passed {@link #accepts}, and returns whether the total is now paid. */
-  boolean addPayment(PaymentFact payment) {
-    long paid = paidMinor(false) + payment.amountMinor();
-    paidMinor = paid == totalMinor ? null : paid;
-    return paidMinor == null;
-  }
-
-  /** Adds a final payment of any amount, whose difference from the amount due is accepted. */
-  void addFinalPayment(PaymentFact payment) {
-    paidMinor = paidMinor(false) + payment.amountMinor();
-  }
-
-  /** Resets the paid amount. The caller must detach the payment rows from the order. */
-  void clearPayments() {
-    paidMinor = null;
-  }
-
-  void setReversals(long refunded, long disputed) {
-    refundedMinor = refunded;
-    disputedMinor = disputed;
+  void store(OrderBalance amounts, boolean isPaid) {
+    long impliedWriteOffMinor = isPaid ? Math.max(0, totalMinor - amounts.paidMinor()) : 0;
+    paidMinor = amounts.paidMinor() == (isPaid ? totalMinor : 0) ? null : amounts.paidMinor();
+    writtenOffMinor =
+        amounts.writtenOffMinor() == impliedWriteOffMinor ? null : amounts.writtenOffMinor();
+    refundedMinor = amounts.refundedMinor();
+    disputedMinor = amounts.disputedMinor();
+    lostMinor = amounts.lostMinor();
   }
 
   String currency() {
@@ -110,25 +96,5 @@ public class Balance {
 
   boolean allowsPartialPayments() {
     return partialPayments == 1;
-  }
-
-  /** The amount paid. {@code isPaid} says whether the order's status is paid. */
-  long paidMinor(boolean isPaid) {
-    return paidMinor != null ? paidMinor : isPaid ? totalMinor : 0;
-  }
-
-  /** The amount still due; valid only while the order is unpaid. */
-  long dueMinor() {
-    return totalMinor - paidMinor(false);
-  }
-
-  /** The amount refunded, which may exceed the amount paid. */
-  long refundedMinor() {
-    return refundedMinor;
-  }
-
-  /** The amount in open or lost disputes. */
-  long disputedMinor() {
-    return disputedMinor;
   }
 }

@@ -14,7 +14,9 @@ import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.DuplicateRequest;
+import org.justonce.order.value.MoneyAtRisk;
 import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.Plan;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.Outcome;
 import org.justonce.platform.StoredInstant;
@@ -57,9 +59,16 @@ public class CaptureService {
   @Transactional
   public ChangeResult capture(
       TenantScope tenant, String orderId, CapturePayment command, Arrival arrival) {
+    return plan(tenant, orderId, command, arrival).execute();
+  }
+
+  /** Plans {@link #capture}. The held amount that is not captured is at risk. */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public Plan<ChangeResult> plan(
+      TenantScope tenant, String orderId, CapturePayment command, Arrival arrival) {
     Order order = orders.lock(tenant, orderId).orElse(null);
     if (order == null) {
-      return new ChangeResult.Refused(Refusal.orderNotFound(orderId));
+      return Plan.rejected(Refusal.orderNotFound(orderId), ChangeResult.Refused::new);
     }
     PaymentAuthorization hold =
         lifecycle.holdsOf(order).stream().filter(order::isCurrentHold).findFirst().orElse(null);
@@ -69,17 +78,21 @@ public class CaptureService {
     long heldMinor = hold.asPayment().amountMinor();
     long captureMinor = command.amountToCapture(heldMinor);
     if (hold.hasCaptureAmount(captureMinor)) {
-      outcomeMetrics.fire(DuplicateRequest.CAPTURE_ALREADY_REQUESTED);
-      return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), true);
+      return Plan.repeated(
+          () -> {
+            outcomeMetrics.fire(DuplicateRequest.CAPTURE_ALREADY_REQUESTED);
+            return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), true);
+          });
     }
     if (captureMinor > heldMinor) {
-      return new ChangeResult.Refused(
+      return Plan.rejected(
           new Refusal(
               OrderProblem.CAPTURE_TOO_HIGH,
               "At most %d %s in minor units can be captured."
-                  .formatted(heldMinor, order.currency())));
+                  .formatted(heldMinor, order.currency())),
+          ChangeResult.Refused::new);
     }
-    if (!hold.is(AuthorizationStatus.HELD) || !order.isWaiting()) {
+    if (!hold.is(AuthorizationStatus.HELD) || !lifecycle.needs(order, hold)) {
       return conflict(
           hold.snapshot().captureMinor() > 0
               ? "The order already has a capture of %d %s in minor units."
@@ -89,13 +102,23 @@ public class CaptureService {
     if (hasExpired(hold)) {
       return conflict("The order's authorization has lapsed.");
     }
-    lifecycle.requestCapture(order, hold, captureMinor, arrival);
-    orders.flush();
-    return new ChangeResult.Changed(OrderView.of(order, List.of()), false);
+    long uncapturedMinor = heldMinor - captureMinor;
+    return Plan.of(
+        MoneyAtRisk.onOrders(
+            List.of(order.effectOf(captureMinor, uncapturedMinor)),
+            captureMinor,
+            uncapturedMinor,
+            order.currency()),
+        () -> {
+          lifecycle.requestCapture(order, hold, captureMinor, arrival);
+          orders.flush();
+          return new ChangeResult.Changed(OrderView.of(order, payments.of(order)), false);
+        });
   }
 
-  private static ChangeResult conflict(String detail) {
-    return new ChangeResult.Refused(new Refusal(OrderProblem.CAPTURE_CONFLICT, detail));
+  private static Plan<ChangeResult> conflict(String detail) {
+    return Plan.rejected(
+        new Refusal(OrderProblem.CAPTURE_CONFLICT, detail), ChangeResult.Refused::new);
   }
 
   private static boolean hasExpired(PaymentAuthorization hold) {
@@ -129,7 +152,7 @@ public class CaptureService {
       lifecycle.requestRelease(order, hold, PaymentAuthorization.EXPIRED);
     } else if (hold.is(AuthorizationStatus.CAPTURING)
         && (isStillHeld || hasExpired(hold))
-        && !order.isWaiting()) {
+        && !lifecycle.needs(order, hold)) {
       lifecycle.requestRelease(order, hold, "order-ended");
     }
     if (hold.is(AuthorizationStatus.CAPTURING) || hold.is(AuthorizationStatus.RELEASING)) {
@@ -154,7 +177,7 @@ public class CaptureService {
         snapshot,
         (order, hold) -> {
           lifecycle.failCapture(order, hold, reason, Arrival.byNobody());
-          if (!order.isWaiting()) {
+          if (!lifecycle.needs(order, hold)) {
             lifecycle.requestRelease(order, hold, "order-ended");
           }
         });

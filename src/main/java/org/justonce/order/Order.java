@@ -30,9 +30,12 @@ import java.util.stream.Collectors;
 import org.justonce.order.authorization.AuthorizationView;
 import org.justonce.order.authorization.OrderAuthorization;
 import org.justonce.order.authorization.PaymentAuthorization;
+import org.justonce.order.receipt.OrderBalance;
 import org.justonce.order.value.Adjustment;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Deadlines;
 import org.justonce.order.value.OrderDetails;
+import org.justonce.order.value.OrderEffect;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.PaymentFact;
@@ -49,7 +52,7 @@ import org.justonce.platform.SqlChange;
  * finds {@code INVENTORY_RESERVED} is applied, however late. An order that costs nothing needs no
  * payment.
  *
- * <p>The caller locks the order's row and checks before each change: {@link #refusalToPay} and
+ * <p>The caller locks the order's row and checks before each change: {@link #refusalToAllocate} and
  * {@link #refusalToCancel} return the reason against it. A change that is not allowed throws.
  */
 @Entity
@@ -244,25 +247,40 @@ public class Order {
   }
 
   /**
-   * Marks an open order as paid if its total is zero.
+   * Marks an open order as paid if nothing is due.
    *
    * @return whether this call marked it as paid
    */
-  boolean settleIfFree() {
-    boolean isFree = totalMinor() == 0 && status == OrderStatus.INVENTORY_RESERVED;
-    if (isFree) {
+  boolean settleIfNothingDue() {
+    OrderBalance amounts = amounts();
+    boolean isSettled = isWaiting() && amounts.outstandingMinor() == 0;
+    if (isSettled) {
       end(OrderStatus.PAID);
+      setAmounts(amounts);
     }
-    return isFree;
+    return isSettled;
   }
 
-  /** Why the order rejects the payment; empty if it does not. The state is checked first. */
-  Optional<Refusal> refusalToPay(PaymentFact fact) {
-    Optional<Refusal> rejection = refusalUnlessWaiting();
-    if (rejection.isEmpty() && !balance.accepts(fact)) {
-      return Optional.of(amountMismatch());
+  /**
+   * Why the payment does not fit. The state is checked first; a paid order takes only what it is
+   * owed or has written off.
+   */
+  Optional<Refusal> refusalToAllocate(PaymentFact fact, AmountRule rule) {
+    OrderBalance amounts = amounts();
+    boolean isCollectible = fact.amountMinor() <= amounts.collectibleMinor();
+    if (!isWaiting() && (status != OrderStatus.PAID || (owedMinor() == 0 && !isCollectible))) {
+      return Optional.of(conflict());
     }
-    return rejection;
+    boolean takesParts =
+        !isWaiting()
+            || balance.allowsPartialPayments()
+            || (rule == AmountRule.PART_PAYMENT && !isManualCapture());
+    boolean fits =
+        rule == AmountRule.ACCEPT_DIFFERENCE
+            || (takesParts ? isCollectible : fact.amountMinor() == amounts.outstandingMinor());
+    return fits && fact.currency().equals(currency())
+        ? Optional.empty()
+        : Optional.of(amountMismatch());
   }
 
   /** Why the order takes no payment of any amount; empty if it waits for one. */
@@ -276,54 +294,66 @@ public class Order {
 
   /** The rejection of a payment whose amount or currency differs from the amount due. */
   Refusal amountMismatch() {
+    long outstandingMinor = dueMinor() + owedMinor();
     return new Refusal(
         OrderProblem.AMOUNT_MISMATCH,
         balance.allowsPartialPayments()
-            ? "The amount due is " + dueMinor() + " " + currency() + " in minor units."
+                || (outstandingMinor > 0 && outstandingMinor != totalMinor())
+            ? "The amount due is " + outstandingMinor + " " + currency() + " in minor units."
             : "The order's total is " + totalMinor() + " " + currency() + " in minor units.");
   }
 
   /**
-   * Applies a payment, and settles the order if nothing more is due.
+   * Applies a payment, and settles an open order if nothing more is due.
    *
-   * @throws IllegalStateException when {@link #refusalToPay} returns a rejection
+   * @return whether this call marked the order as paid
+   * @throws IllegalStateException when {@link #refusalToAllocate} returns a rejection
    */
-  void markPaid(PaymentFact fact) {
-    requireNoRejection(refusalToPay(fact));
-    if (balance.addPayment(fact)) {
-      end(OrderStatus.PAID);
-    }
+  boolean markPaid(PaymentFact fact, AmountRule rule) {
+    requireNoRejection(refusalToAllocate(fact, rule));
+    add(fact.amountMinor(), amounts().writeOffFor(fact.amountMinor(), rule));
+    return settleIfNothingDue();
   }
 
-  /**
-   * Settles the order with a payment that differs from the amount due.
-   *
-   * @throws IllegalStateException when {@link #canAccept} is false
-   */
-  void acceptAsPaid(PaymentFact fact) {
-    if (!canAccept(fact)) {
-      throw new IllegalStateException("it cannot be accepted");
-    }
-    balance.addFinalPayment(fact);
-    end(OrderStatus.PAID);
+  /** Adds to the amounts paid and written off, without a change of status. */
+  void add(long paymentMinor, long writeOffMinor) {
+    setAmounts(amounts().plus(paymentMinor, writeOffMinor));
   }
 
-  /** Whether the order is open, and the payment has its currency but not the amount due. */
-  boolean canAccept(PaymentFact fact) {
-    return status == OrderStatus.INVENTORY_RESERVED && balance.hasAmountMismatch(fact);
+  /** Describes a planned call of {@link #add}. */
+  public OrderEffect effectOf(long paymentMinor, long writeOffMinor) {
+    return new OrderEffect(id, tenant, amounts().outstandingMinor(), paymentMinor, writeOffMinor);
+  }
+
+  /** Describes a planned call of {@link #markPaid}. */
+  public OrderEffect effectOf(long paymentMinor, AmountRule rule) {
+    return effectOf(paymentMinor, amounts().writeOffFor(paymentMinor, rule));
+  }
+
+  public OrderBalance amounts() {
+    return balance.amounts(status == OrderStatus.PAID);
+  }
+
+  void setAmounts(OrderBalance amounts) {
+    balance.store(amounts, status == OrderStatus.PAID);
   }
 
   /** The amount that has been paid towards the order. */
   long paidMinor() {
-    return balance.paidMinor(status == OrderStatus.PAID);
+    return amounts().paidMinor();
   }
 
-  long dueMinor() {
-    return status == OrderStatus.INVENTORY_RESERVED ? balance.dueMinor() : 0;
+  public long dueMinor() {
+    return isWaiting() ? amounts().outstandingMinor() : 0;
+  }
+
+  /** What a paid order lacks again, after a lost dispute or a correction. */
+  public long owedMinor() {
+    return status == OrderStatus.PAID ? amounts().outstandingMinor() : 0;
   }
 
   /** Why the order cannot be refunded; empty if it is paid. */
-  Optional<Refusal> refusalToRefund() {
+  public Optional<Refusal> refusalToRefund() {
     return status == OrderStatus.PAID ? Optional.empty() : Optional.of(conflict());
   }
 
@@ -344,7 +374,6 @@ public class Order {
   boolean cancel() {
     requireNoRejection(refusalToCancel());
     boolean wasWaiting = status == OrderStatus.INVENTORY_RESERVED;
-    balance.clearPayments();
     end(OrderStatus.CANCELLED);
     return wasWaiting;
   }
@@ -356,7 +385,6 @@ public class Order {
    */
   void expire() {
     requireNoRejection(refusalUnlessWaiting());
-    balance.clearPayments();
     end(OrderStatus.EXPIRED);
   }
 
@@ -385,7 +413,7 @@ public class Order {
     return id;
   }
 
-  String tenant() {
+  public String tenant() {
     return tenant;
   }
 
@@ -397,11 +425,11 @@ public class Order {
     return balance;
   }
 
-  String currency() {
+  public String currency() {
     return balance.currency();
   }
 
-  long totalMinor() {
+  public long totalMinor() {
     return balance.totalMinor();
   }
 
@@ -422,7 +450,7 @@ public class Order {
   }
 
   /** The shop's own order number; null for none. */
-  String reference() {
+  public String reference() {
     return reference;
   }
 
@@ -447,7 +475,7 @@ public class Order {
   }
 
   /** The lines in the order in which they were placed, however they were fetched. */
-  List<OrderLine> lines() {
+  public List<OrderLine> lines() {
     List<OrderLine> sorted = new ArrayList<>(lines);
     sorted.sort(Comparator.comparingInt(OrderLine::lineNumber));
     return List.copyOf(sorted);

@@ -12,7 +12,7 @@ import org.justonce.order.value.PaymentReversalFact;
  * An event as subscribers receive it. Its data shows the order as it was when the event was
  * created. Its id is derived from what happened, so a repetition has the same id.
  */
-record OrderEvent(String id, String type, Instant occurredAt, JsonObject data) {
+public record OrderEvent(String id, String type, Instant occurredAt, JsonObject data) {
 
   /** An event of a type that occurs once for each order, such as {@code order.paid}. */
   static OrderEvent of(Order order, String type, Instant occurredAt) {
@@ -32,7 +32,7 @@ record OrderEvent(String id, String type, Instant occurredAt, JsonObject data) {
    *
    * @param recurrence how often the same change has happened to that refund or dispute before
    */
-  static OrderEvent ofReversal(
+  public static OrderEvent ofReversal(
       Order order, PaymentReversalFact fact, int recurrence, Instant occurredAt) {
     String type = "order." + fact.change().code();
     JsonObject data = dataWithAmounts(order).addAll(fact.json()).build();
@@ -42,8 +42,8 @@ record OrderEvent(String id, String type, Instant occurredAt, JsonObject data) {
   private static JsonObjectBuilder dataWithAmounts(Order order) {
     return dataOf(order)
         .add("paidMinor", order.paidMinor())
-        .add("refundedMinor", order.balance().refundedMinor())
-        .add("disputedMinor", order.balance().disputedMinor());
+        .add("refundedMinor", order.amounts().refundedMinor())
+        .add("disputedMinor", order.amounts().disputedMinor());
   }
 
   private static JsonObjectBuilder dataOf(Order order) {

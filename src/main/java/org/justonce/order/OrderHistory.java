@@ -13,13 +13,14 @@ import org.justonce.order.value.Refusal;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.SqlChange;
+import org.justonce.platform.StoredInstant;
 
 /**
  * Writes the trail of an order: one insert for each thing that happens, in the transaction in which
  * it happens. That an order was placed stands in the order itself.
  */
 @NodeSingleton
-class OrderHistory {
+public class OrderHistory {
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -31,13 +32,13 @@ class OrderHistory {
     this.entityManager = entityManager;
   }
 
-  void attempted(
+  public void attempted(
       String orderId, PaymentFact fact, Arrival arrival, PaymentResult result, Instant now) {
     attempted(
         orderId, fact, arrival, AttemptOutcome.of(result, arrival.door()), reason(result), now);
   }
 
-  void attempted(
+  public void attempted(
       String orderId,
       PaymentFact fact,
       Arrival arrival,
@@ -57,7 +58,7 @@ class OrderHistory {
   }
 
   /** An attempt of which nothing but the provider is known for sure. */
-  void attemptedUnreadably(
+  public void attemptedUnreadably(
       String orderId, String provider, Arrival arrival, String reason, Instant now) {
     entityManager.persist(
         attempt(orderId, arrival, now)
@@ -91,7 +92,7 @@ class OrderHistory {
   }
 
   /** What an operator has decided about a payment, which is resolved by now. */
-  void resolved(Order order, Payment payment, Decision decision, Instant now) {
+  public void resolved(Order order, Payment payment, Decision decision, Instant now) {
     HistoryEntry entry =
         new HistoryEntry(
                 order.id(), Identifiers.next(), now, HistoryEntry.Type.RESOLUTION, Door.OPERATOR)
@@ -104,12 +105,27 @@ class OrderHistory {
             : entry.withProvider(payment.provider()));
   }
 
-  void noted(String orderId, HistoryNote note, Instant now) {
+  public void noted(String orderId, HistoryNote note, Instant now) {
     entityManager.persist(new OrderNote(orderId, note, now));
   }
 
+  /** Notes a correction of one of the order's payments. */
+  public void noted(Order order, String type, Payment payment, long amountMinor, Arrival arrival) {
+    noted(
+        order.id(),
+        new HistoryNote(
+            type,
+            payment.provider(),
+            payment.providerRef(),
+            amountMinor,
+            order.currency(),
+            null,
+            arrival),
+        StoredInstant.now());
+  }
+
   /** Whether the same was noted before, however it came to be known. */
-  boolean has(String orderId, HistoryNote note) {
+  public boolean has(String orderId, HistoryNote note) {
     return !entityManager
         .createQuery(
             """

@@ -79,7 +79,7 @@ public class OrderLine {
     return new PlaceOrder.Line(sku(), quantity, name, name == null ? null : unitPriceMinor);
   }
 
-  boolean holdsStock() {
+  public boolean holdsStock() {
     return sku != null;
   }
 
@@ -106,11 +106,11 @@ public class OrderLine {
   }
 
   /** Null for a line without a product. */
-  String sku() {
+  public String sku() {
     return holdsStock() ? sku : untrackedSku;
   }
 
-  int quantity() {
+  public int quantity() {
     return quantity;
   }
 

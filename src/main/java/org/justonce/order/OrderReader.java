@@ -25,7 +25,7 @@ class OrderReader {
           """
           SELECT o.id, o.tenant, o.status, o.last_sequence, o.version, o.created_at, o.expires_at,
                  o.reference, o.metadata, o.adjustments, o.currency, o.total_minor,
-                 o.partial_payments, o.paid_minor, o.refunded_minor, o.disputed_minor,
+                 o.partial_payments, o.paid_minor, o.refunded_minor, o.disputed_minor, o.lost_minor, o.written_off_minor,
                  o.provider_wait, o.due_at, o.manual_capture, o.authorization_status, o.authorization_json,
                  l.line_number, l.sku, l.quantity, l.unit_price_minor, l.untracked_sku, l.name
           FROM customer_order o JOIN order_line l ON l.order_id = o.id WHERE o.id = ?""",

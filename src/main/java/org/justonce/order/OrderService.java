@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.justonce.application.TenantScope;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.DueResult;
 import org.justonce.order.value.DuplicateRequest;
@@ -18,6 +20,7 @@ import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentOutcome;
 import org.justonce.order.value.PlaceOrder;
+import org.justonce.order.value.Plan;
 import org.justonce.order.value.ProviderWait;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.Outcome;
@@ -104,7 +107,7 @@ public class OrderService {
     Order order = reserved.order();
     List<OrderEvent> events = new ArrayList<>();
     events.add(OrderEvent.of(order, "order.placed", order.createdAt()));
-    if (order.settleIfFree()) {
+    if (order.settleIfNothingDue()) {
       events.add(OrderEvent.of(order, "order.paid", order.createdAt()));
     }
     store.accept(new OrderStore.NewOrder(order, reserved.products(), events));
@@ -132,20 +135,31 @@ public class OrderService {
    *     as unapplied
    */
   public PaymentResult markPaid(TenantScope tenant, PaymentFact fact, Arrival arrival) {
-    return markPaid(tenant, fact, arrival, false);
+    return markPaid(tenant, fact, arrival, AmountRule.MUST_FIT);
   }
 
-  /** As {@link #markPaid}; if the difference is accepted, any amount pays the whole order. */
-  public PaymentResult markPaid(
-      TenantScope tenant, PaymentFact fact, Arrival arrival, boolean acceptsDifference) {
+  private PaymentResult markPaid(
+      TenantScope tenant, PaymentFact fact, Arrival arrival, AmountRule rule) {
     Optional<Order> order = orders.lock(tenant, fact.orderId());
     Instant now = StoredInstant.now();
     PaymentResult result =
         order
-            .map(found -> settlement.settle(found, fact, arrival, acceptsDifference, now))
+            .map(found -> settlement.settle(found, fact, arrival, rule, now))
             .orElseGet(() -> settlement.rejectUnknownOrder(fact, arrival, now));
     outcomes.fire(result.outcome(arrival.door()));
     return result;
+  }
+
+  /**
+   * Plans an operator's {@link #markPaid} for an order of any tenant. Transaction: the caller's.
+   */
+  public Plan<PaymentResult> planPayment(PaymentFact fact, AmountRule rule, Arrival arrival) {
+    Supplier<PaymentResult> execution = () -> markPaid(TenantScope.ALL, fact, arrival, rule);
+    return orders
+        .lock(TenantScope.ALL, fact.orderId())
+        .map(order -> settlement.plan(order, fact, rule, execution))
+        .orElseGet(
+            () -> Plan.rejected(Refusal.orderNotFound(fact.orderId()), same -> execution.get()));
   }
 
   /**
@@ -263,11 +277,16 @@ public class OrderService {
    * <p>Transaction: required.
    */
   public ChangeResult cancel(TenantScope tenant, String orderId, Arrival arrival) {
+    return planCancellation(tenant, orderId, arrival).execute();
+  }
+
+  /** Plans {@link #cancel}. Transaction: the caller's. */
+  public Plan<ChangeResult> planCancellation(TenantScope tenant, String orderId, Arrival arrival) {
     reservations.lockProducts(orderId);
     return orders
         .lock(tenant, orderId)
-        .map(order -> ending.cancel(order, arrival))
-        .orElseGet(() -> new ChangeResult.Refused(Refusal.orderNotFound(orderId)));
+        .map(order -> ending.planCancellation(order, arrival))
+        .orElseGet(() -> Plan.rejected(Refusal.orderNotFound(orderId), ChangeResult.Refused::new));
   }
 
   /**

@@ -4,12 +4,21 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.justonce.application.TenantScope;
+import org.justonce.order.authorization.PaymentAuthorization;
+import org.justonce.order.receipt.Receipt;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
-import org.justonce.order.value.HistoryNote;
+import org.justonce.order.value.MoneyAtRisk;
+import org.justonce.order.value.OrderEffect;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.Plan;
 import org.justonce.order.value.ProviderTenants;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.NodeSingleton;
@@ -17,16 +26,17 @@ import org.justonce.platform.SqlChange;
 import org.justonce.platform.StoredInstant;
 
 /**
- * Applies a reported payment to its order, or records it as unapplied (left for an operator). An
- * accepted difference lets a payment settle an order although another amount is due. All methods
- * join the caller's transaction, which has locked the order.
+ * Applies a reported payment to its order, or records it as unapplied (left for an operator). All
+ * methods join the caller's transaction, which has locked the order.
  */
 @NodeSingleton
 class OrderSettlement {
 
   private final OrderStore orders;
   private final PaymentStore payments;
-  private final PaymentReversalStore reversals;
+  private final Allocations allocations;
+  private final Claims claims;
+  private final ReceiptBookkeeper bookkeeper;
   private final OrderHistory history;
   private final AuthorizationLifecycle authorizations;
   private final ProviderTenants providerTenants;
@@ -35,49 +45,133 @@ class OrderSettlement {
   OrderSettlement(
       OrderStore orders,
       PaymentStore payments,
-      PaymentReversalStore reversals,
+      Allocations allocations,
+      Claims claims,
+      ReceiptBookkeeper bookkeeper,
       OrderHistory history,
       AuthorizationLifecycle authorizations,
       ProviderTenants providerTenants) {
-    this.authorizations = authorizations;
     this.orders = orders;
     this.payments = payments;
-    this.reversals = reversals;
+    this.allocations = allocations;
+    this.claims = claims;
+    this.bookkeeper = bookkeeper;
     this.history = history;
+    this.authorizations = authorizations;
     this.providerTenants = providerTenants;
   }
 
   /** Applies or rejects a payment. A duplicate is looked up only if no payment row was inserted. */
   PaymentResult settle(
-      Order order, PaymentFact fact, Arrival arrival, boolean acceptsDifference, Instant now) {
+      Order order, PaymentFact fact, Arrival arrival, AmountRule requestedRule, Instant now) {
+    Optional<PaymentAuthorization> capturedHold =
+        isFromProvider(arrival.door())
+            ? authorizations.recordCapture(order, fact)
+            : Optional.empty();
     boolean isPartialCapture =
-        isFromProvider(arrival.door()) && authorizations.recordCapture(order, fact);
-    boolean isDifferenceAccepted = (isPartialCapture || acceptsDifference) && order.canAccept(fact);
-    Optional<Refusal> rejection =
-        providerTenants
-            .rejectionFor(fact.provider(), order.tenant())
-            .or(() -> authorizations.rejectIfUncaptured(order, fact, arrival.door()))
-            .or(() -> isDifferenceAccepted ? Optional.empty() : order.refusalToPay(fact));
-    Optional<PaymentStore.Recorded> recorded =
-        rejection.isEmpty() ? payments.recordNew(fact, arrival.door(), now) : Optional.empty();
-    if (recorded.isPresent()) {
-      return apply(order, fact, recorded.get(), isDifferenceAccepted, arrival, now);
+        capturedHold
+            .filter(hold -> AuthorizationLifecycle.isPartialCapture(order, hold, fact))
+            .isPresent();
+    AmountRule rule = isPartialCapture ? AmountRule.ACCEPT_DIFFERENCE : requestedRule;
+    Optional<Refusal> rejection = check(order, fact, rule, arrival.door());
+    Optional<PaymentResult> applied =
+        rejection.isPresent()
+            ? Optional.empty()
+            : payments
+                .recordNew(fact, arrival.door(), now)
+                .map(recorded -> apply(order, fact, recorded, rule, arrival, now))
+                .or(() -> applyWaitingPayment(order, fact, rule, arrival));
+    if (applied.isPresent()) {
+      return applied.get();
     }
-
+    Optional<Payment> claimOfHold =
+        capturedHold.flatMap(hold -> authorizations.findClaim(order, hold));
     PaymentResult result =
-        payments
-            .find(fact)
-            .map(existing -> resultOfRepeat(order, existing, fact, arrival.door()))
-            .or(() -> rejection.map(PaymentResult.Refused::new))
-            .orElseGet(OrderSettlement::referenceConflict);
-    PaymentResult outcome = recordIfUnapplied(result, fact, order, arrival, now);
-    history.attempted(order.id(), fact, arrival, outcome, now);
-    return outcome;
+        recordIfUnapplied(
+            resultIfNotApplied(order, fact, rejection, arrival.door()),
+            fact,
+            order,
+            claimOfHold,
+            arrival,
+            now);
+    if (isPartialCapture && claimOfHold.isPresent()) {
+      allocations.writeOffUncaptured(order, fact.amountMinor());
+    }
+    history.attempted(order.id(), fact, arrival, result, now);
+    return result;
+  }
+
+  /** Plans an operator's payment. Its amount, and any write-off, rest on the operator's word. */
+  Plan<PaymentResult> plan(
+      Order order, PaymentFact fact, AmountRule rule, Supplier<PaymentResult> execution) {
+    Optional<Refusal> rejection = check(order, fact, rule, Door.OPERATOR);
+    if (rejection.isEmpty()
+        && (payments.find(fact).isEmpty()
+            || claims.findWaitingFor(fact, Door.OPERATOR).isPresent())) {
+      OrderEffect effect = order.effectOf(fact.amountMinor(), rule);
+      return Plan.of(
+          MoneyAtRisk.onOrders(
+              List.of(effect),
+              fact.amountMinor(),
+              fact.amountMinor() + effect.writeOffMinor(),
+              order.currency()),
+          execution);
+    }
+    // The execution notes the attempt in the order's history.
+    return resultIfNotApplied(order, fact, rejection, Door.OPERATOR)
+            instanceof PaymentResult.Refused rejected
+        ? Plan.rejected(rejected.refusal(), same -> execution.get())
+        : Plan.repeated(execution);
+  }
+
+  /** Only an operator may add money to a paid order. */
+  private Optional<Refusal> check(Order order, PaymentFact fact, AmountRule rule, Door channel) {
+    return providerTenants
+        .rejectionFor(fact.provider(), order.tenant())
+        .or(() -> authorizations.rejectIfUncaptured(order, fact, channel))
+        .or(() -> channel == Door.OPERATOR ? Optional.empty() : order.refusalUnlessWaiting())
+        .or(() -> allocations.check(order, fact, rule));
+  }
+
+  private PaymentResult resultIfNotApplied(
+      Order order, PaymentFact fact, Optional<Refusal> rejection, Door channel) {
+    return payments
+        .find(fact)
+        .map(existing -> resultOfRepeat(order, existing, fact, channel))
+        .or(() -> rejection.map(PaymentResult.Refused::new))
+        .orElseGet(OrderSettlement::referenceConflict);
+  }
+
+  /** Applies the row that already has the reference of a claim, if the claim can take it over. */
+  private Optional<PaymentResult> applyWaitingPayment(
+      Order order, PaymentFact fact, AmountRule rule, Arrival arrival) {
+    Payment payment =
+        isFromProvider(arrival.door())
+            ? null
+            : claims.findWaitingFor(fact, arrival.door()).orElse(null);
+    if (payment == null) {
+      return Optional.empty();
+    }
+    payment.clearResolution();
+    payment.correctAmount(fact.amountMinor());
+    Receipt receipt = payments.receipts().of(payment.id());
+    Decision decision =
+        new Decision(
+            Objects.requireNonNullElse(arrival.actor(), order.tenant()),
+            "It was reported as the payment of this order.");
+    allocations.allocate(receipt, payment, order, rule, decision, arrival);
+    bookkeeper.rebook(receipt);
+    return Optional.of(new PaymentResult.Applied(Optional.of(view(order, payment))));
   }
 
   PaymentResult rejectUnknownOrder(PaymentFact fact, Arrival arrival, Instant now) {
     return recordIfUnapplied(
-        new PaymentResult.Refused(Refusal.orderNotFound(fact.orderId())), fact, null, arrival, now);
+        new PaymentResult.Refused(Refusal.orderNotFound(fact.orderId())),
+        fact,
+        null,
+        Optional.empty(),
+        arrival,
+        now);
   }
 
   /** Records a provider event with unreadable data as an unapplied payment. */
@@ -106,79 +200,64 @@ class OrderSettlement {
       Order order,
       PaymentFact fact,
       PaymentStore.Recorded recorded,
-      boolean isDifferenceAccepted,
+      AmountRule rule,
       Arrival arrival,
       Instant now) {
     Payment payment = recorded.payment();
-
-    if (recorded.hasMoneyBack()) {
-      reversals.updateBalanceWith(order, payment);
-    }
     List<SqlChange> changes =
-        new ArrayList<>(applyToOrder(order, fact, isDifferenceAccepted, arrival, now));
+        new ArrayList<>(
+            allocations.credit(order, fact, rule, recorded.hasMoneyBack(), arrival, now));
     if (recorded.hasMoneyBack()) {
-      reversals.attachToOrder(order, payment, now);
+      bookkeeper.book(payment.id());
     }
     changes.add(history.applying(order.id(), fact, arrival, now));
     authorizations.releaseUnneeded(order);
     orders.flush();
     orders.write(changes);
     return new PaymentResult.Applied(
-        arrival.door().showsOrder() ? Optional.of(view(order, payment)) : Optional.empty());
+        arrival.door().showsOrder() || order.isManualCapture()
+            ? Optional.of(view(order, payment))
+            : Optional.empty());
   }
 
   /**
-   * Applies a payment that the order allows, or whose difference is accepted.
+   * Records a provider's payment that was not applied, unless it is recorded already.
    *
-   * @return the inserts of the {@code order.paid} event, for the caller to run; none if still
-   *     unpaid
-   */
-  List<SqlChange> applyToOrder(
-      Order order, PaymentFact fact, boolean isDifferenceAccepted, Arrival arrival, Instant now) {
-    if (isDifferenceAccepted) {
-      long difference = fact.amountMinor() - order.dueMinor();
-      history.noted(
-          order.id(),
-          new HistoryNote(
-              "difference-accepted",
-              fact.provider(),
-              fact.providerRef(),
-              difference,
-              order.currency(),
-              null,
-              arrival),
-          now);
-      order.acceptAsPaid(fact);
-    } else {
-      order.markPaid(fact);
-    }
-    return order.isWaiting()
-        ? List.of()
-        : orders.eventInserts(order, OrderEvent.of(order, "order.paid", now));
-  }
-
-  /**
-   * Records a provider's payment that no order has accepted. If its reference is already stored
-   * with another order or amount, it is recorded as a further row ("share") under that reference,
-   * and an operator decides whether it is a separate payment.
+   * @param claimOfHold the claim that has paid the order by the hold that this payment captures
    */
   private PaymentResult recordIfUnapplied(
-      PaymentResult result, PaymentFact fact, Order order, Arrival arrival, Instant now) {
-    boolean isUnapplied =
-        result.map(applied -> false, paid -> paid.difference().isPresent(), rejected -> true);
-    if (!isUnapplied || !isFromProvider(arrival.door())) {
+      PaymentResult result,
+      PaymentFact fact,
+      Order order,
+      Optional<Payment> claimOfHold,
+      Arrival arrival,
+      Instant now) {
+    if (!isFromProvider(arrival.door())) {
       return result;
     }
-    Order linkedOrder =
-        order == null || isOtherTenantsAccount(fact.provider(), order) ? null : order;
-    PaymentFact factToStore = order != null && linkedOrder == null ? fact.withoutOrder() : fact;
-    if (result instanceof PaymentResult.Refused rejected
-        && payments.recordUnapplied(factToStore, arrival, now, rejected.refusal().problem())) {
-      reversals.detachFromOrder(linkedOrder, payments.find(fact).orElseThrow(), now);
+    PaymentFact toStore =
+        order != null && isOtherTenantsAccount(fact.provider(), order) ? fact.withoutOrder() : fact;
+    if (!(result instanceof PaymentResult.Refused rejected)) {
+      claims.recordFurtherReport(fact, toStore, order, arrival);
       return result;
     }
-    payments.shared().recordShare(fact, factToStore, arrival, now);
-    return result instanceof PaymentResult.Refused ? referenceConflict() : result;
+    if (!payments.recordUnapplied(toStore, arrival, now, rejected.refusal().problem())) {
+      return claims
+          .recordFurtherReport(fact, toStore, order, arrival)
+          .flatMap(this::alreadyPaidBy)
+          .orElseGet(OrderSettlement::referenceConflict);
+    }
+    Payment recorded = payments.find(fact).orElseThrow();
+    bookkeeper.book(recorded.id());
+    Optional<Payment> claim = claimOfHold.filter(held -> held.currency().equals(fact.currency()));
+    claim.ifPresent(held -> claims.correct(held, recorded, order, arrival));
+    return claim.flatMap(this::alreadyPaidBy).orElse(result);
+  }
+
+  private Optional<PaymentResult> alreadyPaidBy(Payment claim) {
+    return orders
+        .lock(TenantScope.ALL, claim.orderId())
+        .map(order -> new PaymentResult.AlreadyPaid(view(order, claim), Optional.empty()));
   }
 
   private static boolean isFromProvider(Door channel) {
@@ -189,7 +268,7 @@ class OrderSettlement {
     return OrderView.paidBy(
         payment,
         order,
-        order.balance().allowsPartialPayments() ? payments.of(order) : List.of(payment));
+        order.paidMinor() == payment.amountMinor() ? List.of(payment) : payments.of(order));
   }
 
   private PaymentResult resultOfRepeat(

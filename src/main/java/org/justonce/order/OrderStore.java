@@ -88,7 +88,7 @@ public class OrderStore {
    * @param tenant who must own the order
    * @param orderId null for none
    */
-  Optional<Order> lock(TenantScope tenant, String orderId) {
+  public Optional<Order> lock(TenantScope tenant, String orderId) {
     database.connect();
     return Optional.ofNullable(
             entityManager.find(
@@ -200,7 +200,7 @@ public class OrderStore {
   }
 
   /** As {@link #appendEvent}, unless the outbox or a webhook delivery has the event's id. */
-  void appendEventOnce(Order order, OrderEvent event) {
+  public void appendEventOnce(Order order, OrderEvent event) {
     if (!isInOutbox(event.id()) && !audience.hasDelivery(database, order.id(), event.id())) {
       appendEvent(order, event);
     }
@@ -225,7 +225,7 @@ public class OrderStore {
   }
 
   /** Writes pending changes, so that the database rejects them now rather than at the commit. */
-  void flush() {
+  public void flush() {
     entityManager.flush();
   }
 

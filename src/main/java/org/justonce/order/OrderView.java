@@ -48,6 +48,8 @@ public record OrderView(
     long dueMinor,
     long refundedMinor,
     long disputedMinor,
+    long owedMinor,
+    long writtenOffMinor,
     List<AppliedPayment> payments,
     boolean paymentProcessing,
     boolean manualCapture,
@@ -137,8 +139,10 @@ public record OrderView(
         order.balance().allowsPartialPayments(),
         order.paidMinor(),
         order.dueMinor(),
-        order.balance().refundedMinor(),
-        order.balance().disputedMinor(),
+        order.amounts().refundedMinor(),
+        order.amounts().disputedMinor(),
+        order.owedMinor(),
+        order.amounts().writtenOffMinor(),
         payments.stream().map(AppliedPayment::of).toList(),
         order.isPaymentProcessing(),
         order.isManualCapture(),
@@ -181,6 +185,8 @@ public record OrderView(
             .add("dueMinor", dueMinor)
             .add("refundedMinor", refundedMinor)
             .add("disputedMinor", disputedMinor)
+            .add("owedMinor", owedMinor)
+            .add("writtenOffMinor", writtenOffMinor)
             .add("payments", paymentsJson)
             .add("paymentProcessing", paymentProcessing);
     if (manualCapture) {

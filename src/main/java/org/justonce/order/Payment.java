@@ -13,21 +13,23 @@ import jakarta.persistence.Table;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import org.justonce.application.json.Nfc;
+import org.justonce.order.receipt.Claim;
+import org.justonce.order.receipt.Receipt;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.FoundData;
-import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.StoredInstant;
 
 /**
- * One settled fact: applied to one order, or unapplied with its reason until it is resolved: by an
- * operator, or by its provider's word that the money is back. A part becomes unapplied again when
- * its order is given up.
+ * One row of a {@link Receipt}. The first row records the report that money has arrived. Unless it
+ * is dismissed, a row is also a part of the receipt: applied to one order, or unapplied with its
+ * reason. A plain payment is a single row.
  */
 @Entity
 @Table(name = "payment")
@@ -49,10 +51,13 @@ public class Payment {
   public static final String OTHER_APPLICATION = "other-application";
 
   /** The reason of a share that a split applies at once, having checked the whole payment. */
-  static final String SHARE = "split";
+  public static final String SHARE = "split";
 
   /** The reason of the share that a split has left over. */
-  static final String REMAINDER = "split-remainder";
+  public static final String REMAINDER = "split-remainder";
+
+  /** The reason of a payment that an operator has taken from its order. */
+  public static final String ALLOCATION_REVERSED = "allocation-reversed";
 
   @Id private String id;
 
@@ -80,6 +85,17 @@ public class Payment {
 
   @Column(name = "claimed_order_id")
   private String claimedOrderId;
+
+  /**
+   * Not null while {@code claimedOrderId} is an order that the money has left: the order that the
+   * sender named, or the empty string.
+   */
+  @Column(name = "named_order_id")
+  private String namedOrderId;
+
+  /** Null for a provider's report, and for a claim that release 1.1.0 or earlier recorded. */
+  @Enumerated(EnumType.STRING)
+  private Claim claim;
 
   @Column(name = "amount_minor")
   private Long amountMinor;
@@ -148,6 +164,7 @@ public class Payment {
     copy.splitId = row.getString("split_id");
     copy.orderId = row.getString("order_id");
     copy.claimedOrderId = row.getString("claimed_order_id");
+    copy.namedOrderId = row.getString("named_order_id");
     copy.reason = row.getString("reason");
     copy.resolvedBy = row.getString("resolved_by");
     copy.resolutionNote = row.getString("resolution_note");
@@ -158,7 +175,7 @@ public class Payment {
     return copy;
   }
 
-  boolean isAppliedTo(Order order) {
+  public boolean isAppliedTo(Order order) {
     return status == Status.APPLIED && order.id().equals(orderId);
   }
 
@@ -166,42 +183,62 @@ public class Payment {
     return Long.valueOf(fact.amountMinor()).equals(amountMinor) && fact.currency().equals(currency);
   }
 
-  /** Whether a fact with its reference says nothing else, and so tells of this very money. */
+  /** Whether a provider's report with this row's reference is of this very money. */
   boolean isRepeatedBy(PaymentFact fact) {
     Payment booked = settledAs == null ? this : settledAs;
-    return hasAmountOf(fact)
+
+    return claim != Claim.MERGED
+        && !isDismissedClaim()
+        && hasAmountOf(fact)
         && (fact.orderId() == null
-            || claimedOrderId == null
-            || fact.orderId().equalsIgnoreCase(claimedOrderId)
+            || namedOrderId() == null
+            || fact.orderId().equalsIgnoreCase(namedOrderId())
             || fact.orderId().equals(booked.orderId()));
   }
 
+  /** Whether only a shop or an operator is known to have reported the money. */
+  boolean isUnconfirmedClaim() {
+    return claim == Claim.OPEN || claim == Claim.HELD;
+  }
+
+  boolean isDismissedClaim() {
+    return isUnconfirmedClaim() && isResolvedBy(ResolutionAction.DISMISS);
+  }
+
+  /** As {@link #isUnconfirmedClaim}, and for older claims, whose confirmation was not recorded. */
+  public boolean mayBeUnconfirmedClaim() {
+    return claim == null ? !door.keepsRefused() && !isShare() : isUnconfirmedClaim();
+  }
+
+  public Claim claim() {
+    return claim;
+  }
+
+  public void setClaim(Claim state) {
+    claim = state;
+  }
+
+  /** Replaces a claimed amount. The caller changes the order's balance. */
+  void correctAmount(long correctedMinor) {
+    amountMinor = correctedMinor;
+  }
+
   /** Whether it came under the reference of another payment, of which it may be a duplicate. */
-  boolean isShare() {
+  public boolean isShare() {
     return sharedRef != null;
   }
 
   /** Whether its money stands in its shares. */
-  boolean isSplit() {
+  public boolean isSplit() {
     return id.equals(splitId);
   }
 
   /** The id of the payment of whose split it is a share; null for none. */
-  String splitFrom() {
+  public String splitFrom() {
     return isSplit() ? null : splitId;
   }
 
-  /** Whether a split has left it over, and no order has it. */
-  boolean isRemainder() {
-    return REMAINDER.equals(reason) && orderId == null && !isSplit();
-  }
-
-  /** The money that stands in this row, in minor units. */
-  long ownMinor() {
-    return isSplit() ? 0 : amountMinor;
-  }
-
-  String tenant() {
+  public String tenant() {
     return tenant;
   }
 
@@ -217,7 +254,7 @@ public class Payment {
     return isShare() ? sharedRef : providerRef;
   }
 
-  boolean isOfOtherApplication() {
+  public boolean isOfOtherApplication() {
     return status != Status.APPLIED && OTHER_APPLICATION.equals(reason);
   }
 
@@ -227,29 +264,29 @@ public class Payment {
   }
 
   /** The fact, as one that pays the order. */
-  PaymentFact factFor(Order order) {
+  public PaymentFact factFor(Order order) {
     return new PaymentFact(provider, providerRef, order.id(), amountMinor, currency);
   }
 
   /** The fact with what an operator has found, as one that pays the order. */
-  PaymentFact factFor(Order order, FoundData found) {
+  public PaymentFact factFor(Order order, FoundData found) {
     return new PaymentFact(
         provider, found.providerRef(), order.id(), found.amountMinor(), found.currency());
   }
 
   /** Why an operator cannot do this with it now; empty if it can. */
-  Optional<Refusal> refusalTo(ResolutionAction action) {
+  public Optional<Refusal> refusalTo(ResolutionAction action) {
     if (status != Status.UNAPPLIED) {
-      return Optional.of(conflict("The payment is " + status + "."));
+      return Optional.of(Refusal.paymentConflict("The payment is " + status + "."));
     }
-    if (action == ResolutionAction.DISMISS && isReadable() && (!isShare() || splitId != null)) {
-      return Optional.of(conflict("The payment's data is readable, so it cannot be dismissed."));
+    if (action == ResolutionAction.DISMISS
+        && isReadable()
+        && !isUnconfirmedClaim()
+        && (!isShare() || splitId != null)) {
+      return Optional.of(
+          Refusal.paymentConflict("The payment's data is readable, so it cannot be dismissed."));
     }
     return Optional.empty();
-  }
-
-  private static Refusal conflict(String detail) {
-    return new Refusal(OrderProblem.PAYMENT_STATE_CONFLICT, detail);
   }
 
   /** What an operator has done with it; empty when none has. */
@@ -269,12 +306,12 @@ public class Payment {
   }
 
   /** Whether an operator has done this with it. */
-  boolean isResolvedBy(ResolutionAction action) {
+  public boolean isResolvedBy(ResolutionAction action) {
     return resolution().filter(action::equals).isPresent();
   }
 
   /** Whether an operator has applied it as this fact. */
-  boolean isResolvedAs(PaymentFact fact) {
+  public boolean isResolvedAs(PaymentFact fact) {
     Payment settled = settledAs == null ? this : settledAs;
     String reference = Nfc.normalize(settled.providerRef);
     return isResolvedBy(ResolutionAction.APPLY)
@@ -295,6 +332,17 @@ public class Payment {
     }
     resolve(ResolutionAction.APPLY, Status.APPLIED, decision, now);
     orderId = order.id();
+    claimedOrderId = namedOrderId();
+    namedOrderId = null;
+  }
+
+  /** Takes the payment from its order, whose balance the caller changes. It keeps that tenant. */
+  void unapply(String reasonCode) {
+    namedOrderId = Objects.requireNonNullElse(namedOrderId(), "");
+    claimedOrderId = orderId;
+    orderId = null;
+    reason = reasonCode;
+    clearResolution();
   }
 
   /**
@@ -302,7 +350,7 @@ public class Payment {
    *
    * @throws IllegalStateException when {@link #refusalTo} would refuse
    */
-  void settleAs(Payment settled, Decision decision, Instant now) {
+  public void settleAs(Payment settled, Decision decision, Instant now) {
     resolve(ResolutionAction.APPLY, Status.DISMISSED, decision, now);
     settledAs = settled;
   }
@@ -312,7 +360,7 @@ public class Payment {
    *
    * @throws IllegalStateException when {@link #refusalTo} would refuse
    */
-  void end(ResolutionAction action, Decision decision, Instant now) {
+  public void end(ResolutionAction action, Decision decision, Instant now) {
     Status end =
         switch (action) {
           case REFUND -> Status.REFUNDED;
@@ -332,6 +380,10 @@ public class Payment {
     if (status != Status.REFUNDED) {
       throw new IllegalStateException("it is " + status);
     }
+    clearResolution();
+  }
+
+  void clearResolution() {
     status = Status.UNAPPLIED;
     resolvedAt = null;
     resolvedBy = null;
@@ -349,7 +401,7 @@ public class Payment {
     resolutionNote = decision.note();
   }
 
-  String id() {
+  public String id() {
     return id;
   }
 
@@ -357,11 +409,11 @@ public class Payment {
     return status;
   }
 
-  String orderId() {
+  public String orderId() {
     return orderId;
   }
 
-  String provider() {
+  public String provider() {
     return provider;
   }
 
@@ -378,15 +430,26 @@ public class Payment {
     return currency;
   }
 
-  String claimedOrderId() {
+  /** The order that an unapplied payment has left, or else the one that its sender named. */
+  public String claimedOrderId() {
     return claimedOrderId;
   }
 
-  String reason() {
+  /** The order that the sender named; null for none. */
+  public String namedOrderId() {
+    return namedOrderId == null ? claimedOrderId : namedOrderId.isEmpty() ? null : namedOrderId;
+  }
+
+  /** The order that the payment has left; null for none. */
+  public String formerOrderId() {
+    return namedOrderId == null || orderId != null ? null : claimedOrderId;
+  }
+
+  public String reason() {
     return reason;
   }
 
-  Door door() {
+  public Door door() {
     return door;
   }
 

@@ -2,6 +2,7 @@ package org.justonce.order;
 
 import java.sql.Timestamp;
 import java.time.Instant;
+import org.justonce.order.receipt.Claim;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.PaymentFact;
@@ -15,8 +16,8 @@ final class PaymentInserts {
       """
       INSERT INTO payment
         (id, provider, provider_ref, status, order_id, claimed_order_id, amount_minor, currency,
-         reason, door, raw_event, recorded_at, tenant)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+         reason, door, raw_event, recorded_at, tenant, claim)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
   private PaymentInserts() {}
 
@@ -36,7 +37,8 @@ final class PaymentInserts {
         channel.name(),
         null,
         Timestamp.from(now),
-        null);
+        null,
+        channel.keepsRefused() ? null : Claim.OPEN.name());
   }
 
   /** Inserts a payment that no order accepts. The tenant is set if the provider serves only one. */
@@ -56,7 +58,8 @@ final class PaymentInserts {
         arrival.door().name(),
         arrival.rawEvent(),
         Timestamp.from(now),
-        tenant);
+        tenant,
+        null);
   }
 
   /** Inserts an unreadable payment event; {@code claimedOrderId} is null if it names no order. */
@@ -76,6 +79,7 @@ final class PaymentInserts {
         arrival.door().name(),
         arrival.rawEvent(),
         Timestamp.from(now),
-        tenant);
+        tenant,
+        null);
   }
 }

@@ -2,6 +2,7 @@ package org.justonce.order;
 
 import java.util.Optional;
 import java.util.function.Function;
+import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.PaymentOutcome;
 import org.justonce.order.value.Refusal;
@@ -15,6 +16,16 @@ public sealed interface PaymentResult {
       Function<? super AlreadyPaid, ? extends T> alreadyPaid,
       Function<? super Refused, ? extends T> refused);
 
+  /** Whether the provider has captured another amount of the order's hold than we requested. */
+  default boolean isCaptureOfOtherAmount() {
+    Optional<OrderView> order =
+        map(Applied::order, paid -> Optional.of(paid.order()), refused -> Optional.empty());
+    return order
+        .map(OrderView::authorization)
+        .filter(hold -> hold.status() == AuthorizationStatus.CAPTURED && hold.reason() != null)
+        .isPresent();
+  }
+
   /** As the metrics count it. */
   default PaymentOutcome outcome(Door door) {
     return map(
@@ -26,7 +37,8 @@ public sealed interface PaymentResult {
   /**
    * The fact settled the order, now.
    *
-   * @param order empty for callbacks and messages, whose senders are not shown it
+   * @param order empty for callbacks and messages, whose senders are not shown it, unless it is
+   *     captured manually
    */
   record Applied(Optional<OrderView> order) implements PaymentResult {
 

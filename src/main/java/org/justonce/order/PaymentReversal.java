@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.justonce.order.money.Refund;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PaymentReversalFact.Kind;
@@ -72,51 +73,26 @@ public class PaymentReversal {
   /** For JPA. */
   protected PaymentReversal() {}
 
-  /** Whether the reversal belongs to this order or, if the argument is null, to no order. */
-  boolean belongsTo(Order order) {
-    return Objects.equals(orderId, order == null ? null : order.id());
+  /** Whether the reversal is booked on this order alone or, for null, on no single order. */
+  public boolean isBookedOn(String someOrderId) {
+    return Objects.equals(orderId, someOrderId);
   }
 
-  boolean isCompletionOf(Refund refund) {
-    return state == State.DONE && hasOrderAndAmountOf(refund);
+  public String id() {
+    return id;
   }
 
-  boolean hasOrderAndAmountOf(Refund refund) {
-    return Objects.equals(refund.orderId(), orderId) && refund.amountMinor() == amountMinor;
-  }
-
-  /** Assigns the reversal to this order or, if the argument is null, to no order. */
-  void moveTo(Order order) {
-    orderId = order == null ? null : order.id();
-  }
-
-  boolean is(Kind expected) {
-    return kind == expected;
-  }
-
-  String provider() {
-    return provider;
-  }
-
-  String currency() {
-    return currency;
-  }
-
-  String reference() {
+  public String reference() {
     return reference;
   }
 
   /** Sets the provider's id of a refund that an operator recorded without one. */
-  void setReference(String newReference) {
+  public void setReference(String newReference) {
     reference = newReference;
   }
 
-  String providerRef() {
-    return providerRef;
-  }
-
   /** The reversal's current state, in the form of a provider's report. */
-  PaymentReversalFact toFact() {
+  public PaymentReversalFact toFact() {
     PaymentReversalFact.Change change =
         Stream.of(PaymentReversalFact.Change.values())
             .filter(candidate -> candidate.state() == state)
@@ -131,7 +107,7 @@ public class PaymentReversal {
   }
 
   /** Applies a report unless it is stale; returns whether the state or amount changed. */
-  boolean update(PaymentReversalFact fact) {
+  public boolean update(PaymentReversalFact fact) {
     if (isStale(fact)) {
       return false;
     }
@@ -171,16 +147,11 @@ public class PaymentReversal {
         : time.isBefore(providerTime);
   }
 
-  /** Whether this dispute blocks refunds, because it is open or was lost in another currency. */
-  boolean blocksRefunds(String currencyOfPayment) {
-    return state == State.OPEN || (state == State.LOST && !currency.equals(currencyOfPayment));
-  }
-
   /**
    * How often the reversal had its current state and amount before. This distinguishes the two
    * losses of a dispute that is lost, won, and lost again.
    */
-  int earlierOccurrences() {
+  public int earlierOccurrences() {
     return formerStates == null
         ? 0
         : Collections.frequency(List.of(formerStates.split(" ", -1)), stateAndAmount());
@@ -190,12 +161,12 @@ public class PaymentReversal {
     return state + ":" + amountMinor;
   }
 
-  long amountMinor() {
+  public long amountMinor() {
     return amountMinor;
   }
 
   /** The amount that is refunded or disputed; 0 for a failed refund or a won dispute. */
-  long reversedMinor() {
+  public long reversedMinor() {
     return state == State.WON || state == State.FAILED ? 0 : amountMinor;
   }
 }

@@ -2,9 +2,8 @@ package org.justonce.order;
 
 import java.sql.Timestamp;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import org.justonce.order.receipt.Claim;
+import org.justonce.order.receipt.Receipt;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.OrderProblem;
@@ -13,89 +12,90 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 
 /**
- * Stores shares: payments that have the same provider reference as an earlier payment, because it
- * was split or was reported with another order or amount. Transaction: the caller's.
+ * Adds rows to a receipt. Each gets a reference of its own, such as {@code tx-1#share-2}, which the
+ * unique indexes need and the API shows as {@code bookedRef}. Transaction: the caller's.
  */
-record PaymentShareStore(PaymentStore payments, Database database) {
+public record PaymentShareStore(PaymentStore payments, Database database) {
 
-  /**
-   * Records a payment whose reference is in use as a new share, unless it is already recorded.
-   *
-   * @param toStore the same payment, but without its order id if that order is another tenant's
-   */
-  void recordShare(PaymentFact fact, PaymentFact toStore, Arrival arrival, Instant now) {
-    for (int number = 2; !isRecorded(fact); number++) {
-      PaymentFact share = toStore.asShare(number);
-      if (payments.recordUnapplied(share, arrival, now, OrderProblem.PAYMENT_REFERENCE_USED)) {
-        database.execute(
-            "UPDATE payment SET shared_ref = ? WHERE provider = ? AND provider_ref = ?",
-            fact.providerRef(),
-            share.provider(),
-            share.providerRef());
-        return;
-      }
+  /** Records a provider's further report under the reference of a receipt, as unapplied. */
+  Payment addReport(Receipt receipt, PaymentFact fact, Arrival arrival, Instant now) {
+    int number = 2;
+    while (!payments.recordUnapplied(
+        fact.asShare(number), arrival, now, OrderProblem.PAYMENT_REFERENCE_USED)) {
+      number++;
     }
+    database.execute(
+        "UPDATE payment SET shared_ref = ?, receipt_id = ? WHERE provider = ? AND provider_ref = ?",
+        fact.providerRef(),
+        receipt.id(),
+        fact.provider(),
+        fact.asShare(number).providerRef());
+    return payments.find(fact.asShare(number)).orElseThrow();
   }
 
   /**
-   * Records a share of a split payment, not yet applied to its order. The share has the original
-   * payment's timestamp, so that the daily report does not change.
+   * Records a share of a payment, as unapplied. The share has the original payment's timestamp, so
+   * that the daily report does not change.
    *
-   * @param firstNumber the first number to try; shares count from 2, after the original payment
-   * @return the share's id
+   * @param earlierShares how many shares were added since the receipt was loaded
    */
-  String addSplitShare(
-      Payment original, int firstNumber, String orderId, long amountMinor, String reason) {
+  public Payment addShare(
+      Receipt receipt,
+      Payment original,
+      int earlierShares,
+      String orderId,
+      long amountMinor,
+      String reason) {
     String id = Identifiers.next();
-    int number = firstNumber;
+    int number = 2 + earlierShares;
     while (!database.insertIfAbsent(
         """
-        INSERT INTO payment (id, provider, provider_ref, shared_ref, split_id, status, claimed_order_id, amount_minor,
-          currency, reason, door, recorded_at, tenant)
-        VALUES (?, ?, ?, ?, ?, 'UNAPPLIED', ?, ?, ?, ?, 'OPERATOR', ?, ?)""",
+        INSERT INTO payment (id, receipt_id, provider, provider_ref, shared_ref, split_id, status, claimed_order_id,
+          amount_minor, currency, reason, door, recorded_at, tenant, claim)
+        VALUES (?, ?, ?, ?, ?, ?, 'UNAPPLIED', ?, ?, ?, ?, 'OPERATOR', ?, ?, ?)""",
         id,
-        original.provider(),
-        PaymentFact.shareOf(original.reportedRef(), number),
-        original.reportedRef(),
+        receipt.id(),
+        receipt.provider(),
+        PaymentFact.shareOf(receipt.providerRef(), number),
+        receipt.providerRef(),
         original.id(),
         orderId,
         amountMinor,
         original.currency(),
         reason,
         Timestamp.from(original.recordedAt()),
-        original.tenant())) {
+        original.tenant(),
+        original.isUnconfirmedClaim() ? Claim.OPEN.name() : null)) {
       number++;
     }
-    return id;
+    return payments.find(id).orElseThrow();
   }
 
-  /** The shares of a reference, oldest first, without the original payment. */
-  List<Payment> sharesOf(String provider, String providerRef) {
-    List<Payment> shares = new ArrayList<>();
-    for (int number = 2; ; number++) {
-      Optional<Payment> next = payments.find(provider, PaymentFact.shareOf(providerRef, number));
-      if (next.isEmpty()) {
-        return shares;
-      }
-      next.filter(Payment::isShare).ifPresent(shares::add);
-    }
+  /**
+   * Records the copy of a payment under {@code provider:reference}, applied to the fact's order.
+   */
+  Payment addRenamedCopy(Payment original, PaymentFact fact, Instant now) {
+    payments.recordApplied(fact.withNamedReference(), Door.OPERATOR, now);
+    Payment copy = payments.find(fact.withNamedReference()).orElseThrow();
+    copy.setClaim(original.isUnconfirmedClaim() ? Claim.OPEN : Claim.CONFIRMED);
+    payments.receipts().link(copy.id(), payments.receipts().of(original.id()).id());
+    return copy;
   }
 
-  /** Whether this exact payment is recorded, under its reference or as a share. */
-  boolean isRecorded(PaymentFact fact) {
-    return payments
-        .find(fact)
-        .filter(
-            first ->
-                first.isRepeatedBy(fact)
-                    || sharesOf(fact.provider(), fact.providerRef()).stream()
-                        .anyMatch(
-                            share -> share.door() != Door.OPERATOR && share.isRepeatedBy(fact)))
-        .isPresent();
+  /** Whether a provider's report is recorded, as the row with its reference or as a further one. */
+  boolean isRecorded(Payment first, PaymentFact fact) {
+    return first.isRepeatedBy(fact)
+        || payments.ofReceipt(first.id()).stream()
+            .anyMatch(
+                row ->
+                    row.isShare()
+                        && row.door() != Door.OPERATOR
+                        && row.reportedRef().equals(fact.providerRef())
+                        && row.isRepeatedBy(fact));
   }
 
   /** Whether another provider has booked this Stripe payment. Stripe's ids are globally unique. */
-  boolean isBookedAtOtherProvider(Payment payment) {
+  public boolean isBookedAtOtherProvider(Payment payment) {
     return payment.providerRef().startsWith("pi_")
         && !database
             .readWithoutWaiting(

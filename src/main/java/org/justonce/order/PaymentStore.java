@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.application.json.Nfc;
+import org.justonce.order.receipt.ReceiptStore;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.OrderProblem;
@@ -52,40 +53,18 @@ public class PaymentStore {
   }
 
   /** The fact, if any door has recorded it, as committed or as this transaction wrote it. */
-  Optional<Payment> find(PaymentFact fact) {
+  public Optional<Payment> find(PaymentFact fact) {
     return find(fact.provider(), fact.providerRef());
   }
 
   /** As {@link #find(PaymentFact)}. */
-  Optional<Payment> find(String provider, String providerRef) {
+  public Optional<Payment> find(String provider, String providerRef) {
     return entityManager
         .createQuery(
             "SELECT p FROM Payment p WHERE p.provider = :provider AND p.providerRef IN :references",
             Payment.class)
         .setParameter("provider", provider)
         .setParameter("references", Nfc.storedForms(providerRef))
-        .getResultStream()
-        .findFirst();
-  }
-
-  /**
-   * Which order the payment of the fact has settled, whichever the fact names; without a lock.
-   * Empty when it has settled none.
-   */
-  Optional<String> settledOrderId(PaymentFact fact) {
-    return orderId(fact, "p.orderId").or(() -> orderId(fact, "p.settledAs.orderId"));
-  }
-
-  private Optional<String> orderId(PaymentFact fact, String path) {
-    return entityManager
-        .createQuery(
-            """
-            SELECT %1$s FROM Payment p
-            WHERE p.provider = :provider AND p.providerRef IN :references AND %1$s IS NOT NULL"""
-                .formatted(path),
-            String.class)
-        .setParameter("provider", fact.provider())
-        .setParameter("references", Nfc.storedForms(fact.providerRef()))
         .getResultStream()
         .findFirst();
   }
@@ -111,27 +90,12 @@ public class PaymentStore {
   }
 
   /** Locks a payment until the transaction ends; a rival that holds it is waited for. */
-  Optional<Payment> lock(String paymentId) {
+  public Optional<Payment> lock(String paymentId) {
     if (!Identifiers.isWellFormed(paymentId)) {
       return Optional.empty();
     }
     return Optional.ofNullable(
         entityManager.find(Payment.class, paymentId, LockModeType.PESSIMISTIC_WRITE));
-  }
-
-  /**
-   * What the payment says for which order it is, without a lock: that never changes. Empty when
-   * there is no such payment, or it names none.
-   */
-  Optional<String> claimedOrderId(String paymentId) {
-    return entityManager
-        .createQuery(
-            "SELECT p.claimedOrderId FROM Payment p WHERE p.id = :id AND p.claimedOrderId IS NOT"
-                + " NULL",
-            String.class)
-        .setParameter("id", paymentId)
-        .getResultStream()
-        .findFirst();
   }
 
   /** The payments that were applied to these orders, the first ones first, by order id. */
@@ -164,20 +128,6 @@ public class PaymentStore {
         .getResultList();
   }
 
-  /** The provider's own reference of a payment that may have been booked under another one. */
-  String providersName(Payment payment) {
-    return entityManager
-        .createQuery(
-            """
-            SELECT p.providerRef FROM Payment p
-            WHERE p.settledAs = :payment AND p.providerRef IS NOT NULL""",
-            String.class)
-        .setParameter("payment", payment)
-        .getResultStream()
-        .findFirst()
-        .orElse(payment.providerRef());
-  }
-
   /** Whether another provider's payment with this reference was applied to the order. */
   boolean hasReference(String orderId, String providerRef) {
     return !entityManager
@@ -188,17 +138,6 @@ public class PaymentStore {
         .setParameter("references", Nfc.storedForms(providerRef))
         .getResultList()
         .isEmpty();
-  }
-
-  /** Takes the payments of an order from it, which is given up. */
-  void release(String orderId, String reason) {
-    database.execute(
-        """
-        UPDATE payment SET status = 'UNAPPLIED', order_id = NULL, reason = ?, resolved_at = NULL,
-          resolved_by = NULL, resolution_note = NULL
-        WHERE order_id = ? AND status = 'APPLIED'""",
-        reason,
-        orderId);
   }
 
   /**
@@ -236,11 +175,12 @@ public class PaymentStore {
   }
 
   /** Records the fact as unapplied, unless it is recorded already. */
-  boolean recordUnapplied(PaymentFact fact, Arrival arrival, Instant now, ProblemType reason) {
+  public boolean recordUnapplied(
+      PaymentFact fact, Arrival arrival, Instant now, ProblemType reason) {
     return recordUnapplied(fact, arrival, now, reason.code());
   }
 
-  boolean recordUnapplied(PaymentFact fact, Arrival arrival, Instant now, String reason) {
+  public boolean recordUnapplied(PaymentFact fact, Arrival arrival, Instant now, String reason) {
     boolean isOfOthers =
         reason.equals(Payment.OTHER_APPLICATION)
             || reason.equals(OrderProblem.PROVIDER_NOT_ALLOWED.code());
@@ -253,13 +193,28 @@ public class PaymentStore {
   /** The shares into which an operator has split a payment, and what was left over. */
   public List<Payment> splitInto(Payment payment) {
     return payment.isSplit()
-        ? shared().sharesOf(payment.provider(), payment.reportedRef()).stream()
+        ? ofReceipt(payment.id()).stream()
             .filter(share -> payment.id().equals(share.splitFrom()))
             .toList()
         : List.of();
   }
 
-  PaymentShareStore shared() {
+  /** All rows of the payment's receipt, oldest first. */
+  List<Payment> ofReceipt(String paymentId) {
+    return entityManager
+        .createQuery(
+            "SELECT p FROM Payment p WHERE p.id IN :ids ORDER BY p.recordedAt, p.id", Payment.class)
+        .setParameter("ids", receipts().membersOf(paymentId).paymentIds())
+        .getResultList();
+  }
+
+  /** Writes pending changes, and returns the store that reads them as receipts. */
+  public ReceiptStore receipts() {
+    entityManager.flush();
+    return new ReceiptStore(database);
+  }
+
+  public PaymentShareStore shared() {
     return new PaymentShareStore(this, database);
   }
 

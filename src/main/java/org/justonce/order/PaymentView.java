@@ -22,6 +22,7 @@ import org.justonce.order.value.ResolutionAction;
  * @param bookedRef the generated reference under which the payment is stored, because another
  *     payment has the reported one; usually null
  * @param reason why the payment was not applied on arrival; null if it was applied
+ * @param formerOrderId the order that the payment has left; null for none
  * @param resolution null until an unapplied payment is resolved
  * @param splitFrom the id of the payment of which this is a share; null for none
  * @param rawEvent the event as received; null if it was not stored or not loaded
@@ -37,6 +38,7 @@ public record PaymentView(
     String reason,
     String claimedOrderId,
     String orderId,
+    String formerOrderId,
     Door door,
     Instant recordedAt,
     Resolution resolution,
@@ -48,7 +50,7 @@ public record PaymentView(
   public static final String SELECT =
       """
       SELECT id, status, provider, provider_ref, shared_ref, split_id, order_id, claimed_order_id, amount_minor,
-        currency, reason, door, recorded_at, resolved_at, resolved_by, resolution_note, settled_as FROM payment""";
+        currency, reason, door, recorded_at, resolved_at, resolved_by, resolution_note, settled_as, named_order_id FROM payment""";
 
   /**
    * How an unapplied payment was resolved.
@@ -88,8 +90,9 @@ public record PaymentView(
         payment.amountMinor(),
         payment.currency(),
         payment.reason(),
-        payment.claimedOrderId(),
+        payment.namedOrderId(),
         payment.orderId(),
+        payment.formerOrderId(),
         payment.door(),
         payment.recordedAt(),
         payment.resolution().map(action -> resolutionOf(payment, action)).orElse(null),
@@ -112,9 +115,9 @@ public record PaymentView(
     return bookedRef == null ? providerRef : bookedRef;
   }
 
-  /** Returns the id of the order that the payment has paid, else the order that it names. */
+  /** Returns the id of the order that the payment pays, has left, or else names. */
   public String order() {
-    return orderId == null ? claimedOrderId : orderId;
+    return orderId != null ? orderId : formerOrderId != null ? formerOrderId : claimedOrderId;
   }
 
   @Override
@@ -147,6 +150,9 @@ public record PaymentView(
             .add("door", door.name())
             .add("recordedAt", recordedAt.toString())
             .add("resolution", resolution == null ? JsonValue.NULL : resolution.json());
+    if (formerOrderId != null) {
+      json.add("formerOrderId", formerOrderId);
+    }
     return (splitFrom == null ? json : json.add("splitFrom", splitFrom)).build();
   }
 }

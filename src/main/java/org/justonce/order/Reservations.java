@@ -19,7 +19,7 @@ import org.justonce.platform.SqlQuery;
  * order while it holds the product locks.
  */
 @ApplicationScoped
-class Reservations {
+public class Reservations {
 
   private static final SqlQuery<OrderStatus> STATUS =
       new SqlQuery<>(
@@ -46,14 +46,14 @@ class Reservations {
   }
 
   /** Locks an unpaid order's products. JPA is avoided, since it would cache the unlocked order. */
-  void lockProducts(String orderId) {
+  public void lockProducts(String orderId) {
 
     OrderStore.normalizeId(orderId)
         .filter(id -> database.read(STATUS, id).contains(OrderStatus.INVENTORY_RESERVED))
         .ifPresent(id -> inventory.lock(database.read(SKUS, id)));
   }
 
-  void lockProducts(List<PlaceOrder.Line> returnedLines) {
+  public void lockProducts(List<PlaceOrder.Line> returnedLines) {
 
     inventory.lock(returnedLines.stream().map(PlaceOrder.Line::sku).toList());
   }

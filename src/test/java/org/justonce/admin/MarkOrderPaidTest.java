@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.json.RequestDocument;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.FieldError;
@@ -29,7 +30,7 @@ class MarkOrderPaidTest {
         .isEqualTo(
             new MarkOrderPaid(
                 new PaymentFact("demo", "tx-1", "the-order", 1290, "EUR"),
-                false,
+                AmountRule.MUST_FIT,
                 new Decision("alice", "the bank says so")));
   }
 

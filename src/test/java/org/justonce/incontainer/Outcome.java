@@ -1,6 +1,6 @@
 package org.justonce.incontainer;
 
-import org.justonce.order.ResolutionResult;
+import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.value.OrderProblem;
 
 /** How operators' decisions can end. */

@@ -17,7 +17,7 @@ import org.justonce.application.TenantScope;
 import org.justonce.catalogue.Inventory;
 import org.justonce.order.OrderService;
 import org.justonce.order.PlaceResult;
-import org.justonce.order.RefundService;
+import org.justonce.order.money.RefundService;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.OrderDetails;
 import org.justonce.order.value.PaymentFact;

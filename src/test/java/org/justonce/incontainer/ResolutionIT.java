@@ -16,10 +16,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.TenantScope;
 import org.justonce.order.OrderService;
-import org.justonce.order.PaymentResolutionService;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.PlaceResult;
-import org.justonce.order.ResolutionResult;
+import org.justonce.order.UngatedCommands;
+import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.Arrival;
@@ -41,7 +41,7 @@ class ResolutionIT {
   @Inject private OrderService orders;
   @Inject private OrderQueries queries;
   @Inject private PaymentQueries payments;
-  @Inject private PaymentResolutionService resolutions;
+  @Inject private UngatedCommands resolutions;
   @Inject private Bench bench;
 
   private final String reference = UUID.randomUUID().toString();
@@ -108,7 +108,7 @@ class ResolutionIT {
     assertThat(resolution(paymentId).getString("note")).isEqualTo("the bank says so");
     assertThat(
             List.of(
-                resolutions.refund(paymentId, LATER),
+                resolutions.markRefunded(paymentId, LATER),
                 resolutions.dismiss(paymentId, LATER),
                 resolutions.apply(paymentId, place(), null, false, LATER)))
         .allMatch(result -> Outcome.isRefused(result, OrderProblem.PAYMENT_STATE_CONFLICT));
@@ -135,7 +135,7 @@ class ResolutionIT {
     assertThat(
             List.of(
                 resolutions.apply(own, orderId, null, false, DECISION),
-                resolutions.refund(own, DECISION)))
+                resolutions.markRefunded(own, DECISION)))
         .allMatch(result -> Outcome.isRefused(result, OrderProblem.PAYMENT_STATE_CONFLICT));
   }
 
@@ -170,7 +170,7 @@ class ResolutionIT {
   @Test
   void theSameDecisionOfManyAtOnceIsMadeOnce() throws Exception {
     List<ResolutionResult> results =
-        crowd.race(RIVALS, i -> () -> resolutions.refund(paymentId, DECISION));
+        crowd.race(RIVALS, i -> () -> resolutions.markRefunded(paymentId, DECISION));
     assertThat(results).filteredOn(Outcome::isDone).hasSize(1);
     assertThat(results).filteredOn(Outcome::isRepeated).hasSize(RIVALS - 1);
   }
@@ -242,7 +242,7 @@ class ResolutionIT {
             () -> {
               orders.lockDue(TenantScope.of(TENANT), orderId);
               Future<ResolutionResult> waiting =
-                  meanwhile(() -> resolutions.refund(claiming, LATER));
+                  meanwhile(() -> resolutions.markRefunded(claiming, LATER));
               assertThat(
                       Outcome.isRefused(
                           resolutions.apply(claiming, orderId, null, false, DECISION),

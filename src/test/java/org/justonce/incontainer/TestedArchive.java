@@ -11,6 +11,7 @@ import org.jboss.shrinkwrap.api.importer.ZipImporter;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.justonce.idempotency.RecordedCalls;
 import org.justonce.it.rig.BuildOutput;
+import org.justonce.order.UngatedCommands;
 
 /** The product's archive as it is shipped, with the tests' own classes and libraries beside it. */
 final class TestedArchive {
@@ -22,7 +23,13 @@ final class TestedArchive {
     return ShrinkWrap.create(ZipImporter.class, "justonce.war")
         .importFrom(BuildOutput.productWar().toFile())
         .as(WebArchive.class)
-        .addClasses(Bench.class, Crowd.class, InContainer.class, Outcome.class, RecordedCalls.class)
+        .addClasses(
+            Bench.class,
+            Crowd.class,
+            InContainer.class,
+            UngatedCommands.class,
+            Outcome.class,
+            RecordedCalls.class)
         .addPackages(false, Filters.include(".*IT(\\$.*)?\\.class"), Bench.class.getPackage())
         .addAsLibraries(jarOf(Assertions.class), jarOf(Awaitility.class), jarOf(Matcher.class));
   }

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.TenantScope;
 import org.justonce.order.OrderService;
-import org.justonce.order.PaymentResolutionService;
 import org.justonce.order.PaymentResult;
 import org.justonce.order.PlaceResult;
-import org.justonce.order.ResolutionResult;
+import org.justonce.order.UngatedCommands;
+import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.Arrival;
@@ -37,7 +37,7 @@ class UnreadablePaymentIT {
   @Inject private OrderService orders;
   @Inject private OrderQueries queries;
   @Inject private PaymentQueries payments;
-  @Inject private PaymentResolutionService resolutions;
+  @Inject private UngatedCommands resolutions;
   @Inject private Bench bench;
 
   private final String provider = UUID.randomUUID().toString().substring(0, 30);
@@ -98,7 +98,7 @@ class UnreadablePaymentIT {
                 apply(new FoundData(found.providerRef(), 200, "USD")),
                 resolutions.apply(paymentId, other, found, false, DECISION),
                 resolutions.dismiss(paymentId, DECISION),
-                resolutions.refund(paymentId, DECISION)))
+                resolutions.markRefunded(paymentId, DECISION)))
         .allMatch(result -> isRefused(result, OrderProblem.PAYMENT_STATE_CONFLICT));
     assertPaidOnce();
   }

@@ -21,6 +21,7 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.PutProduct;
+import org.justonce.order.money.RefundResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PlaceOrder;

@@ -17,6 +17,7 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.catalogue.Product;
 import org.justonce.order.query.OrderList;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.OrderDetails;
@@ -84,7 +85,8 @@ abstract class OrderPageContract {
     database.run(
         em -> {
           Order order = em.find(Order.class, paid);
-          order.markPaid(new PaymentFact("demo", "r", paid, order.totalMinor(), "EUR"));
+          order.markPaid(
+              new PaymentFact("demo", "r", paid, order.totalMinor(), "EUR"), AmountRule.MUST_FIT);
         });
     assertThat(ids(OrderStatus.PAID, null, 100)).containsExactly(paid);
     assertThat(ids(OrderStatus.INVENTORY_RESERVED, null, 100))

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.justonce.application.TenantScope;
+import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
@@ -214,7 +215,7 @@ class OrderServiceTest {
                 sku)
             .get(0);
 
-    assertThat(shop.resolutions.apply(unappliedId, order, null, false, new Decision("ann", "fits")))
+    assertThat(shop.ungated.apply(unappliedId, order, null, false, new Decision("ann", "fits")))
         .isInstanceOf(ResolutionResult.Refused.class);
     assertThat(shop.queryStrings("SELECT status FROM payment WHERE id = ?", unappliedId))
         .containsExactly("UNAPPLIED");

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.OrderDetails;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.OrderStatus;
@@ -61,8 +62,8 @@ class OrderTest {
   @Test
   void exactlyItsTotalInItsCurrencySettlesIt() {
     Order order = order();
-    assertThat(order.refusalToPay(fact(100, "EUR"))).isEmpty();
-    order.markPaid(fact(100, "EUR"));
+    assertThat(order.refusalToAllocate(fact(100, "EUR"), AmountRule.MUST_FIT)).isEmpty();
+    order.markPaid(fact(100, "EUR"), AmountRule.MUST_FIT);
     assertThat(order.status()).isEqualTo(OrderStatus.PAID);
   }
 
@@ -75,13 +76,14 @@ class OrderTest {
   @MethodSource("otherAmounts")
   void anyOtherAmountIsRefusedAndChangesNothing(PaymentFact fact) {
     Order order = order();
-    assertThat(order.refusalToPay(fact))
+    assertThat(order.refusalToAllocate(fact, AmountRule.MUST_FIT))
         .hasValueSatisfying(
             refusal -> {
               assertThat(refusal.problem()).isEqualTo(OrderProblem.AMOUNT_MISMATCH);
               assertThat(refusal.detail()).contains("100 EUR");
             });
-    assertThatThrownBy(() -> order.markPaid(fact)).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> order.markPaid(fact, AmountRule.MUST_FIT))
+        .isInstanceOf(IllegalStateException.class);
     assertThat(order.status()).isEqualTo(OrderStatus.INVENTORY_RESERVED);
   }
 
@@ -93,13 +95,14 @@ class OrderTest {
   void onlyAWaitingOrderCanBePaidWhateverTheAmount(OrderStatus status) {
     for (PaymentFact fact : List.of(fact(100, "EUR"), fact(1, "USD"))) {
       Order order = orderIn(status);
-      assertThat(order.refusalToPay(fact))
+      assertThat(order.refusalToAllocate(fact, AmountRule.MUST_FIT))
           .hasValueSatisfying(
               refusal -> {
                 assertThat(refusal.problem()).isEqualTo(OrderProblem.ORDER_STATE_CONFLICT);
                 assertThat(refusal.detail()).contains(status.name());
               });
-      assertThatThrownBy(() -> order.markPaid(fact)).isInstanceOf(IllegalStateException.class);
+      assertThatThrownBy(() -> order.markPaid(fact, AmountRule.MUST_FIT))
+          .isInstanceOf(IllegalStateException.class);
       assertThat(order.status()).isEqualTo(status);
     }
   }

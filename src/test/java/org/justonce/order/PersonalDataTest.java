@@ -247,7 +247,7 @@ class PersonalDataTest {
     List<String> unerasedPayments = rowsWithEmail("payment", "id", "raw_event");
     assertThat(unerasedPayments).hasSize(1);
 
-    shop.resolutions.dismiss(unerasedPayments.get(0), new Decision("ann", "no money"));
+    shop.ungated.dismiss(unerasedPayments.get(0), new Decision("ann", "no money"));
     shop.metadataErasure.erase(order);
     assertThat(rowsWithEmail("payment", "id", "raw_event")).isEmpty();
   }

@@ -22,6 +22,7 @@ import org.justonce.order.report.MoneyMovement;
 import org.justonce.order.report.ReconciliationReport;
 import org.justonce.order.report.ReportColumn;
 import org.justonce.order.report.ReportPeriod;
+import org.justonce.order.value.Decision;
 import org.justonce.order.value.OrderDetails;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.OnEachDatabase;
@@ -260,7 +261,7 @@ class ReconciliationReportTest {
     addReversal(FRIDAY, "REFUND", "FAILED", "tx-1", 100);
     execute(
         "UPDATE payment SET resolved_by = %s WHERE id = %s",
-        PaymentReversalStore.PROVIDER_ACTOR_PREFIX + provider, payment);
+        Decision.PROVIDER_PREFIX + provider, payment);
     assertThat(reportRows())
         .containsExactly("2026-03-06", "2026-03-02 received 100 unapplied_refunded 100");
   }

@@ -7,6 +7,9 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.Interceptor;
 import jakarta.transaction.Transactional;
 import org.justonce.it.archive.campaign.KillPoint;
+import org.justonce.order.money.PaymentReversalService;
+import org.justonce.order.money.RefundOutcomeService;
+import org.justonce.order.money.RefundStore;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Database;
@@ -24,13 +27,15 @@ public class RefundKillPoints extends RefundOutcomeService {
   RefundKillPoints(
       OrderStore orders,
       PaymentStore payments,
+      ReceiptLocks locks,
+      ReceiptBookkeeper bookkeeper,
       PaymentReversalStore reversalStore,
       PaymentReversalService reversals,
       RefundStore refunds,
-      RefundableAmounts refundables,
       OrderHistory history,
       Database database) {
-    super(orders, payments, reversalStore, reversals, refunds, refundables, history, database);
+    super(
+        orders, payments, locks, bookkeeper, reversalStore, reversals, refunds, history, database);
   }
 
   @Override

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
 import org.justonce.order.id.EventIds;
+import org.justonce.order.money.Refund;
+import org.justonce.order.money.RefundResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
@@ -69,7 +71,7 @@ class RefundServiceTest {
 
   private RefundRequest pendingRefund(long amountMinor) {
     Refund refund = ((RefundResult.Accepted) requestRefund(amountMinor, null)).parts().get(0);
-    return shop.refundOutcomes.findPending(refund.id()).orElseThrow();
+    return shop.refundOutcomes.findPending(refund.view().id()).orElseThrow();
   }
 
   private static String outcome(RefundResult result) {
@@ -177,7 +179,7 @@ class RefundServiceTest {
     assertThat(refundedMinor()).isZero();
     String payment =
         shop.queryStrings("SELECT id FROM payment WHERE provider_ref = ?", "pay-" + orderId).get(0);
-    shop.resolutions.apply(payment, orderId, null, true, DECISION);
+    shop.ungated.apply(payment, orderId, null, true, DECISION);
     assertThat(refundedMinor()).isEqualTo(30);
     assertThat(shop.eventTypes(orderId))
         .containsExactly("order.placed", "order.refunded", "order.paid");
@@ -238,15 +240,15 @@ class RefundServiceTest {
   @Test
   void anOperatorDecidesOnceAndNotWhileTheRefundIsBeingSent() {
     RefundRequest refund = pendingRefund(30);
-    assertThat(outcome(shop.refundOutcomes.resolveManually(refund.id(), true, null, DECISION)))
+    assertThat(outcome(shop.ungated.resolveRefund(refund.id(), true, null, DECISION)))
         .isEqualTo("refund-state-conflict");
     shop.refundOutcomes.leaveToOperator(refund.id());
 
-    assertThat(outcome(shop.refundOutcomes.resolveManually(refund.id(), true, null, DECISION)))
+    assertThat(outcome(shop.ungated.resolveRefund(refund.id(), true, null, DECISION)))
         .isEqualTo("Accepted");
-    assertThat(outcome(shop.refundOutcomes.resolveManually(refund.id(), true, null, DECISION)))
+    assertThat(outcome(shop.ungated.resolveRefund(refund.id(), true, null, DECISION)))
         .isEqualTo("Repeated");
-    assertThat(outcome(shop.refundOutcomes.resolveManually(refund.id(), false, null, DECISION)))
+    assertThat(outcome(shop.ungated.resolveRefund(refund.id(), false, null, DECISION)))
         .isEqualTo("refund-state-conflict");
     reportReversal(Change.REFUNDED, "re", 30);
     assertThat(refundedMinor()).isEqualTo(30);
@@ -280,7 +282,7 @@ class RefundServiceTest {
 
   private List<String> refundParts() {
     return shop.refunds.ofOrder(SCOPE, orderId).orElseThrow().stream()
-        .map(part -> part.provider() + " " + part.amountMinor())
+        .map(part -> part.view().provider() + " " + part.amountMinor())
         .toList();
   }
 

@@ -16,6 +16,15 @@ import org.justonce.endpoint.TestWebhookQueues;
 import org.justonce.it.rig.JsonText;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.authorization.AuthorizationStore;
+import org.justonce.order.money.CorrectionService;
+import org.justonce.order.money.PaymentResolutionService;
+import org.justonce.order.money.PaymentReversalService;
+import org.justonce.order.money.PaymentSplitService;
+import org.justonce.order.money.ReceiptLinker;
+import org.justonce.order.money.RefundOutcomeService;
+import org.justonce.order.money.RefundService;
+import org.justonce.order.money.RefundStore;
+import org.justonce.order.money.UnappliedPayments;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.reference.OrderReferenceStore;
@@ -39,7 +48,9 @@ public final class TestedOrders {
   public final StockLevels stockLevels;
   public final OrderService orders;
   public final OrderQueries queries;
-  public final RiskCalculator risks;
+  public final CorrectionService corrections;
+  public final ReceiptLinker linker;
+  public final UngatedCommands ungated;
   public final MetadataErasure metadataErasure;
   public final PaymentQueries paymentQueries;
   public final RefundService refunds;
@@ -76,21 +87,24 @@ public final class TestedOrders {
             name -> Optional.of("globex").filter(any -> name.endsWith("of-globex.tenants")));
     PaymentStore payments = new PaymentStore(entities, tenants);
     OrderHistory history = new OrderHistory(entities);
-    PaymentReversalStore reversalStore =
-        new PaymentReversalStore(
-            entities, payments, store, history, Transactions.noOpEvent(), database);
+    PaymentReversalStore reversalStore = new PaymentReversalStore(entities, database);
     Reservations reservations = new Reservations(stock.inventory(), store, database);
     RefundStore refundStore =
         transactions.proxyOf(RefundStore.class, new RefundStore(entities, database));
-    RefundableAmounts refundables = new RefundableAmounts(payments, reversalStore, refundStore);
     AuthorizationStore holdStore = new AuthorizationStore(entities, database);
     AuthorizationLifecycle holds =
         new AuthorizationLifecycle(holdStore, store, payments, history, Transactions.noOpEvent());
+    ReceiptLocks locks = new ReceiptLocks(store, payments);
+    ReceiptBookkeeper bookkeeper =
+        new ReceiptBookkeeper(
+            store, payments, reversalStore, history, holds, Transactions.noOpEvent());
+    Allocations allocations = new Allocations(store, payments, bookkeeper, history, holds, tenants);
+    Claims claims = new Claims(store, payments, locks, allocations, bookkeeper, history);
     OrderSettlement settlement =
-        new OrderSettlement(store, payments, reversalStore, history, holds, tenants);
+        new OrderSettlement(
+            store, payments, allocations, claims, bookkeeper, history, holds, tenants);
     paymentQueries =
-        transactions.proxyOf(
-            PaymentQueries.class, new PaymentQueries(payments, reversalStore, database));
+        transactions.proxyOf(PaymentQueries.class, new PaymentQueries(payments, database));
     OrderPlacement placement =
         new OrderPlacement(
             stock.inventory(),
@@ -108,7 +122,15 @@ public final class TestedOrders {
                 settlement,
                 reservations,
                 payments,
-                new OrderTermination(store, reservations, reversalStore, holds, history),
+                new OrderTermination(
+                    store,
+                    reservations,
+                    payments,
+                    locks,
+                    bookkeeper,
+                    holds,
+                    history,
+                    Transactions.noOpEvent()),
                 history,
                 Transactions.noOpEvent()));
     queries =
@@ -119,7 +141,8 @@ public final class TestedOrders {
             RefundService.class,
             new RefundService(
                 store,
-                refundables,
+                locks,
+                bookkeeper,
                 refundStore,
                 history,
                 stock.catalogue(),
@@ -131,42 +154,28 @@ public final class TestedOrders {
         transactions.proxyOf(
             UnappliedPayments.class,
             new UnappliedPayments(
-                store,
-                payments,
-                reversalStore,
-                refundables,
-                refundStore,
-                database,
-                Transactions.noOpEvent()));
+                store, payments, locks, claims, bookkeeper, refundStore, Transactions.noOpEvent()));
     resolutions =
         transactions.proxyOf(
             PaymentResolutionService.class,
             new PaymentResolutionService(
-                store,
-                orders,
-                settlement,
-                holds,
-                payments,
-                reversalStore,
-                refundables,
-                history,
-                database,
-                tenants));
+                store, orders, payments, locks, allocations, bookkeeper, history, tenants));
     reversals =
         transactions.proxyOf(
             PaymentReversalService.class,
             new PaymentReversalService(
-                store, payments, reversalStore, refundStore, history, database));
+                store, payments, locks, bookkeeper, reversalStore, refundStore, history, database));
     refundOutcomes =
         transactions.proxyOf(
             RefundOutcomeService.class,
             new RefundOutcomeService(
                 store,
                 payments,
+                locks,
+                bookkeeper,
                 reversalStore,
                 reversals,
                 refundStore,
-                refundables,
                 history,
                 database));
     metadataErasure =
@@ -174,7 +183,7 @@ public final class TestedOrders {
     splits =
         transactions.proxyOf(
             PaymentSplitService.class,
-            new PaymentSplitService(store, payments, refundables, resolutions, tenants));
+            new PaymentSplitService(store, payments, locks, allocations, bookkeeper));
     captures =
         transactions.proxyOf(
             CaptureService.class,
@@ -182,13 +191,32 @@ public final class TestedOrders {
     authorizations =
         transactions.proxyOf(
             AuthorizationService.class,
-            new AuthorizationService(store, holdStore, holds, reversalStore, resolutions, tenants));
+            new AuthorizationService(
+                store, payments, holdStore, holds, allocations, claims, bookkeeper, tenants));
     deadlines =
         transactions.proxyOf(
             DeadlineService.class, new DeadlineService(store, placement, payments, history));
-    risks =
-        new RiskCalculator(
-            store, payments, refundables, refunds, refundOutcomes, splits, reservations, database);
+    corrections =
+        transactions.proxyOf(
+            CorrectionService.class,
+            new CorrectionService(
+                store,
+                payments,
+                locks,
+                allocations,
+                claims,
+                bookkeeper,
+                resolutions,
+                history,
+                tenants));
+    linker =
+        transactions.proxyOf(
+            ReceiptLinker.class, new ReceiptLinker(payments, locks, bookkeeper, database));
+    ungated =
+        transactions.proxyOf(
+            UngatedCommands.class,
+            new UngatedCommands(
+                resolutions, splits, unappliedPayments, refundOutcomes, corrections));
   }
 
   /** Creates a product that costs 100 minor units of EUR, and returns its SKU. */

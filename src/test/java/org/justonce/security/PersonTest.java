@@ -47,6 +47,7 @@ class PersonTest {
             "1",
             null,
             null,
+            List.of(),
             "another name",
             requester,
             Instant.EPOCH,

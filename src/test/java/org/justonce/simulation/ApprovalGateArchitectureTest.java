@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.justonce.order.UnappliedPayments;
+import org.justonce.order.money.UnappliedPayments;
 import org.justonce.order.value.Decision;
 
 /** Checks that operators move money only through ApprovalGate, which enforces four-eyes review. */
@@ -62,9 +62,21 @@ class ApprovalGateArchitectureTest {
   @Test
   void onlyTheApprovalGateRunsAMoneyAction() {
     assertThat(operatorCodeAccesses(productClasses))
-        .filteredOn(call -> call.getTarget().getFullName().endsWith(ACTION_TYPE + ".execution()"))
+        .filteredOn(
+            call ->
+                call.getTarget()
+                    .getFullName()
+                    .matches(".*\\.(MoneyAction\\.planner|Plan\\.execut\\w+)\\(\\)"))
         .extracting(call -> call.getOriginOwner().getSimpleName())
-        .containsExactly("ApprovalGate");
+        .containsOnly("ApprovalGate");
+  }
+
+  @Test
+  void operatorCodeChangesNoMoneyEntityOrReceiptRow() {
+    assertThat(operatorCodeAccesses(productClasses))
+        .extracting(call -> call.getTargetOwner().getSimpleName())
+        .isNotEmpty()
+        .doesNotContain("Order", "Payment", "PaymentReversal", "PaymentShareStore", "ReceiptStore");
   }
 
   @Test
@@ -75,7 +87,7 @@ class ApprovalGateArchitectureTest {
 
   record GateBypass(UnappliedPayments payments) {
     void refund(String paymentId, Decision decision) {
-      payments.refund(paymentId, decision);
+      payments.planRefund(paymentId, decision);
     }
   }
 }

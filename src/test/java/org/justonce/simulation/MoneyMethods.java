@@ -24,7 +24,6 @@ final class MoneyMethods {
           "PaymentList",
           "PaymentQueries",
           "ProviderTenants",
-          "RiskCalculator",
           "AuthorizationService.hasActiveHold",
           "AuthorizationService.acceptsHolds",
           "CaptureService.activeHolds",
@@ -38,14 +37,12 @@ final class MoneyMethods {
           "PaymentStore.of",
           "PaymentStore.ofOrder",
           "PaymentStore.splitInto",
-          "PaymentReversalStore.reversedMinor",
           "RefundOutcomeService.mayDuplicateLostRefund",
           "RefundOutcomeService.findPending",
           "RefundService.find",
           "RefundService.list",
           "RefundService.ofOrder",
-          "RefundService.plan",
-          "UnappliedPayments.isRecorded",
+          "ReceiptLinker.findUnlinked",
           // These change no amount and no payment state.
           "MetadataBackfill",
           "MetadataErasure",
@@ -63,6 +60,19 @@ final class MoneyMethods {
           "AuthorizationStore",
           // This does the same as OrderService.place, in fewer round trips.
           "OrderService.placeLast");
+
+  /** The classes that only services call. The simulation covers them through those services. */
+  static final Set<String> BEHIND_SERVICES =
+      Set.of(
+          "Allocations",
+          "Claims",
+          "OrderHistory",
+          "OrderStore",
+          "PaymentReversalStore",
+          "PaymentStore",
+          "ReceiptBookkeeper",
+          "ReceiptLocks",
+          "Reservations");
 
   private static final List<String> BEAN_ANNOTATIONS =
       List.of("Stateless", "Singleton", "ApplicationScoped", "RequestScoped", "NodeSingleton");

@@ -17,9 +17,11 @@ import org.justonce.admin.approval.TestedApprovalServices;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.order.OrderView;
-import org.justonce.order.Refund;
-import org.justonce.order.RefundResult;
-import org.justonce.order.ResolutionResult;
+import org.justonce.order.UngatedCommands;
+import org.justonce.order.money.Refund;
+import org.justonce.order.money.RefundResult;
+import org.justonce.order.money.ResolutionResult;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.RefundOrder;
@@ -173,7 +175,8 @@ final class Operators {
         ResolutionAction action =
             state.chanceOneIn(2) ? ResolutionAction.REFUND : ResolutionAction.DISMISS;
         ResolvePayment command =
-            new ResolvePayment(action, null, null, false, List.of(), decisionBy(operator));
+            new ResolvePayment(
+                action, null, null, AmountRule.MUST_FIT, List.of(), decisionBy(operator));
         if (isResolved(
             runCommand(
                 operator,
@@ -244,7 +247,7 @@ final class Operators {
             ResolutionAction.APPLY,
             order,
             manualData,
-            acceptsDifference,
+            UngatedCommands.ruleOf(acceptsDifference),
             List.of(),
             decisionBy(operator));
     if (isResolved(

@@ -73,6 +73,7 @@ class SimulationTest {
     System.out.println(ORDERS + " histories: " + rowCounts);
     assertThat(ORDERS < DEFAULT_ORDERS ? Set.<String>of() : moneyMethods())
         .as("methods that move money: make each an action, or declare it harmless in MoneyMethods")
+        .filteredOn(method -> !MoneyMethods.BEHIND_SERVICES.contains(method.split("\\.", 2)[0]))
         .isSubsetOf(shop.services.transactions.calledMethods);
   }
 

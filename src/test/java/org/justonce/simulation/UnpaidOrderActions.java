@@ -11,6 +11,8 @@ import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.PaymentResult;
+import org.justonce.order.UngatedCommands;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentShare;
@@ -59,7 +61,9 @@ final class UnpaidOrderActions {
                       () ->
                           dualControl.markPaid(
                               new MarkOrderPaid(
-                                  fact, acceptsDifference, Operators.decisionBy(operator))))
+                                  fact,
+                                  UngatedCommands.ruleOf(acceptsDifference),
+                                  Operators.decisionBy(operator))))
                   .filter(PaymentResult.Applied.class::isInstance)
                   .ifPresent(
                       done ->
@@ -120,7 +124,9 @@ final class UnpaidOrderActions {
             .map(
                 order ->
                     new PaymentShare(
-                        order, state.pick(List.of(150, 200, 350)), state.chanceOneIn(4)))
+                        order,
+                        state.pick(List.of(150, 200, 350)),
+                        UngatedCommands.ruleOf(state.chanceOneIn(4))))
             .toList();
     Optional<String> payment =
         state.pickIfAny(
@@ -132,7 +138,12 @@ final class UnpaidOrderActions {
     Map<String, Long> creditsByOrder = creditsByOrder(shares);
     ResolvePayment command =
         new ResolvePayment(
-            ResolutionAction.SPLIT, null, null, false, shares, Operators.decisionBy(operator));
+            ResolutionAction.SPLIT,
+            null,
+            null,
+            AmountRule.MUST_FIT,
+            shares,
+            Operators.decisionBy(operator));
     if (Operators.isResolved(
         operators.runCommand(
             operator,
@@ -153,6 +164,8 @@ final class UnpaidOrderActions {
                 share ->
                     Math.max(
                         share.amountMinor(),
-                        share.acceptDifference() ? operators.dueMinor(share.orderId()) : 0)));
+                        share.rule() == AmountRule.ACCEPT_DIFFERENCE
+                            ? operators.dueMinor(share.orderId())
+                            : 0)));
   }
 }

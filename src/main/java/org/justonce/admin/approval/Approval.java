@@ -4,13 +4,20 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
+import org.justonce.order.value.MoneyAtRisk;
+import org.justonce.order.value.OrderEffect;
+import org.justonce.order.value.Plan;
+import org.justonce.order.value.Refusal;
 import org.justonce.security.ApiClient;
 
 /**
  * An operator's request for a second person's approval, and the decision on it.
  *
+ * @param effects what the approver is shown; empty if no order changes, or release 1.1.0 stored it
  * @param requesterId the person behind the login or API key name {@code requestedBy}; see {@link
  *     ApiClient#person}
  * @param decidedBy null while the request is waiting, as is {@code decidedAt}
@@ -20,6 +27,7 @@ public record Approval(
     String id,
     MoneyRequest request,
     Stake stake,
+    List<OrderEffect> effects,
     String requestedBy,
     String requesterId,
     Instant requestedAt,
@@ -27,11 +35,14 @@ public record Approval(
     String decidedBy,
     Instant decidedAt,
     String note) {
+  /** The actor that ends outdated requests. */
+  static final String SYSTEM = "(system)";
+
   public enum Status {
     WAITING,
     APPROVED,
     REJECTED,
-    /** The request was approved, but was no longer possible or its amount had grown. */
+    /** The request is no longer possible, or would now do something else than was shown. */
     FAILED
   }
 
@@ -56,6 +67,24 @@ public record Approval(
             || (request.reason().equals(other.reason()) && caller.isSamePersonAs(requesterId)));
   }
 
+  /** Why the request does not cover the command's current plan; empty if it does. */
+  Optional<String> whyOutdated(Plan<?> plan) {
+    MoneyAtRisk risk = plan.risk().orElse(null);
+    if (risk == null) {
+      return plan.rejection().map(Refusal::detail);
+    }
+    if (risk.atRiskMinor() > stake.amountMinor()) {
+      return Optional.of("More money is at stake than when it was requested.");
+    }
+    boolean isAsShown =
+        effects.isEmpty()
+            ? risk.isOutflow() || risk.atRiskMinor() == stake.amountMinor()
+            : effects.equals(risk.effects());
+    return isAsShown
+        ? Optional.empty()
+        : Optional.of("The order's balance has changed since it was requested.");
+  }
+
   public ListCursor cursor() {
     return new ListCursor(requestedAt, id);
   }
@@ -71,6 +100,7 @@ public record Approval(
         .add("amountMinor", stake.amountMinor())
         .add("currency", stake.currency())
         .add("details", request.details())
+        .add("effects", OrderEffect.json(effects))
         .add("reason", request.reason())
         .add("requestedBy", requestedBy)
         .add("requestedAt", requestedAt.toString())

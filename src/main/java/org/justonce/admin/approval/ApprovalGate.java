@@ -7,9 +7,12 @@ import java.util.Optional;
 import org.justonce.admin.AuditLog;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.RefundResult;
-import org.justonce.order.ResolutionResult;
+import org.justonce.order.money.RefundResult;
+import org.justonce.order.money.ResolutionResult;
+import org.justonce.order.value.CorrectionResult;
 import org.justonce.order.value.MoneyAtRisk;
+import org.justonce.order.value.Plan;
+import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.ApiClient;
 import org.justonce.security.ApprovalThresholds;
@@ -19,8 +22,8 @@ import org.justonce.security.AuditedMoney.Outcome;
 import org.justonce.security.CurrentCaller;
 
 /**
- * The only place that executes operators' money commands. It computes the stake (the amount at
- * risk) under a lock, requires approval above the limits, and writes the audit entry.
+ * The only place that executes operators' money commands. It has each command planned once, under
+ * its locks, requires approval above the limits, and writes the audit entry.
  *
  * <p>Transaction: required; the command and its audit entry commit together.
  */
@@ -32,6 +35,7 @@ class ApprovalGate {
   private DailyLimitStore dailyTotals;
   private ApprovalStore approvals;
   private AuditLog audit;
+  private EarlierDecisions earlierDecisions;
 
   /** For the container. */
   ApprovalGate() {}
@@ -41,7 +45,9 @@ class ApprovalGate {
       ApprovalThresholds thresholds,
       DailyLimitStore dailyTotals,
       ApprovalStore approvals,
-      AuditLog audit) {
+      AuditLog audit,
+      Database database) {
+    this.earlierDecisions = new EarlierDecisions(database);
     this.thresholds = thresholds;
     this.dailyTotals = dailyTotals;
     this.approvals = approvals;
@@ -56,16 +62,20 @@ class ApprovalGate {
   /** Submits an action. With {@code requestsApproval}, it awaits approval even below the limits. */
   <T> ResultOrApproval<T> submit(MoneyAction<T> action, boolean requestsApproval) {
     ApiClient caller = CurrentCaller.get();
-    Optional<MoneyAtRisk> risk = action.stake().get();
-    if (risk.filter(known -> requestsApproval || needsSecondPerson(caller, known)).isPresent()) {
+    Plan<T> plan = action.planner().get();
+    Optional<MoneyAtRisk> risk = plan.risk();
+    if (risk.filter(
+            known ->
+                requestsApproval || needsSecondPerson(caller, known, action.request().targetId()))
+        .isPresent()) {
       return ResultOrApproval.waitingFor(
           approvals.findWaiting(action.request().targetId()).stream()
               .filter(earlier -> earlier.isRepeatedBy(action.request(), caller))
-              .filter(earlier -> earlier.stake().amountMinor() >= risk.get().atRiskMinor())
+              .filter(earlier -> earlier.whyOutdated(plan).isEmpty())
               .findFirst()
               .orElseGet(() -> requestApproval(action.request(), risk.get(), caller)));
     }
-    T result = execute(action, risk);
+    T result = execute(action, plan);
     if (tookEffect(result) && thresholds.hasDailyLimits()) {
       dailyTotals.add(caller, risk.orElseThrow());
     }
@@ -73,13 +83,13 @@ class ApprovalGate {
   }
 
   /** A payment whose amount could not be parsed counts as above every threshold. */
-  private boolean needsSecondPerson(ApiClient caller, MoneyAtRisk risk) {
+  private boolean needsSecondPerson(ApiClient caller, MoneyAtRisk risk, String targetId) {
     if (!risk.isAmountKnown()) {
       return thresholds.isEnabled();
     }
     long minor = risk.atRiskMinor();
     return minor > 0
-        && (thresholds.isExceeded(minor, risk.earlierMinor(), risk.currency())
+        && (thresholds.isExceeded(minor, earlierDecisions.sumMinor(risk, targetId), risk.currency())
             || (thresholds.hasDailyLimits()
                 && thresholds.isOverDailyLimit(
                     minor, dailyTotals.lockAndSum(caller, risk.currency()), risk.currency())));
@@ -89,7 +99,8 @@ class ApprovalGate {
   long approvalFreeMinor(MoneyAtRisk risk) {
     long dailyTotal =
         thresholds.hasDailyLimits() ? dailyTotals.sum(CurrentCaller.get(), risk.currency()) : 0;
-    return thresholds.maxMinorWithoutApproval(risk.earlierMinor(), dailyTotal, risk.currency());
+    return thresholds.maxMinorWithoutApproval(
+        earlierDecisions.sumMinor(risk, ""), dailyTotal, risk.currency());
   }
 
   private Approval requestApproval(MoneyRequest request, MoneyAtRisk risk, ApiClient caller) {
@@ -98,26 +109,20 @@ class ApprovalGate {
           ApprovalProblem.SECOND_PERSON_REQUIRED,
           "The bootstrap key has made the keys of others. Use a key of your own.");
     }
-    Approval added =
-        approvals.add(
-            request,
-            new Approval.Stake(risk.orderId(), risk.tenant(), risk.atRiskMinor(), risk.currency()),
-            caller);
+    Approval added = approvals.add(request, risk, caller);
     auditApproval(added, AuditAction.APPROVAL_REQUESTED, request.reason(), Outcome.WAITING);
     return added;
   }
 
   /**
-   * Executes an approved action, unless its amount at risk now exceeds the approved amount.
+   * Executes an approved action, unless its plan is no longer the one that was shown.
    *
    * @return the reason why the action was not executed; empty on success
    */
-  Optional<String> executeApproved(Approval approval, MoneyAction<?> action) {
-    Optional<MoneyAtRisk> risk = action.stake().get();
+  <T> Optional<String> executeApproved(Approval approval, MoneyAction<T> action) {
+    Plan<T> plan = action.planner().get();
     Optional<String> failure =
-        risk.filter(current -> current.atRiskMinor() > approval.stake().amountMinor()).isPresent()
-            ? Optional.of("More money is at stake than when it was requested.")
-            : failureOf(execute(action, risk));
+        approval.whyOutdated(plan).or(() -> failureOf(execute(action, plan)));
     auditApproval(
         approval,
         AuditAction.APPROVAL_GRANTED,
@@ -128,17 +133,26 @@ class ApprovalGate {
     return failure;
   }
 
+  /** Returns why a waiting request can no longer be carried out, if so, and audits its end. */
+  Optional<String> auditIfOutdated(Approval approval, MoneyAction<?> action) {
+    Optional<String> reason = approval.whyOutdated(action.planner().get());
+    reason.ifPresent(
+        why -> auditApproval(approval, AuditAction.APPROVAL_REJECTED, why, Outcome.FAILED));
+    return reason;
+  }
+
   /** Writes the audit entry for the current operator's rejection of a request. */
   void auditRejection(Approval approval, String reason) {
     auditApproval(approval, AuditAction.APPROVAL_REJECTED, reason, Outcome.REJECTED);
   }
 
-  private <T> T execute(MoneyAction<T> action, Optional<MoneyAtRisk> risk) {
-    T result = action.execution().get();
+  private <T> T execute(MoneyAction<T> action, Plan<T> plan) {
+    T result = plan.execute();
     if (tookEffect(result)) {
       MoneyRequest request = action.request();
       MoneyAtRisk moved =
-          risk.orElseThrow(() -> new IllegalStateException(request.kind() + " has no stake"));
+          plan.risk()
+              .orElseThrow(() -> new IllegalStateException(request.kind() + " has no stake"));
       audit.recordMoneyDecision(
           action.operator(),
           request.kind().auditAction(),
@@ -154,7 +168,7 @@ class ApprovalGate {
       Approval approval, AuditAction action, String reason, Outcome outcome) {
     Approval.Stake risk = approval.stake();
     audit.recordMoneyDecision(
-        CurrentCaller.get().name(),
+        CurrentCaller.find().map(ApiClient::name).orElse(Approval.SYSTEM),
         action,
         approval.id(),
         reason,
@@ -172,12 +186,16 @@ class ApprovalGate {
   private static boolean tookEffect(Object result) {
     return failureOf(result).isEmpty()
         && !(result instanceof RefundResult.Repeated)
+        && !(result instanceof CorrectionResult.Corrected corrected && corrected.isRepeat())
         && !(result instanceof PaymentResult.AlreadyPaid)
         && !(result instanceof ChangeResult.Changed changed && changed.isRepeat())
         && !(result instanceof ResolutionResult.Resolved resolved && resolved.alreadyResolved());
   }
 
   private static Optional<String> failureOf(Object result) {
+    if (result instanceof CorrectionResult.Refused rejected) {
+      return Optional.of(rejected.refusal().detail());
+    }
     if (result instanceof RefundResult.Refused rejected) {
       return Optional.of(rejected.refusal().detail());
     }

@@ -1,16 +1,21 @@
 package org.justonce.admin.approval;
 
+import static org.justonce.platform.SharedJson.JSON;
+
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.StoredJson;
 import org.justonce.application.paging.TimeSlice;
+import org.justonce.order.value.MoneyAtRisk;
+import org.justonce.order.value.OrderEffect;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
@@ -38,30 +43,43 @@ public class ApprovalStore {
   }
 
   /** Stores a new request with the status {@code WAITING}. */
-  Approval add(MoneyRequest request, Approval.Stake amountAtRisk, ApiClient operator) {
+  Approval add(MoneyRequest request, MoneyAtRisk amountAtRisk, ApiClient operator) {
     String id = Identifiers.next();
     database.execute(
         """
-        INSERT INTO approval (id, kind, subject, order_id, tenant, amount_minor, currency, command, reason, requested_by, requester, requested_at, status)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'WAITING')""",
+        INSERT INTO approval (id, kind, subject, order_id, tenant, amount_minor, currency, command, reason, requested_by, requester, requested_at, plan, status)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'WAITING')""",
         id,
         request.kind().name(),
         request.targetId(),
         amountAtRisk.orderId(),
         amountAtRisk.tenant(),
-        amountAtRisk.amountMinor(),
+        amountAtRisk.atRiskMinor(),
         amountAtRisk.currency(),
         request.details().toString(),
         request.reason(),
         operator.name(),
         operator.person(),
-        Timestamp.from(StoredInstant.now()));
+        Timestamp.from(StoredInstant.now()),
+        JSON.createObjectBuilder()
+            .add("effects", OrderEffect.json(amountAtRisk.effects()))
+            .build()
+            .toString());
     return find(id).orElseThrow();
   }
 
   /** Returns the waiting requests for the order, payment or refund with this id. */
   public List<Approval> findWaiting(String targetId) {
     return read("subject = ? AND status = 'WAITING' ORDER BY id", targetId);
+  }
+
+  /** Returns the newest waiting requests from before this time whose plan is stored. */
+  List<Approval> findWaitingWithPlan(Instant before, int limit) {
+    return read(
+        "status = 'WAITING' AND requested_at < ? AND plan IS NOT NULL ORDER BY requested_at DESC FETCH FIRST "
+            + limit
+            + " ROWS ONLY",
+        Timestamp.from(before));
   }
 
   /** Returns all requests that concern an order's money, oldest first. */
@@ -85,11 +103,11 @@ public class ApprovalStore {
                     .get(0));
   }
 
-  Approval recordDecision(String id, Approval.Status status, ApiClient operator, String note) {
+  Approval recordDecision(String id, Approval.Status status, String actor, String note) {
     database.execute(
         "UPDATE approval SET status = ?, decided_by = ?, decided_at = ?, note = ? WHERE id = ?",
         status.name(),
-        operator.name(),
+        actor,
         Timestamp.from(StoredInstant.now()),
         note,
         id);
@@ -113,6 +131,7 @@ public class ApprovalStore {
   }
 
   private static Approval approval(ResultSet row) throws SQLException {
+    String plan = row.getString("plan");
     return new Approval(
         row.getString("id"),
         new MoneyRequest(
@@ -125,6 +144,9 @@ public class ApprovalStore {
             row.getString("tenant"),
             row.getLong("amount_minor"),
             row.getString("currency")),
+        plan == null
+            ? List.of()
+            : StoredJson.parseObject(plan).getJsonArray("effects").getValuesAs(OrderEffect::read),
         row.getString("requested_by"),
         row.getString("requester"),
         row.getTimestamp("requested_at").toInstant(),

@@ -53,7 +53,7 @@ public class Approvals {
     return store.recordDecision(
         id,
         failure.isEmpty() ? Approval.Status.APPROVED : Approval.Status.FAILED,
-        caller,
+        caller.name(),
         failure.orElse(null));
   }
 
@@ -73,7 +73,17 @@ public class Approvals {
       return approval;
     }
     gate.auditRejection(approval, reason);
-    return store.recordDecision(id, Approval.Status.REJECTED, caller, reason);
+    return store.recordDecision(id, Approval.Status.REJECTED, caller.name(), reason);
+  }
+
+  /** Fails a waiting request if its order has changed or ended, so that nobody is asked in vain. */
+  public void endIfOutdated(String id) {
+    Approval approval = lock(id);
+    if (approval.status() == Approval.Status.WAITING) {
+      gate.auditIfOutdated(approval, actions.actionOf(approval))
+          .ifPresent(
+              reason -> store.recordDecision(id, Approval.Status.FAILED, Approval.SYSTEM, reason));
+    }
   }
 
   private Approval lock(String id) {

@@ -7,17 +7,20 @@ import java.util.Optional;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.inquiry.Ownership;
+import org.justonce.order.CaptureService;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.RefundOutcomeService;
-import org.justonce.order.RefundResult;
-import org.justonce.order.RefundService;
-import org.justonce.order.ResolutionResult;
-import org.justonce.order.RiskCalculator;
+import org.justonce.order.money.RefundOutcomeService;
+import org.justonce.order.money.RefundResult;
+import org.justonce.order.money.RefundService;
+import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.ownership.TenantTable;
+import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.Correction;
+import org.justonce.order.value.CorrectionResult;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.Refusal;
@@ -33,7 +36,7 @@ import org.justonce.security.CurrentCaller;
 public class DualControl {
 
   private ApprovalGate gate;
-  private RiskCalculator riskCalculator;
+  private OrderQueries orders;
   private MoneyActions actions;
   private PaymentQueries payments;
   private PaymentProviders providers;
@@ -46,14 +49,14 @@ public class DualControl {
   @Inject
   DualControl(
       ApprovalGate gate,
-      RiskCalculator riskCalculator,
+      OrderQueries orders,
       MoneyActions actions,
       PaymentQueries payments,
       PaymentProviders providers,
       OnDemandLookups providerLookups,
       Ownership tenantOwnership) {
     this.gate = gate;
-    this.riskCalculator = riskCalculator;
+    this.orders = orders;
     this.actions = actions;
     this.payments = payments;
     this.providers = providers;
@@ -72,8 +75,8 @@ public class DualControl {
   /** Returns the current operator's limits for an order. Transaction: required; takes no lock. */
   @Transactional
   public Optional<AmountLimits> limitsFor(String orderId) {
-    return riskCalculator
-        .estimateMaximum(orderId)
+    return orders
+        .estimateMaximumRisk(orderId)
         .map(risk -> new AmountLimits(risk.atRiskMinor(), gate.approvalFreeMinor(risk)));
   }
 
@@ -112,7 +115,7 @@ public class DualControl {
   @Transactional
   public ResultOrApproval<ResolutionResult> resolve(String paymentId, ResolvePayment command) {
     for (String order : command.orderIds()) {
-      if (!tenantOwnership.owns(CurrentCaller.scope(), TenantTable.CUSTOMER_ORDER, order)) {
+      if (checkOrder(order).isPresent()) {
         return ResultOrApproval.done(new ResolutionResult.Refused(Refusal.orderNotFound(order)));
       }
     }
@@ -125,7 +128,50 @@ public class DualControl {
   }
 
   /**
-   * Submits {@link RefundOutcomeService#resolveManually}. Before marking a refund as failed, checks
+   * Submits a correction. A tenant's operator must own all that it names. Transaction: required.
+   */
+  @Transactional
+  public ResultOrApproval<CorrectionResult> correct(Correction correction, Decision decision) {
+    return checkOwnership(correction)
+        .map(
+            refusal ->
+                ResultOrApproval.<CorrectionResult>done(new CorrectionResult.Refused(refusal)))
+        .orElseGet(() -> gate.submit(actions.forCorrection(correction, decision)));
+  }
+
+  private Optional<Refusal> checkOwnership(Correction correction) {
+    String id = correction.targetId();
+    if (correction instanceof Correction.Move move) {
+      return checkPayment(id)
+          .or(() -> Optional.ofNullable(move.orderId()).flatMap(this::checkOrder));
+    }
+    if (correction instanceof Correction.Merge merge) {
+      return checkPayment(id).or(() -> checkPayment(merge.paymentId()));
+    }
+    return correction instanceof Correction.WriteOff
+        ? checkOrder(id)
+        : payments
+            .receiptOfReversal(id)
+            .filter(
+                receipt ->
+                    receipt.parts().stream().anyMatch(part -> checkPayment(part.id()).isPresent()))
+            .map(shared -> Refusal.reversalNotFound(id));
+  }
+
+  private Optional<Refusal> checkOrder(String id) {
+    return tenantOwnership.owns(CurrentCaller.scope(), TenantTable.CUSTOMER_ORDER, id)
+        ? Optional.empty()
+        : Optional.of(Refusal.orderNotFound(id));
+  }
+
+  private Optional<Refusal> checkPayment(String id) {
+    return tenantOwnership.owns(CurrentCaller.scope(), TenantTable.PAYMENT, id)
+        ? Optional.empty()
+        : Optional.of(Refusal.paymentNotFound(id));
+  }
+
+  /**
+   * Submits {@link RefundOutcomeService#planResolution}. Before marking a refund as failed, checks
    * with the provider, where possible, that the refund is no longer pending.
    *
    * <p>Transaction: the caller holds no lock and no connection.
@@ -136,8 +182,9 @@ public class DualControl {
       String refundId, boolean succeeded, String refundRef, Decision decision) {
     if (!succeeded && providerLookups.isPendingAtProvider(refundId)) {
       return ResultOrApproval.done(
-          MoneyActions.refundConflict(
-              "The provider is still working on this refund. Cancel it there, or wait."));
+          new RefundResult.Refused(
+              MoneyActions.refundConflict(
+                  "The provider is still working on this refund. Cancel it there, or wait.")));
     }
     String providerRefundRef = succeeded ? refundRef : actions.providerRefundRef(refundId);
     return gate.submit(actions.forRefundOutcome(refundId, succeeded, providerRefundRef, decision));

@@ -1,17 +1,12 @@
 package org.justonce.admin.approval;
 
-import java.util.Optional;
 import java.util.function.Supplier;
-import org.justonce.order.value.MoneyAtRisk;
+import org.justonce.order.value.Plan;
 
 /**
  * An operator's command that moves money, ready for {@link ApprovalGate} to check and execute.
  *
  * @param operator the name of the operator who gave the command
- * @param stake takes the locks and computes the amount at risk; empty if nothing will change
+ * @param planner takes the locks and plans the command
  */
-record MoneyAction<T>(
-    MoneyRequest request,
-    String operator,
-    Supplier<Optional<MoneyAtRisk>> stake,
-    Supplier<T> execution) {}
+record MoneyAction<T>(MoneyRequest request, String operator, Supplier<Plan<T>> planner) {}

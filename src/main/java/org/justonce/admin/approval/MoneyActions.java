@@ -11,19 +11,22 @@ import org.justonce.application.json.RequestDocument;
 import org.justonce.order.CaptureService;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.OrderService;
-import org.justonce.order.PaymentResolutionService;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.PaymentSplitService;
-import org.justonce.order.RefundOutcomeService;
-import org.justonce.order.RefundResult;
-import org.justonce.order.RefundService;
-import org.justonce.order.ResolutionResult;
-import org.justonce.order.RiskCalculator;
-import org.justonce.order.UnappliedPayments;
+import org.justonce.order.money.CorrectionService;
+import org.justonce.order.money.PaymentResolutionService;
+import org.justonce.order.money.PaymentSplitService;
+import org.justonce.order.money.RefundOutcomeService;
+import org.justonce.order.money.RefundResult;
+import org.justonce.order.money.RefundService;
+import org.justonce.order.money.ResolutionResult;
+import org.justonce.order.money.UnappliedPayments;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.Correction;
+import org.justonce.order.value.CorrectionResult;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.Plan;
 import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ResolutionAction;
@@ -32,7 +35,7 @@ import org.justonce.order.value.ResolutionAction;
 @ApplicationScoped
 class MoneyActions {
 
-  private RiskCalculator risks;
+  private CorrectionService corrections;
   private OrderService orders;
   private CaptureService captures;
   private RefundService refunds;
@@ -46,7 +49,7 @@ class MoneyActions {
 
   @Inject
   MoneyActions(
-      RiskCalculator risks,
+      CorrectionService corrections,
       OrderService orders,
       CaptureService captures,
       RefundService refunds,
@@ -54,7 +57,7 @@ class MoneyActions {
       UnappliedPayments unappliedPayments,
       PaymentResolutionService resolutions,
       PaymentSplitService splits) {
-    this.risks = risks;
+    this.corrections = corrections;
     this.orders = orders;
     this.captures = captures;
     this.refunds = refunds;
@@ -70,6 +73,7 @@ class MoneyActions {
     String targetId = request.targetId();
     String operator = approval.requestedBy();
     Decision decision = new Decision(operator, request.reason());
+    RequestDocument details = new RequestDocument(request.details());
     return switch (request.kind()) {
       case REFUND -> forRefund(targetId, request.toRefund(approval.id()), operator);
       case MANUAL_PAYMENT -> forManualPayment(request.toManualPayment(operator));
@@ -82,10 +86,12 @@ class MoneyActions {
           forResolution(targetId, request.toResolution(ResolutionAction.DISMISS, operator));
       case SPLIT_PAYMENT ->
           forResolution(targetId, request.toResolution(ResolutionAction.SPLIT, operator));
+      case MOVE_PAYMENT -> forCorrection(Correction.Move.read(details, targetId), decision);
+      case MERGE_PAYMENTS -> forCorrection(Correction.Merge.read(details, targetId), decision);
+      case ASSIGN_REVERSAL -> forCorrection(Correction.Assign.read(details, targetId), decision);
+      case WRITE_OFF -> forCorrection(new Correction.WriteOff(targetId), decision);
       case CANCEL_ORDER -> forCancellation(targetId, decision);
-      case CAPTURE ->
-          forCapture(
-              targetId, CapturePayment.read(new RequestDocument(request.details())), decision);
+      case CAPTURE -> forCapture(targetId, CapturePayment.read(details), decision);
       case MARK_REFUND_DONE ->
           forRefundOutcome(targetId, true, request.input().refundRef(), decision);
       case MARK_REFUND_FAILED ->
@@ -98,21 +104,16 @@ class MoneyActions {
     return new MoneyAction<>(
         MoneyRequest.of(orderId, command),
         operator,
-        () -> risks.ofRefund(orderId, command, operator),
-        () -> refunds.request(TenantScope.ALL, orderId, command, origin));
+        () -> refunds.plan(TenantScope.ALL, orderId, command, origin));
   }
 
   MoneyAction<PaymentResult> forManualPayment(MarkOrderPaid command) {
     return new MoneyAction<>(
         MoneyRequest.of(command),
         command.decision().operator(),
-        () -> risks.ofPayment(command.fact(), command.acceptDifference()),
         () ->
-            orders.markPaid(
-                TenantScope.ALL,
-                command.fact(),
-                Arrival.byOperator(command.decision()),
-                command.acceptDifference()));
+            orders.planPayment(
+                command.fact(), command.rule(), Arrival.byOperator(command.decision())));
   }
 
   /** Refunds an unapplied payment, which is one that is credited to no order. */
@@ -124,8 +125,7 @@ class MoneyActions {
             JsonValue.EMPTY_JSON_OBJECT,
             decision.note()),
         decision.operator(),
-        () -> risks.ofUnappliedRefund(paymentId),
-        () -> unappliedPayments.refund(paymentId, decision));
+        () -> unappliedPayments.planRefund(paymentId, decision));
   }
 
   MoneyAction<ResolutionResult> forResolution(String paymentId, ResolvePayment command) {
@@ -136,24 +136,19 @@ class MoneyActions {
         () ->
             switch (command.action()) {
               case APPLY ->
-                  risks.ofApplyingPayment(
-                      paymentId, command.orderId(), command.found(), command.acceptDifference());
-              case SPLIT -> risks.ofSplit(paymentId, command.shares());
-              case REFUND, DISMISS -> risks.ofResolvingPayment(paymentId, command.action());
-            },
-        () ->
-            switch (command.action()) {
-              case APPLY ->
-                  resolutions.apply(
-                      paymentId,
-                      command.orderId(),
-                      command.found(),
-                      command.acceptDifference(),
-                      decision);
-              case SPLIT -> splits.split(paymentId, command.shares(), decision);
-              case REFUND -> resolutions.refund(paymentId, decision);
-              case DISMISS -> resolutions.dismiss(paymentId, decision);
+                  resolutions.planApplying(
+                      paymentId, command.orderId(), command.found(), command.rule(), decision);
+              case SPLIT -> splits.plan(paymentId, command.shares(), decision);
+              case REFUND, DISMISS ->
+                  resolutions.planClosing(paymentId, command.action(), decision);
             });
+  }
+
+  MoneyAction<CorrectionResult> forCorrection(Correction correction, Decision decision) {
+    return new MoneyAction<>(
+        MoneyRequest.of(correction, decision),
+        decision.operator(),
+        () -> corrections.plan(correction, decision));
   }
 
   /**
@@ -167,19 +162,22 @@ class MoneyActions {
     return new MoneyAction<>(
         MoneyRequest.ofRefundOutcome(refundId, succeeded, refundRef, decision),
         decision.operator(),
-        () -> risks.ofResolvingRefund(refundId),
-        () ->
-            succeeded || Objects.equals(refundRef, providerRefundRef(refundId))
-                ? refundOutcomes.resolveManually(refundId, succeeded, refundRef, decision)
-                : refundConflict("The provider has reported this refund meanwhile."));
+        () -> {
+          Plan<RefundResult> plan =
+              refundOutcomes.planResolution(refundId, succeeded, refundRef, decision);
+          return succeeded || Objects.equals(refundRef, providerRefundRef(refundId))
+              ? plan
+              : RefundResult.rejected(
+                  refundConflict("The provider has reported this refund meanwhile."));
+        });
   }
 
   String providerRefundRef(String refundId) {
     return refunds.find(refundId).map(refund -> refund.view().refundRef()).orElse(null);
   }
 
-  static RefundResult refundConflict(String detail) {
-    return new RefundResult.Refused(new Refusal(OrderProblem.REFUND_STATE_CONFLICT, detail));
+  static Refusal refundConflict(String detail) {
+    return new Refusal(OrderProblem.REFUND_STATE_CONFLICT, detail);
   }
 
   MoneyAction<ChangeResult> forCancellation(String orderId, Decision decision) {
@@ -187,15 +185,13 @@ class MoneyActions {
         new MoneyRequest(
             MoneyRequest.Kind.CANCEL_ORDER, orderId, JsonValue.EMPTY_JSON_OBJECT, decision.note()),
         decision.operator(),
-        () -> risks.ofCancellation(orderId),
-        () -> orders.cancel(TenantScope.ALL, orderId, Arrival.byOperator(decision)));
+        () -> orders.planCancellation(TenantScope.ALL, orderId, Arrival.byOperator(decision)));
   }
 
   MoneyAction<ChangeResult> forCapture(String orderId, CapturePayment command, Decision decision) {
     return new MoneyAction<>(
         MoneyRequest.of(orderId, command, decision),
         decision.operator(),
-        () -> risks.ofCapture(orderId, command),
-        () -> captures.capture(TenantScope.ALL, orderId, command, Arrival.byOperator(decision)));
+        () -> captures.plan(TenantScope.ALL, orderId, command, Arrival.byOperator(decision)));
   }
 }

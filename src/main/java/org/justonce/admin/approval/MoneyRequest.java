@@ -9,11 +9,14 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.util.List;
+import java.util.Map;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.json.RequestDocument;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.Correction;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.FoundData;
 import org.justonce.order.value.PaymentFact;
@@ -46,7 +49,11 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
     MARK_REFUND_FAILED(AuditAction.REFUND_RESOLVED),
     SPLIT_PAYMENT(AuditAction.PAYMENT_SPLIT),
     CANCEL_ORDER(AuditAction.ORDER_CANCELLED),
-    CAPTURE(AuditAction.PAYMENT_CAPTURED);
+    CAPTURE(AuditAction.PAYMENT_CAPTURED),
+    MOVE_PAYMENT(AuditAction.PAYMENT_MOVED),
+    MERGE_PAYMENTS(AuditAction.PAYMENTS_MERGED),
+    WRITE_OFF(AuditAction.ORDER_WRITTEN_OFF),
+    ASSIGN_REVERSAL(AuditAction.REVERSAL_ASSIGNED);
 
     private final AuditAction auditAction;
 
@@ -90,8 +97,8 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
     JsonObjectBuilder details =
         paymentJson(payment.providerRef(), payment.amountMinor(), payment.currency())
             .add("provider", payment.provider());
-    if (command.acceptDifference()) {
-      details.add("acceptDifference", true);
+    if (command.rule() != AmountRule.MUST_FIT) {
+      details.addAll(command.rule().json());
     }
     return new MoneyRequest(
         Kind.MANUAL_PAYMENT, payment.orderId(), details.build(), command.decision().note());
@@ -132,11 +139,26 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
     return new MoneyRequest(
         Kind.APPLY_PAYMENT,
         paymentId,
-        details
-            .add("orderId", command.orderId())
-            .add("acceptDifference", command.acceptDifference())
-            .build(),
+        details.add("orderId", command.orderId()).addAll(command.rule().json()).build(),
         command.decision().note());
+  }
+
+  static MoneyRequest of(Correction correction, Decision decision) {
+    Map<Class<?>, Kind> kinds =
+        Map.of(
+            Correction.Move.class,
+            Kind.MOVE_PAYMENT,
+            Correction.Merge.class,
+            Kind.MERGE_PAYMENTS,
+            Correction.WriteOff.class,
+            Kind.WRITE_OFF,
+            Correction.Assign.class,
+            Kind.ASSIGN_REVERSAL);
+    return new MoneyRequest(
+        kinds.get(correction.getClass()),
+        correction.targetId(),
+        correction.json(),
+        decision.note());
   }
 
   static MoneyRequest ofRefundOutcome(
@@ -154,6 +176,7 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
       String provider,
       String providerRef,
       String refundRef,
+      String paymentId,
       boolean acceptDifference,
       List<PlaceOrder.Line> returnLines,
       List<PaymentShare> shares) {}
@@ -164,6 +187,7 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
         details.getString("provider", null),
         details.getString("providerRef", null),
         details.getString("refundRef", null),
+        details.getString("paymentId", null),
         details.getBoolean("acceptDifference", false),
         details.get("returnLines") instanceof JsonArray lines ? ReturnLines.read(lines) : List.of(),
         kind == Kind.SPLIT_PAYMENT

@@ -18,10 +18,11 @@ import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
-import org.justonce.order.ResolutionResult;
+import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
@@ -54,7 +55,11 @@ public class PaymentPage extends ReasonForm {
   public void load() {
     payment = Optional.ofNullable(id).flatMap(payments::find).orElse(null);
     if (isUnapplied() && isReadable() && !isOfOtherApplication()) {
-      reversedMinor = payments.reversedMinor(id);
+      reversedMinor =
+          payments
+              .receiptOf(id)
+              .flatMap(receipt -> receipt.part(id).map(receipt::reversedMinor))
+              .orElse(0L);
       candidates = candidateFinder.findFor(payment, ConsolePage.request().getParameter("for"));
     }
   }
@@ -223,7 +228,12 @@ public class PaymentPage extends ReasonForm {
           .resolve(
               id,
               new ResolvePayment(
-                  action, targetOrderId, null, isDifferenceAccepted, shares, decision))
+                  action,
+                  targetOrderId,
+                  null,
+                  isDifferenceAccepted ? AmountRule.ACCEPT_DIFFERENCE : AmountRule.MUST_FIT,
+                  shares,
+                  decision))
           .map(result -> showResult(result, targetOrderId), ApprovalPage::redirectTo);
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e, Map.of());

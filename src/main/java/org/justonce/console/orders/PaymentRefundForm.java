@@ -7,7 +7,7 @@ import java.util.Map;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageUrls;
-import org.justonce.order.RefundResult;
+import org.justonce.order.money.RefundResult;
 import org.justonce.order.value.Decision;
 import org.justonce.platform.ProblemException;
 import org.justonce.provider.PaymentProviders;

@@ -11,7 +11,7 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
-import org.justonce.order.RefundService;
+import org.justonce.order.money.RefundService;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.RefundView;
 

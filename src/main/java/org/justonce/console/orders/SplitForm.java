@@ -15,6 +15,7 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.order.PaymentView;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.PaymentQueries;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.StoredText;
@@ -81,7 +82,11 @@ public class SplitForm {
       shares.put(
           id,
           new PaymentShare(
-              id, amountMinor.get().longValueExact(), !inputValue("shareAccepted", row).isEmpty()));
+              id,
+              amountMinor.get().longValueExact(),
+              inputValue("shareAccepted", row).isEmpty()
+                  ? AmountRule.MUST_FIT
+                  : AmountRule.ACCEPT_DIFFERENCE));
     }
     return shares.isEmpty()
         ? paymentPage.showError("Enter at least one order and its amount. Nothing was changed.")

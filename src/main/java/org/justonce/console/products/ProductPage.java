@@ -19,7 +19,7 @@ import org.justonce.catalogue.StockMovement;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
 import org.justonce.console.page.ReasonForm;
-import org.justonce.order.RefundService;
+import org.justonce.order.money.RefundService;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
 

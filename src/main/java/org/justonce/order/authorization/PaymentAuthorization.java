@@ -14,6 +14,7 @@ import org.justonce.order.value.AuthorizationFact;
 import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.HistoryNote;
+import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 
 /**
@@ -176,9 +177,14 @@ public class PaymentAuthorization {
     endedAt = capturedAt;
   }
 
+  /** Records the capture. Its reason says if the provider took another amount than we requested. */
   public void markCaptured(long minor, Instant now) {
+    boolean isAsRequested = captureMinor == null || captureMinor == minor;
     captureMinor = minor;
-    end(AuthorizationStatus.CAPTURED, null, Objects.requireNonNullElse(endedAt, now));
+    end(
+        AuthorizationStatus.CAPTURED,
+        isAsRequested ? null : OrderProblem.AMOUNT_MISMATCH.code(),
+        Objects.requireNonNullElse(endedAt, now));
   }
 
   /** Ends the hold without a capture. A release that was begun keeps its reason. */
@@ -207,6 +213,11 @@ public class PaymentAuthorization {
   public boolean matches(PaymentFact payment) {
     return provider.equals(payment.provider())
         && (providerRef.equals(payment.providerRef()) || paymentRef.equals(payment.providerRef()));
+  }
+
+  /** Whether a shop that reports this payment means the hold: it may know only the page's id. */
+  public boolean isClaimedAs(PaymentFact payment) {
+    return matches(payment) || isFromCheckout(payment.provider(), payment.providerRef());
   }
 
   /** Whether this hold came from the hosted checkout page with this id; false for null. */

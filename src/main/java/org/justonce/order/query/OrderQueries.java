@@ -20,9 +20,11 @@ import org.justonce.order.OrderStore;
 import org.justonce.order.OrderView;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentStore;
+import org.justonce.order.value.MoneyAtRisk;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.OverdueOrder;
+import org.justonce.order.value.Refundable;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ListQuery;
@@ -61,6 +63,27 @@ public class OrderQueries {
   public Optional<OrderView> find(TenantScope tenant, String orderId) {
     database.connect();
     return orders.read(tenant, orderId).map(this::view);
+  }
+
+  /** The risk of refunding a paid order in full, or else of paying all that is due. */
+  public Optional<MoneyAtRisk> estimateMaximumRisk(String orderId) {
+    return orders
+        .find(TenantScope.ALL, orderId)
+        .map(
+            order ->
+                order.refusalToRefund().isPresent()
+                    ? MoneyAtRisk.onOrders(
+                        List.of(order.effectOf(order.dueMinor(), 0)),
+                        order.dueMinor(),
+                        order.dueMinor(),
+                        order.currency())
+                    : MoneyAtRisk.ofRefund(
+                        order.id(),
+                        order.tenant(),
+                        payments.receipts().ofOrder(order.id()).refundables().stream()
+                            .mapToLong(Refundable::refundableMinor)
+                            .sum(),
+                        order.currency()));
   }
 
   private OrderView view(Order order) {

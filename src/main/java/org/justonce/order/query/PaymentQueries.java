@@ -5,9 +5,9 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.order.Payment;
-import org.justonce.order.PaymentReversalStore;
 import org.justonce.order.PaymentStore;
 import org.justonce.order.PaymentView;
+import org.justonce.order.receipt.Receipt;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 
@@ -16,28 +16,29 @@ import org.justonce.platform.Identifiers;
 public class PaymentQueries {
 
   private PaymentStore payments;
-  private PaymentReversalStore reversals;
   private Database database;
 
   /** For the container. */
   public PaymentQueries() {}
 
   @Inject
-  public PaymentQueries(PaymentStore payments, PaymentReversalStore reversals, Database database) {
-
+  public PaymentQueries(PaymentStore payments, Database database) {
     this.payments = payments;
-    this.reversals = reversals;
     this.database = database;
   }
 
-  /** Returns the refunded or disputed amount of a payment; 0 if it is missing or has no amount. */
-  public long reversedMinor(String paymentId) {
+  /** Returns the payment's receipt; empty if the payment is unknown or unreadable. */
+  public Optional<Receipt> receiptOf(String paymentId) {
     database.connect();
     return payments
         .find(paymentId)
         .filter(Payment::isReadable)
-        .map(reversals::reversedMinor)
-        .orElse(0L);
+        .map(any -> payments.receipts().of(paymentId));
+  }
+
+  /** Returns the receipt of a refund or dispute; empty if either is unknown. */
+  public Optional<Receipt> receiptOfReversal(String reversalId) {
+    return payments.receipts().paymentOfReversal(reversalId).flatMap(this::receiptOf);
   }
 
   /** Returns the payment together with the provider's raw event. */

@@ -2,8 +2,8 @@ package org.justonce.order.report;
 
 import org.justonce.application.TenantScope;
 import org.justonce.order.Payment;
-import org.justonce.order.PaymentReversalStore;
 import org.justonce.order.ownership.TenantTable;
+import org.justonce.order.value.Decision;
 
 /**
  * SQL for the payments, refunds and disputes in the daily report. A payment is "rebooked" when it
@@ -68,7 +68,7 @@ public final class MovementSql {
       WHERE t.amount_minor > t.reported)
       m (id, moved_at, state, provider, provider_ref, back_ref, order_id, amount_minor, currency)"""
           .formatted(
-              PaymentReversalStore.PROVIDER_ACTOR_PREFIX,
+              Decision.PROVIDER_PREFIX,
               "NOT " + isOfOtherApplication("p"),
               excludeOtherApplications("b"),
               IS_ORDINARY,

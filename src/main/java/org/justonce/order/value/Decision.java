@@ -11,6 +11,9 @@ import org.justonce.platform.StoredText;
  */
 public record Decision(String operator, String note) {
 
+  /** The prefix of the actor's name when a provider's report, not an operator, has decided. */
+  public static final String PROVIDER_PREFIX = "payment provider ";
+
   private static final int MAX_OPERATOR = 64;
   private static final int MAX_NOTE = 1024;
 
@@ -26,5 +29,9 @@ public record Decision(String operator, String note) {
     if (note.length() > MAX_NOTE || !StoredText.FORM.matcher(note).matches()) {
       throw new IllegalArgumentException("a note is stored text of 1 to 1,024 characters");
     }
+  }
+
+  public static Decision byProvider(String provider, String note) {
+    return new Decision(PROVIDER_PREFIX + provider, note);
   }
 }

@@ -96,6 +96,12 @@ public enum OrderProblem implements ProblemType {
       "The refund's status does not allow this",
       "Its provider is still being asked, or it has ended otherwise.",
       "Read the refund to see how far it is."),
+  REVERSAL_NOT_FOUND(
+      "reversal-not-found",
+      404,
+      "Refund or dispute not found",
+      "No refund or dispute of a known payment has this id.",
+      "Check the id in the payment's receipt."),
   PAYMENT_NOT_FOUND(
       "payment-not-found",
       404,

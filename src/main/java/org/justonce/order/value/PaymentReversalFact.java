@@ -149,10 +149,13 @@ public record PaymentReversalFact(
   }
 
   public PaymentReversalFact withPayment(String provider, String providerRef) {
+    return withPayment(provider, providerRef, payment.amountMinor());
+  }
+
+  public PaymentReversalFact withPayment(String provider, String providerRef, long amountMinor) {
     return new PaymentReversalFact(
         change,
-        new PaymentFact(
-            provider, providerRef, payment.orderId(), payment.amountMinor(), payment.currency()),
+        new PaymentFact(provider, providerRef, payment.orderId(), amountMinor, payment.currency()),
         reference,
         refundId,
         details);

@@ -18,29 +18,24 @@ import org.justonce.platform.StoredText;
  * The part of a split payment that goes to one order.
  *
  * @param amountMinor in minor units of the payment's currency, at least 1
- * @param acceptDifference whether the share settles the order even if a different amount is due
  */
 public record PaymentShare(
     @NotNull @Size(min = 1, max = 255) @StoredText String orderId,
     @Min(1) long amountMinor,
-    boolean acceptDifference) {
+    AmountRule rule) {
 
   public static final int MAX_SHARES = 100;
 
   /** Reads the field {@code shares}, and adds any errors to the document. */
   public static List<PaymentShare> readAll(RequestDocument document) {
-    List<RequestDocument> items = document.objects("shares", MAX_SHARES);
-    if (document.errors().isEmpty() && (items.isEmpty() || items.size() > MAX_SHARES)) {
-      document.note("shares", "size", "must have 1 to " + MAX_SHARES + " items");
-    }
     Set<String> orderIds = new HashSet<>();
     List<PaymentShare> shares = new ArrayList<>();
-    for (RequestDocument item : items) {
+    for (RequestDocument item : readItems(document, MAX_SHARES)) {
       PaymentShare share =
           new PaymentShare(
               Identifiers.inSmallLetters(item.text("orderId")),
               item.int64("amountMinor"),
-              item.optionalTruth("acceptDifference"));
+              AmountRule.read(item));
       item.check(share);
       if (share.orderId() != null && !orderIds.add(share.orderId())) {
         item.note("orderId", "form", "must not have two shares");
@@ -50,12 +45,20 @@ public record PaymentShare(
     return List.copyOf(shares);
   }
 
+  static List<RequestDocument> readItems(RequestDocument document, int maxItems) {
+    List<RequestDocument> items = document.objects("shares", maxItems);
+    if (document.errors().isEmpty() && (items.isEmpty() || items.size() > maxItems)) {
+      document.note("shares", "size", "must have 1 to " + maxItems + " items");
+    }
+    return items;
+  }
+
   /** The share in the form that {@link #readAll} reads. */
   public JsonObject json() {
     return JSON.createObjectBuilder()
         .add("orderId", orderId)
         .add("amountMinor", amountMinor)
-        .add("acceptDifference", acceptDifference)
+        .addAll(rule.json())
         .build();
   }
 }

@@ -21,4 +21,14 @@ public record Refusal(ProblemType problem, String detail) {
     return new Refusal(
         OrderProblem.PAYMENT_NOT_FOUND, "No payment has the id '" + paymentId + "'.");
   }
+
+  public static Refusal paymentConflict(String detail) {
+    return new Refusal(OrderProblem.PAYMENT_STATE_CONFLICT, detail);
+  }
+
+  public static Refusal reversalNotFound(String id) {
+    return new Refusal(
+        OrderProblem.REVERSAL_NOT_FOUND,
+        "No refund or dispute of a known payment has the id '" + id + "'.");
+  }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.OrderService;
+import org.justonce.order.receipt.OrderBalance;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.PaymentFact;
@@ -34,7 +35,8 @@ public class CheckoutSessionStore {
   public static final String PAGE_NOT_NEEDED_SQL =
       """
       (a.ended_at IS NOT NULL OR o.status <> 'INVENTORY_RESERVED' OR o.expires_at <= CURRENT_TIMESTAMP
-        OR a.amount_minor <> o.total_minor - COALESCE(o.paid_minor, 0) OR o.authorization_status IN ('HELD', 'CAPTURING'))""";
+        OR a.amount_minor <> %s OR o.authorization_status IN ('HELD', 'CAPTURING'))"""
+          .formatted(OrderBalance.DUE_SQL);
 
   private static final String SELECT_PAGES =
       """

@@ -10,8 +10,8 @@ import org.justonce.messaging.Delivery;
 import org.justonce.messaging.Inbox;
 import org.justonce.order.OrderService;
 import org.justonce.order.PaymentResult;
-import org.justonce.order.PaymentReversalService;
-import org.justonce.order.UnappliedPayments;
+import org.justonce.order.money.PaymentReversalService;
+import org.justonce.order.money.UnappliedPayments;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.HistoryNote;
@@ -129,13 +129,13 @@ public class PaymentDeliveries {
         event,
         polledEvent.body(),
         () -> sharedAccounts.hasOurInstallationId(provider, polledEvent.body()));
-    if (!eventStore.isInInbox(delivery) && !isRecorded(event)) {
+    if (!eventStore.isInInbox(delivery) && !confirmIfRecorded(event)) {
       inbox.once(
           delivery,
           () ->
               sharedAccounts
                   .assignToOwner(provider, event, polledEvent.body())
-                  .filter(ownedEvent -> ownedEvent.equals(event) || !isRecorded(ownedEvent))
+                  .filter(ownedEvent -> ownedEvent.equals(event) || !confirmIfRecorded(ownedEvent))
                   .map(
                       ownedEvent ->
                           applyPolledEvent(
@@ -147,9 +147,9 @@ public class PaymentDeliveries {
     }
   }
 
-  private boolean isRecorded(PaymentEvent event) {
+  private boolean confirmIfRecorded(PaymentEvent event) {
     return event instanceof PaymentEvent.Settled settled
-        && unappliedPayments.isRecorded(settled.fact());
+        && unappliedPayments.confirmIfRecorded(settled.fact());
   }
 
   private DeliveryOutcome applyPolledEvent(
@@ -179,7 +179,8 @@ public class PaymentDeliveries {
           event,
           delivery.body(),
           () -> sharedAccounts.hasOurInstallationId(provider, delivery.body()));
-      return settle(settled.fact(), isOfOtherApplication(provider, delivery, channel), arrival);
+      return settle(
+          settled.fact(), isOfOtherApplication(provider, delivery, channel), delivery, arrival);
     }
     if (event instanceof PaymentEvent.OfHold hold) {
       return applyHold(hold, delivery, arrival.withoutEvent());
@@ -210,11 +211,15 @@ public class PaymentDeliveries {
     return DeliveryOutcome.IGNORED.withDetail(unknown.fault());
   }
 
-  private DeliveryOutcome settle(PaymentFact fact, boolean isOfOtherApplication, Arrival arrival) {
+  private DeliveryOutcome settle(
+      PaymentFact fact, boolean isOfOtherApplication, Delivery delivery, Arrival arrival) {
     if (isOfOtherApplication && unappliedPayments.recordForOtherApplication(fact, arrival)) {
       return DeliveryOutcome.PAYMENT_OF_OTHER_APPLICATION;
     }
     PaymentResult result = orders.markPaid(TenantScope.ALL, fact, arrival);
+    if (result.isCaptureOfOtherAmount()) {
+      eventStore.record(fact.provider(), delivery, Reason.OTHER_AMOUNT, "payment.settled");
+    }
     if (result instanceof PaymentResult.Applied
         && arrival.door() == Door.CALLBACK
         && !isOfOtherApplication) {

@@ -4,8 +4,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.order.PaymentReversalStore;
 import org.justonce.order.authorization.AuthorizationStore;
+import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Database;
 import org.justonce.provider.PaymentEvent;
@@ -155,7 +155,7 @@ public class SharedAccounts {
             AND NOT EXISTS (SELECT 1 FROM payment own WHERE own.provider = ? AND own.provider_ref = ?)
             AND NOT EXISTS (SELECT 1 FROM refund r WHERE r.provider = ? AND r.provider_ref = ?)"""
                 .formatted(database.now()),
-            PaymentReversalStore.PROVIDER_ACTOR_PREFIX + currentOwner,
+            Decision.PROVIDER_PREFIX + currentOwner,
             "It is booked at " + provider + ", which shares the account.",
             currentOwner,
             paymentRef,
@@ -183,9 +183,11 @@ public class SharedAccounts {
         for (String table : List.of("money_back", "pending_refund")) {
           database.execute(
               """
-              UPDATE %1$s SET provider = ? WHERE provider = ? AND provider_ref = ?
+              UPDATE %1$s SET provider = ?%2$s WHERE provider = ? AND provider_ref = ?
               AND back_ref NOT IN (SELECT back_ref FROM %1$s WHERE provider = ? AND provider_ref = ?)"""
-                  .formatted(table),
+                  .formatted(
+                      table,
+                      table.equals("money_back") ? ", payment_id = NULL, linked_as = NULL" : ""),
               owner,
               other,
               paymentRef,

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.justonce.order.PaymentView;
-import org.justonce.order.RefundOutcomeService;
+import org.justonce.order.money.RefundOutcomeService;
 import org.justonce.order.query.PaymentQueries;
+import org.justonce.order.receipt.Receipt;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
@@ -73,9 +73,10 @@ public class OnDemandLookups {
       lookUp(candidate.name(), provider -> holdProcessor.lookUp(provider, orderId))
           .ifPresent(errors::add);
     }
-    for (PaymentView payment :
+    for (Receipt payment :
         payments.ofOrder(orderId, MAX_PAYMENTS).stream()
             .filter(candidate -> orderId.equals(candidate.orderId()))
+            .flatMap(applied -> payments.receiptOf(applied.id()).stream())
             .toList()) {
       lookUp(
               payment.provider(),

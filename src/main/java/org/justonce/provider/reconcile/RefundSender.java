@@ -4,7 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
-import org.justonce.order.RefundOutcomeService;
+import org.justonce.order.money.RefundOutcomeService;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.platform.CallContext;

@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
+import org.justonce.order.UngatedCommands;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.RefundOrder;
@@ -105,7 +107,13 @@ class ApprovalAmountTest {
         () ->
             dualControl.resolve(
                 payment,
-                new ResolvePayment(action, order, null, acceptDifference, List.of(), DECISION)));
+                new ResolvePayment(
+                    action,
+                    order,
+                    null,
+                    UngatedCommands.ruleOf(acceptDifference),
+                    List.of(),
+                    DECISION)));
   }
 
   /** Has the provider respond {@code pending}, and returns the id of the refund. */
@@ -197,7 +205,10 @@ class ApprovalAmountTest {
   void manualPaymentsStillAddUpWhenAppliedToAnotherOrder() {
     for (String order : List.of(shop.placeOrder(true), shop.placeOrder(true))) {
       PaymentFact part = new PaymentFact("bank", order, order, 500, "EUR");
-      assertThat(runAsAnn(() -> dualControl.markPaid(new MarkOrderPaid(part, false, DECISION))))
+      assertThat(
+              runAsAnn(
+                  () ->
+                      dualControl.markPaid(new MarkOrderPaid(part, AmountRule.MUST_FIT, DECISION))))
           .isEmpty();
     }
     shop.advanceTime(1, Duration.ofHours(1));

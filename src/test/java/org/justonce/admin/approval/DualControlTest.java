@@ -20,6 +20,7 @@ import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
@@ -157,7 +158,8 @@ class DualControlTest {
     assertThat(
             submitForApprovalId(
                 () ->
-                    dualControl.markPaid(new MarkOrderPaid(bankPayment(1), false, DECISION), true)))
+                    dualControl.markPaid(
+                        new MarkOrderPaid(bankPayment(1), AmountRule.MUST_FIT, DECISION), true)))
         .isPresent();
     receivePaymentAndGetId(2000);
 
@@ -179,7 +181,8 @@ class DualControlTest {
                     submitForApprovalId(
                         () ->
                             dualControl.markPaid(
-                                new MarkOrderPaid(bankPayment(250), false, DECISION)))))
+                                new MarkOrderPaid(
+                                    bankPayment(250), AmountRule.MUST_FIT, DECISION)))))
         .filteredOn(Optional::isEmpty)
         .hasSize(2);
     receivePaymentAndGetId(1500);
@@ -228,7 +231,9 @@ class DualControlTest {
     approve(
         BEN,
         submitForApprovalId(
-            () -> dualControl.markPaid(new MarkOrderPaid(bankPayment(2000), false, DECISION))));
+            () ->
+                dualControl.markPaid(
+                    new MarkOrderPaid(bankPayment(2000), AmountRule.MUST_FIT, DECISION))));
     String unappliedId = receivePaymentAndGetId(1999);
 
     approve(BEN, submitForApprovalId(() -> dualControl.refundUnapplied(unappliedId, DECISION)));
@@ -250,7 +255,12 @@ class DualControlTest {
                 dualControl.resolve(
                     oneCentPayment,
                     new ResolvePayment(
-                        ResolutionAction.APPLY, order, null, true, List.of(), DECISION))));
+                        ResolutionAction.APPLY,
+                        order,
+                        null,
+                        AmountRule.ACCEPT_DIFFERENCE,
+                        List.of(),
+                        DECISION))));
 
     assertThat(shop.orderJson(order).getString("status")).isEqualTo("PAID");
   }

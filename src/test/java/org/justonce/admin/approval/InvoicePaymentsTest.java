@@ -28,11 +28,12 @@ import org.justonce.order.ChangeResult;
 import org.justonce.order.OrderView;
 import org.justonce.order.Payment;
 import org.justonce.order.PlaceResult;
-import org.justonce.order.RefundResult;
-import org.justonce.order.ResolutionResult;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.money.RefundResult;
+import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.query.PaymentList;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Decision;
@@ -145,7 +146,12 @@ class InvoicePaymentsTest {
         .resolve(
             payment,
             new ResolvePayment(
-                ResolutionAction.SPLIT, null, null, false, List.of(shares), DECISION));
+                ResolutionAction.SPLIT,
+                null,
+                null,
+                AmountRule.MUST_FIT,
+                List.of(shares),
+                DECISION));
   }
 
   @Test
@@ -234,7 +240,10 @@ class InvoicePaymentsTest {
 
     approve(
         approvalMinor,
-        () -> services.dualControl().markPaid(new MarkOrderPaid(fact, true, DECISION)));
+        () ->
+            services
+                .dualControl()
+                .markPaid(new MarkOrderPaid(fact, AmountRule.ACCEPT_DIFFERENCE, DECISION)));
 
     assertThat(statusAndPaidAmount(invoice)).isEqualTo("PAID " + amount);
     assertThat(
@@ -270,9 +279,9 @@ class InvoicePaymentsTest {
     String third = shop.placeInvoice(PAYMENT_TERM);
     String transfer = receivePaymentAndGetId("INV-1 INV-2 INV-3", 3500);
     PaymentShare[] shares = {
-      new PaymentShare(invoice, 1300, false),
-      new PaymentShare(second, 1274, true),
-      new PaymentShare(third, 700, false)
+      new PaymentShare(invoice, 1300, AmountRule.MUST_FIT),
+      new PaymentShare(second, 1274, AmountRule.ACCEPT_DIFFERENCE),
+      new PaymentShare(third, 700, AmountRule.MUST_FIT)
     };
 
     approve(3526, () -> split(transfer, shares));
@@ -312,8 +321,8 @@ class InvoicePaymentsTest {
             () ->
                 split(
                     transfer,
-                    new PaymentShare(other, Math.max(1, second), false),
-                    new PaymentShare(invoice, first, false)));
+                    new PaymentShare(other, Math.max(1, second), AmountRule.MUST_FIT),
+                    new PaymentShare(invoice, first, AmountRule.MUST_FIT)));
 
     assertThat(
             ((ResolutionResult.Refused) result.result().orElseThrow()).refusal().problem().code())
@@ -331,9 +340,11 @@ class InvoicePaymentsTest {
               callers.race(
                   3,
                   () ->
-                      shop.services.splits.split(
+                      shop.services.ungated.split(
                           transfer,
-                          List.of(new PaymentShare(shop.placeInvoice(PAYMENT_TERM), 1300, false)),
+                          List.of(
+                              new PaymentShare(
+                                  shop.placeInvoice(PAYMENT_TERM), 1300, AmountRule.MUST_FIT)),
                           DECISION)))
           .filteredOn(ResolutionResult.Resolved.class::isInstance)
           .hasSize(1);
@@ -345,7 +356,8 @@ class InvoicePaymentsTest {
   void aBankRefundOfASplitTransferReducesTheRemainderBeforeTheShares(
       long amount, long refundedMinor, long refundableMinor) {
     String transfer = receivePaymentAndGetId("INV-1", amount);
-    shop.services.splits.split(transfer, List.of(new PaymentShare(invoice, 1300, false)), DECISION);
+    shop.services.ungated.split(
+        transfer, List.of(new PaymentShare(invoice, 1300, AmountRule.MUST_FIT)), DECISION);
 
     bank.refundByStaff(bank.payments.get(0).ref(), refundedMinor);
     shop.deliverWebhooks();
@@ -369,7 +381,7 @@ class InvoicePaymentsTest {
       String provider, String tenant, boolean isVisible) {
     bank = shop.genericAccounts.get(provider);
     String payment = receivePaymentAndGetId("INV-2027-1", 400);
-    shop.services.unappliedPayments.refund(payment, DECISION);
+    shop.services.ungated.refundUnapplied(payment, DECISION);
     TenantScope scope = TenantScope.of(tenant);
     Transactions transactions = shop.services.transactions;
 

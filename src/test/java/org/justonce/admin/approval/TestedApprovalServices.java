@@ -31,10 +31,11 @@ public record TestedApprovalServices(
                     Optional.ofNullable(threshold), Optional.ofNullable(dailyLimit)),
                 new DailyLimitStore(transactions.database),
                 store,
-                TestedAudit.on(transactions)));
+                TestedAudit.on(transactions),
+                transactions.database));
     MoneyActions actions =
         new MoneyActions(
-            orderServices.risks,
+            orderServices.corrections,
             orderServices.orders,
             orderServices.captures,
             orderServices.refunds,
@@ -47,7 +48,7 @@ public record TestedApprovalServices(
             DualControl.class,
             new DualControl(
                 gate,
-                orderServices.risks,
+                orderServices.queries,
                 actions,
                 orderServices.paymentQueries,
                 providers,

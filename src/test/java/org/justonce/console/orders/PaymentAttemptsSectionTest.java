@@ -53,6 +53,7 @@ class PaymentAttemptsSectionTest {
             null,
             null,
             null,
+            null,
             null);
     PaymentAttemptsSection.Attempt attempt =
         PaymentAttemptsSection.attempt(OPEN_ATTEMPT, List.of(payment));

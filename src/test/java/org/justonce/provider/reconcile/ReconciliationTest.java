@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
-import org.justonce.order.RefundResult;
+import org.justonce.order.money.RefundResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentFact;
@@ -257,7 +257,7 @@ class ReconciliationTest extends StripeShopFixture {
     String foreignPayment =
         shop.services.queryStrings("SELECT id FROM payment WHERE amount_minor = 800").get(0);
     assertThat(
-            shop.services.unappliedPayments.refund(
+            shop.services.ungated.refundUnapplied(
                 foreignPayment, new Decision("operator", "unknown")))
         .isInstanceOf(RefundResult.Refused.class);
   }

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
-import org.justonce.order.RefundResult;
-import org.justonce.order.ResolutionResult;
+import org.justonce.order.money.RefundResult;
+import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
@@ -60,7 +60,7 @@ class SharedReferencesAndAccountsTest extends ShopFixture {
         .extracting(payment::getString)
         .containsExactly("tx", "payment-reference-used", orders.get(1));
     assertThat(payment.getInt("amountMinor")).isEqualTo(amount);
-    shop.services.resolutions.dismiss(payment.getString("id"), OPERATOR_DECISION);
+    shop.services.ungated.dismiss(payment.getString("id"), OPERATOR_DECISION);
     assertThat(unappliedIds()).isEmpty();
   }
 
@@ -68,7 +68,7 @@ class SharedReferencesAndAccountsTest extends ShopFixture {
   void aSecondPaymentWithOneReferencePaysItsOrderAndIsRefundedUnderThatReference() {
     List<String> orders = payWithReusedReference(true, TestedShop.ORDER_TOTAL);
     assertThat(
-            shop.services.resolutions.apply(
+            shop.services.ungated.apply(
                 unappliedIds().get(0), orders.get(1), null, false, OPERATOR_DECISION))
         .isInstanceOf(ResolutionResult.Resolved.class);
     shop.refund(orders.get(1), 400, null, null);
@@ -89,7 +89,7 @@ class SharedReferencesAndAccountsTest extends ShopFixture {
     shop.deliverWebhooks();
     RefundResult.Accepted refund =
         (RefundResult.Accepted)
-            shop.services.unappliedPayments.refund(unappliedIds().get(0), OPERATOR_DECISION);
+            shop.services.ungated.refundUnapplied(unappliedIds().get(0), OPERATOR_DECISION);
     assertThat(refund.parts().get(0).amountMinor()).isEqualTo(300);
   }
 
@@ -171,7 +171,7 @@ class SharedReferencesAndAccountsTest extends ShopFixture {
             .queryStrings(
                 "SELECT id FROM payment WHERE provider = 'stripe-b' AND provider_ref = 'pi_1'")
             .get(0);
-    assertThat(shop.services.unappliedPayments.refund(duplicateId, OPERATOR_DECISION))
+    assertThat(shop.services.ungated.refundUnapplied(duplicateId, OPERATOR_DECISION))
         .isInstanceOf(RefundResult.Refused.class);
     String migration = Files.readString(Path.of("sql/migration/V42__shared_references.sql"));
     shop.clock.database.execute(migration.substring(migration.indexOf("UPDATE")).replace(";", ""));
@@ -192,7 +192,7 @@ class SharedReferencesAndAccountsTest extends ShopFixture {
     shop.runJobs();
     assertThat(shop.services.queryStrings("SELECT reason FROM payment ORDER BY amount_minor"))
         .containsExactly("other-application", null);
-    assertThat(shop.services.unappliedPayments.refund(unappliedIds().get(0), OPERATOR_DECISION))
+    assertThat(shop.services.ungated.refundUnapplied(unappliedIds().get(0), OPERATOR_DECISION))
         .isInstanceOf(RefundResult.Refused.class);
     assertThat(shop.stripe.isOpen(page)).as("our unused checkout page is open").isFalse();
   }

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.admin.approval.TestedApprovalServices;
-import org.justonce.order.RefundResult;
-import org.justonce.order.ResolutionResult;
+import org.justonce.order.money.RefundResult;
+import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
@@ -239,12 +239,12 @@ class StripeRefundsTest extends StripeShopFixture {
     String intent = pay();
     String payment = shop.services.queryStrings("SELECT id FROM payment").get(0);
     shop.backUpDatabase();
-    shop.services.unappliedPayments.refund(payment, OPERATOR_DECISION);
+    shop.services.ungated.refundUnapplied(payment, OPERATOR_DECISION);
     shop.runJobs();
     stripe.endRefund(stripe.refunds(intent).get(0).getString("id"), false);
     shop.restoreDatabase();
     shop.deliverWebhooks();
-    shop.services.unappliedPayments.refund(payment, OPERATOR_DECISION);
+    shop.services.ungated.refundUnapplied(payment, OPERATOR_DECISION);
     shop.runJobs();
     assertThat(stripe.refundedAmount(intent, "succeeded")).isEqualTo(TestedShop.ORDER_TOTAL);
   }
@@ -260,22 +260,21 @@ class StripeRefundsTest extends StripeShopFixture {
                   4,
                   () ->
                       shop.services
-                          .unappliedPayments
-                          .refund(payment, OPERATOR_DECISION)
+                          .ungated
+                          .refundUnapplied(payment, OPERATOR_DECISION)
                           .getClass()
                           .getSimpleName()))
           .containsExactlyInAnyOrder("Accepted", "Repeated", "Repeated", "Repeated");
     }
     assertThat(
-            shop.services.resolutions.apply(
-                payment, shop.placeOrder(), null, true, OPERATOR_DECISION))
+            shop.services.ungated.apply(payment, shop.placeOrder(), null, true, OPERATOR_DECISION))
         .isInstanceOf(ResolutionResult.Refused.class);
     shop.runJobs();
 
     assertThat(stripe.refundedAmount(intent, "succeeded")).isEqualTo(TestedShop.ORDER_TOTAL);
     assertThat(shop.services.queryStrings("SELECT status FROM payment"))
         .containsExactly("REFUNDED");
-    assertThat(shop.services.unappliedPayments.refund(payment, OPERATOR_DECISION))
+    assertThat(shop.services.ungated.refundUnapplied(payment, OPERATOR_DECISION))
         .isInstanceOf(RefundResult.Repeated.class);
   }
 

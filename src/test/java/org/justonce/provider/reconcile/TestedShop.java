@@ -18,9 +18,9 @@ import org.justonce.application.LoopbackListeners;
 import org.justonce.application.TenantScope;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.ChangeResult;
-import org.justonce.order.RefundResult;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.authorization.AuthorizationStore;
+import org.justonce.order.money.RefundResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.RefundOrder;
@@ -72,6 +72,7 @@ public final class TestedShop implements AutoCloseable {
           "payment_request",
           "refund",
           "money_back",
+          "reversal_share",
           "pending_refund",
           "inbox",
           "outbox",

@@ -1,4 +1,4 @@
-package org.justonce.order;
+package org.justonce.order.money;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
@@ -17,11 +17,22 @@ import org.justonce.application.paging.TimeSlice;
 import org.justonce.catalogue.Catalogue;
 import org.justonce.catalogue.MoveStock;
 import org.justonce.catalogue.MovementResult;
+import org.justonce.order.Order;
+import org.justonce.order.OrderHistory;
+import org.justonce.order.OrderLine;
+import org.justonce.order.OrderService;
+import org.justonce.order.OrderStore;
+import org.justonce.order.ReceiptBookkeeper;
+import org.justonce.order.ReceiptLocks;
+import org.justonce.order.Reservations;
 import org.justonce.order.id.RefundIds;
+import org.justonce.order.receipt.OrderReceipts;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.DuplicateRequest;
 import org.justonce.order.value.HistoryNote;
+import org.justonce.order.value.MoneyAtRisk;
 import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.Plan;
 import org.justonce.order.value.ProviderWorkDue;
 import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.RefundPart;
@@ -47,7 +58,8 @@ public class RefundService {
   public static final String RETURN_REASON = "returned, order ";
 
   private OrderStore orders;
-  private RefundableAmounts refundables;
+  private ReceiptLocks locks;
+  private ReceiptBookkeeper bookkeeper;
   private RefundStore refunds;
   private OrderHistory history;
   private Catalogue catalogue;
@@ -60,9 +72,10 @@ public class RefundService {
   public RefundService() {}
 
   @Inject
-  RefundService(
+  public RefundService(
       OrderStore orders,
-      RefundableAmounts refundables,
+      ReceiptLocks locks,
+      ReceiptBookkeeper bookkeeper,
       RefundStore refunds,
       OrderHistory history,
       Catalogue catalogue,
@@ -71,7 +84,8 @@ public class RefundService {
       Event<ProviderWorkDue> workDue,
       Event<Outcome> outcomeMetrics) {
     this.orders = orders;
-    this.refundables = refundables;
+    this.locks = locks;
+    this.bookkeeper = bookkeeper;
     this.refunds = refunds;
     this.history = history;
     this.catalogue = catalogue;
@@ -96,88 +110,85 @@ public class RefundService {
    */
   public RefundResult request(
       TenantScope tenant, String orderId, RefundOrder command, Arrival arrival) {
-    RefundResult result = plan(tenant, orderId, command, arrival.actor());
-    if (result instanceof RefundResult.Accepted planned) {
-      Order order = orders.find(tenant, orderId).orElseThrow();
-      planned.parts().forEach(refund -> record(order, refund, arrival));
-    } else if (result instanceof RefundResult.Repeated) {
-      outcomeMetrics.fire(DuplicateRequest.REFUND_ALREADY_REQUESTED);
-    }
-    return result;
+    return plan(tenant, orderId, command, arrival).execute();
   }
 
-  /** A dry run of {@link #request}, which takes the same locks and changes nothing. */
-  public RefundResult plan(
-      TenantScope tenant, String orderId, RefundOrder command, String operator) {
+  /** Plans {@link #request}. Transaction: the caller's. */
+  public Plan<RefundResult> plan(
+      TenantScope tenant, String orderId, RefundOrder command, Arrival arrival) {
     database.connect();
     reservations.lockProducts(command.returnLines());
-    Optional<Order> found = orders.lock(tenant, orderId);
-    if (found.isEmpty()) {
-      return new RefundResult.Refused(Refusal.orderNotFound(orderId));
+    Order order = orders.lock(tenant, orderId).orElse(null);
+    if (order == null) {
+      return RefundResult.rejected(Refusal.orderNotFound(orderId));
     }
-    Order order = found.get();
+    OrderReceipts receipts = locks.lockReceiptsOf(order);
     List<Refund> earlier = refunds.ofOrder(order.id());
     Optional<Refund> sameReference =
         earlier.stream().filter(other -> other.hasReferenceOf(command)).findFirst();
     if (sameReference.isPresent()) {
-      return resultOfRepeat(order, sameReference.get(), earlier, command);
+      return planRepeat(sameReference.get(), earlier, receipts, command);
     }
     Optional<Refusal> rejection =
         order.refusalToRefund().or(() -> checkReturnLines(order, earlier, command));
     if (rejection.isPresent()) {
-      return new RefundResult.Refused(rejection.get());
+      return RefundResult.rejected(rejection.get());
     }
-    List<Refundable> refundable = refundablePayments(order, earlier, command);
+    List<Refundable> refundable = receipts.refundables(command.paymentId());
     if (command.paymentId() != null && refundable.isEmpty()) {
-      return new RefundResult.Refused(
+      return RefundResult.rejected(
           new Refusal(
               OrderProblem.PAYMENT_NOT_FOUND,
               "The order has no payment '" + command.paymentId() + "'."));
     }
     String id = RefundIds.of(order.id(), command, earlier.stream().map(Refund::id).toList());
-    List<RefundPart> parts = allocateParts(id, command.amountMinor(), refundable);
+    List<RefundPart> parts = allocateParts(id, command.amountMinor(), refundable, receipts);
     if (parts.stream().mapToLong(RefundPart::amountMinor).sum() != command.amountMinor()) {
-      return new RefundResult.Refused(
+      return RefundResult.rejected(
           parts.stream().anyMatch(part -> part.existingRefund().isPresent())
               ? referenceConflict(id)
               : amountTooHigh(order, refundable));
     }
-    return new RefundResult.Accepted(
+    List<Refund> planned =
         parts.stream()
-            .map(part -> new Refund(id, part, order.id(), order.currency(), command, operator))
-            .toList());
+            .map(
+                part ->
+                    new Refund(id, part, order.id(), order.currency(), command, arrival.actor()))
+            .toList();
+    return Plan.of(
+        MoneyAtRisk.ofRefund(order.id(), order.tenant(), command.amountMinor(), order.currency()),
+        () -> {
+          planned.forEach(refund -> record(order, refund, arrival));
+          return new RefundResult.Accepted(planned);
+        });
   }
 
-  private RefundResult resultOfRepeat(
-      Order order, Refund first, List<Refund> all, RefundOrder command) {
+  private Plan<RefundResult> planRepeat(
+      Refund first, List<Refund> all, OrderReceipts receipts, RefundOrder command) {
     List<Refund> parts =
         Stream.concat(Stream.of(first), all.stream().filter(other -> other.isPartOf(first)))
             .toList();
     boolean isSamePayment =
         command.paymentId() == null
             || command.amountMinor() == 0
-            || refundablePayments(order, all, command).stream()
-                .anyMatch(
-                    payment ->
-                        first.hasProvider(payment.provider())
-                            && first.providerRef().equals(payment.providerRef()));
-    return isSamePayment
-            && first.hasLinesOf(command)
-            && parts.stream().mapToLong(Refund::amountMinor).sum() == command.amountMinor()
-        ? new RefundResult.Repeated(parts)
-        : new RefundResult.Refused(referenceConflict(first.id()));
-  }
-
-  private List<Refundable> refundablePayments(
-      Order order, List<Refund> earlier, RefundOrder command) {
-    return refundables.of(order, earlier).stream()
-        .filter(
-            other -> command.paymentId() == null || other.paymentId().equals(command.paymentId()))
-        .toList();
+            || command
+                .paymentId()
+                .equals(receipts.partOfRequest(first.id()).orElse(first.paymentId()));
+    if (!isSamePayment
+        || !first.hasLinesOf(command)
+        || parts.stream().mapToLong(Refund::amountMinor).sum() != command.amountMinor()) {
+      return RefundResult.rejected(referenceConflict(first.id()));
+    }
+    return Plan.repeated(
+        () -> {
+          outcomeMetrics.fire(DuplicateRequest.REFUND_ALREADY_REQUESTED);
+          return new RefundResult.Repeated(parts);
+        });
   }
 
   /** Splits the amount by payment, reusing parts that were refunded before a database restore. */
-  private List<RefundPart> allocateParts(String id, long amountMinor, List<Refundable> refundable) {
+  private List<RefundPart> allocateParts(
+      String id, long amountMinor, List<Refundable> refundable, OrderReceipts receipts) {
     if (amountMinor == 0) {
       return List.of(new RefundPart(id, Refundable.NOTHING, 0, Optional.empty()));
     }
@@ -186,9 +197,11 @@ public class RefundService {
     Map<String, RefundPart> parts = new HashMap<>();
     List<Refundable> unusedPayments = new ArrayList<>(refundable);
     for (Refundable payment : refundable) {
-      for (ReportedRefund reported :
-          refunds.reportedRefunds(payment.provider(), payment.providerRef())) {
-        if (reported.refundId() != null && ids.contains(reported.refundId())) {
+      for (ReportedRefund reported : receipts.receiptOf(payment.paymentId()).reportedRefunds()) {
+        if (reported.refundId() != null
+            && ids.contains(reported.refundId())
+            && unusedPayments.contains(payment)
+            && !parts.containsKey(reported.refundId())) {
           parts.put(
               reported.refundId(),
               new RefundPart(
@@ -215,6 +228,10 @@ public class RefundService {
   private void record(Order order, Refund refund, Arrival arrival) {
     refunds.add(refund);
     restock(order, refund);
+    if (refund.refundRef() != null) {
+      // The provider made this refund before a restore, and now its allocation is known.
+      bookkeeper.book(refund.paymentId());
+    }
     HistoryNote note =
         refund.amountMinor() == 0
             ? new HistoryNote("returned", null, null, null, arrival)

@@ -1,4 +1,4 @@
-package org.justonce.order;
+package org.justonce.order.money;
 
 import static org.justonce.platform.SharedJson.JSON;
 
@@ -49,7 +49,7 @@ public class Refund {
   /** The failure code when the provider gives no reason. */
   private static final String FAILED_BY_PROVIDER = "provider";
 
-  static final String FAILED_BY_OPERATOR = "operator";
+  public static final String FAILED_BY_OPERATOR = "operator";
 
   @Id private String id;
 
@@ -63,6 +63,13 @@ public class Refund {
   /** The id of the request's first part; null in the first part itself. */
   @Column(name = "part_of")
   private String partOf;
+
+  /**
+   * The payment that is refunded; null for a return without money, and until an older row is
+   * linked.
+   */
+  @Column(name = "payment_id")
+  private String paymentId;
 
   private String provider;
 
@@ -138,6 +145,7 @@ public class Refund {
     this.partOf = isFirst ? null : requestId;
     this.orderId = orderId;
     this.reference = isFirst ? Objects.requireNonNullElse(command.reference(), id) : id;
+    this.paymentId = part.amountMinor() == 0 ? null : part.payment().paymentId();
     this.provider = part.payment().provider();
     this.providerRef = part.payment().providerRef();
     this.amountMinor = part.amountMinor();
@@ -187,10 +195,6 @@ public class Refund {
     try (JsonReader reader = JSON.createReader(new StringReader(returnLines))) {
       return ReturnLines.read(reader.readArray());
     }
-  }
-
-  boolean isPendingFor(String providerName, String reference) {
-    return isPending() && provider.equals(providerName) && providerRef.equals(reference);
   }
 
   public boolean isPending() {
@@ -306,6 +310,14 @@ public class Refund {
 
   String id() {
     return id;
+  }
+
+  String paymentId() {
+    return paymentId;
+  }
+
+  String currency() {
+    return currency;
   }
 
   String provider() {

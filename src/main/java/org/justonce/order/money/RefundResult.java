@@ -1,6 +1,7 @@
-package org.justonce.order;
+package org.justonce.order.money;
 
 import java.util.List;
+import org.justonce.order.value.Plan;
 import org.justonce.order.value.Refusal;
 
 /** The result of a refund command. A refund has one part for each payment that it draws on. */
@@ -22,4 +23,8 @@ public sealed interface RefundResult {
 
   /** The command was rejected, and nothing was changed. */
   record Refused(Refusal refusal) implements RefundResult {}
+
+  static Plan<RefundResult> rejected(Refusal refusal) {
+    return Plan.rejected(refusal, Refused::new);
+  }
 }

@@ -1,6 +1,7 @@
-package org.justonce.order;
+package org.justonce.order.money;
 
 import java.util.List;
+import org.justonce.order.PaymentView;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.FieldError;
 

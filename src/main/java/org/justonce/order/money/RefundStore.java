@@ -1,4 +1,4 @@
-package org.justonce.order;
+package org.justonce.order.money;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -7,7 +7,6 @@ import jakarta.persistence.PersistenceContext;
 import jakarta.transaction.Transactional;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
@@ -15,31 +14,12 @@ import org.justonce.application.paging.TimeSlice;
 import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.RefundStatus;
-import org.justonce.order.value.ReportedRefund;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
-import org.justonce.platform.SqlQuery;
 
-/** Stores refund requests, and reads providers' refund reports from the table money_back. */
+/** Stores refund requests, and the refunds that are pending at providers. */
 @ApplicationScoped
-class RefundStore {
-
-  private static final SqlQuery<ReportedRefund> REPORTED_REFUNDS =
-      new SqlQuery<>(
-          """
-          SELECT back_ref, refund_id, amount_minor, state FROM money_back
-          WHERE provider = ? AND provider_ref = ? AND kind = 'REFUND'
-          UNION ALL
-          SELECT back_ref, refund_id, amount_minor, CAST('PENDING' AS VARCHAR(16)) FROM pending_refund p
-          WHERE provider = ? AND provider_ref = ? AND NOT EXISTS (
-            SELECT 1 FROM money_back b
-            WHERE b.provider = p.provider AND b.kind = 'REFUND' AND b.back_ref = p.back_ref)""",
-          row ->
-              new ReportedRefund(
-                  row.getString(1),
-                  row.getString(2),
-                  row.getLong(3),
-                  RefundStatus.valueOf(row.getString(4))));
+public class RefundStore {
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -49,7 +29,7 @@ class RefundStore {
   /** For the container. */
   RefundStore() {}
 
-  RefundStore(EntityManager entityManager, Database database) {
+  public RefundStore(EntityManager entityManager, Database database) {
     this.entityManager = entityManager;
     this.database = database;
   }
@@ -125,53 +105,6 @@ class RefundStore {
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   void leaveToOperator(String id) {
     database.execute("UPDATE refund SET due_at = NULL WHERE id = ?", id);
-  }
-
-  /** All refunds that were requested for a payment, oldest first. */
-  List<Refund> ofPayment(String provider, String providerRef) {
-    return entityManager
-        .createQuery(
-            "SELECT r FROM Refund r WHERE r.provider = :provider AND r.providerRef = :payment ORDER BY r.requestedAt",
-            Refund.class)
-        .setParameter("provider", provider)
-        .setParameter("payment", providerRef)
-        .getResultList();
-  }
-
-  /** The refunds that the provider has reported for a payment. */
-  List<ReportedRefund> reportedRefunds(String provider, String providerRef) {
-    String paymentRef = Nfc.normalize(providerRef);
-    // Derby may scan the rows of other payments, and must not wait for their locks.
-    return database.readWithoutWaiting(
-        REPORTED_REFUNDS.sql(),
-        REPORTED_REFUNDS.reader(),
-        provider,
-        paymentRef,
-        provider,
-        paymentRef);
-  }
-
-  /**
-   * The reference of the payment for which the refund or dispute is booked or was requested. This
-   * loads no entity, which would be stale once the order is locked.
-   */
-  Optional<String> paymentRefOf(PaymentReversalFact fact) {
-    String query =
-        """
-        SELECT provider_ref FROM money_back WHERE provider = ? AND kind IN ('REFUND', 'DISPUTE') AND back_ref = ?
-        UNION ALL SELECT provider_ref FROM refund WHERE provider = ? AND (id = ? OR back_ref = ?)""";
-    String provider = fact.payment().provider();
-    return database
-        .readWithoutWaiting(
-            query,
-            row -> row.getString(1),
-            provider,
-            fact.reference(),
-            provider,
-            Objects.toString(fact.refundId(), ""),
-            fact.reference())
-        .stream()
-        .findFirst();
   }
 
   /** Records that a refund is pending at the provider; false if that was already known. */

@@ -1,0 +1,72 @@
+package org.justonce.admin.approval;
+
+import org.justonce.order.money.Refund;
+import org.justonce.order.receipt.LegacyLinks;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.MoneyAtRisk;
+import org.justonce.platform.Database;
+
+/** Sums what operators have decided before, so that small steps cannot evade the threshold. */
+record EarlierDecisions(Database database) {
+
+  /** Selects operators' refunds. A failed refund still counts if an operator marked it failed. */
+  private static final String OPERATOR_REFUND =
+      "(r.asked_by IS NOT NULL OR r.ended_by IS NOT NULL) AND (r.status <> 'FAILED' OR r.failure = '%s') AND r.id <> ?"
+          .formatted(Refund.FAILED_BY_OPERATOR);
+
+  private static final String REFUNDS_OF_ORDER =
+      "SELECT SUM(r.amount_minor) FROM refund r WHERE r.order_id = ? AND " + OPERATOR_REFUND;
+
+  /** The placeholders are the join and the column that selects the payments. */
+  private static final String REFUNDS_OF_UNAPPLIED =
+      """
+      SELECT SUM(r.amount_minor) FROM payment p JOIN refund r ON %s
+      WHERE p.%s = ? AND r.order_id IS NULL AND\s"""
+          + OPERATOR_REFUND;
+
+  private static final String OPERATOR_RESOLVED_PAYMENTS =
+      """
+      SELECT SUM(amount_minor) FROM payment
+      WHERE claimed_order_id = ? AND status IN ('REFUNDED', 'DISMISSED') AND settled_as IS NULL AND (split_id IS NULL OR split_id <> id)
+        AND resolved_by <> '%s' || provider"""
+          .formatted(Decision.PROVIDER_PREFIX);
+
+  /** Sums the payments of an order that no provider has reported for that order. */
+  private static final String UNVERIFIED_PAYMENTS =
+      """
+      SELECT SUM(amount_minor) FROM payment WHERE order_id = ?
+      AND (door = 'OPERATOR' OR shared_ref IS NOT NULL OR claimed_order_id IS NULL OR claimed_order_id <> order_id)""";
+
+  private static final String CORRECTIONS =
+      """
+      SELECT SUM(ABS(amount_minor)) FROM order_note WHERE order_id = ? AND door = 'OPERATOR'
+        AND type IN ('allocation-reversed', 'payments-merged', 'payment-corrected', 'written-off', 'reversal-assigned')""";
+
+  /**
+   * The earlier decisions in the same direction, for the order or else the payment. Of several
+   * orders, the one with the largest sum counts.
+   *
+   * @param targetId a refund with this id is the subject of the decision, and is left out
+   */
+  long sumMinor(MoneyAtRisk risk, String targetId) {
+    if (!risk.isOutflow()) {
+      return risk.effects().stream()
+          .mapToLong(
+              effect ->
+                  sum(UNVERIFIED_PAYMENTS, effect.orderId()) + sum(CORRECTIONS, effect.orderId()))
+          .max()
+          .orElse(0);
+    }
+    String join = LegacyLinks.joins("p", "r");
+    return risk.orderId() == null
+        ? sum(REFUNDS_OF_UNAPPLIED.formatted(join, "id"), risk.paymentId(), targetId)
+        : sum(REFUNDS_OF_ORDER, risk.orderId(), targetId)
+            + sum(
+                REFUNDS_OF_UNAPPLIED.formatted(join, "claimed_order_id"), risk.orderId(), targetId)
+            + sum(OPERATOR_RESOLVED_PAYMENTS, risk.orderId());
+  }
+
+  private long sum(String query, Object... values) {
+    return database.readWithoutWaiting(query, row -> row.getLong(1), values).get(0);
+  }
+}

@@ -1,0 +1,27 @@
+package org.justonce.admin.approval;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import java.time.Duration;
+import org.justonce.application.job.JobSchedule;
+import org.justonce.platform.StoredInstant;
+
+/** The periodic job that ends the requests whose orders have changed or ended. */
+@ApplicationScoped
+class OutdatedApprovals {
+
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+  /** Older requests are still checked when somebody approves them. */
+  private static final int MAX_REQUESTS = 200;
+
+  void schedule(@Observes JobSchedule jobs, ApprovalStore store, Approvals approvals) {
+    jobs.every(
+        INTERVAL,
+        "Ending of outdated approval requests",
+        () ->
+            store
+                .findWaitingWithPlan(StoredInstant.now().minus(INTERVAL), MAX_REQUESTS)
+                .forEach(request -> approvals.endIfOutdated(request.id())));
+  }
+}

@@ -1,0 +1,180 @@
+package org.justonce.order;
+
+import jakarta.enterprise.event.Event;
+import jakarta.inject.Inject;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.justonce.application.TenantScope;
+import org.justonce.application.json.Nfc;
+import org.justonce.order.receipt.Receipt;
+import org.justonce.order.receipt.ReceiptPart;
+import org.justonce.order.receipt.RequestedRefund;
+import org.justonce.order.receipt.Reversal;
+import org.justonce.order.receipt.ReversalAssignment;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.HistoryNote;
+import org.justonce.order.value.PaymentOutcome;
+import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.ResolutionAction;
+import org.justonce.platform.NodeSingleton;
+import org.justonce.platform.Outcome;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Writes what follows from a receipt's balance: the shares of its refunds and disputes, its orders'
+ * balances and events, and whether its unallocated money still waits. Every change to a receipt
+ * ends here. Transaction: the caller's, which has locked the receipt.
+ */
+@NodeSingleton
+public class ReceiptBookkeeper {
+
+  /** A provider's report that has just added or changed the reversal with this id. */
+  public record Report(String reversalId, PaymentReversalFact fact, Arrival arrival) {}
+
+  private final OrderStore orders;
+  private final PaymentStore payments;
+  private final PaymentReversalStore reversals;
+  private final OrderHistory history;
+  private final AuthorizationLifecycle authorizations;
+  private final Event<Outcome> outcomes;
+
+  @Inject
+  ReceiptBookkeeper(
+      OrderStore orders,
+      PaymentStore payments,
+      PaymentReversalStore reversals,
+      OrderHistory history,
+      AuthorizationLifecycle authorizations,
+      Event<Outcome> outcomes) {
+    this.orders = orders;
+    this.payments = payments;
+    this.reversals = reversals;
+    this.history = history;
+    this.authorizations = authorizations;
+    this.outcomes = outcomes;
+  }
+
+  /** Books the receipt of a payment that is new, or that has found or left an order. */
+  public void book(String paymentId) {
+    book(
+        ReversalAssignment.assign(payments.receipts().of(paymentId), any -> false),
+        Optional.empty());
+  }
+
+  /** Books a receipt whose reversals have the given shares. */
+  public void book(Receipt receipt, Optional<Report> report) {
+    List<Reversal> changed =
+        receipt.reversals().stream()
+            .filter(
+                reversal ->
+                    !reversal.isSaved()
+                        || !receipt.sharesByOrder(reversal).equals(reversal.bookedOnOrders()))
+            .toList();
+    Set<String> orderIds = new TreeSet<>();
+    for (Reversal reversal : changed) {
+      payments.receipts().save(receipt, reversal);
+      orderIds.addAll(reversal.bookedOnOrders().keySet());
+      orderIds.addAll(receipt.sharesByOrder(reversal).keySet());
+    }
+    for (String orderId : orderIds) {
+      Order order = orders.lock(TenantScope.ALL, orderId).orElseThrow();
+      updateBalance(order, receipt);
+      changed.forEach(
+          reversal ->
+              announce(
+                  order,
+                  receipt,
+                  reversal,
+                  report.filter(news -> news.reversalId().equals(reversal.id()))));
+      settleIfNothingDue(order);
+    }
+    receipt.parts().stream()
+        .filter(part -> part.orderId() == null)
+        .forEach(part -> updateStatus(receipt, part));
+    orders.flush();
+  }
+
+  /**
+   * Books a receipt whose parts have changed. Reversals of parts that are gone are assigned anew.
+   */
+  public void rebook(Receipt before) {
+    Receipt after = payments.receipts().of(before.id());
+    Predicate<Reversal> hasLostShares =
+        reversal ->
+            before
+                .reversal(reversal.id())
+                .filter(old -> old.unassignedMinor() < reversal.unassignedMinor())
+                .isPresent();
+    book(
+        ReversalAssignment.assign(
+            after, after.parts().size() == 1 ? Reversal::takesMoney : hasLostShares),
+        Optional.empty());
+  }
+
+  /** Recomputes the order's refunded, disputed and lost amounts. */
+  public void updateBalance(Order order, Receipt... loaded) {
+    order.setAmounts(
+        order.amounts().withReversals(payments.receipts().ofOrder(order.id(), loaded)));
+  }
+
+  /** Marks an open order as paid if a correction or a won dispute has left nothing due. */
+  public void settleIfNothingDue(Order order) {
+    if (order.settleIfNothingDue()) {
+      orders.appendEvent(order, OrderEvent.of(order, "order.paid", StoredInstant.now()));
+      authorizations.releaseUnneeded(order);
+    }
+  }
+
+  /** Tells an order's shop of its share, if the share or the reversal's state is new. */
+  private void announce(Order order, Receipt receipt, Reversal reversal, Optional<Report> report) {
+    Long shareMinor = receipt.sharesByOrder(reversal).get(order.id());
+    if (shareMinor == null
+        || (report.isEmpty() && shareMinor.equals(reversal.bookedOnOrders().get(order.id())))) {
+      return;
+    }
+    PaymentReversal stored = reversals.get(reversal.id());
+    String bookedRef =
+        receipt.parts().stream()
+            .filter(
+                part ->
+                    order.id().equals(part.orderId()) && reversal.shares().containsKey(part.id()))
+            .findFirst()
+            .orElseThrow()
+            .bookedRef();
+    PaymentReversalFact whole = report.map(Report::fact).orElseGet(stored::toFact);
+    PaymentReversalFact share =
+        whole
+            .withPayment(whole.payment().provider(), Nfc.normalize(bookedRef), shareMinor)
+            .withRefundId(
+                receipt.requestOf(reversal).map(RequestedRefund::id).orElse(whole.refundId()));
+    Instant now = StoredInstant.now();
+    orders.appendEventOnce(
+        order, OrderEvent.ofReversal(order, share, stored.earlierOccurrences(), now));
+    HistoryNote note =
+        share.toHistoryNote(report.map(Report::arrival).orElseGet(Arrival::byNobody));
+    if (report.isPresent() || !history.has(order.id(), note)) {
+      history.noted(order.id(), note, now);
+    }
+  }
+
+  /** Unallocated money waits only while some is left. An operator's note of a refund stays. */
+  private void updateStatus(Receipt receipt, ReceiptPart part) {
+    Payment payment = payments.lock(part.id()).orElseThrow();
+    if (receipt.isReturned(part) && payment.status() == Payment.Status.UNAPPLIED) {
+      payment.end(
+          ResolutionAction.REFUND,
+          Decision.byProvider(payment.provider(), "The provider has told of it."),
+          StoredInstant.now());
+    } else if (!receipt.isReturned(part)
+        && part.use() == ReceiptPart.Use.UNALLOCATED
+        && payment.status() == Payment.Status.REFUNDED) {
+      payment.reopen();
+      outcomes.fire(PaymentOutcome.UNAPPLIED);
+    }
+  }
+}

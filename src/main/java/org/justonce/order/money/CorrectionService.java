@@ -1,0 +1,332 @@
+package org.justonce.order.money;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
+import org.justonce.order.Allocations;
+import org.justonce.order.Claims;
+import org.justonce.order.Order;
+import org.justonce.order.OrderHistory;
+import org.justonce.order.OrderStore;
+import org.justonce.order.Payment;
+import org.justonce.order.PaymentStore;
+import org.justonce.order.ReceiptBookkeeper;
+import org.justonce.order.ReceiptLocks;
+import org.justonce.order.receipt.Claim;
+import org.justonce.order.receipt.Receipt;
+import org.justonce.order.receipt.ReceiptPart;
+import org.justonce.order.receipt.Reversal;
+import org.justonce.order.receipt.ReversalAssignment;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Correction;
+import org.justonce.order.value.CorrectionResult;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.HistoryNote;
+import org.justonce.order.value.MoneyAtRisk;
+import org.justonce.order.value.OrderEffect;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.Plan;
+import org.justonce.order.value.ProviderTenants;
+import org.justonce.order.value.Refusal;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Plans operators' corrections of the books. Repeating a correction changes nothing.
+ *
+ * <p>Rejected: 404 {@code payment-not-found}, {@code order-not-found}, {@code reversal-not-found};
+ * 409 {@code payment-state-conflict}, {@code order-state-conflict}; 422 {@code amount-mismatch}.
+ * Transaction: mandatory.
+ */
+@ApplicationScoped
+@Transactional(Transactional.TxType.MANDATORY)
+public class CorrectionService {
+  private OrderStore orders;
+  private PaymentStore payments;
+  private ReceiptLocks locks;
+  private Allocations allocations;
+  private Claims claims;
+  private ReceiptBookkeeper bookkeeper;
+  private PaymentResolutionService resolutions;
+  private OrderHistory history;
+  private ProviderTenants providerTenants;
+
+  /** For the container. */
+  public CorrectionService() {}
+
+  @Inject
+  public CorrectionService(
+      OrderStore orders,
+      PaymentStore payments,
+      ReceiptLocks locks,
+      Allocations allocations,
+      Claims claims,
+      ReceiptBookkeeper bookkeeper,
+      PaymentResolutionService resolutions,
+      OrderHistory history,
+      ProviderTenants providerTenants) {
+    this.orders = orders;
+    this.payments = payments;
+    this.locks = locks;
+    this.allocations = allocations;
+    this.claims = claims;
+    this.bookkeeper = bookkeeper;
+    this.resolutions = resolutions;
+    this.history = history;
+    this.providerTenants = providerTenants;
+  }
+
+  public Plan<CorrectionResult> plan(Correction correction, Decision decision) {
+    if (correction instanceof Correction.Move move) {
+      return planMove(move, decision);
+    }
+    if (correction instanceof Correction.Merge merge) {
+      return planMerge(merge, decision);
+    }
+    return correction instanceof Correction.Assign assign
+        ? planAssignment(assign, decision)
+        : planWriteOff(correction.targetId(), decision);
+  }
+
+  private Plan<CorrectionResult> planMove(Correction.Move move, Decision decision) {
+    Payment payment = locks.lock(move.targetId(), move.orderId()).orElse(null);
+    Optional<Order> target = orders.lock(TenantScope.ALL, move.orderId());
+    if (payment == null || (move.orderId() != null && target.isEmpty())) {
+      return rejected(
+          payment == null
+              ? Refusal.paymentNotFound(move.targetId())
+              : Refusal.orderNotFound(move.orderId()));
+    }
+    if (target.map(payment::isAppliedTo).orElse(payment.formerOrderId() != null)) {
+      return repeated();
+    }
+    if (payment.orderId() == null || payment.claim() == Claim.HELD) {
+      return conflict("Only a captured payment that is applied to an order can be moved.");
+    }
+    Optional<Plan<ResolutionResult>> allocation =
+        target.map(order -> resolutions.planAllocation(payment, order, move.rule(), decision));
+    Optional<Refusal> rejection =
+        payments
+            .receipts()
+            .of(payment.id())
+            .refusalToUse(payment.id())
+            .or(() -> allocation.flatMap(Plan::rejection));
+    if (rejection.isPresent()) {
+      return rejected(rejection.get());
+    }
+    List<OrderEffect> effects = new ArrayList<>(effectsOfUnapplying(payment));
+    allocation.flatMap(Plan::risk).ifPresent(risk -> effects.addAll(risk.effects()));
+    return planned(
+        effects,
+        payment.amountMinor(),
+        payment.currency(),
+        () -> {
+          if (payment.mayBeUnconfirmedClaim()) {
+            payment.setClaim(Claim.OPEN);
+          }
+          unapply(payment, decision);
+          allocation.ifPresentOrElse(Plan::execute, () -> bookkeeper.book(payment.id()));
+        });
+  }
+
+  /** The claim keeps its order. Of two claims or two reports, the applied one does. */
+  private Plan<CorrectionResult> planMerge(Correction.Merge merge, Decision decision) {
+    locks.lock(List.of(merge.targetId(), merge.paymentId()), List.of());
+    Payment target = payments.lock(merge.targetId()).orElse(null);
+    Payment other = payments.lock(merge.paymentId()).orElse(null);
+    if (target == null || other == null) {
+      return rejected(
+          Refusal.paymentNotFound(target == null ? merge.targetId() : merge.paymentId()));
+    }
+    if (target.id().equals(other.id())
+        || !target.isReadable()
+        || !other.isReadable()
+        || !target.currency().equals(other.currency())) {
+      return conflict("Only two readable payments in one currency can be the same money.");
+    }
+    boolean isOfOneKind = target.mayBeUnconfirmedClaim() == other.mayBeUnconfirmedClaim();
+    boolean keepsTarget =
+        isOfOneKind
+            ? target.orderId() != null && other.orderId() == null
+            : target.mayBeUnconfirmedClaim();
+    return keepsTarget ? planMerge(target, other, decision) : planMerge(other, target, decision);
+  }
+
+  private Plan<CorrectionResult> planMerge(Payment claim, Payment report, Decision decision) {
+    Receipt claimed = payments.receipts().of(claim.id());
+    Receipt reported = payments.receipts().of(report.id());
+    boolean isOneReceipt = claimed.id().equals(reported.id());
+    if (claimed.part(claim.id()).isEmpty() || reported.part(report.id()).isEmpty()) {
+      return isOneReceipt
+          ? repeated()
+          : conflict("A payment that was dismissed or split holds no money.");
+    }
+    boolean correctsClaim = claim.mayBeUnconfirmedClaim() && !report.mayBeUnconfirmedClaim();
+    if (!correctsClaim
+        && (!claim.amountMinor().equals(report.amountMinor())
+            || (isOneReceipt && (report.splitFrom() != null || report.claim() != null)))) {
+      return conflict("These payments differ in amount, or are parts of one transfer.");
+    }
+    if ((!isOneReceipt && claimed.parts().size() > 1)
+        || reported.part(report.id()).orElseThrow().use() == ReceiptPart.Use.MARKED_REFUNDED) {
+      return conflict("One of the payments has other parts, or is marked as refunded.");
+    }
+    Optional<Order> order = orders.lock(TenantScope.ALL, claim.orderId());
+    Optional<Refusal> rejection =
+        reported
+            .refusalToUse(report.id())
+            .or(() -> isOneReceipt ? Optional.empty() : claimed.refusalToUse(claim.id()))
+            .or(
+                () ->
+                    order.flatMap(
+                        paid -> providerTenants.rejectionFor(reported.provider(), paid.tenant())));
+    if (rejection.isPresent()) {
+      return rejected(rejection.get());
+    }
+    long keptMinor = Math.min(claim.amountMinor(), report.amountMinor());
+    List<OrderEffect> effects =
+        Stream.concat(
+                order.stream().map(paid -> paid.effectOf(keptMinor - claim.amountMinor(), 0)),
+                effectsOfUnapplying(report).stream())
+            .toList();
+    return planned(
+        effects,
+        claim.amountMinor(),
+        claim.currency(),
+        () -> {
+          unapply(report, decision);
+          claims.merge(claim, report, keptMinor, decision, Arrival.byOperator(decision));
+        });
+  }
+
+  private List<OrderEffect> effectsOfUnapplying(Payment payment) {
+    return orders.lock(TenantScope.ALL, payment.orderId()).stream()
+        .map(order -> order.effectOf(-payment.amountMinor(), -order.amounts().writtenOffMinor()))
+        .toList();
+  }
+
+  private void unapply(Payment payment, Decision decision) {
+    orders
+        .lock(TenantScope.ALL, payment.orderId())
+        .ifPresent(
+            order ->
+                allocations.reverse(
+                    payment, order, Payment.ALLOCATION_REVERSED, Arrival.byOperator(decision)));
+  }
+
+  private Plan<CorrectionResult> planWriteOff(String orderId, Decision decision) {
+    Order order = orders.lock(TenantScope.ALL, orderId).orElse(null);
+    if (order == null) {
+      return rejected(Refusal.orderNotFound(orderId));
+    }
+    allocations.refreshBalance(order);
+    long restMinor = order.dueMinor() + order.owedMinor();
+    if (restMinor == 0 && order.amounts().writtenOffMinor() > 0) {
+      return repeated();
+    }
+    if (restMinor == 0 || order.dueMinor() == order.totalMinor()) {
+      return rejected(
+          new Refusal(
+              OrderProblem.ORDER_STATE_CONFLICT,
+              restMinor == 0
+                  ? "Nothing is due or owed."
+                  : "Nothing of the order is paid. Cancel it instead."));
+    }
+    return planned(
+        List.of(order.effectOf(0, restMinor)),
+        0,
+        order.currency(),
+        () -> allocations.writeOff(order, restMinor, Arrival.byOperator(decision)));
+  }
+
+  private Plan<CorrectionResult> planAssignment(Correction.Assign assign, Decision decision) {
+    Optional<Receipt> found =
+        payments
+            .receipts()
+            .paymentOfReversal(assign.targetId())
+            .flatMap(id -> locks.lock(id, null))
+            .map(payment -> payments.receipts().of(payment.id()));
+    Reversal reversal = found.flatMap(receipt -> receipt.reversal(assign.targetId())).orElse(null);
+    if (reversal == null) {
+      return rejected(Refusal.reversalNotFound(assign.targetId()));
+    }
+    if (reversal.shares().equals(assign.shares())) {
+      return repeated();
+    }
+    Receipt receipt = found.get();
+    Reversal assigned = reversal.withShares(assign.shares());
+    Optional<Refusal> rejection = ReversalAssignment.check(receipt, assigned);
+    if (rejection.isPresent()) {
+      return rejected(rejection.get());
+    }
+    Map<String, Long> gainsByOrder = new TreeMap<>(receipt.sharesByOrder(reversal));
+    receipt
+        .sharesByOrder(assigned)
+        .forEach((orderId, minor) -> gainsByOrder.merge(orderId, -minor, Long::sum));
+    List<OrderEffect> effects =
+        gainsByOrder.entrySet().stream()
+            .filter(gain -> gain.getValue() != 0)
+            .map(
+                gain ->
+                    orders
+                        .lock(TenantScope.ALL, gain.getKey())
+                        .orElseThrow()
+                        .effectOf(gain.getValue(), 0))
+            .toList();
+    return planned(
+        effects,
+        reversal.amountMinor(),
+        reversal.currency(),
+        () -> {
+          for (OrderEffect effect : effects) {
+            history.noted(
+                effect.orderId(),
+                new HistoryNote(
+                    "reversal-assigned",
+                    receipt.provider(),
+                    reversal.reference(),
+                    -effect.amountMinor(),
+                    reversal.currency(),
+                    null,
+                    Arrival.byOperator(decision)),
+                StoredInstant.now());
+          }
+          bookkeeper.book(receipt.with(assigned), Optional.empty());
+        });
+  }
+
+  /** At risk are the money that the correction is about, and each change of a write-off. */
+  private Plan<CorrectionResult> planned(
+      List<OrderEffect> effects, long amountMinor, String currency, Runnable change) {
+    long atRiskMinor =
+        effects.stream()
+            .mapToLong(effect -> Math.abs(effect.writeOffMinor()))
+            .reduce(amountMinor, Math::addExact);
+    return Plan.of(
+        MoneyAtRisk.onOrders(
+            effects, amountMinor == 0 ? atRiskMinor : amountMinor, atRiskMinor, currency),
+        () -> {
+          change.run();
+          orders.flush();
+          return new CorrectionResult.Corrected(false);
+        });
+  }
+
+  private static Plan<CorrectionResult> repeated() {
+    return Plan.repeated(() -> new CorrectionResult.Corrected(true));
+  }
+
+  private static Plan<CorrectionResult> conflict(String detail) {
+    return rejected(Refusal.paymentConflict(detail));
+  }
+
+  private static Plan<CorrectionResult> rejected(Refusal refusal) {
+    return Plan.rejected(refusal, CorrectionResult.Refused::new);
+  }
+}

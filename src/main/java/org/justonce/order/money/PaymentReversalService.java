@@ -1,0 +1,327 @@
+package org.justonce.order.money;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.justonce.application.TenantScope;
+import org.justonce.order.Order;
+import org.justonce.order.OrderEvent;
+import org.justonce.order.OrderHistory;
+import org.justonce.order.OrderStore;
+import org.justonce.order.Payment;
+import org.justonce.order.PaymentReversal;
+import org.justonce.order.PaymentReversalStore;
+import org.justonce.order.PaymentStore;
+import org.justonce.order.ReceiptBookkeeper;
+import org.justonce.order.ReceiptLocks;
+import org.justonce.order.receipt.Receipt;
+import org.justonce.order.receipt.ReceiptPart;
+import org.justonce.order.receipt.Reversal;
+import org.justonce.order.receipt.ReversalAssignment;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.HistoryNote;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.PaymentReversalFact.State;
+import org.justonce.order.value.PaymentReversalResult;
+import org.justonce.order.value.RefundStatus;
+import org.justonce.platform.Database;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Books the refunds and disputes that providers report. They do not change the order's status,
+ * because the shop decides what happens to the goods.
+ */
+@ApplicationScoped
+public class PaymentReversalService {
+
+  private OrderStore orders;
+  private PaymentStore payments;
+  private ReceiptLocks locks;
+  private ReceiptBookkeeper bookkeeper;
+  private PaymentReversalStore store;
+  private RefundStore refunds;
+  private OrderHistory history;
+  private Database database;
+
+  /** For the container. */
+  public PaymentReversalService() {}
+
+  @Inject
+  public PaymentReversalService(
+      OrderStore orders,
+      PaymentStore payments,
+      ReceiptLocks locks,
+      ReceiptBookkeeper bookkeeper,
+      PaymentReversalStore store,
+      RefundStore refunds,
+      OrderHistory history,
+      Database database) {
+    this.orders = orders;
+    this.payments = payments;
+    this.locks = locks;
+    this.bookkeeper = bookkeeper;
+    this.store = store;
+    this.refunds = refunds;
+    this.history = history;
+    this.database = database;
+  }
+
+  /**
+   * Applies a report once, however often and in whatever order reports arrive. It belongs to its
+   * payment's receipt, where {@link ReversalAssignment} finds the orders. Until the payment is
+   * known, it is booked on the order that it names.
+   *
+   * <p>Transaction: mandatory. Concurrent reports are applied one after the other.
+   *
+   * @return anything but {@link PaymentReversalResult#RECORDED} when an operator must review it,
+   *     for example when the report is about an unapplied payment and does not resolve it
+   */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public PaymentReversalResult record(PaymentReversalFact reported, Arrival arrival) {
+    database.connect();
+    PaymentFact money = reported.payment();
+    Optional<Payment> payment = payments.find(money);
+    if (payment.isEmpty()) {
+      // The payment may arrive while this waits for its order.
+      orders.lock(TenantScope.ALL, money.orderId());
+      payment = payments.find(money);
+    }
+    payment = payment.flatMap(found -> locks.lock(found.id(), money.orderId()));
+    Optional<Receipt> receipt = payment.map(found -> payments.receipts().of(found.id()));
+    PaymentReversalFact fact =
+        receipt.filter(known -> namesRefundOfOtherReceipt(reported, known)).isPresent()
+            ? reported.withRefundId(null)
+            : reported;
+    if (!fact.change().isDispute()
+        && receipt
+            .filter(
+                known ->
+                    !known.currency().equals(money.currency())
+                        && known.partsIn(money.currency()).isEmpty())
+            .isPresent()) {
+      return PaymentReversalResult.UNMATCHED;
+    }
+    if (hasAmountMismatch(fact)) {
+      return PaymentReversalResult.AMOUNT_MISMATCH;
+    }
+    Optional<Order> relatedOrder =
+        orders.lock(TenantScope.ALL, receipt.flatMap(Receipt::onlyOrderId).orElse(money.orderId()));
+    PaymentReversalResult result =
+        !fact.change().isBooked()
+            ? recordPending(fact, relatedOrder, arrival)
+            : receipt
+                .map(known -> bookOnReceipt(fact, known, relatedOrder, arrival))
+                .orElseGet(() -> bookWithoutPayment(fact, relatedOrder, arrival));
+    if (receipt.filter(known -> isDuplicateRefund(fact, known.id())).isPresent()) {
+      return PaymentReversalResult.DUPLICATE_REFUND;
+    }
+    return payment.filter(Payment::isOfOtherApplication).isPresent()
+        ? PaymentReversalResult.RECORDED
+        : result;
+  }
+
+  /** After a database restore, a retried refund has its old id but may use another payment. */
+  private boolean namesRefundOfOtherReceipt(PaymentReversalFact fact, Receipt receipt) {
+    return fact.refundId() != null
+        && receipt.request(fact.refundId()).isEmpty()
+        && refunds.find(fact.refundId()).isPresent();
+  }
+
+  /** Records a pending refund or a bank's pre-dispute inquiry, neither of which has moved money. */
+  private PaymentReversalResult recordPending(
+      PaymentReversalFact fact, Optional<Order> relatedOrder, Arrival arrival) {
+    boolean isInquiry = fact.change().isDispute();
+    HistoryNote note = fact.toHistoryNote(arrival);
+    if (isInquiry || (store.find(fact).isEmpty() && refunds.addPending(fact))) {
+      relatedOrder
+          .filter(order -> !history.has(order.id(), note))
+          .ifPresent(order -> history.noted(order.id(), note, StoredInstant.now()));
+    }
+    if (!isInquiry) {
+      refunds
+          .findFor(fact)
+          .filter(requested -> requested.isPending() && requested.refundRef() == null)
+          .ifPresent(requested -> requested.recordRefundRef(fact.reference()));
+    }
+    return recordedIf(!isInquiry || relatedOrder.isPresent());
+  }
+
+  private boolean isDuplicateRefund(PaymentReversalFact fact, String receiptId) {
+    if (fact.refundId() == null) {
+      return false;
+    }
+    String known = refunds.findFor(fact).map(Refund::refundRef).orElse(null);
+    return payments.receipts().of(receiptId).reportedRefunds().stream()
+            .filter(it -> fact.refundId().equals(it.refundId()) || it.refundRef().equals(known))
+            .filter(it -> it.status() != RefundStatus.FAILED)
+            .count()
+        > 1;
+  }
+
+  private PaymentReversalResult bookWithoutPayment(
+      PaymentReversalFact fact, Optional<Order> namedOrder, Arrival arrival) {
+    Order order =
+        namedOrder.filter(named -> named.currency().equals(fact.payment().currency())).orElse(null);
+    Optional<PaymentReversal> known = store.find(fact).or(() -> linkManualRefund(fact, List.of()));
+    if (known
+        .filter(reversal -> !reversal.isBookedOn(order == null ? null : order.id()))
+        .isPresent()) {
+      return PaymentReversalResult.UNMATCHED;
+    }
+    if (trySave(fact, known, order, null)) {
+      Instant now = StoredInstant.now();
+      if (order != null) {
+        bookkeeper.updateBalance(order);
+        orders.appendEventOnce(
+            order,
+            OrderEvent.ofReversal(
+                order,
+                requestOf(fact).map(refund -> fact.withRefundId(refund.id())).orElse(fact),
+                known.map(PaymentReversal::earlierOccurrences).orElse(0),
+                now));
+      }
+      namedOrder.ifPresent(named -> history.noted(named.id(), fact.toHistoryNote(arrival), now));
+    }
+    orders.flush();
+    return recordedIf(order != null);
+  }
+
+  private PaymentReversalResult bookOnReceipt(
+      PaymentReversalFact fact, Receipt before, Optional<Order> relatedOrder, Arrival arrival) {
+    List<Reversal> manualRefunds =
+        before.reversals().stream()
+            .filter(refund -> before.request(refund.reference()).isPresent())
+            .toList();
+    Optional<PaymentReversal> known =
+        store.find(fact).or(() -> linkManualRefund(fact, manualRefunds));
+    Optional<Reversal> earlier = known.flatMap(reversal -> before.reversal(reversal.id()));
+    if (known.isPresent() && earlier.isEmpty()) {
+      return PaymentReversalResult.UNMATCHED;
+    }
+    if (!trySave(fact, known, null, before.id())) {
+      return earlier
+          .map(reversal -> resultOf(reversal, before, before))
+          .orElse(PaymentReversalResult.UNMATCHED);
+    }
+    String id = store.find(fact).orElseThrow().id();
+
+    Receipt loaded = payments.receipts().of(before.id());
+    Reversal stored = loaded.reversal(id).orElseThrow();
+    // A dispute keeps its shares when it is decided, and a lower amount stays on a single part.
+    boolean isAssignedAnew =
+        earlier
+            .filter(
+                old ->
+                    old.amountMinor() >= stored.amountMinor()
+                        && old.unassignedMinor() >= stored.unassignedMinor())
+            .isEmpty();
+    Receipt after =
+        ReversalAssignment.assign(
+            loaded.with(
+                earlier.isPresent() && earlier.get().amountMinor() >= stored.amountMinor()
+                    ? stored
+                    : stored.withShares(Map.of())),
+            reversal -> isAssignedAnew && reversal.id().equals(id));
+    bookkeeper.book(after, Optional.of(new ReceiptBookkeeper.Report(id, fact, arrival)));
+    Reversal assigned = after.reversal(id).orElseThrow();
+    if (after.sharesByOrder(assigned).isEmpty() && after.parts().size() <= 1) {
+      relatedOrder.ifPresent(
+          order -> history.noted(order.id(), fact.toHistoryNote(arrival), StoredInstant.now()));
+    }
+    return resultOf(assigned, before, after);
+  }
+
+  private static PaymentReversalResult resultOf(Reversal reversal, Receipt before, Receipt after) {
+    List<ReceiptPart> parts =
+        after.parts().stream().filter(part -> reversal.shares().containsKey(part.id())).toList();
+    if (after.partsIn(reversal.currency()).isEmpty()) {
+      return recordedIf(after.onlyOrderId().isPresent());
+    }
+    if (reversal.unassignedMinor() > 0) {
+      return recordedIf(ReversalAssignment.awaitsResponse(after, reversal));
+    }
+    if (after.sharesByOrder(reversal).isEmpty()) {
+      // No order hears of it, so an operator does, unless unallocated money stops or starts
+      // waiting.
+      return recordedIf(
+          parts.stream()
+              .allMatch(
+                  part ->
+                      reversal.state() == State.DONE
+                          ? after.isReturned(part) || part.use() == ReceiptPart.Use.MARKED_REFUNDED
+                          : reversal.isRefund() && before.isReturned(part)));
+    }
+    // A dispute may exceed the refundable amount.
+    return reversal.isRefund()
+            && parts.stream().anyMatch(part -> after.reversedMinor(part) > part.amountMinor())
+        ? PaymentReversalResult.AMOUNT_MISMATCH
+        : PaymentReversalResult.RECORDED;
+  }
+
+  private static PaymentReversalResult recordedIf(boolean isRecorded) {
+    return isRecorded ? PaymentReversalResult.RECORDED : PaymentReversalResult.UNMATCHED;
+  }
+
+  /** Whether the report's amount contradicts the known amount of the refund. */
+  private boolean hasAmountMismatch(PaymentReversalFact fact) {
+    if (fact.change().kind() != PaymentReversalFact.Kind.REFUND) {
+      return false;
+    }
+    long reportedMinor = fact.payment().amountMinor();
+    return store.find(fact).filter(known -> known.amountMinor() != reportedMinor).isPresent()
+        || refunds
+            .findFor(fact)
+            .filter(requested -> requested.amountMinor() != reportedMinor)
+            .isPresent();
+  }
+
+  /** Stores the report, and ends our request. False if it is no news, or is stored concurrently. */
+  private boolean trySave(
+      PaymentReversalFact fact, Optional<PaymentReversal> known, Order order, String receiptId) {
+    Instant now = StoredInstant.now();
+    boolean isNews =
+        known.isPresent() ? known.get().update(fact) : store.tryAdd(fact, order, receiptId, now);
+    if (isNews) {
+      requestOf(fact).ifPresent(refund -> refund.applyResult(fact, now));
+    }
+    return isNews;
+  }
+
+  private Optional<Refund> requestOf(PaymentReversalFact fact) {
+    return fact.change().isDispute() ? Optional.empty() : refunds.findFor(fact);
+  }
+
+  /** Gives the provider's id to a refund that an operator recorded without one. */
+  private Optional<PaymentReversal> linkManualRefund(
+      PaymentReversalFact fact, List<Reversal> candidates) {
+    Optional<PaymentReversal> manualRefund = findManualRefund(fact, candidates);
+    manualRefund.ifPresent(
+        found -> {
+          refunds
+              .find(found.reference())
+              .ifPresent(refund -> refund.recordRefundRef(fact.reference()));
+          found.setReference(fact.reference());
+        });
+    return manualRefund;
+  }
+
+  /** Finds an operator's refund by our id or, if the report has none, by payment and amount. */
+  private Optional<PaymentReversal> findManualRefund(
+      PaymentReversalFact fact, List<Reversal> candidates) {
+    if (fact.refundId() != null) {
+      return store.find(fact.payment().provider(), fact.refundId());
+    }
+    boolean isUnrequestedRefund =
+        fact.change() == PaymentReversalFact.Change.REFUNDED && refunds.findFor(fact).isEmpty();
+    return candidates.stream()
+        .filter(
+            manual -> isUnrequestedRefund && manual.amountMinor() == fact.payment().amountMinor())
+        .findFirst()
+        .map(manual -> store.get(manual.id()));
+  }
+}

@@ -1,0 +1,103 @@
+package org.justonce.order.receipt;
+
+import java.util.Objects;
+import org.justonce.order.value.AmountRule;
+import org.justonce.order.value.PaymentReversalFact.State;
+
+/**
+ * An order's money, in minor units. A refunded payment still counts as paid, but money that was
+ * lost in a dispute is outstanding again.
+ *
+ * @param paidMinor the sum of the order's allocations
+ * @param refundedMinor may exceed the amount paid
+ * @param disputedMinor the amount in open and lost disputes
+ * @param lostMinor the part of the allocations that lost disputes have taken
+ * @param writtenOffMinor the debt that was given up; it shrinks when money arrives after all
+ */
+public record OrderBalance(
+    long totalMinor,
+    long paidMinor,
+    long refundedMinor,
+    long disputedMinor,
+    long lostMinor,
+    long writtenOffMinor) {
+
+  /** {@link #outstandingMinor} of an unpaid order, as SQL over {@code customer_order}. */
+  public static final String DUE_SQL = "(total_minor - COALESCE(paid_minor, 0) + lost_minor)";
+
+  /** {@link #outstandingMinor} of a paid order, as SQL; negative if the order is overpaid. */
+  public static final String OWED_SQL =
+      """
+      (total_minor - COALESCE(paid_minor, total_minor) + lost_minor
+        - COALESCE(written_off_minor, CASE WHEN paid_minor < total_minor THEN total_minor - paid_minor ELSE 0 END))""";
+
+  /** Selects the paid orders that are owed money. Its first condition matches a partial index. */
+  public static final String IS_OWED_SQL =
+      "(lost_minor > 0 OR written_off_minor IS NOT NULL) AND status = 'PAID' AND "
+          + OWED_SQL
+          + " > 0";
+
+  public OrderBalance {
+    writtenOffMinor = Math.max(0, Math.min(writtenOffMinor, totalMinor - paidMinor + lostMinor));
+  }
+
+  /** Interprets an order's columns, in which null stands for the amount that its status implies. */
+  public static OrderBalance ofColumns(
+      boolean isPaid,
+      long total,
+      Long paid,
+      long refunded,
+      long disputed,
+      long lost,
+      Long writtenOff) {
+    long paidMinor = Objects.requireNonNullElse(paid, isPaid ? total : 0);
+    return new OrderBalance(
+        total,
+        paidMinor,
+        refunded,
+        disputed,
+        lost,
+        Objects.requireNonNullElse(writtenOff, isPaid ? total - paidMinor : 0));
+  }
+
+  /** What the customer still has to pay. */
+  public long outstandingMinor() {
+    return collectibleMinor() - writtenOffMinor;
+  }
+
+  /**
+   * The most that the order can take without being overpaid: what is outstanding or written off.
+   */
+  public long collectibleMinor() {
+    return Math.max(0, totalMinor - paidMinor + lostMinor);
+  }
+
+  /** The amount that is written off when a payment is applied under this rule. */
+  public long writeOffFor(long paymentMinor, AmountRule rule) {
+    return rule == AmountRule.ACCEPT_DIFFERENCE
+        ? Math.max(0, outstandingMinor() - paymentMinor)
+        : 0;
+  }
+
+  /** Adds to the amounts paid and written off. Either may be negative. */
+  public OrderBalance plus(long paymentMinor, long writeOffMinor) {
+    return new OrderBalance(
+        totalMinor,
+        Math.addExact(paidMinor, paymentMinor),
+        refundedMinor,
+        disputedMinor,
+        lostMinor,
+        writtenOffMinor + writeOffMinor);
+  }
+
+  /** Replaces the refunded, disputed and lost amounts by those of the order's receipts. */
+  public OrderBalance withReversals(OrderReceipts receipts) {
+    return new OrderBalance(
+        totalMinor,
+        paidMinor,
+        receipts.reversedMinor(State.DONE),
+        receipts.reversedMinor(State.OPEN) + receipts.reversedMinor(State.LOST),
+        receipts.lostMinor(),
+        writtenOffMinor);
+  }
+}

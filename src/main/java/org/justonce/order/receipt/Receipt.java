@@ -1,0 +1,231 @@
+package org.justonce.order.receipt;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.justonce.order.value.PaymentReversalFact.State;
+import org.justonce.order.value.RefundStatus;
+import org.justonce.order.value.Refundable;
+import org.justonce.order.value.Refusal;
+import org.justonce.order.value.ReportedRefund;
+
+/**
+ * The money that a provider received under one reference, and the calculation of its balance, in
+ * minor units. Refunds and disputes ("reversals") belong to the receipt, and have shares in its
+ * parts.
+ *
+ * @param id the id of the receipt's first payment row
+ * @param providerRef the reference by which the provider knows the money
+ * @param parts oldest first; empty if no money is behind the reference
+ * @param pendingAtProvider the refunds that the provider has begun and not ended
+ */
+public record Receipt(
+    String id,
+    String provider,
+    String providerRef,
+    String currency,
+    List<ReceiptPart> parts,
+    List<Reversal> reversals,
+    List<RequestedRefund> requests,
+    List<ReportedRefund> pendingAtProvider) {
+
+  public Optional<ReceiptPart> part(String partId) {
+    return parts.stream().filter(part -> part.id().equals(partId)).findFirst();
+  }
+
+  public Optional<Reversal> reversal(String reversalId) {
+    return reversals.stream().filter(reversal -> reversal.id().equals(reversalId)).findFirst();
+  }
+
+  public List<ReceiptPart> partsIn(String someCurrency) {
+    return parts.stream().filter(part -> part.currency().equals(someCurrency)).toList();
+  }
+
+  /** The order that the receipt pays; empty if it pays none or several. */
+  public Optional<String> onlyOrderId() {
+    List<String> orderIds =
+        parts.stream().map(ReceiptPart::orderId).filter(Objects::nonNull).distinct().toList();
+    return orderIds.size() == 1 ? Optional.of(orderIds.get(0)) : Optional.empty();
+  }
+
+  public long amountMinor() {
+    return sum(partsIn(currency), ReceiptPart::amountMinor);
+  }
+
+  /** The money that pays no order, and that has not gone back. */
+  public long unallocatedMinor() {
+    return sum(
+        partsIn(currency), part -> part.orderId() == null ? Math.max(0, keptMinor(part)) : 0);
+  }
+
+  /** The reversed money that an operator must assign to parts. */
+  public long unassignedMinor() {
+    return sum(
+        reversals,
+        reversal -> partsIn(reversal.currency()).isEmpty() ? 0 : reversal.unassignedMinor());
+  }
+
+  /** The amount of the part that is refunded or disputed. It may exceed the part. */
+  public long reversedMinor(ReceiptPart part) {
+    return sum(reversals, reversal -> reversal.takesMoney() ? reversal.shareOf(part) : 0);
+  }
+
+  long reversedMinor(ReceiptPart part, State state) {
+    return sum(reversals, reversal -> reversal.state() == state ? reversal.shareOf(part) : 0);
+  }
+
+  /** What the part cannot pay with: its own reversals, or else what the whole receipt lacks. */
+  public long missingMinor(ReceiptPart part) {
+    return reversedMinor(part) > 0
+        ? reversedMinor(part)
+        : part.amountMinor() - refundableMinor(part);
+  }
+
+  /** Whether refunds and lost disputes have taken all of the part. */
+  public boolean isReturned(ReceiptPart part) {
+    return reversedMinor(part) - reversedMinor(part, State.OPEN) >= part.amountMinor();
+  }
+
+  /** Why an operator cannot decide about a part now: what is left of it is not certain. */
+  public Optional<Refusal> refusalToUse(String partId) {
+    if (part(partId).map(this::requestedMinor).orElse(0L) + unrequestedPendingMinor() > 0) {
+      return Optional.of(Refusal.paymentConflict("A refund of the payment is pending."));
+    }
+    return refusalWhileUnassigned();
+  }
+
+  public Optional<Refusal> refusalWhileUnassigned() {
+    return Optional.of(
+            Refusal.paymentConflict("A refund or dispute of this money must be assigned first."))
+        .filter(any -> unassignedMinor() > 0);
+  }
+
+  /** Whether a dispute holds all of the receipt: it is open, or was lost in another currency. */
+  public boolean isFrozen() {
+    return reversals.stream()
+        .anyMatch(
+            reversal ->
+                reversal.state() == State.OPEN
+                    || (reversal.state() == State.LOST && partsIn(reversal.currency()).isEmpty()));
+  }
+
+  /** The most that can be refunded of the part, within what is left of the whole receipt. */
+  public long refundableMinor(ReceiptPart part) {
+    long ownMinor =
+        keptMinor(part)
+            - requestedMinor(part)
+            - (part.orderId() == null ? unrequestedPendingMinor() : 0);
+    return part.claim() == Claim.HELD
+        ? 0
+        : Math.max(0, Math.min(ownMinor, remainingMinor(part.currency())));
+  }
+
+  public Refundable refundable(ReceiptPart part) {
+    return new Refundable(part.id(), provider, part.bookedRef(), refundableMinor(part));
+  }
+
+  /** What the provider can still send back. Once it has reported an amount, claims add nothing. */
+  long remainingMinor(String someCurrency) {
+    boolean isReported = parts.stream().anyMatch(part -> part.claim() != Claim.OPEN);
+    long keptMinor =
+        sum(
+            partsIn(someCurrency),
+            part ->
+                isReported && part.claim() == Claim.OPEN ? -reversedMinor(part) : keptMinor(part));
+    long requestedMinor = sum(requests, request -> request.isPending() ? request.amountMinor() : 0);
+    return isFrozen()
+        ? 0
+        : Math.max(0, keptMinor - unassignedMinor() - requestedMinor - unrequestedPendingMinor());
+  }
+
+  /** The part less its reversals; negative if more was reversed than it had. */
+  long keptMinor(ReceiptPart part) {
+    long keptMinor = part.amountMinor() - reversedMinor(part);
+    return part.use() == ReceiptPart.Use.MARKED_REFUNDED ? Math.min(0, keptMinor) : keptMinor;
+  }
+
+  private long requestedMinor(ReceiptPart part) {
+    return sum(
+        requests,
+        request ->
+            request.isPending() && part.id().equals(request.partId()) ? request.amountMinor() : 0);
+  }
+
+  private long unrequestedPendingMinor() {
+    return sum(
+        pendingAtProvider, refund -> isRequested(refund.refundRef()) ? 0 : refund.amountMinor());
+  }
+
+  /** Whether the provider's refund with this id is known to be one that we requested. */
+  public boolean isRequested(String refundRef) {
+    return requests.stream().anyMatch(request -> refundRef.equals(request.refundRef()));
+  }
+
+  /** Our request that led to this refund; empty for any other reversal. */
+  public Optional<RequestedRefund> requestOf(Reversal reversal) {
+    return requests.stream().filter(request -> request.isReportedAs(reversal)).findFirst();
+  }
+
+  public Optional<RequestedRefund> request(String refundId) {
+    return requests.stream().filter(request -> request.id().equals(refundId)).findFirst();
+  }
+
+  /** All refunds as the provider has last reported them. */
+  public List<ReportedRefund> reportedRefunds() {
+    Stream<ReportedRefund> ended =
+        reversals.stream()
+            .filter(Reversal::isRefund)
+            .map(
+                refund ->
+                    new ReportedRefund(
+                        refund.reference(),
+                        refund.refundId(),
+                        refund.amountMinor(),
+                        refund.takesMoney() ? RefundStatus.DONE : RefundStatus.FAILED));
+    return Stream.concat(ended, pendingAtProvider.stream()).toList();
+  }
+
+  /** The reversal's shares in allocations, summed by order id. */
+  public Map<String, Long> sharesByOrder(Reversal reversal) {
+    return parts.stream()
+        .filter(part -> part.orderId() != null && reversal.shareOf(part) > 0)
+        .collect(
+            Collectors.toMap(ReceiptPart::orderId, reversal::shareOf, Long::sum, TreeMap::new));
+  }
+
+  /** Returns a copy in which this reversal replaces the one with its id. */
+  public Receipt with(Reversal changed) {
+    return new Receipt(
+        id,
+        provider,
+        providerRef,
+        currency,
+        parts,
+        reversals.stream().map(old -> old.id().equals(changed.id()) ? changed : old).toList(),
+        requests,
+        pendingAtProvider);
+  }
+
+  /** Returns a copy without this refund request, to check whether the refund still fits. */
+  public Receipt withoutRequest(String refundId) {
+    return new Receipt(
+        id,
+        provider,
+        providerRef,
+        currency,
+        parts,
+        reversals,
+        requests.stream().filter(request -> !request.id().equals(refundId)).toList(),
+        pendingAtProvider);
+  }
+
+  static <T> long sum(Collection<T> items, ToLongFunction<T> amount) {
+    return items.stream().mapToLong(amount).sum();
+  }
+}

@@ -1,0 +1,30 @@
+package org.justonce.order.receipt;
+
+/**
+ * A refund that a shop or an operator has requested from one part of a receipt.
+ *
+ * @param refundRef the provider's id of the refund; null until it is known
+ */
+public record RequestedRefund(
+    String id,
+    String partId,
+    long amountMinor,
+    boolean isPending,
+    boolean wasSent,
+    String refundRef) {
+
+  boolean isReportedAs(Reversal reversal) {
+    return reversal.isRefund()
+        && (id.equals(reversal.refundId()) || reversal.reference().equals(refundRef));
+  }
+
+  /** Whether only the provider's outstanding response can tell if the report is of this refund. */
+  boolean mayBeReportedAs(Reversal reversal) {
+    return isPending
+        && wasSent
+        && refundRef == null
+        && reversal.isRefund()
+        && reversal.refundId() == null
+        && reversal.amountMinor() == amountMinor;
+  }
+}

@@ -1,0 +1,169 @@
+package org.justonce.order.receipt;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.justonce.order.receipt.ReceiptPart.Use;
+import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.Refusal;
+import org.justonce.platform.Identifiers;
+
+/**
+ * Decides which parts of a receipt a refund or dispute takes its money from.
+ *
+ * <ol>
+ *   <li>A refund that we requested belongs to the part that it was requested from.
+ *   <li>A reversal that covers the whole receipt belongs to all parts.
+ *   <li>Any other takes unallocated money first, and then the named or the only order's.
+ * </ol>
+ *
+ * <p>What these rules leave open stays unassigned, until an operator says whose money it was.
+ */
+public final class ReversalAssignment {
+
+  private final Receipt receipt;
+  private final Reversal reversal;
+  private final List<ReceiptPart> parts;
+  private final Map<String, Long> shares;
+  private long restMinor;
+
+  private ReversalAssignment(Receipt receipt, Reversal reversal) {
+    this.receipt = receipt.with(reversal.withShares(Map.of()));
+    this.reversal = reversal;
+    this.parts = receipt.partsIn(reversal.currency());
+    this.shares = new HashMap<>(reversal.shares());
+    this.restMinor = reversal.amountMinor() - reversal.assignedMinor();
+  }
+
+  /** Assigns every requested refund, and the unassigned amounts of the selected other reversals. */
+  public static Receipt assign(Receipt receipt, Predicate<Reversal> isSelected) {
+    Receipt result = receipt;
+    for (Reversal reversal : receipt.reversals()) {
+      Optional<ReceiptPart> requestedFrom = requestedFrom(receipt, reversal);
+      if (requestedFrom.isPresent()) {
+        result =
+            result.with(
+                reversal.withShares(Map.of(requestedFrom.get().id(), reversal.amountMinor())));
+      } else if (isSelected.test(reversal)) {
+        result =
+            result.with(reversal.withShares(new ReversalAssignment(result, reversal).divide()));
+      }
+    }
+    return result;
+  }
+
+  /** Why an operator cannot give a reversal these shares; empty if they are possible. */
+  public static Optional<Refusal> check(Receipt receipt, Reversal assigned) {
+    if (!assigned.takesMoney() || requestedFrom(receipt, assigned).isPresent()) {
+      return Optional.of(
+          Refusal.paymentConflict(
+              "A refund that was requested here, a failed refund and a won dispute cannot be assigned."));
+    }
+    List<ReceiptPart> parts = receipt.partsIn(assigned.currency());
+    long excessMinor =
+        Math.max(0, assigned.amountMinor() - Receipt.sum(parts, ReceiptPart::amountMinor));
+    long fittingShares =
+        parts.stream()
+            .filter(
+                part ->
+                    assigned.shareOf(part) > 0
+                        && assigned.shareOf(part) - excessMinor <= part.amountMinor())
+            .count();
+    return fittingShares == assigned.shares().size() && assigned.unassignedMinor() == 0
+        ? Optional.empty()
+        : Optional.of(
+            new Refusal(
+                OrderProblem.AMOUNT_MISMATCH,
+                "The shares must add up to %d %s in minor units, and each must fit a payment of this receipt."
+                    .formatted(assigned.amountMinor(), assigned.currency())));
+  }
+
+  private static Optional<ReceiptPart> requestedFrom(Receipt receipt, Reversal reversal) {
+    return receipt.requestOf(reversal).flatMap(request -> receipt.part(request.partId()));
+  }
+
+  /** Whether the report may be of a refund that we have sent, and whose response is outstanding. */
+  public static boolean awaitsResponse(Receipt receipt, Reversal reversal) {
+    return receipt.requests().stream().anyMatch(request -> request.mayBeReportedAs(reversal));
+  }
+
+  private Map<String, Long> divide() {
+    if (parts.size() == 1 || restMinor >= Receipt.sum(parts, ReceiptPart::amountMinor)) {
+      take(parts, ReceiptPart::amountMinor);
+      take(parts, part -> restMinor);
+    } else if (!awaitsResponse(receipt, reversal)) {
+      divideAmongSeveralParts();
+    }
+    return shares;
+  }
+
+  private void divideAmongSeveralParts() {
+    List<ReceiptPart> named =
+        parts.stream()
+            .filter(
+                part ->
+                    reversal.namedOrderId() != null
+                        && reversal.namedOrderId().equals(part.relatedOrderId()))
+            .toList();
+    List<ReceiptPart> allocations = withUse(Use.ALLOCATED, parts);
+    List<ReceiptPart> ofOnlyOrder = receipt.onlyOrderId().isPresent() ? allocations : List.of();
+    // A refund of exactly the amount that an operator marked as refunded confirms that note.
+    take(
+        withUse(Use.MARKED_REFUNDED, parts),
+        part ->
+            reversal.isRefund() && part.amountMinor() - receipt.reversedMinor(part) == restMinor
+                ? restMinor
+                : 0);
+    if (restMinor >= Receipt.sum(parts, this::availableMinor)) {
+      take(parts, this::availableMinor);
+      take(ofOnlyOrder, part -> restMinor);
+    } else if (Identifiers.isWellFormed(reversal.refundId())) {
+      // We requested this refund from a certain part, but a database restore has lost the request.
+      take(withUse(Use.ALLOCATED, named), this::availableMinor);
+    } else if (!named.isEmpty() && withUse(Use.POSSIBLE_DUPLICATE, named).equals(named)) {
+      take(named, this::availableMinor);
+    } else {
+      take(withUse(Use.UNALLOCATED, named), this::availableMinor);
+      take(withUse(Use.UNALLOCATED, parts), this::availableMinor);
+      take(named, this::availableMinor);
+      take(ofOnlyOrder, this::availableMinor);
+      if (allocations.equals(ofOnlyOrder)) {
+        take(withUse(Use.POSSIBLE_DUPLICATE, parts), this::availableMinor);
+      }
+    }
+  }
+
+  /**
+   * What is left of the part after its reversals and the refunds that the provider has accepted.
+   */
+  private long availableMinor(ReceiptPart part) {
+    long acceptedMinor =
+        Receipt.sum(
+            receipt.requests(),
+            request ->
+                request.isPending()
+                        && request.refundRef() != null
+                        && part.id().equals(request.partId())
+                    ? request.amountMinor()
+                    : 0);
+    return Math.max(
+        0, receipt.keptMinor(part) - acceptedMinor - shares.getOrDefault(part.id(), 0L));
+  }
+
+  private void take(List<ReceiptPart> sources, ToLongFunction<ReceiptPart> limit) {
+    for (ReceiptPart part : sources) {
+      long takenMinor = Math.min(restMinor, limit.applyAsLong(part));
+      if (takenMinor > 0) {
+        shares.merge(part.id(), takenMinor, Long::sum);
+        restMinor -= takenMinor;
+      }
+    }
+  }
+
+  private static List<ReceiptPart> withUse(Use use, List<ReceiptPart> candidates) {
+    return candidates.stream().filter(part -> part.use() == use).toList();
+  }
+}

@@ -1,0 +1,11 @@
+package org.justonce.order.value;
+
+/** The result of a {@link Correction}. */
+public sealed interface CorrectionResult {
+
+  /** The books are as the operator asked; {@code isRepeat} if they were so before. */
+  record Corrected(boolean isRepeat) implements CorrectionResult {}
+
+  /** The correction was rejected, and nothing was changed. */
+  record Refused(Refusal refusal) implements CorrectionResult {}
+}

@@ -1,0 +1,88 @@
+package org.justonce.order;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.util.List;
+import org.justonce.order.money.CorrectionService;
+import org.justonce.order.money.PaymentResolutionService;
+import org.justonce.order.money.PaymentSplitService;
+import org.justonce.order.money.RefundOutcomeService;
+import org.justonce.order.money.RefundResult;
+import org.justonce.order.money.ResolutionResult;
+import org.justonce.order.money.UnappliedPayments;
+import org.justonce.order.value.AmountRule;
+import org.justonce.order.value.Correction;
+import org.justonce.order.value.CorrectionResult;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.FoundData;
+import org.justonce.order.value.PaymentShare;
+import org.justonce.order.value.ResolutionAction;
+
+/** Plans and executes operators' commands in one transaction, without the approval gate. */
+@ApplicationScoped
+@Transactional
+public class UngatedCommands {
+  private PaymentResolutionService resolutions;
+  private PaymentSplitService splits;
+  private UnappliedPayments unappliedPayments;
+  private RefundOutcomeService refundOutcomes;
+  private CorrectionService corrections;
+
+  /** For the container. */
+  public UngatedCommands() {}
+
+  @Inject
+  public UngatedCommands(
+      PaymentResolutionService resolutions,
+      PaymentSplitService splits,
+      UnappliedPayments unappliedPayments,
+      RefundOutcomeService refundOutcomes,
+      CorrectionService corrections) {
+    this.resolutions = resolutions;
+    this.splits = splits;
+    this.unappliedPayments = unappliedPayments;
+    this.refundOutcomes = refundOutcomes;
+    this.corrections = corrections;
+  }
+
+  public static AmountRule ruleOf(boolean acceptsDifference) {
+    return acceptsDifference ? AmountRule.ACCEPT_DIFFERENCE : AmountRule.MUST_FIT;
+  }
+
+  public ResolutionResult apply(
+      String paymentId,
+      String orderId,
+      FoundData found,
+      boolean acceptsDifference,
+      Decision decision) {
+    return resolutions
+        .planApplying(paymentId, orderId, found, ruleOf(acceptsDifference), decision)
+        .execute();
+  }
+
+  public ResolutionResult markRefunded(String paymentId, Decision decision) {
+    return resolutions.planClosing(paymentId, ResolutionAction.REFUND, decision).execute();
+  }
+
+  public ResolutionResult dismiss(String paymentId, Decision decision) {
+    return resolutions.planClosing(paymentId, ResolutionAction.DISMISS, decision).execute();
+  }
+
+  public ResolutionResult split(String paymentId, List<PaymentShare> shares, Decision decision) {
+    return splits.plan(paymentId, shares, decision).execute();
+  }
+
+  public RefundResult refundUnapplied(String paymentId, Decision decision) {
+    return unappliedPayments.planRefund(paymentId, decision).execute();
+  }
+
+  public RefundResult resolveRefund(
+      String refundId, boolean isRefunded, String refundRef, Decision decision) {
+    return refundOutcomes.planResolution(refundId, isRefunded, refundRef, decision).execute();
+  }
+
+  public CorrectionResult correct(Correction correction, Decision decision) {
+    return corrections.plan(correction, decision).execute();
+  }
+}
