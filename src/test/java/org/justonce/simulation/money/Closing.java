@@ -1,0 +1,119 @@
+package org.justonce.simulation.money;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.justonce.order.OrderView;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.simulation.money.Dimensions.Debt;
+import org.justonce.simulation.money.Dimensions.Incident;
+import org.justonce.simulation.money.Dimensions.Restore;
+import org.justonce.simulation.money.Truth.Purpose;
+import org.justonce.simulation.money.Truth.TruePayment;
+
+/** Ends a history whose books are right: all debts are settled, and then all money is refunded. */
+final class Closing {
+  private final HistoryState state;
+  private final Truth truth;
+  private final Books books;
+  private final OperatorCommands commands;
+  private final Bookkeeper bookkeeper;
+  private final Checkout checkout;
+  private final RefundRequests refunds;
+
+  Closing(
+      HistoryState state,
+      Books books,
+      OperatorCommands commands,
+      Bookkeeper bookkeeper,
+      Checkout checkout,
+      RefundRequests refunds) {
+    this.state = state;
+    this.books = books;
+    this.commands = commands;
+    this.bookkeeper = bookkeeper;
+    this.checkout = checkout;
+    this.refunds = refunds;
+    truth = state.truth;
+  }
+
+  /** Returns whether there was a debt. Order C takes part only if a mistake has made it paid. */
+  boolean settleDebts() {
+    List<Purpose> debtors =
+        state.orderIds.keySet().stream()
+            .filter(order -> truth.debtMinor(order) > 0)
+            .filter(order -> order != Purpose.ORDER_C || books.isPaid(order))
+            .toList();
+    for (Purpose order : debtors) {
+      if (state.scenario.get(Debt.class).isWrittenOff()) {
+        giveUp(order);
+      }
+      if (!state.scenario.has(Debt.WRITTEN_OFF)) {
+        // The customer first pays what was never paid, and only then what was charged back.
+        collect(order, truth.debtMinor(order) - truth.chargedBackMinor(order));
+        collect(order, truth.debtMinor(order));
+      }
+      state.noteEffectOf(Debt.class);
+    }
+    return !debtors.isEmpty();
+  }
+
+  private void giveUp(Purpose order) {
+    if (truth.paidMinor(order) == 0 && !books.isPaid(order)) {
+      commands.cancel(order);
+      truth.cancel(order);
+      return;
+    }
+    if (Books.outstandingMinor(books.order(order)) > 0) {
+      commands.writeOff(order);
+    }
+    truth.forgivenMinor.put(order, truth.debtMinor(order));
+    OrderView after = books.order(order);
+    assertThat(after.writtenOffMinor())
+        .as("a write-off covers the debt")
+        .isEqualTo(truth.debtMinor(order));
+    assertThat(after.status()).as("a write-off settles its order").isEqualTo(OrderStatus.PAID);
+  }
+
+  private void collect(Purpose order, long amountMinor) {
+    if (amountMinor > 0) {
+      boolean wasPaid = books.isPaid(order);
+      bookkeeper.book(
+          checkout.transfer(order, amountMinor, !state.scenario.has(Debt.MARKED_AS_PAID)));
+      assertThat(books.isPaid(order))
+          .as("an order becomes paid just when its debt is covered")
+          .isEqualTo(wasPaid || truth.debtMinor(order) == 0);
+    }
+  }
+
+  void refundEverything() {
+    for (Purpose order : state.orderIds.keySet()) {
+      long left = truth.refundableMinor(order);
+      assertThat(refunds.request(order, left + 1))
+          .as("one cent more than is left cannot be refunded")
+          .isFalse();
+      if (left > 0) {
+        assertThat(refunds.request(order, left)).as("all that is left can be refunded").isTrue();
+      }
+    }
+    refundUnappliedAndSend();
+    if (state.scenario.has(Incident.REFUND_HERE_FAILS_LATE)
+        && !state.scenario.has(Restore.NO_RESTORE)) {
+      // An operator's first request after a restore repeats the lost one, and so shows its failure.
+      refundUnappliedAndSend();
+    }
+    for (TruePayment payment : truth.payments) {
+      if (!books.partsOf(payment).isEmpty()) {
+        assertThat(payment.refundableMinor()).as("accepted refunds reach the customer").isZero();
+      }
+    }
+  }
+
+  private void refundUnappliedAndSend() {
+    truth.payments.stream()
+        .filter(payment -> payment.refundableMinor(Purpose.NO_ORDER) > 0)
+        .forEach(refunds::requestForUnapplied);
+    refunds.send();
+    refunds.endPendingRefunds();
+  }
+}

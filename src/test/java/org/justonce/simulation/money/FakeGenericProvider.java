@@ -1,0 +1,107 @@
+package org.justonce.simulation.money;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.justonce.provider.generic.GenericAccount;
+import org.justonce.simulation.money.Dimensions.ReversalFields;
+import org.justonce.stripe.StripeApi.Fault;
+
+/** A provider with the generic protocol, whose webhooks have the scenario's optional fields. */
+final class FakeGenericProvider implements FakeProvider {
+  private final HistoryState state;
+  private final GenericAccount account;
+  private final Map<String, GenericAccount.Dispute> disputes = new HashMap<>();
+
+  FakeGenericProvider(HistoryState state) {
+    this.state = state;
+    account = state.shop.genericAccounts.get(state.providerName());
+    account.reversalsHaveOrderId = state.scenario.get(ReversalFields.class).hasOrderId();
+    account.refundsHaveRefundId = state.scenario.get(ReversalFields.class).hasRefundId();
+  }
+
+  @Override
+  public String receive(long amountMinor, String orderId) {
+    return account.receivePayment(
+        new GenericAccount.Payment("transfer-" + account.payments.size(), orderId, amountMinor));
+  }
+
+  @Override
+  public String authorize(String pageId) {
+    return account.pay(pageId);
+  }
+
+  @Override
+  public boolean hasHold() {
+    return !account.heldPages().isEmpty();
+  }
+
+  @Override
+  public long receivedMinor(String paymentRef) {
+    // A second capture of a hold gets the hold's reference with a suffix.
+    return account.payments.stream()
+        .filter(payment -> payment.ref().startsWith(paymentRef))
+        .mapToLong(GenericAccount.Payment::amount)
+        .sum();
+  }
+
+  @Override
+  public String refund(String paymentRef, long amountMinor, String orderId) {
+    return account.refundByStaff(paymentRef, amountMinor, orderId).id();
+  }
+
+  @Override
+  public void endRefund(String refundRef, boolean succeeds) {
+    account.endRefund(account.refunds.get(refundRef), succeeds);
+  }
+
+  @Override
+  public List<LedgerRefund> refunds() {
+    return account.refunds.values().stream()
+        .map(
+            refund ->
+                new LedgerRefund(
+                    refund.id(),
+                    refund.paymentRef(),
+                    refund.amount(),
+                    refund.refundId(),
+                    refund.status().equals("pending")))
+        .toList();
+  }
+
+  @Override
+  public String openDispute(String paymentRef, long amountMinor, String orderId) {
+    String ref = "dispute-" + disputes.size();
+    disputes.put(ref, new GenericAccount.Dispute(ref, paymentRef, amountMinor, orderId));
+    account.emitDispute("payment.disputed", disputes.get(ref));
+    return ref;
+  }
+
+  @Override
+  public void closeDispute(String disputeRef, boolean isWon) {
+    account.emitDispute(
+        isWon ? "payment.dispute-won" : "payment.dispute-lost", disputes.get(disputeRef));
+  }
+
+  @Override
+  public void completePendingCaptures() {
+    account.completePendingCaptures();
+  }
+
+  @Override
+  public void injectFaults(Function<String, Fault> faultOfCall) {
+    account.injectFaults(() -> faultOfCall.apply(account.calls.get(account.calls.size() - 1)));
+  }
+
+  @Override
+  public List<Webhook> takeWebhooks() {
+    return account.takeWebhooks().stream().map(this::webhookOf).toList();
+  }
+
+  private Webhook webhookOf(GenericAccount.Event event) {
+    return new Webhook(
+        event.body().getString("type") + " " + event.body().get("data"),
+        () -> state.shop.deliver(state.providerName(), event));
+  }
+}

@@ -1,0 +1,67 @@
+package org.justonce.simulation.money;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.justonce.application.TenantScope;
+import org.justonce.order.TestedOrders;
+import org.justonce.provider.reconcile.TestedShop;
+import org.justonce.simulation.money.Dimensions.Protocol;
+import org.justonce.simulation.money.Dimensions.Tenants;
+import org.justonce.simulation.money.Truth.Purpose;
+
+/** What the actors of one history share. */
+final class HistoryState {
+  final Scenario scenario;
+  final TestedShop shop;
+  final Truth truth = new Truth();
+
+  /** The ids of the orders that the shop has placed. */
+  final Map<Purpose, String> orderIds = new EnumMap<>(Purpose.class);
+
+  /** The values of dimensions that have had an effect, and the corrections that were made. */
+  final Set<Enum<?>> occurred = new HashSet<>();
+
+  private final List<String> lines = new ArrayList<>();
+
+  HistoryState(Scenario scenario, TestedShop shop) {
+    this.scenario = scenario;
+    this.shop = shop;
+  }
+
+  /** Notes that the scenario's value of this dimension has had an effect. */
+  <T extends Enum<T>> void noteEffectOf(Class<T> dimension) {
+    occurred.add(scenario.get(dimension));
+  }
+
+  String providerName() {
+    return switch (scenario.get(Protocol.class)) {
+      case GENERIC_WITH_LOOKUPS -> "bank";
+      case GENERIC_WITHOUT_LOOKUPS -> "plain";
+      case STRIPE -> "stripe";
+    };
+  }
+
+  TenantScope tenantOf(Purpose order) {
+    return TenantScope.of(
+        order != Purpose.ORDER_A && scenario.has(Tenants.TWO_TENANTS)
+            ? "globex"
+            : TestedOrders.TENANT);
+  }
+
+  void log(String line) {
+    lines.add(line);
+  }
+
+  /** The log, with the orders' names in place of their ids, and the ends of all other ids. */
+  String readableLog() {
+    String text = String.join("\n", lines);
+    for (Map.Entry<Purpose, String> order : orderIds.entrySet()) {
+      text = text.replace(order.getValue(), order.getKey().name());
+    }
+    return text.replaceAll("\\p{XDigit}{8}-[-\\p{XDigit}]{23}", "#");
+  }
+}

@@ -1,0 +1,204 @@
+package org.justonce.simulation.money;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.justonce.security.TestedCaller.runAs;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.justonce.admin.MarkOrderPaid;
+import org.justonce.admin.ResolvePayment;
+import org.justonce.admin.approval.Approval;
+import org.justonce.admin.approval.Approvals;
+import org.justonce.admin.approval.DualControl;
+import org.justonce.admin.approval.ResultOrApproval;
+import org.justonce.admin.approval.TestedApprovalServices;
+import org.justonce.order.PaymentResult;
+import org.justonce.order.PaymentView;
+import org.justonce.order.TestedOrders;
+import org.justonce.order.receipt.Reversal;
+import org.justonce.order.value.AmountRule;
+import org.justonce.order.value.Correction;
+import org.justonce.order.value.CorrectionResult;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentShare;
+import org.justonce.order.value.RefundView;
+import org.justonce.order.value.ResolutionAction;
+import org.justonce.security.ApiClient;
+import org.justonce.security.Roles;
+import org.justonce.simulation.money.Dimensions.Approving;
+import org.justonce.simulation.money.Dimensions.Tenants;
+import org.justonce.simulation.money.Truth.Purpose;
+import org.justonce.simulation.money.Truth.TruePayment;
+
+/**
+ * Sends an operator's commands through {@link DualControl}, and has a second person approve them
+ * where that is required. A command that is rejected fails the history, unless it is a claim.
+ */
+final class OperatorCommands {
+  /** The corrections, each of which a run must use. */
+  enum CorrectionKind {
+    PART_PAYMENT,
+    MOVE,
+    UNAPPLY,
+    MERGE,
+    WRITE_OFF,
+    ASSIGN,
+    DISMISS
+  }
+
+  private static final ApiClient REQUESTER = financeUser("ann", null);
+  private static final ApiClient APPROVER = financeUser("ben", null);
+  private static final Decision DECISION = new Decision("ann", "checked");
+
+  private final HistoryState state;
+  private final DualControl dualControl;
+  private final Approvals approvals;
+
+  OperatorCommands(HistoryState state, TestedApprovalServices services) {
+    this.state = state;
+    dualControl = services.dualControl();
+    approvals = services.approvals();
+  }
+
+  private static ApiClient financeUser(String name, String tenant) {
+    return new ApiClient(name, tenant, Set.of(Roles.FINANCE), name, "simulated");
+  }
+
+  /** Marks an order as paid, which may be rejected or be left waiting for approval. */
+  ResultOrApproval<PaymentResult> claim(PaymentFact fact, AmountRule rule) {
+    return runAs(REQUESTER, () -> dualControl.markPaid(new MarkOrderPaid(fact, rule, DECISION)));
+  }
+
+  Approval approve(Approval request) {
+    Approval decided = runAs(APPROVER, () -> approvals.approve(request.id()));
+    state.log("  a second person approves: " + decided.status());
+    return decided;
+  }
+
+  void markPaid(Purpose order, TruePayment payment, AmountRule rule) {
+    PaymentFact fact =
+        new PaymentFact(
+            state.providerName(),
+            payment.ref,
+            state.orderIds.get(order),
+            payment.amountMinor(),
+            "EUR");
+    execute(
+        "marks as paid",
+        "%s with %d of %s, %s".formatted(order, fact.amountMinor(), payment.ref, rule),
+        () -> dualControl.markPaid(new MarkOrderPaid(fact, rule, DECISION)));
+  }
+
+  void apply(PaymentView part, Purpose order, AmountRule rule) {
+    ResolvePayment command =
+        new ResolvePayment(
+            ResolutionAction.APPLY, state.orderIds.get(order), null, rule, List.of(), DECISION);
+    execute(
+        "applies",
+        "%s to %s, %s".formatted(Books.describe(part), order, rule),
+        () -> dualControl.resolve(part.id(), command));
+    if (rule == AmountRule.PART_PAYMENT) {
+      state.occurred.add(CorrectionKind.PART_PAYMENT);
+    }
+  }
+
+  void split(PaymentView part, List<PaymentShare> shares) {
+    ResolvePayment command =
+        new ResolvePayment(
+            ResolutionAction.SPLIT, null, null, AmountRule.MUST_FIT, shares, DECISION);
+    execute(
+        "splits",
+        Books.describe(part) + " into " + shares,
+        () -> dualControl.resolve(part.id(), command));
+  }
+
+  void dismiss(PaymentView part) {
+    ResolvePayment command =
+        new ResolvePayment(
+            ResolutionAction.DISMISS, null, null, AmountRule.MUST_FIT, List.of(), DECISION);
+    execute("dismisses", part.id(), () -> dualControl.resolve(part.id(), command));
+    state.occurred.add(CorrectionKind.DISMISS);
+  }
+
+  void move(PaymentView part, Purpose order, AmountRule rule) {
+    Correction move = new Correction.Move(part.id(), state.orderIds.get(order), rule);
+    if (state.scenario.has(Tenants.TWO_TENANTS) && order == Purpose.ORDER_A) {
+      ResultOrApproval<CorrectionResult> outcome =
+          runAs(financeUser("tom", TestedOrders.TENANT), () -> dualControl.correct(move, DECISION));
+      assertThat(outcome.result())
+          .as("one tenant's operator cannot take another tenant's money")
+          .containsInstanceOf(CorrectionResult.Refused.class);
+    }
+    correct(CorrectionKind.MOVE, "%s to %s, %s".formatted(Books.describe(part), order, rule), move);
+  }
+
+  void unapply(PaymentView part) {
+    correct(
+        CorrectionKind.UNAPPLY,
+        Books.describe(part),
+        new Correction.Move(part.id(), null, AmountRule.MUST_FIT));
+  }
+
+  void merge(PaymentView part, PaymentView other) {
+    correct(
+        CorrectionKind.MERGE,
+        Books.describe(part) + " and " + Books.describe(other),
+        new Correction.Merge(part.id(), other.id()));
+  }
+
+  void writeOff(Purpose order) {
+    correct(
+        CorrectionKind.WRITE_OFF, order.name(), new Correction.WriteOff(state.orderIds.get(order)));
+  }
+
+  void assign(Reversal reversal, Map<String, Long> amountsByPaymentId) {
+    correct(
+        CorrectionKind.ASSIGN,
+        reversal.reference() + " to " + amountsByPaymentId,
+        new Correction.Assign(reversal.id(), amountsByPaymentId));
+  }
+
+  void cancel(Purpose order) {
+    execute("cancels", order.name(), () -> dualControl.cancel(state.orderIds.get(order), DECISION));
+  }
+
+  void refundUnapplied(PaymentView part) {
+    execute(
+        "refunds", Books.describe(part), () -> dualControl.refundUnapplied(part.id(), DECISION));
+  }
+
+  /** Marks a refund as made under the provider's reference, or as failed if that is null. */
+  void endRefund(RefundView refund, String refundRef) {
+    execute(
+        "ends the refund",
+        refund.id() + " as " + (refundRef == null ? "failed" : refundRef),
+        () -> dualControl.resolveRefund(refund.id(), refundRef != null, refundRef, DECISION));
+  }
+
+  private void correct(CorrectionKind kind, String details, Correction correction) {
+    execute("corrects by " + kind, details, () -> dualControl.correct(correction, DECISION));
+    state.occurred.add(kind);
+  }
+
+  private <T> void execute(String verb, String details, Supplier<ResultOrApproval<T>> command) {
+    state.log("the operator " + verb + " " + details);
+    ResultOrApproval<T> outcome = runAs(REQUESTER, command);
+    Optional<String> rejection =
+        outcome.map(
+            OperatorCommands::rejectionOf, request -> Optional.ofNullable(approve(request).note()));
+    assertThat(rejection).as("the operator %s without rejection", verb).isEmpty();
+    state.occurred.add(
+        outcome.approval().isPresent() ? Approving.APPROVED_AT_ONCE : Approving.NO_APPROVALS);
+  }
+
+  /** The result types of the commands share no interface, but name their rejections alike. */
+  static Optional<String> rejectionOf(Object result) {
+    return Set.of("Refused", "Invalid").contains(result.getClass().getSimpleName())
+        ? Optional.of(result.toString())
+        : Optional.empty();
+  }
+}

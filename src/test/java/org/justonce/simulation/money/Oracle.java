@@ -1,0 +1,172 @@
+package org.justonce.simulation.money;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.justonce.application.TenantScope;
+import org.justonce.order.OrderView;
+import org.justonce.order.PaymentView;
+import org.justonce.order.value.OrderStatus;
+import org.justonce.simulation.money.Dimensions.Mistake;
+import org.justonce.simulation.money.Dimensions.Tenants;
+import org.justonce.simulation.money.Truth.Purpose;
+import org.justonce.simulation.money.Truth.ReversalState;
+import org.justonce.simulation.money.Truth.TruePayment;
+
+/**
+ * Compares the books with the truth. The description of each assertion is the rule that it checks.
+ */
+final class Oracle {
+  private final HistoryState state;
+  private final Truth truth;
+  private final Books books;
+
+  Oracle(HistoryState state, Books books) {
+    this.state = state;
+    this.books = books;
+    truth = state.truth;
+  }
+
+  /** Checks what holds once the provider has reported a payment, whatever others have claimed. */
+  void checkNothingIsDoubled(TruePayment payment) {
+    if (!payment.isReportedByProvider) {
+      return;
+    }
+    // Reports that name different orders may be two payments, which only an operator can tell.
+    boolean mayShowDuplicate =
+        state.scenario.has(Mistake.CLAIM_FOR_WRONG_ORDER)
+            || state.scenario.has(Mistake.CUSTOMER_NAMES_WRONG_ORDER);
+    long bookedMinor = Books.amountMinor(books.partsOf(payment));
+    assertThat(bookedMinor)
+        .as("reported money is in the books")
+        .isGreaterThanOrEqualTo(payment.amountMinor());
+    if (!mayShowDuplicate) {
+      assertThat(bookedMinor)
+          .as("the provider's amount counts, and only once")
+          .isEqualTo(payment.amountMinor());
+    }
+  }
+
+  /** Checks books that were right before a refund or dispute whose report is unclear. */
+  void checkNothingIsGuessed(TruePayment payment, long unassignedMinor) {
+    for (Purpose purpose : state.orderIds.keySet()) {
+      OrderView order = books.order(purpose);
+      assertThat(order.refundedMinor())
+          .as("no order bears another's refund")
+          .isLessThanOrEqualTo(truth.refundedMinor(purpose));
+      assertThat(order.disputedMinor())
+          .as("no order bears another's dispute")
+          .isLessThanOrEqualTo(truth.disputedMinor(purpose));
+    }
+    if (unassignedMinor > 0) {
+      assertThat(books.receiptOf(books.partsOf(payment).get(0)).unassignedMinor())
+          .as("an unclear reversal waits for an operator")
+          .isEqualTo(unassignedMinor);
+    }
+  }
+
+  /** Checks that the books equal the truth. The stage says when, such as "after corrections". */
+  void checkBooks(String stage) {
+    state.orderIds.keySet().forEach(order -> checkOrder(stage, order));
+    Map<String, List<PaymentView>> partsByRef =
+        books.payments(TenantScope.ALL).stream()
+            .collect(Collectors.groupingBy(PaymentView::providerRef));
+    assertThat(partsByRef.keySet())
+        .as("%s, all booked money exists", stage)
+        .allMatch(ref -> truth.find(ref).isPresent());
+    truth.payments.forEach(
+        payment -> checkPayment(stage, payment, partsByRef.getOrDefault(payment.ref, List.of())));
+  }
+
+  private void checkOrder(String stage, Purpose purpose) {
+    OrderView order = books.order(purpose);
+    assertThat(order.paidMinor())
+        .as("%s, an order shows what was paid", stage)
+        .isEqualTo(truth.paidMinor(purpose));
+    assertThat(order.payments().stream().mapToLong(OrderView.AppliedPayment::amountMinor).sum())
+        .as("%s, an order lists its payments", stage)
+        .isEqualTo(truth.paidMinor(purpose));
+    assertThat(order.refundedMinor())
+        .as("%s, an order shows what was refunded", stage)
+        .isEqualTo(truth.refundedMinor(purpose));
+    assertThat(order.disputedMinor())
+        .as("%s, an order shows what is disputed", stage)
+        .isEqualTo(truth.disputedMinor(purpose));
+    assertThat(Books.outstandingMinor(order) + order.writtenOffMinor())
+        .as("%s, a debt is outstanding or written off", stage)
+        .isEqualTo(truth.debtMinor(purpose));
+    assertThat(order.writtenOffMinor())
+        .as("%s, only what somebody gave up is written off", stage)
+        .isBetween(0L, truth.forgivenMinor.getOrDefault(purpose, 0L));
+    if (truth.debtMinor(purpose) == 0) {
+      assertThat(order.status())
+          .as("%s, an order without debt has ended", stage)
+          .isEqualTo(truth.isCancelled(purpose) ? OrderStatus.CANCELLED : OrderStatus.PAID);
+    }
+  }
+
+  private void checkPayment(String stage, TruePayment payment, List<PaymentView> parts) {
+    if (parts.isEmpty() && !payment.isReportedByProvider) {
+      // No provider has reported it, and the orders, which are right, have no use for it.
+      return;
+    }
+    assertThat(Books.amountMinor(parts))
+        .as("%s, money is in the books once", stage)
+        .isEqualTo(payment.amountMinor());
+    if (!payment.has(ReversalState.DISPUTED)) {
+      List<Long> waiting = Books.unapplied(parts).stream().map(books::leftMinor).toList();
+      assertThat(waiting.stream().mapToLong(Long::longValue).sum())
+          .as("%s, the money that pays no order waits", stage)
+          .isEqualTo(payment.leftMinor(Purpose.NO_ORDER));
+      assertThat(waiting).as("%s, money that is gone does not wait", stage).doesNotContain(0L);
+    }
+    if (!payment.reversals.isEmpty()) {
+      assertThat(books.receiptOf(parts.get(0)).unassignedMinor())
+          .as("%s, no reversal is unassigned", stage)
+          .isZero();
+    }
+  }
+
+  /**
+   * Checks that each shop has heard of its order's payment once, and of each refund and dispute.
+   */
+  void checkEvents() {
+    for (Purpose order : state.orderIds.keySet()) {
+      List<JsonObject> events = books.events(order);
+      assertThat(
+              events.stream().filter(event -> event.getString("type").equals("order.paid")).count())
+          .as("a paid order has one order.paid")
+          .isEqualTo(books.isPaid(order) ? 1 : 0);
+      List<String> announcedRefs =
+          events.stream()
+              .map(event -> event.getJsonObject("data"))
+              .map(data -> data.getString("refundRef", data.getString("disputeRef", "")))
+              .toList();
+      List<String> trueRefs =
+          truth.payments.stream()
+              .flatMap(payment -> payment.reversalsInEffect().stream())
+              .filter(reversal -> reversal.shares.containsKey(order))
+              .map(reversal -> reversal.ref)
+              .toList();
+      assertThat(trueRefs).as("a shop hears of each refund and dispute").isSubsetOf(announcedRefs);
+    }
+  }
+
+  void checkTenants() {
+    for (Purpose viewer : state.orderIds.keySet()) {
+      List<PaymentView> visible = books.payments(state.tenantOf(viewer));
+      for (Purpose order : state.orderIds.keySet()) {
+        boolean isOwn = state.tenantOf(order).equals(state.tenantOf(viewer));
+        assertThat(books.bookedMinor(visible, order))
+            .as("a tenant sees its own orders' payments, and no others")
+            .isEqualTo(isOwn ? truth.paidMinor(order) : 0);
+        if (order != viewer && truth.paidMinor(order) > 0) {
+          state.noteEffectOf(Tenants.class);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package org.justonce.simulation.money;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.justonce.order.money.RefundResult;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.RefundOrder;
+import org.justonce.order.value.RefundView;
+import org.justonce.simulation.money.Dimensions.Mistake;
+import org.justonce.simulation.money.Dimensions.Restore;
+import org.justonce.simulation.money.Truth.Purpose;
+import org.justonce.simulation.money.Truth.ReversalState;
+import org.justonce.simulation.money.Truth.TruePayment;
+
+/** Requests refunds through Justonce, and checks that the provider makes each once and no other. */
+final class RefundRequests {
+  private record ShopRequest(Purpose order, long amountMinor, String key) {}
+
+  private final HistoryState state;
+  private final Books books;
+  private final OperatorCommands commands;
+  private final FakeProvider provider;
+  private final ProviderNetwork network;
+
+  /** By refund id: the share from which a refund is meant to come, until the provider makes it. */
+  private final Map<String, Purpose> awaitedRefunds = new HashMap<>();
+
+  private final List<ShopRequest> acceptedRequests = new ArrayList<>();
+  private int keyCount;
+
+  RefundRequests(
+      HistoryState state,
+      Books books,
+      OperatorCommands commands,
+      FakeProvider provider,
+      ProviderNetwork network) {
+    this.state = state;
+    this.books = books;
+    this.commands = commands;
+    this.provider = provider;
+    this.network = network;
+  }
+
+  /** Requests a refund as the order's shop, and returns whether it is accepted. */
+  boolean request(Purpose order, long amountMinor) {
+    return request(order, amountMinor, order);
+  }
+
+  /** Requests a refund of an order whose money is in truth meant for the given purpose. */
+  boolean request(Purpose order, long amountMinor, Purpose truePurpose) {
+    ShopRequest request = new ShopRequest(order, amountMinor, nextKey());
+    if (submit(request) instanceof RefundResult.Accepted accepted) {
+      accepted.parts().forEach(part -> awaitedRefunds.put(part.view().id(), truePurpose));
+      acceptedRequests.add(request);
+      return true;
+    }
+    return false;
+  }
+
+  private String nextKey() {
+    return "key-" + keyCount++;
+  }
+
+  private RefundResult submit(ShopRequest request) {
+    RefundOrder command =
+        new RefundOrder(request.amountMinor(), null, null, List.of(), null, request.key());
+    state.log(
+        "the shop refunds %d of %s under %s"
+            .formatted(request.amountMinor(), request.order(), request.key()));
+    RefundResult result =
+        state.shop.services.refunds.request(
+            state.tenantOf(request.order()),
+            state.orderIds.get(request.order()),
+            command,
+            Arrival.byApi());
+    if (result instanceof RefundResult.Refused rejected) {
+      state.log("  rejected: " + rejected.refusal().detail());
+    }
+    return result;
+  }
+
+  /** Has the operator refund all that waits of a payment. */
+  void requestForUnapplied(TruePayment payment) {
+    Books.unapplied(books.partsOf(payment)).forEach(commands::refundUnapplied);
+    books.pendingRefunds().stream()
+        .filter(refund -> refund.orderId() == null)
+        .forEach(refund -> awaitedRefunds.put(refund.id(), Purpose.NO_ORDER));
+  }
+
+  void noteBackup() {
+    acceptedRequests.clear();
+  }
+
+  /** Repeats the shop's requests after a restore, which must not refund anything again. */
+  void repeatRequests() {
+    boolean isKeyLost = state.scenario.has(Restore.REFUND_AND_ITS_KEY_LOST);
+    for (ShopRequest request : acceptedRequests) {
+      submit(
+          isKeyLost ? new ShopRequest(request.order(), request.amountMinor(), nextKey()) : request);
+      state.noteEffectOf(Restore.class);
+    }
+    send();
+  }
+
+  /** Lets Justonce call the provider, and adds the refunds that the provider makes to the truth. */
+  void send() {
+    network.runJobs();
+    for (FakeProvider.LedgerRefund refund : provider.refunds()) {
+      TruePayment payment = state.truth.find(refund.paymentRef()).orElseThrow();
+      if (payment.reversals.stream().noneMatch(known -> known.ref.equals(refund.ref()))) {
+        Purpose purpose = awaitedRefunds.remove(refund.refundId());
+        assertThat(purpose).as("no refund is made twice").isNotNull();
+        assertThat(refund.amountMinor())
+            .as("no refund exceeds what is left")
+            .isLessThanOrEqualTo(payment.refundableMinor(purpose));
+        payment.reverse(
+            refund.ref(), Map.of(purpose, refund.amountMinor()), ReversalState.REFUNDED);
+      }
+    }
+  }
+
+  /**
+   * Checks that each pending refund asks for an operator with reason, and has the operator end it.
+   */
+  void endPendingRefunds() {
+    if (books.pendingRefunds().isEmpty()) {
+      return;
+    }
+    state.log("a refund is pending, and ten minutes pass");
+    state.shop.clock.advance(Duration.ofMinutes(10));
+    send();
+    for (RefundView refund : books.pendingRefunds()) {
+      assertThat(refund.needsOperator()).as("no refund stays pending unnoticed").isTrue();
+      assertThat(state.scenario.has(Restore.NO_RESTORE) && state.scenario.has(Mistake.NO_MISTAKE))
+          .as("a refund needs an operator only after a restore or a mistake")
+          .isFalse();
+      commands.endRefund(refund, makeByHandIfAwaited(refund).orElse(null));
+      network.deliverWebhooks();
+    }
+  }
+
+  private Optional<String> makeByHandIfAwaited(RefundView refund) {
+    Purpose purpose = awaitedRefunds.remove(refund.id());
+    Optional<TruePayment> payment = state.truth.find(refund.providerRef());
+    if (purpose == null || payment.isEmpty()) {
+      return Optional.empty();
+    }
+    String ref = provider.refund(refund.providerRef(), refund.amountMinor(), refund.orderId());
+    payment.get().reverse(ref, Map.of(purpose, refund.amountMinor()), ReversalState.REFUNDED);
+    return Optional.of(ref);
+  }
+}

@@ -1,0 +1,191 @@
+package org.justonce.simulation.money;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+
+/**
+ * What each customer really paid, got back and owes, in euro cents. This model uses no class of the
+ * product, and knows money only by the provider's own references.
+ */
+final class Truth {
+  /** What money is meant for. Order C is another customer's, and gets money only by mistake. */
+  enum Purpose {
+    ORDER_A(10_000),
+    ORDER_B(5000),
+    ORDER_C(10_000),
+    NO_ORDER(0);
+
+    final long totalMinor;
+
+    Purpose(long totalMinor) {
+      this.totalMinor = totalMinor;
+    }
+  }
+
+  /** The state of a refund or dispute. A failed refund and a won dispute are undone. */
+  enum ReversalState {
+    REFUNDED,
+    DISPUTED,
+    CHARGED_BACK,
+    UNDONE
+  }
+
+  /** A refund or dispute, with the amount that it takes from each share of its payment. */
+  static final class TrueReversal {
+    final String ref;
+    final Map<Purpose, Long> shares;
+    ReversalState state;
+
+    private TrueReversal(String ref, Map<Purpose, Long> shares, ReversalState state) {
+      this.ref = ref;
+      this.shares = new EnumMap<>(shares);
+      this.state = state;
+    }
+  }
+
+  /** Money that has reached the provider. A hold has no shares until it is captured. */
+  static final class TruePayment {
+    final String ref;
+    final Map<Purpose, Long> shares = new EnumMap<>(Purpose.class);
+    final List<TrueReversal> reversals = new ArrayList<>();
+
+    /** The other references under which somebody has claimed this money. */
+    final Set<String> aliases = new HashSet<>();
+
+    boolean isReportedByProvider;
+
+    private TruePayment(String ref) {
+      this.ref = ref;
+    }
+
+    long amountMinor() {
+      return sum(shares);
+    }
+
+    long shareMinor(Purpose purpose) {
+      return shares.getOrDefault(purpose, 0L);
+    }
+
+    TrueReversal reverse(String reversalRef, Map<Purpose, Long> amounts, ReversalState state) {
+      TrueReversal reversal = new TrueReversal(reversalRef, amounts, state);
+      reversals.add(reversal);
+      return reversal;
+    }
+
+    List<TrueReversal> reversalsInEffect() {
+      return reversals.stream().filter(reversal -> reversal.state != ReversalState.UNDONE).toList();
+    }
+
+    long reversedMinor(Purpose purpose, ReversalState state) {
+      return reversals.stream()
+          .filter(reversal -> reversal.state == state)
+          .mapToLong(reversal -> reversal.shares.getOrDefault(purpose, 0L))
+          .sum();
+    }
+
+    /** What is left of a share. A chargeback after a refund takes more than that, and leaves 0. */
+    long leftMinor(Purpose purpose) {
+      return Math.max(
+          0,
+          shareMinor(purpose)
+              - reversalsInEffect().stream()
+                  .mapToLong(reversal -> reversal.shares.getOrDefault(purpose, 0L))
+                  .sum());
+    }
+
+    boolean has(ReversalState state) {
+      return reversals.stream().anyMatch(reversal -> reversal.state == state);
+    }
+
+    /** An open dispute holds the whole payment. */
+    long refundableMinor(Purpose purpose) {
+      return has(ReversalState.DISPUTED) ? 0 : leftMinor(purpose);
+    }
+
+    long refundableMinor() {
+      return shares.keySet().stream().mapToLong(this::refundableMinor).sum();
+    }
+
+    /** Makes an amount of an order's share, with its reversals, money that pays no order. */
+    void detach(Purpose order, long amountMinor) {
+      moveToNoOrder(shares, order, amountMinor);
+      reversals.forEach(reversal -> moveToNoOrder(reversal.shares, order, amountMinor));
+    }
+
+    private static void moveToNoOrder(Map<Purpose, Long> amounts, Purpose order, long maxMinor) {
+      long moved = Math.min(maxMinor, amounts.getOrDefault(order, 0L));
+      amounts.merge(order, -moved, Long::sum);
+      amounts.merge(Purpose.NO_ORDER, moved, Long::sum);
+      amounts.values().removeIf(amount -> amount == 0);
+    }
+  }
+
+  final List<TruePayment> payments = new ArrayList<>();
+
+  /** The most that anybody has agreed to give up of each order. */
+  final Map<Purpose, Long> forgivenMinor = new EnumMap<>(Purpose.class);
+
+  private final Set<Purpose> cancelledOrders = EnumSet.noneOf(Purpose.class);
+
+  static long sum(Map<?, Long> amounts) {
+    return amounts.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  TruePayment receive(String ref, Map<Purpose, Long> shares) {
+    TruePayment payment = new TruePayment(ref);
+    payment.shares.putAll(shares);
+    payments.add(payment);
+    return payment;
+  }
+
+  Optional<TruePayment> find(String ref) {
+    return payments.stream().filter(payment -> payment.ref.equals(ref)).findFirst();
+  }
+
+  void cancel(Purpose order) {
+    cancelledOrders.add(order);
+    payments.forEach(payment -> payment.detach(order, payment.shareMinor(order)));
+  }
+
+  boolean isCancelled(Purpose order) {
+    return cancelledOrders.contains(order);
+  }
+
+  long paidMinor(Purpose order) {
+    return total(payment -> payment.shareMinor(order));
+  }
+
+  long refundedMinor(Purpose order) {
+    return total(payment -> payment.reversedMinor(order, ReversalState.REFUNDED));
+  }
+
+  long chargedBackMinor(Purpose order) {
+    return total(payment -> payment.reversedMinor(order, ReversalState.CHARGED_BACK));
+  }
+
+  /** The amount of the open and the lost disputes. */
+  long disputedMinor(Purpose order) {
+    return chargedBackMinor(order)
+        + total(payment -> payment.reversedMinor(order, ReversalState.DISPUTED));
+  }
+
+  /** The debt before any write-off. A chargeback is owed again, and a refund is not. */
+  long debtMinor(Purpose order) {
+    return isCancelled(order) ? 0 : order.totalMinor - paidMinor(order) + chargedBackMinor(order);
+  }
+
+  long refundableMinor(Purpose purpose) {
+    return total(payment -> payment.refundableMinor(purpose));
+  }
+
+  private long total(ToLongFunction<TruePayment> amount) {
+    return payments.stream().mapToLong(amount).sum();
+  }
+}
