@@ -989,6 +989,112 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Approval"
+  /api/v1/admin/payments/{id}/receipt:
+    parameters:
+      - $ref: "#/components/parameters/paymentId"
+    get:
+      operationId: readReceipt
+      tags: [admin payments]
+      summary: Read the receipt to which a payment belongs
+      description: >-
+        A receipt is all money under one reference of a provider. An operator who is bound to a tenant gets only that tenant's parts and
+        shares. A payment with unreadable data has no receipt. Role `viewer` or above.
+      x-problems: [payment-not-found]
+      responses:
+        "200":
+          description: The receipt, with its parts, refunds and disputes.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Receipt"
+  /api/v1/admin/payments/{id}/move:
+    parameters:
+      - $ref: "#/components/parameters/paymentId"
+    post:
+      operationId: movePayment
+      tags: [admin payments]
+      summary: Take a payment off its order, and apply it to another
+      description: >-
+        Its refunds and disputes go with it. A paid order stays `PAID`, loses its write-off, and is owed what it then lacks. Role `finance` or above.
+      x-problems: [malformed-request, validation-failed, payment-not-found, payment-state-conflict, order-not-found, order-state-conflict, amount-mismatch, provider-not-allowed]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MovePayment"
+      responses:
+        "200":
+          description: The books are corrected, or already were.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CorrectionResult"
+        "202":
+          description: The amount needs a second person. Nothing was changed yet.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
+  /api/v1/admin/payments/{id}/merge:
+    parameters:
+      - $ref: "#/components/parameters/paymentId"
+    post:
+      operationId: mergePayments
+      tags: [admin payments]
+      summary: Record that two payments are the same money
+      description: >-
+        The one that a shop or an operator recorded keeps its order, and the provider's reference and amount count. Two of one kind
+        must have the same amount. Either may be in the path. Role `finance` or above.
+      x-problems: [malformed-request, validation-failed, payment-not-found, payment-state-conflict, provider-not-allowed]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/MergePayments"
+      responses:
+        "200":
+          description: The books are corrected, or already were.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CorrectionResult"
+        "202":
+          description: The amount needs a second person. Nothing was changed yet.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
+  /api/v1/admin/reversals/{id}/assignment:
+    parameters:
+      - $ref: "#/components/parameters/reversalId"
+    post:
+      operationId: assignReversal
+      tags: [admin payments]
+      summary: Divide a refund or dispute among the parts of its receipt
+      description: >-
+        Replaces any earlier shares. `readReceipt` has the ids of the reversal and of the parts. Role `finance` or above.
+      x-problems: [malformed-request, validation-failed, reversal-not-found, payment-state-conflict, amount-mismatch]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AssignReversal"
+      responses:
+        "200":
+          description: The books are corrected, or already were.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CorrectionResult"
+        "202":
+          description: The amount needs a second person. Nothing was changed yet.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
   /api/v1/admin/orders:
     get:
       operationId: searchOrders
@@ -1233,6 +1339,31 @@ paths:
                 $ref: "#/components/schemas/OrderOfAnyTenant"
         "202":
           description: The amount needs a second person. Nothing was changed.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Approval"
+  /api/v1/admin/orders/{id}/write-off:
+    parameters:
+      - $ref: "#/components/parameters/orderId"
+    post:
+      operationId: writeOffOrder
+      tags: [admin orders]
+      summary: Write off what an order is still due or owed
+      description: >-
+        A partly paid order becomes `PAID`. Money that an operator applies later reverses the write-off. Role `finance` or above.
+      x-problems: [malformed-request, validation-failed, order-not-found, order-state-conflict]
+      requestBody:
+        $ref: "#/components/requestBodies/Reason"
+      responses:
+        "200":
+          description: The books are corrected, or already were.
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CorrectionResult"
+        "202":
+          description: The amount needs a second person. Nothing was changed yet.
           content:
             application/json:
               schema:
@@ -2318,6 +2449,11 @@ components:
       in: path
       required: true
       schema: {type: string, format: uuid}
+    reversalId:
+      name: id
+      in: path
+      required: true
+      schema: {type: string, format: uuid}
     apiKeyId:
       name: id
       in: path
@@ -2647,27 +2783,40 @@ components:
     ApprovalStatus:
       type: string
       enum: [WAITING, APPROVED, REJECTED, FAILED]
-      description: "`FAILED` means that order or payment no longer allowed it when it was approved"
+      description: "`FAILED` means that the action is no longer possible, or would no longer have the effects that were shown"
     Approval:
       type: object
       properties:
         id: {type: string, format: uuid}
         status:
           $ref: "#/components/schemas/ApprovalStatus"
-        kind: {type: string, enum: [REFUND, MANUAL_PAYMENT, REFUND_OF_UNAPPLIED_PAYMENT, APPLY_PAYMENT, MARK_PAYMENT_REFUNDED, DISMISS_PAYMENT, MARK_REFUND_DONE, MARK_REFUND_FAILED, SPLIT_PAYMENT, CANCEL_ORDER, CAPTURE]}
-        subjectId: {type: string, description: "the order, payment or refund that the request was sent to"}
+        kind: {type: string, enum: [REFUND, MANUAL_PAYMENT, REFUND_OF_UNAPPLIED_PAYMENT, APPLY_PAYMENT, MARK_PAYMENT_REFUNDED, DISMISS_PAYMENT, MARK_REFUND_DONE, MARK_REFUND_FAILED, SPLIT_PAYMENT, CANCEL_ORDER, CAPTURE, MOVE_PAYMENT, MERGE_PAYMENTS, WRITE_OFF, ASSIGN_REVERSAL]}
+        subjectId: {type: string, description: "the order, payment, refund or reversal that the request was sent to"}
         orderId: {type: [string, "null"]}
         tenant: {type: [string, "null"]}
         amountMinor: {type: integer, format: int64, description: what is at stake}
         currency: {type: string, description: "`XXX` if the payment is unreadable, and the amount is not known"}
         details:
           $ref: "#/components/schemas/ApprovalDetails"
+        effects:
+          type: array
+          description: what the action does to each order; the approval holds only for these effects
+          items:
+            $ref: "#/components/schemas/OrderEffect"
         reason: {type: string}
         requestedBy: {type: string}
         requestedAt: {type: string, format: date-time}
         decidedBy: {type: [string, "null"]}
         decidedAt: {type: [string, "null"], format: date-time}
         note: {type: [string, "null"], description: why it was rejected or has failed}
+    OrderEffect:
+      type: object
+      properties:
+        orderId: {type: string, format: uuid}
+        tenant: {type: string}
+        outstandingMinor: {type: integer, format: int64, description: what is due or owed before the action; 0 for a refund}
+        amountMinor: {type: integer, format: int64, description: the money that the order gains; below 0 if it loses money}
+        writeOffMinor: {type: integer, format: int64, description: the debt that is given up; below 0 if a write-off is reversed}
     ApprovalDetails:
       type: object
       description: the other members of the request
@@ -2692,7 +2841,7 @@ components:
             ORDER_MARKED_PAID, RECORD_EXPIRED, API_KEY_CREATED, API_KEY_ROTATED, API_KEY_REVOKED, ENDPOINT_ENABLED, ENDPOINT_DISABLED, EVENTS_RESENT,
             LOGGED_IN, LOGIN_FAILED, LOGGED_OUT, ORDER_REFUNDED, REFUND_RESOLVED, PAYMENT_ATTEMPT_ENDED, PROVIDER_ASKED, PROVIDER_CHECKED, METADATA_ERASED,
             APPROVAL_REQUESTED, APPROVAL_GRANTED, APPROVAL_REJECTED, PRODUCT_SAVED, PRODUCT_WITHDRAWN, STOCK_MOVED, PRODUCTS_IMPORTED,
-            RECOVERY_CHECKED, ORDER_CANCELLED, PAYMENT_CAPTURED, PAYMENT_SPLIT]
+            RECOVERY_CHECKED, ORDER_CANCELLED, PAYMENT_CAPTURED, PAYMENT_SPLIT, PAYMENT_MOVED, PAYMENTS_MERGED, ORDER_WRITTEN_OFF, REVERSAL_ASSIGNED]
         target: {type: [string, "null"], description: "what was changed, for example a payment's id"}
         reason: {type: [string, "null"]}
         amountMinor: {type: [integer, "null"], format: int64, description: "of an action about money; of a request for approval, what is at stake"}
@@ -3094,6 +3243,8 @@ components:
         partialPayments: {type: boolean}
         paidMinor: {type: integer, format: int64, description: what was paid}
         dueMinor: {type: integer, format: int64, description: "what is still to be paid; 0 once the order is paid, cancelled or expired"}
+        owedMinor: {type: integer, format: int64, description: "what a paid order lacks, as after a lost dispute or a correction; 0 in any other status"}
+        writtenOffMinor: {type: integer, format: int64, description: "the debt that was given up by a write-off, an accepted difference or a partial capture"}
         refundedMinor: {type: integer, format: int64, description: "what was given back, as the provider tells"}
         disputedMinor: {type: integer, format: int64, description: what customers' banks want back or have got back}
         payments:
@@ -3158,6 +3309,11 @@ components:
             - authorization-ended
             - overdue
             - extended
+            - allocation-reversed
+            - payment-corrected
+            - payments-merged
+            - written-off
+            - reversal-assigned
         at: {type: string, format: date-time}
         door:
           $ref: "#/components/schemas/Door"
@@ -3196,6 +3352,7 @@ components:
           $ref: "#/components/schemas/Currency"
         reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log and the order's history}
         acceptDifference: {type: boolean, default: false, description: the order is paid though another amount is due}
+        partPayment: {type: boolean, default: false, description: "a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
     OrderMarkedPaid:
       type: object
       properties:
@@ -3229,7 +3386,7 @@ components:
             - $ref: "#/components/schemas/Currency"
         reason:
           type: [string, "null"]
-          description: why it could not be applied when it arrived; a problem code, `unreadable-data`, `split`, `split-remainder`, or `order-cancelled` or `order-expired` for a part that was released
+          description: why it could not be applied when it arrived; a problem code, `unreadable-data`, `split`, `split-remainder`, `allocation-reversed`, `not-captured`, or `order-cancelled` or `order-expired` for a part that was released
         claimedOrderId:
           type: [string, "null"]
           description: the order that the sender named
@@ -3244,6 +3401,7 @@ components:
             - type: "null"
             - $ref: "#/components/schemas/Resolution"
         splitFrom: {type: string, format: uuid, description: "the payment that was split; missing unless this is one of its shares"}
+        formerOrderId: {type: string, format: uuid, description: "the order that it has left; missing if there is none"}
     DeadLetter:
       type: object
       properties:
@@ -3280,7 +3438,8 @@ components:
       enum: [apply, refund, dismiss, split]
       description: >-
         `apply` pays an order with it. `refund` records that the money was sent back; send it back at the provider. `dismiss` closes a payment
-        that has no money of its own; it must have unreadable data, or a `bookedRef`. `split` applies its `shares` to several orders.
+        that has no money of its own; it must have unreadable data or a `bookedRef`, or be a claim that no provider has confirmed.
+        `split` applies its `shares` to several orders.
     ResolvePayment:
       type: object
       additionalProperties: false
@@ -3295,6 +3454,7 @@ components:
           maxLength: 255
           description: required with `apply`, not allowed otherwise; an order of any tenant
         acceptDifference: {type: boolean, default: false, description: "with `apply`: the order is paid though the amount is another one"}
+        partPayment: {type: boolean, default: false, description: "with `apply`: a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
         providerRef:
           type: string
           minLength: 1
@@ -3320,6 +3480,96 @@ components:
         amountMinor:
           $ref: "#/components/schemas/Money"
         acceptDifference: {type: boolean, default: false, description: the order is paid though another amount is due}
+        partPayment: {type: boolean, default: false, description: "a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
+    MovePayment:
+      type: object
+      additionalProperties: false
+      required: [reason]
+      properties:
+        orderId: {type: string, minLength: 1, maxLength: 255, description: "the order that gets the payment; without it, the payment becomes unapplied"}
+        acceptDifference: {type: boolean, default: false, description: the order is paid though another amount is due}
+        partPayment: {type: boolean, default: false, description: "a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
+        reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log and the order's history}
+    MergePayments:
+      type: object
+      additionalProperties: false
+      required: [paymentId, reason]
+      properties:
+        paymentId: {type: string, format: uuid, description: the other payment}
+        reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log and the order's history}
+    AssignReversal:
+      type: object
+      additionalProperties: false
+      required: [shares, reason]
+      properties:
+        shares:
+          type: array
+          minItems: 1
+          maxItems: 500
+          description: each part once, and together the whole refund or dispute
+          items:
+            $ref: "#/components/schemas/ReversalShare"
+        reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log and the order's history}
+    ReversalShare:
+      type: object
+      required: [paymentId, amountMinor]
+      properties:
+        paymentId: {type: string, format: uuid, description: a part of the receipt}
+        amountMinor:
+          $ref: "#/components/schemas/Money"
+    CorrectionResult:
+      type: object
+      properties:
+        alreadyCorrected: {type: boolean, description: "the books were so before, and nothing was changed"}
+    Receipt:
+      type: object
+      properties:
+        id: {type: string, format: uuid, description: the id of its first payment}
+        provider: {type: string}
+        providerRef: {type: string}
+        currency:
+          $ref: "#/components/schemas/Currency"
+        complete: {type: boolean, description: "false if parts outside the caller's tenant are left out, also of the sums"}
+        amountMinor: {type: integer, format: int64, description: the sum of the parts in its currency}
+        unallocatedMinor: {type: integer, format: int64, description: "the money that pays no order, and has not gone back"}
+        unassignedMinor: {type: integer, format: int64, description: the refunded or disputed money that an operator must assign to parts}
+        parts:
+          type: array
+          items:
+            $ref: "#/components/schemas/ReceiptPart"
+        reversals:
+          type: array
+          items:
+            $ref: "#/components/schemas/ReceiptReversal"
+    ReceiptPart:
+      type: object
+      properties:
+        paymentId: {type: string, format: uuid}
+        orderId: {type: [string, "null"], description: the order that it pays}
+        amountMinor:
+          $ref: "#/components/schemas/Money"
+        currency:
+          $ref: "#/components/schemas/Currency"
+        reversedMinor: {type: integer, format: int64, description: what is refunded or disputed of it}
+        refundableMinor: {type: integer, format: int64, description: the most that can be refunded of it now}
+        claim:
+          type: [string, "null"]
+          description: "if a shop or an operator recorded it: `OPEN` until its provider reports it, `HELD` while it is only authorized, then `CONFIRMED`, or `MERGED` if the report had other data"
+    ReceiptReversal:
+      type: object
+      properties:
+        id: {type: string, format: uuid}
+        type: {type: string, enum: [refund, dispute]}
+        state: {type: string, enum: [DONE, FAILED, OPEN, WON, LOST]}
+        reference: {type: string, description: the provider's id of the refund or dispute}
+        amountMinor: {type: integer, format: int64}
+        currency:
+          $ref: "#/components/schemas/Currency"
+        unassignedMinor: {type: integer, format: int64}
+        shares:
+          type: array
+          items:
+            $ref: "#/components/schemas/ReversalShare"
     PaymentEvent:
       type: object
       required: [type]

@@ -3,10 +3,13 @@ package org.justonce.inquiry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import java.util.List;
+import java.util.Set;
 import org.justonce.application.TenantScope;
 import org.justonce.order.ownership.TenantTable;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.ListQuery;
 
 /** Checks whether a row belongs to the tenant to which an operator is restricted. */
 @ApplicationScoped
@@ -39,5 +42,17 @@ public class Ownership {
                     !database
                         .read(sql, row -> true, storedId, tenant.singleTenant().orElseThrow())
                         .isEmpty());
+  }
+
+  /** Returns those of the payment ids that the tenant owns. Transaction: required. */
+  @Transactional
+  public Set<String> ownPayments(TenantScope tenant, List<String> ids) {
+    return Set.copyOf(
+        tenant.isAll() || ids.isEmpty()
+            ? ids
+            : new ListQuery("SELECT id FROM payment")
+                .and("id IN (?)", ids)
+                .and(TenantTable.tenantOfPayment("payment") + " = ?", tenant.singleTenant())
+                .rows(database, row -> row.getString(1), ids.size()));
   }
 }

@@ -129,7 +129,8 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
           switch (target.value()) {
             case CUSTOMER_ORDER, PAYMENT_ATTEMPT -> OrderProblem.ORDER_NOT_FOUND;
             case PAYMENT -> OrderProblem.PAYMENT_NOT_FOUND;
-            case REFUND, MONEY_BACK -> OrderProblem.REFUND_NOT_FOUND;
+            case REFUND -> OrderProblem.REFUND_NOT_FOUND;
+            case MONEY_BACK -> OrderProblem.REVERSAL_NOT_FOUND;
             case APPROVAL -> ApprovalProblem.APPROVAL_NOT_FOUND;
           },
           "Your tenant has nothing with this id.");

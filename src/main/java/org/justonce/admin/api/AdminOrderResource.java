@@ -42,6 +42,7 @@ import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.Correction;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.platform.Identifiers;
@@ -191,6 +192,16 @@ public class AdminOrderResource {
         result ->
             ChangeResponses.toResponse(result, Response.Status.OK, AdminOrderResource::adminJson),
         AdminApprovalResource::approvalPending);
+  }
+
+  /** Writes off what the order is still due or owed. */
+  @POST
+  @Path("{id}/write-off")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.FINANCE, Roles.OPS})
+  public Response writeOff(@PathParam("id") String id, RequestDocument body) {
+    return CorrectionRequests.submit(dualControl, new Correction.WriteOff(id), body);
   }
 
   /** Erases the order's metadata from all tables and responds 200. Errors: 404, 422. */

@@ -20,6 +20,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.justonce.admin.Reason;
 import org.justonce.admin.ResolvePayment;
+import org.justonce.admin.VisibleReceipts;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.ListParameters;
@@ -33,13 +34,14 @@ import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.query.PaymentList;
 import org.justonce.order.query.PaymentQueries;
+import org.justonce.order.value.Correction;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.RefundView;
 import org.justonce.platform.Problem;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 
-/** The payments of all tenants: list, read, resolve. */
+/** The payments of all tenants: list, read, resolve, correct. */
 @Path("/v1/admin/payments")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
@@ -50,6 +52,7 @@ public class AdminPaymentResource {
   @Inject private PaymentQueries payments;
   @Inject private PaymentList paymentList;
   @Inject private DualControl money;
+  @Inject private VisibleReceipts receipts;
 
   @Context private HttpServletRequest request;
   @Context private UriInfo uri;
@@ -127,5 +130,36 @@ public class AdminPaymentResource {
                 RefundResource.toResponse(
                     result, Response.Status.CREATED, RefundView::jsonForOperators),
             AdminApprovalResource::approvalPending);
+  }
+
+  /** Responds 200 with the payment's receipt. Errors: 404, also for an unreadable payment. */
+  @GET
+  @Path("{id}/receipt")
+  @RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
+  public Response readReceipt(@PathParam("id") String id) {
+    return receipts
+        .ofPayment(id)
+        .map(receipt -> Response.ok(receipt.json()).build())
+        .orElseGet(() -> Refusals.paymentNotFound(id));
+  }
+
+  /** Takes the payment off its order, and applies it to another if the request names one. */
+  @POST
+  @Path("{id}/move")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.FINANCE, Roles.OPS})
+  public Response move(@PathParam("id") String id, RequestDocument body) {
+    return CorrectionRequests.submit(money, Correction.Move.read(body, id), body);
+  }
+
+  /** Records that this payment and another are the same money. */
+  @POST
+  @Path("{id}/merge")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.FINANCE, Roles.OPS})
+  public Response merge(@PathParam("id") String id, RequestDocument body) {
+    return CorrectionRequests.submit(money, Correction.Merge.read(body, id), body);
   }
 }

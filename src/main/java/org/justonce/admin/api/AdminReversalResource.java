@@ -3,8 +3,11 @@ package org.justonce.admin.api;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
@@ -12,12 +15,16 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import org.justonce.admin.approval.DualControl;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
+import org.justonce.idempotency.Idempotent;
 import org.justonce.inquiry.Backlogs;
 import org.justonce.inquiry.UnassignedReversal;
 import org.justonce.order.ownership.TenantTable;
+import org.justonce.order.value.Correction;
 import org.justonce.platform.PageLimit;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
@@ -31,6 +38,7 @@ import org.justonce.security.Roles;
 public class AdminReversalResource {
 
   @Inject private Backlogs backlogs;
+  @Inject private DualControl dualControl;
   @Context private UriInfo uri;
 
   /** Responds 200 with a page of the unassigned reversals, oldest first. Errors: 400. */
@@ -41,5 +49,15 @@ public class AdminReversalResource {
     Paging page = new Paging(Sort.OLDEST, after, size + 1);
     List<UnassignedReversal> found = backlogs.unassignedReversals(CurrentCaller.scope(), page);
     return PageResponse.of(uri, found, size, UnassignedReversal::json, Sort.OLDEST::cursor);
+  }
+
+  /** Divides the refund or dispute among the parts of its receipt. */
+  @POST
+  @Path("{id}/assignment")
+  @Idempotent
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RolesAllowed({Roles.FINANCE, Roles.OPS})
+  public Response assign(@PathParam("id") String id, RequestDocument body) {
+    return CorrectionRequests.submit(dualControl, Correction.Assign.read(body, id), body);
   }
 }

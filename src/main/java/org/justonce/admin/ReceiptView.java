@@ -1,0 +1,112 @@
+package org.justonce.admin;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.justonce.application.json.NullableText;
+import org.justonce.order.receipt.Receipt;
+import org.justonce.order.receipt.ReceiptPart;
+import org.justonce.order.receipt.Reversal;
+import org.justonce.order.value.Correction;
+
+/**
+ * A receipt as an operator may see it. The parts of other tenants, and their shares of refunds and
+ * disputes, are left out of all lists and sums.
+ */
+public record ReceiptView(Receipt whole, Set<String> visiblePartIds) {
+
+  public List<ReceiptPart> parts() {
+    return whole.parts().stream().filter(part -> visiblePartIds.contains(part.id())).toList();
+  }
+
+  public boolean isComplete() {
+    return parts().size() == whole.parts().size();
+  }
+
+  /** The refunds and disputes, except those that lie wholly on other tenants' parts. */
+  public List<Reversal> reversals() {
+    return whole.reversals().stream().filter(reversal -> amountMinor(reversal) > 0).toList();
+  }
+
+  /** The refunds and disputes that the operator can divide among the parts, unassigned first. */
+  public List<Reversal> assignableReversals() {
+    return !isComplete() || parts().size() < 2
+        ? List.of()
+        : reversals().stream()
+            .filter(reversal -> reversal.takesMoney() && whole.requestOf(reversal).isEmpty())
+            .sorted(Comparator.comparingLong(Reversal::unassignedMinor).reversed())
+            .toList();
+  }
+
+  /** The visible shares of a refund or dispute, by payment id. */
+  public Map<String, Long> shares(Reversal reversal) {
+    Map<String, Long> shares = new TreeMap<>(reversal.shares());
+    shares.keySet().retainAll(visiblePartIds);
+    return shares;
+  }
+
+  /** The amount of a refund or dispute without other tenants' shares. */
+  public long amountMinor(Reversal reversal) {
+    return reversal.amountMinor()
+        - reversal.shares().entrySet().stream()
+            .filter(share -> !visiblePartIds.contains(share.getKey()))
+            .mapToLong(Map.Entry::getValue)
+            .sum();
+  }
+
+  public JsonObject json() {
+    Receipt visible =
+        new Receipt(
+            whole.id(),
+            whole.provider(),
+            whole.providerRef(),
+            whole.currency(),
+            parts(),
+            reversals(),
+            List.of(),
+            List.of());
+    return JSON.createObjectBuilder()
+        .add("id", visible.id())
+        .add("provider", visible.provider())
+        .add("providerRef", visible.providerRef())
+        .add("currency", visible.currency())
+        .add("complete", isComplete())
+        .add("amountMinor", visible.amountMinor())
+        .add("unallocatedMinor", visible.unallocatedMinor())
+        .add("unassignedMinor", visible.unassignedMinor())
+        .add("parts", JSON.createArrayBuilder(parts().stream().map(this::json).toList()))
+        .add("reversals", JSON.createArrayBuilder(reversals().stream().map(this::json).toList()))
+        .build();
+  }
+
+  private JsonObject json(ReceiptPart part) {
+    return JSON.createObjectBuilder()
+        .add("paymentId", part.id())
+        .add("orderId", NullableText.of(part.orderId()))
+        .add("amountMinor", part.amountMinor())
+        .add("currency", part.currency())
+        .add("reversedMinor", whole.reversedMinor(part))
+        .add("refundableMinor", whole.refundableMinor(part))
+        .add("claim", NullableText.of(Objects.toString(part.claim(), null)))
+        .build();
+  }
+
+  private JsonObject json(Reversal reversal) {
+    return JSON.createObjectBuilder()
+        .add("id", reversal.id())
+        .add("type", reversal.isRefund() ? "refund" : "dispute")
+        .add("state", reversal.state().name())
+        .add("reference", reversal.reference())
+        .add("amountMinor", amountMinor(reversal))
+        .add("currency", reversal.currency())
+        .add("unassignedMinor", reversal.unassignedMinor())
+        .add("shares", new Correction.Assign(reversal.id(), shares(reversal)).json().get("shares"))
+        .build();
+  }
+}

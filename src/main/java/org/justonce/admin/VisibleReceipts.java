@@ -1,0 +1,35 @@
+package org.justonce.admin;
+
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Optional;
+import org.justonce.inquiry.Ownership;
+import org.justonce.order.query.PaymentQueries;
+import org.justonce.order.receipt.Receipt;
+import org.justonce.order.receipt.ReceiptPart;
+import org.justonce.security.CurrentCaller;
+
+/** Reads receipts as the current operator may see them. */
+@Dependent
+public class VisibleReceipts {
+
+  private final PaymentQueries payments;
+  private final Ownership ownership;
+
+  @Inject
+  VisibleReceipts(PaymentQueries payments, Ownership ownership) {
+    this.payments = payments;
+    this.ownership = ownership;
+  }
+
+  /** Returns the payment's receipt; empty if the payment is unknown or unreadable. */
+  public Optional<ReceiptView> ofPayment(String paymentId) {
+    return payments.receiptOf(paymentId).map(this::view);
+  }
+
+  private ReceiptView view(Receipt receipt) {
+    List<String> partIds = receipt.parts().stream().map(ReceiptPart::id).toList();
+    return new ReceiptView(receipt, ownership.ownPayments(CurrentCaller.scope(), partIds));
+  }
+}

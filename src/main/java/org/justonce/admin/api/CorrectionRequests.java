@@ -1,0 +1,34 @@
+package org.justonce.admin.api;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.ws.rs.core.Response;
+import org.justonce.admin.Reason;
+import org.justonce.admin.approval.DualControl;
+import org.justonce.application.json.RequestDocument;
+import org.justonce.order.api.Refusals;
+import org.justonce.order.value.Correction;
+import org.justonce.order.value.CorrectionResult;
+import org.justonce.order.value.Decision;
+import org.justonce.security.CurrentCaller;
+
+/** Submits a correction with the request's {@code reason}, and builds the response. */
+final class CorrectionRequests {
+
+  private CorrectionRequests() {}
+
+  /** Responds 200, even for a repeat, or 202 if approval is needed. Errors: 404, 409, 422. */
+  static Response submit(DualControl dualControl, Correction correction, RequestDocument body) {
+    return dualControl
+        .correct(correction, new Decision(CurrentCaller.get().name(), Reason.read(body).reason()))
+        .map(CorrectionRequests::toResponse, AdminApprovalResource::approvalPending);
+  }
+
+  private static Response toResponse(CorrectionResult result) {
+    return result instanceof CorrectionResult.Corrected corrected
+        ? Response.ok(
+                JSON.createObjectBuilder().add("alreadyCorrected", corrected.isRepeat()).build())
+            .build()
+        : Refusals.toResponse(((CorrectionResult.Refused) result).refusal());
+  }
+}
