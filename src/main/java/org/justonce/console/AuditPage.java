@@ -18,6 +18,8 @@ import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PageUrls;
 import org.justonce.idempotency.RecordId;
 import org.justonce.inquiry.AuditList;
+import org.justonce.order.query.PaymentQueries;
+import org.justonce.order.receipt.Receipt;
 import org.justonce.security.AuditAction;
 
 /** The audit log in the console. */
@@ -25,6 +27,7 @@ import org.justonce.security.AuditAction;
 @RequestScoped
 public class AuditPage extends ListPage<AuditList.Row> {
 
+  @Inject private PaymentQueries payments;
   @Inject private AuditList log;
 
   private List<String> actors;
@@ -100,12 +103,14 @@ public class AuditPage extends ListPage<AuditList.Row> {
         .orElse(PageUrls.of("search", "q", target));
   }
 
-  private static String pageOf(AuditAction action, String target) {
+  private String pageOf(AuditAction action, String target) {
     return switch (action) {
       case FAIL_FAST_CLOSED, FAIL_FAST_AUTOMATIC -> "fail-fast.xhtml";
       case RECOVERY_CHECKED -> "recoveries.xhtml";
-      case REVERSAL_ASSIGNED, LOGGED_IN, LOGIN_FAILED, LOGGED_OUT ->
-          PageUrls.of("audit", "target", target);
+      case REVERSAL_ASSIGNED ->
+          PageUrls.of(
+              "payment", "id", payments.receiptOfReversal(target).map(Receipt::id).orElse(target));
+      case LOGGED_IN, LOGIN_FAILED, LOGGED_OUT -> PageUrls.of("audit", "target", target);
       case APPROVAL_REQUESTED, APPROVAL_GRANTED, APPROVAL_REJECTED ->
           PageUrls.of("approval", "id", target);
       case PRODUCT_SAVED, PRODUCT_WITHDRAWN, STOCK_MOVED -> PageUrls.of("product", "sku", target);

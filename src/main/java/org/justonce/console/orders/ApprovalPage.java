@@ -21,6 +21,8 @@ import org.justonce.order.OrderView;
 import org.justonce.order.money.Refund;
 import org.justonce.order.money.RefundService;
 import org.justonce.order.query.OrderQueries;
+import org.justonce.order.query.PaymentQueries;
+import org.justonce.order.receipt.Receipt;
 import org.justonce.order.value.RefundView;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
@@ -37,6 +39,7 @@ public class ApprovalPage extends ReasonForm {
   @Inject private Approvals approvals;
   @Inject private OrderQueries orders;
   @Inject private RefundService refunds;
+  @Inject private PaymentQueries payments;
 
   private String id;
   private Approval approval;
@@ -68,6 +71,12 @@ public class ApprovalPage extends ReasonForm {
   /** Returns the approval request, or null if it does not exist. */
   public Approval getApproval() {
     return approval;
+  }
+
+  /** Returns the id of the refund or payment to link to; for an assignment, the receipt's. */
+  public String getSubjectId() {
+    String targetId = approval.request().targetId();
+    return payments.receiptOfReversal(targetId).map(Receipt::id).orElse(targetId);
   }
 
   public boolean isWaiting() {

@@ -50,7 +50,7 @@ public class MissingPaymentClues {
     if (clues == null && orderPage.getOrder() != null) {
       boolean hasOpsRole = CurrentCaller.get().isAtLeast(Roles.OPS);
       Stream<Clue> otherClues =
-          orderPage.isPaid()
+          orderPage.isPaid() && orderPage.getOutstandingMinor() == 0
               ? Stream.empty()
               : Stream.of(
                       paymentsWithReference(),
@@ -171,7 +171,7 @@ public class MissingPaymentClues {
 
   /** Finds unapplied payments of the amount due that refer to an unknown order. */
   private Stream<Clue> paymentsOfSameAmount() {
-    long dueMinor = orderPage.getOrder().dueMinor();
+    long dueMinor = orderPage.getOutstandingMinor();
     return payments
         .findWithUnknownOrder(
             dueMinor,

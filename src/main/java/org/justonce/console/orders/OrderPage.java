@@ -23,6 +23,7 @@ import org.justonce.order.PaymentView;
 import org.justonce.order.api.HistoryPageRequest;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.ProblemException;
 
@@ -67,7 +68,10 @@ public class OrderPage extends ReasonForm {
     if (loadedOrder.isPresent()) {
       if (!ConsolePage.isPostback()) {
         currency = currencyOfOrder();
-        amount = Amounts.formatNumber(getOrder().dueMinor(), currency);
+        long openMinor = getOutstandingMinor();
+        amount =
+            Amounts.formatNumber(
+                openMinor > 0 ? openMinor : getOrder().writtenOffMinor(), currency);
       }
       payments = paymentQueries.ofOrder(id, PAGE_SIZE + 1);
       history =
@@ -87,6 +91,11 @@ public class OrderPage extends ReasonForm {
   /** Returns the order, or null if it does not exist. */
   public OrderView getOrder() {
     return loadedOrder.orElse(null);
+  }
+
+  /** Returns what is due of an unpaid order, or what a paid order is owed. */
+  public long getOutstandingMinor() {
+    return loadedOrder.map(isPaid() ? OrderView::owedMinor : OrderView::dueMinor).orElse(0L);
   }
 
   public String getTenant() {
@@ -203,7 +212,7 @@ public class OrderPage extends ReasonForm {
   }
 
   static String paymentMessage(OrderView order) {
-    return paymentMessage(order.dueMinor(), order.currency());
+    return paymentMessage(Math.max(order.dueMinor(), order.owedMinor()), order.currency());
   }
 
   static String paymentMessage(long dueMinor, String currency) {
@@ -214,12 +223,14 @@ public class OrderPage extends ReasonForm {
   }
 
   private FormFields formFields() {
+    AmountRule rule = FormFields.submittedRule("paymentRule");
     return new FormFields()
         .with("provider", provider)
         .with("providerRef", providerRef)
         .withAmount("amountMinor", amount, currency)
         .with("currency", currency)
-        .with("acceptDifference", ConsolePage.request().getParameter("acceptDifference") != null)
+        .with("acceptDifference", rule == AmountRule.ACCEPT_DIFFERENCE)
+        .with("partPayment", rule == AmountRule.PART_PAYMENT)
         .with("reason", getReason());
   }
 

@@ -44,14 +44,7 @@ public class OrderProviderSection {
     OrderView order = orderPage.getOrder();
     return order == null
         ? List.of()
-        : new Labels()
-            .badges(
-                order.paidMinor(),
-                order.refundedMinor(),
-                getDisputes().stream()
-                    .filter(dispute -> dispute.state() != DisputeList.State.WON)
-                    .mapToLong(DisputeList.Row::amountMinor)
-                    .sum());
+        : new Labels().badges(order.paidMinor(), order.refundedMinor(), order.disputedMinor());
   }
 
   /** Whether the order has an attempt or a payment at a provider that supports status lookups. */

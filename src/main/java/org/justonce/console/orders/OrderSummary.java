@@ -53,7 +53,7 @@ public class OrderSummary {
     return orderPage.getOrder() == null ? List.of() : sums(orderPage.getOrder());
   }
 
-  /** Builds the totals. Subtotal, refunded and disputed amounts appear only where they apply. */
+  /** Builds the totals. All but the total and the amount paid appear only where they apply. */
   static List<Sum> sums(OrderView order) {
     String currency = order.currency();
 
@@ -78,10 +78,18 @@ public class OrderSummary {
     if (disputed > 0) {
       sums.add(new Sum("Disputed", Amounts.format(-disputed, currency), false));
     }
-    sums.add(
-        refunded + disputed > 0
-            ? new Sum("Net", Amounts.format(paid - refunded - disputed, currency), true)
-            : new Sum("Due", Amounts.format(order.dueMinor(), currency), true));
+    boolean hasReversals = refunded > 0 || disputed > 0;
+    if (hasReversals) {
+      sums.add(new Sum("Net", Amounts.format(paid - refunded - disputed, currency), true));
+    }
+    if (order.writtenOffMinor() > 0) {
+      sums.add(new Sum("Written off", Amounts.format(order.writtenOffMinor(), currency), false));
+    }
+    if (order.owedMinor() > 0) {
+      sums.add(new Sum("Owed", Amounts.format(order.owedMinor(), currency), true));
+    } else if (order.dueMinor() > 0 || !hasReversals) {
+      sums.add(new Sum("Due", Amounts.format(order.dueMinor(), currency), true));
+    }
     return sums;
   }
 

@@ -8,20 +8,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.justonce.admin.ReceiptView;
 import org.justonce.admin.ResolvePayment;
+import org.justonce.admin.VisibleReceipts;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.FormFields;
 import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
+import org.justonce.order.OrderView;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
 import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
+import org.justonce.order.receipt.Claim;
+import org.justonce.order.receipt.ReceiptPart;
 import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentShare;
@@ -29,6 +36,7 @@ import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 import org.justonce.provider.ProviderEventStore;
+import org.justonce.security.CurrentCaller;
 
 /** The console page of a payment, with forms to resolve one that is unapplied (pays no order). */
 @Named("payment")
@@ -40,6 +48,7 @@ public class PaymentPage extends ReasonForm {
       Map.of("apply", "Applied", "refund", "Refunded", "dismiss", "Dismissed", "split", "Split");
 
   @Inject private PaymentQueries payments;
+  @Inject private VisibleReceipts receipts;
   @Inject private CandidateOrders candidateFinder;
   @Inject private OrderList orderList;
   @Inject private OrderQueries orders;
@@ -47,21 +56,54 @@ public class PaymentPage extends ReasonForm {
 
   private String id;
   private String orderId;
-  private boolean acceptDifference;
   private PaymentView payment;
+  private ReceiptView receipt;
+  private ReceiptPart possibleDuplicateOf;
   private long reversedMinor;
   private List<CandidateOrders.Candidate> candidates = List.of();
 
   public void load() {
     payment = Optional.ofNullable(id).flatMap(payments::find).orElse(null);
-    if (isUnapplied() && isReadable() && !isOfOtherApplication()) {
-      reversedMinor =
-          payments
-              .receiptOf(id)
-              .flatMap(receipt -> receipt.part(id).map(receipt::reversedMinor))
-              .orElse(0L);
+    receipt = isReadable() ? receipts.ofPayment(id).orElse(null) : null;
+    if (isUnapplied() && getPart() != null && !isOfOtherApplication()) {
+      reversedMinor = receipt.whole().reversedMinor(getPart());
+      possibleDuplicateOf = getPart().claim() == null ? findUnconfirmedClaim() : null;
       candidates = candidateFinder.findFor(payment, ConsolePage.request().getParameter("for"));
     }
+  }
+
+  /** Searches the payment's own receipt, and then its order's payments of the same amount. */
+  private ReceiptPart findUnconfirmedClaim() {
+    Stream<ReceiptPart> ofNamedOrder =
+        Stream.ofNullable(payment.claimedOrderId())
+            .flatMap(order -> orders.find(CurrentCaller.scope(), order).stream())
+            .flatMap(order -> order.payments().stream())
+            .filter(other -> other.amountMinor() == payment.amountMinor())
+            .map(OrderView.AppliedPayment::id)
+            .flatMap(other -> payments.receiptOf(other).flatMap(its -> its.part(other)).stream());
+    return Stream.concat(getParts().stream(), ofNamedOrder)
+        .filter(part -> part.claim() == Claim.OPEN)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns a shop's or an operator's payment that may be the same money as this one, or null. */
+  public ReceiptPart getPossibleDuplicateOf() {
+    return possibleDuplicateOf;
+  }
+
+  /** Returns the payment's receipt, or null if the payment is unknown or unreadable. */
+  public ReceiptView getReceipt() {
+    return receipt;
+  }
+
+  public List<ReceiptPart> getParts() {
+    return receipt == null ? List.of() : receipt.parts();
+  }
+
+  /** Returns this payment as a part of its receipt, or null if it holds no money. */
+  public ReceiptPart getPart() {
+    return receipt == null ? null : receipt.whole().part(id).orElse(null);
   }
 
   /** Returns the payment, or null if it does not exist. */
@@ -129,6 +171,8 @@ public class PaymentPage extends ReasonForm {
         && !isOfOtherApplication()
         && !isReferenceShared()
         && payment.splitFrom() == null
+        && possibleDuplicateOf == null
+        && !Payment.ALLOCATION_REVERSED.equals(payment.reason())
         && !"order-not-found".equals(payment.reason())
         && candidates.stream().noneMatch(CandidateOrders.Candidate::isNamed);
   }
@@ -162,7 +206,7 @@ public class PaymentPage extends ReasonForm {
   }
 
   /** Applies the payment to a suggested order, unless the page showed a different discrepancy. */
-  public String applyToCandidate(int index) {
+  public String applyToCandidate(int index, AmountRule ruleForDiscrepancy) {
     HttpServletRequest request = ConsolePage.request();
     String order = Objects.toString(request.getParameter("candidate" + index), "");
     String shownDiscrepancy = Objects.toString(request.getParameter("accepted" + index), "");
@@ -178,15 +222,15 @@ public class PaymentPage extends ReasonForm {
       return showError(
           "The order or the payment has changed meanwhile. Look again. Nothing was changed.");
     }
-    return applyTo(order, !discrepancy.isEmpty());
+    return applyTo(order, discrepancy.isEmpty() ? AmountRule.MUST_FIT : ruleForDiscrepancy);
   }
 
   /** Applies the payment to the order whose id or reference was entered. */
   public String apply() {
-    return applyTo(orderId, acceptDifference);
+    return applyTo(orderId, FormFields.submittedRule("applyRule"));
   }
 
-  private String applyTo(String order, boolean isDifferenceAccepted) {
+  private String applyTo(String order, AmountRule rule) {
     if (order == null || !StoredText.FORM.matcher(order).matches()) {
       return showError("Enter the order that this payment should pay. Nothing was changed.");
     }
@@ -197,27 +241,21 @@ public class PaymentPage extends ReasonForm {
     }
     // Among orders with the same reference, only the newest can still be awaiting payment.
     return resolve(
-        ResolutionAction.APPLY,
-        matches.isEmpty() ? order : matches.get(0).id(),
-        isDifferenceAccepted,
-        List.of());
+        ResolutionAction.APPLY, matches.isEmpty() ? order : matches.get(0).id(), rule, List.of());
   }
 
   /** Records that the payment was refunded outside Justonce. */
   public String markRefunded() {
-    return resolve(ResolutionAction.REFUND, null, false, List.of());
+    return resolve(ResolutionAction.REFUND, null, AmountRule.MUST_FIT, List.of());
   }
 
   /** Records that no money arrived for this payment. */
   public String dismiss() {
-    return resolve(ResolutionAction.DISMISS, null, false, List.of());
+    return resolve(ResolutionAction.DISMISS, null, AmountRule.MUST_FIT, List.of());
   }
 
   String resolve(
-      ResolutionAction action,
-      String targetOrderId,
-      boolean isDifferenceAccepted,
-      List<PaymentShare> shares) {
+      ResolutionAction action, String targetOrderId, AmountRule rule, List<PaymentShare> shares) {
     Optional<String> error = ConsolePage.reasonError(getReason());
     if (error.isPresent()) {
       return showError(error.get());
@@ -225,15 +263,7 @@ public class PaymentPage extends ReasonForm {
     Decision decision = new Decision(ConsolePage.operatorName(), getReason());
     try {
       return moneyCommands
-          .resolve(
-              id,
-              new ResolvePayment(
-                  action,
-                  targetOrderId,
-                  null,
-                  isDifferenceAccepted ? AmountRule.ACCEPT_DIFFERENCE : AmountRule.MUST_FIT,
-                  shares,
-                  decision))
+          .resolve(id, new ResolvePayment(action, targetOrderId, null, rule, shares, decision))
           .map(result -> showResult(result, targetOrderId), ApprovalPage::redirectTo);
     } catch (ProblemException e) {
       ConsolePage.showErrorHere(e, Map.of());
@@ -276,14 +306,6 @@ public class PaymentPage extends ReasonForm {
 
   public void setId(String id) {
     this.id = id;
-  }
-
-  public boolean isAcceptDifference() {
-    return acceptDifference;
-  }
-
-  public void setAcceptDifference(boolean acceptDifference) {
-    this.acceptDifference = acceptDifference;
   }
 
   public String getOrderId() {

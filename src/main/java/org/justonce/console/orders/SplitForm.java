@@ -7,14 +7,11 @@ import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.justonce.console.page.Amounts;
-import org.justonce.console.page.ConsolePage;
-import org.justonce.order.PaymentView;
+import org.justonce.console.page.FormFields;
 import org.justonce.order.query.OrderList;
-import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
@@ -28,13 +25,7 @@ public class SplitForm {
   private static final int FORM_ROW_COUNT = 6;
 
   @Inject private PaymentPage paymentPage;
-  @Inject private PaymentQueries payments;
   @Inject private OrderList orders;
-
-  /** The shares into which the payment was split; none if it was not. */
-  public List<PaymentView> getShares() {
-    return paymentPage.getPayment() == null ? List.of() : payments.sharesOf(paymentPage.getId());
-  }
 
   public List<Integer> getRowNumbers() {
     return IntStream.rangeClosed(1, FORM_ROW_COUNT).boxed().toList();
@@ -42,7 +33,7 @@ public class SplitForm {
 
   /** Returns the submitted value of a field in a row, or an empty string. */
   public String inputValue(String field, int row) {
-    return Objects.toString(ConsolePage.request().getParameter(field + row), "").strip();
+    return FormFields.submitted(field + row);
   }
 
   /** Splits the payment into one share for each row that is filled in. */
@@ -82,14 +73,11 @@ public class SplitForm {
       shares.put(
           id,
           new PaymentShare(
-              id,
-              amountMinor.get().longValueExact(),
-              inputValue("shareAccepted", row).isEmpty()
-                  ? AmountRule.MUST_FIT
-                  : AmountRule.ACCEPT_DIFFERENCE));
+              id, amountMinor.get().longValueExact(), FormFields.submittedRule("shareRule" + row)));
     }
     return shares.isEmpty()
         ? paymentPage.showError("Enter at least one order and its amount. Nothing was changed.")
-        : paymentPage.resolve(ResolutionAction.SPLIT, null, false, List.copyOf(shares.values()));
+        : paymentPage.resolve(
+            ResolutionAction.SPLIT, null, AmountRule.MUST_FIT, List.copyOf(shares.values()));
   }
 }

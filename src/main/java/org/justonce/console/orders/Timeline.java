@@ -27,6 +27,11 @@ public final class Timeline {
           Map.entry("expired", "Order expired unpaid"),
           Map.entry("difference-accepted", "Difference of %s accepted"),
           Map.entry("payments-released", "Partial payments of %s unapplied"),
+          Map.entry("allocation-reversed", "Payment of %s taken off the order"),
+          Map.entry("payment-corrected", "Payment corrected by %s"),
+          Map.entry("payments-merged", "Two records of one payment of %s merged"),
+          Map.entry("written-off", "%s written off"),
+          Map.entry("reversal-assigned", "Share of a refund or dispute changed by %s"),
           Map.entry("authorized", "%s authorized"),
           Map.entry("capture-requested", "Capture of %s requested"),
           Map.entry("capture-failed", "Capture of %s failed"),
@@ -125,7 +130,7 @@ public final class Timeline {
     String decision =
         switch (approval.status()) {
           case APPROVED -> "approved";
-          case FAILED -> "approved too late";
+          case FAILED -> "outdated";
           default -> "rejected";
         };
     return new Entry(
@@ -163,6 +168,9 @@ public final class Timeline {
       case "payment-reference-used" -> "another payment has its reference";
       case "order-cancelled" -> "it paid a part of an order that was then cancelled";
       case "order-expired" -> "it paid a part of an order that then expired";
+      case "allocation-reversed" -> "an operator took it off its order";
+      case "not-captured" -> "it was only authorized, and was never captured";
+      case "message-discarded" -> "an operator discarded its message";
       case "split" -> "it is a share of a payment that was split";
       case "split-remainder" -> "it was left over when a payment was split";
       case "other-application" -> "it belongs to another application on the same account";

@@ -8,9 +8,11 @@ import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.justonce.application.json.RequestDocument;
+import org.justonce.order.value.AmountRule;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemException;
@@ -25,6 +27,20 @@ public final class FormFields {
 
   /** For each amount field, the function that rewrites its validation error for operators. */
   private final Map<String, Function<FieldError, String>> amountErrors = new HashMap<>();
+
+  /** Returns the submitted value of a plain HTML field, or an empty string. */
+  public static String submitted(String name) {
+    return Objects.toString(ConsolePage.request().getParameter(name), "").strip();
+  }
+
+  /** Returns the choice that was submitted in a field of {@code amount-rule.xhtml}. */
+  public static AmountRule submittedRule(String name) {
+    return switch (submitted(name)) {
+      case "PART_PAYMENT" -> AmountRule.PART_PAYMENT;
+      case "ACCEPT_DIFFERENCE" -> AmountRule.ACCEPT_DIFFERENCE;
+      default -> AmountRule.MUST_FIT;
+    };
+  }
 
   public FormFields with(String name, String text) {
     if (text != null && !text.isEmpty()) {

@@ -55,6 +55,9 @@ public class Labels {
           entry("MARK_PAYMENT_REFUNDED", "Mark a payment as refunded"),
           entry("DISMISS_PAYMENT", "Dismiss a payment"),
           entry("SPLIT_PAYMENT", "Split a payment"),
+          entry("MOVE_PAYMENT", "Move a payment"),
+          entry("ASSIGN_REVERSAL", "Assign a refund or dispute"),
+          entry("REVERSAL_ASSIGNED", "Refund or dispute assigned"),
           entry("CANCEL_ORDER", "Cancel an order"),
           entry("CAPTURE", "Give up part of an authorization"),
           entry("PAYMENT_CAPTURED", "Capture requested"),
@@ -145,6 +148,7 @@ public class Labels {
           "LOST",
           "OVERDRAWN",
           "OVERDUE",
+          "OWED",
           "LAPSED",
           "BROKER_UNAVAILABLE",
           "DISPUTED" ->

@@ -53,14 +53,6 @@ public class PaymentQueries {
     return payments.ofOrder(orderId, limit).stream().map(PaymentView::of).toList();
   }
 
-  /** Returns the smaller payments into which an operator split a payment. */
-  public List<PaymentView> sharesOf(String paymentId) {
-    database.connect();
-    return payments.find(paymentId).map(payments::splitInto).orElse(List.of()).stream()
-        .map(PaymentView::of)
-        .toList();
-  }
-
   public Optional<String> providerOf(String paymentId) {
     return Identifiers.isWellFormed(paymentId)
         ? database

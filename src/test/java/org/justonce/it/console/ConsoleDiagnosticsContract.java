@@ -155,8 +155,8 @@ abstract class ConsoleDiagnosticsContract {
         Map.of(
             "resolution:order",
             "W-" + id,
-            "resolution:difference",
-            "on",
+            "applyRule",
+            "ACCEPT_DIFFERENCE",
             "resolution:reason",
             "a fee"));
     assertThat(app.acme().statusOf(order)).isEqualTo("PAID");

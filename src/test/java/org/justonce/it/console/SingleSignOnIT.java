@@ -132,6 +132,8 @@ class SingleSignOnIT {
       browser.open("order.xhtml?id=" + order);
       browser.awaitText("Refund · €9,000.00 · requested by sam · decided by fiona");
       browser.screenshot("approved-order");
+
+      assertThatAMoveShowsItsEffectsForApproval(browser);
     }
 
     assertThat(app.rows().run("SELECT amount_minor FROM refund")).containsExactly("900000");
@@ -143,6 +145,19 @@ class SingleSignOnIT {
             "fiona APPROVAL_GRANTED",
             "sam ORDER_REFUNDED");
     assertThat(app.rows().run("SELECT status FROM refund")).containsExactly("PENDING");
+  }
+
+  private void assertThatAMoveShowsItsEffectsForApproval(Browser browser) {
+    String paid = invoiceRequest(shop).send().orderId();
+    shop.pay(Settlement.of(paid).withAmount(900_000).withReference("misplaced")).send();
+    browser.open("order.xhtml?id=" + paid);
+    browser.follow("misplaced");
+    browser.type("Move to order", invoiceRequest(shop).send().orderId());
+    browser.type("Reason for moving", "it is for the other invoice");
+    browser.pressAndConfirm("Move payment");
+    browser.awaitText("Effects on orders");
+    assertThat(browser.text()).containsSubsequence("Move a payment", "-€9,000.00", "€9,000.00");
+    browser.assertAccessibleAndResponsive("effects");
   }
 
   @Test

@@ -164,8 +164,8 @@ class CaptureIT {
             second,
             "shareAmount3",
             "98.00",
-            "shareAccepted3",
-            "true",
+            "shareRule3",
+            "ACCEPT_DIFFERENCE",
             "split:reason",
             "advice"));
     String remainderId =

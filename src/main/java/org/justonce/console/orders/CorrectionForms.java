@@ -1,0 +1,113 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.Dependent;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.justonce.admin.approval.DualControl;
+import org.justonce.application.TenantScope;
+import org.justonce.console.page.Amounts;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.FormFields;
+import org.justonce.console.page.OrderNames;
+import org.justonce.console.page.PageUrls;
+import org.justonce.order.receipt.ReceiptPart;
+import org.justonce.order.value.Correction;
+import org.justonce.order.value.CorrectionResult;
+import org.justonce.order.value.Decision;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.ProblemException;
+
+/** The forms of the payment and order pages that correct the books. None of them sends money. */
+@Named("corrections")
+@Dependent
+public class CorrectionForms {
+
+  private final DualControl moneyCommands;
+  private final OrderNames orderNames;
+
+  @Inject
+  CorrectionForms(DualControl moneyCommands, OrderNames orderNames) {
+    this.moneyCommands = moneyCommands;
+    this.orderNames = orderNames;
+  }
+
+  /** Moves the payment to the order that was entered or, without one, makes it unapplied. */
+  public String move(PaymentPage page) {
+    return submit(
+        "payment",
+        page.getReason(),
+        () -> {
+          String order = FormFields.submitted("moveOrder");
+          String orderId = order.isEmpty() ? null : orderNames.idOf(order, TenantScope.ALL);
+          return new Correction.Move(page.getId(), orderId, FormFields.submittedRule("moveRule"));
+        });
+  }
+
+  public String merge(PaymentPage page) {
+    String otherId = Identifiers.inSmallLetters(FormFields.submitted("otherPayment"));
+    return submit("payment", page.getReason(), () -> new Correction.Merge(page.getId(), otherId));
+  }
+
+  /** Writes off the rest of the order, unless the page showed another amount. */
+  public String writeOff(OrderPage page) {
+    long restMinor = page.getOutstandingMinor();
+    if (restMinor > 0 && !String.valueOf(restMinor).equals(FormFields.submitted("shownMinor"))) {
+      ConsolePage.showErrorHere("The order has changed meanwhile. Nothing was written off.");
+      return null;
+    }
+    return submit("order", page.getReason(), () -> new Correction.WriteOff(page.getId()));
+  }
+
+  /** Divides the chosen refund or dispute among the parts for which an amount was entered. */
+  public String assign(PaymentPage page) {
+    Map<String, Long> shares = new HashMap<>();
+    for (ReceiptPart part : page.getParts()) {
+      String amount = FormFields.submitted("share-" + part.id());
+      Optional<BigInteger> minor =
+          Amounts.parseMinor(amount.isEmpty() ? "0" : amount, part.currency())
+              .filter(number -> number.signum() >= 0 && number.bitLength() < Long.SIZE);
+      if (minor.isEmpty()) {
+        return page.showError(
+            "Enter amounts such as %s. Nothing was changed."
+                .formatted(new Amounts().example(part.currency())));
+      }
+      shares.put(part.id(), minor.get().longValueExact());
+    }
+    shares.values().removeIf(minor -> minor == 0);
+    String reversalId = FormFields.submitted("reversal");
+    return shares.isEmpty()
+        ? page.showError("Enter at least one amount. Nothing was changed.")
+        : submit("payment", page.getReason(), () -> new Correction.Assign(reversalId, shares));
+  }
+
+  private String submit(String pageName, String reason, Supplier<Correction> correction) {
+    if (!ConsolePage.validateReason(reason)) {
+      return null;
+    }
+    try {
+      return moneyCommands
+          .correct(correction.get(), new Decision(ConsolePage.operatorName(), reason))
+          .map(result -> showResult(result, pageName), ApprovalPage::redirectTo);
+    } catch (ProblemException e) {
+      ConsolePage.showErrorHere(e, Map.of());
+      return null;
+    }
+  }
+
+  private static String showResult(CorrectionResult result, String pageName) {
+    if (result instanceof CorrectionResult.Refused rejected) {
+      ConsolePage.showErrorHere(ConsolePage.rejectionMessage(rejected.refusal()));
+      return null;
+    }
+    ConsolePage.showSuccess(
+        ((CorrectionResult.Corrected) result).isRepeat()
+            ? "This correction was already made. Nothing was changed."
+            : "The correction is booked.");
+    return ConsolePage.redirectTo(PageUrls.of(pageName, "id", FormFields.submitted("id")));
+  }
+}
