@@ -69,14 +69,13 @@ final class Bookkeeper {
   private void mergeDuplicates(TruePayment payment) {
     List<PaymentView> parts = books.partsOf(payment);
     if (Books.amountMinor(parts) > payment.amountMinor()) {
-      String receiptId = books.receiptOf(parts.get(0)).id();
       parts.stream()
-          .filter(part -> !books.receiptOf(part).id().equals(receiptId))
+          .filter(part -> "payment-reference-used".equals(part.reason()))
           .findFirst()
           .ifPresent(duplicate -> commands.merge(duplicate, parts.get(0)));
     }
     for (PaymentView claim : books.payments(TenantScope.ALL)) {
-      if (payment.aliases.contains(claim.providerRef())) {
+      if (payment.aliases.contains(books.referenceOf(claim))) {
         // The part that pays no order, if there is one, is the money that the claim has
         // anticipated.
         books.partsOf(payment).stream()
@@ -90,7 +89,7 @@ final class Bookkeeper {
   private boolean isFalseClaim(PaymentView part) {
     return state
         .truth
-        .find(part.providerRef())
+        .find(books.referenceOf(part))
         .map(
             payment ->
                 payment.amountMinor() == 0

@@ -56,8 +56,15 @@ final class Books {
   /** The payments that the books show under the provider's reference of this money. */
   List<PaymentView> partsOf(TruePayment payment) {
     return payments(TenantScope.ALL).stream()
-        .filter(part -> part.providerRef().equals(payment.ref))
+        .filter(part -> referenceOf(part).equals(payment.ref))
         .toList();
+  }
+
+  /** A merged claim keeps the reference that was claimed, and its receipt shows the provider's. */
+  String referenceOf(PaymentView part) {
+    return state.truth.find(part.providerRef()).isPresent()
+        ? part.providerRef()
+        : receiptOf(part).providerRef();
   }
 
   Purpose purposeOf(PaymentView part) {

@@ -59,7 +59,8 @@ final class Closing {
   }
 
   private void giveUp(Purpose order) {
-    if (truth.paidMinor(order) == 0 && !books.isPaid(order)) {
+    if (truth.debtMinor(order) == order.totalMinor && !books.isPaid(order)) {
+      // A write-off would make the order paid without any money.
       commands.cancel(order);
       truth.cancel(order);
       return;

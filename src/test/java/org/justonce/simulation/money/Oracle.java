@@ -72,8 +72,7 @@ final class Oracle {
   void checkBooks(String stage) {
     state.orderIds.keySet().forEach(order -> checkOrder(stage, order));
     Map<String, List<PaymentView>> partsByRef =
-        books.payments(TenantScope.ALL).stream()
-            .collect(Collectors.groupingBy(PaymentView::providerRef));
+        books.payments(TenantScope.ALL).stream().collect(Collectors.groupingBy(books::referenceOf));
     assertThat(partsByRef.keySet())
         .as("%s, all booked money exists", stage)
         .allMatch(ref -> truth.find(ref).isPresent());
