@@ -7,6 +7,7 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.justonce.messaging.ConsumedQueue;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.MessageCursor;
@@ -14,7 +15,11 @@ import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
+import org.justonce.provider.inbound.PaymentDeliveries;
+import org.justonce.provider.inbound.PaymentResultsListener;
 import org.justonce.security.AuditAction;
+import org.justonce.security.AuditedMoney;
+import org.justonce.security.AuditedMoney.Outcome;
 
 /** Stores the messages that operators closed: discarded dead letters and acknowledged failures. */
 @ApplicationScoped
@@ -37,6 +42,7 @@ public class ClosedMessages {
 
   @Inject private Database database;
   @Inject private AuditLog auditLog;
+  @Inject private PaymentDeliveries payments;
 
   /**
    * A message that an operator discarded or acknowledged.
@@ -89,7 +95,7 @@ public class ClosedMessages {
     if (failure.isEmpty() || database.execute("DELETE" + FROM_FAILURE, failureKey) == 0) {
       return false;
     }
-    insertAndAudit(
+    insert(
         new ClosedMessage(
             message.consumer(),
             message.messageId(),
@@ -100,21 +106,31 @@ public class ClosedMessages {
             reason,
             StoredInstant.now(),
             true));
+    auditLog.record(operator, AuditAction.FAILURE_ACKNOWLEDGED, message.messageId(), reason);
     return true;
   }
 
-  /** Saves a dead letter and returns the id to pass to {@link #confirm}. Transaction: new. */
+  /** Saves a dead letter and its money; returns the id for {@link #confirm}. Transaction: new. */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   String saveBeforeDiscard(ConsumedQueue queue, DeadLetter letter, String reason, String operator) {
-    String text = letter.message().text();
-    return insertAndAudit(
+    String id = letter.message().id().name();
+    // PostgreSQL cannot store NUL characters.
+    Optional<String> text =
+        Optional.ofNullable(letter.message().text()).map(body -> body.replace('\0', ' '));
+    AuditAction action = AuditAction.DEAD_LETTER_DISCARDED;
+    text.filter(body -> queue.consumer().equals(PaymentResultsListener.CONSUMER))
+        .flatMap(body -> payments.keepDiscarded(id, body))
+        .map(fact -> new AuditedMoney(null, fact.amountMinor(), fact.currency(), Outcome.DONE))
+        .ifPresentOrElse(
+            money -> auditLog.recordMoneyDecision(operator, action, id, reason, money),
+            () -> auditLog.record(operator, action, id, reason));
+    return insert(
         new ClosedMessage(
             queue.consumer(),
-            letter.message().id().name(),
-            AuditAction.DEAD_LETTER_DISCARDED,
+            id,
+            action,
             letter.failure().map(DeadLetter.Failure::reason).orElse(null),
-            // PostgreSQL cannot store NUL characters.
-            text == null ? null : text.replace('\0', ' '),
+            text.orElse(null),
             operator,
             reason,
             StoredInstant.now(),
@@ -127,7 +143,7 @@ public class ClosedMessages {
     database.execute("UPDATE closed_message SET confirmed = 1 WHERE id = ?", id);
   }
 
-  private String insertAndAudit(ClosedMessage message) {
+  private String insert(ClosedMessage message) {
     String id = Identifiers.next();
     database.execute(
         INSERT,
@@ -141,7 +157,6 @@ public class ClosedMessages {
         message.reason(),
         Timestamp.from(message.at()),
         message.isConfirmed() ? 1 : 0);
-    auditLog.record(message.actor(), message.action(), message.messageId(), message.reason());
     return id;
   }
 }

@@ -18,7 +18,7 @@ import org.justonce.platform.Identifiers;
 public record PaymentShareStore(PaymentStore payments, Database database) {
 
   /** Records a provider's further report under the reference of a receipt, as unapplied. */
-  Payment addReport(Receipt receipt, PaymentFact fact, Arrival arrival, Instant now) {
+  public Payment addReport(Receipt receipt, PaymentFact fact, Arrival arrival, Instant now) {
     int number = 2;
     while (!payments.recordUnapplied(
         fact.asShare(number), arrival, now, OrderProblem.PAYMENT_REFERENCE_USED)) {
@@ -83,7 +83,7 @@ public record PaymentShareStore(PaymentStore payments, Database database) {
   }
 
   /** Whether a provider's report is recorded, as the row with its reference or as a further one. */
-  boolean isRecorded(Payment first, PaymentFact fact) {
+  public boolean isRecorded(Payment first, PaymentFact fact) {
     return first.isRepeatedBy(fact)
         || payments.ofReceipt(first.id()).stream()
             .anyMatch(

@@ -94,6 +94,18 @@ public final class PaymentEventReader {
     return read(event, provider);
   }
 
+  /** Reads as much as it can of a message. A payment without a valid provider gets the fallback. */
+  public static PaymentEvent ofDeadLetter(String fallbackProvider, String text) {
+    try {
+      String provider = data(object(text)).getString("provider", "");
+      return read(object(text), provider.matches("[a-z0-9-]{1,32}") ? provider : fallbackProvider);
+    } catch (Unreadable e) {
+      return text.contains("payment.settled")
+          ? new PaymentEvent.Incomplete(fallbackProvider, null, e.getMessage())
+          : new PaymentEvent.Unknown("", e.getMessage());
+    }
+  }
+
   private static JsonObject object(String text) {
     try {
       return StrictJson.object(text);

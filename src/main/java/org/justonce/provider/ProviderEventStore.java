@@ -56,6 +56,8 @@ public class ProviderEventStore {
     REFUND_DOUBLED,
     /** The event was applied, but polling found it and no webhook did. */
     WEBHOOK_MISSED,
+    /** An operator discarded the dead letter of this refund or dispute. */
+    DISCARDED,
     /** The signature matches none of the provider's secrets. */
     WRONG_SIGNATURE,
     /** The signature is valid, but its timestamp is too old or in the future. */

@@ -154,7 +154,14 @@ public final class TestedOrders {
         transactions.proxyOf(
             UnappliedPayments.class,
             new UnappliedPayments(
-                store, payments, locks, claims, bookkeeper, refundStore, Transactions.noOpEvent()));
+                store,
+                payments,
+                locks,
+                claims,
+                bookkeeper,
+                refundStore,
+                Transactions.noOpEvent(),
+                tenants));
     resolutions =
         transactions.proxyOf(
             PaymentResolutionService.class,

@@ -1,6 +1,9 @@
 package org.justonce.simulation;
 
+import static org.justonce.platform.SharedJson.JSON;
+
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import org.justonce.provider.generic.GenericAccount;
@@ -67,6 +70,12 @@ final class Webhooks {
   private void deliver(String provider, GenericAccount.Event event) {
     JsonObject data = event.body().getJsonObject("data");
     state.log("  %s tells %s".formatted(provider, event.body()));
+    if (event.body().getString("type").equals("payment.settled") && state.chanceOneIn(10)) {
+      state.log("  an operator has discarded a copy of it from the queue");
+      JsonObjectBuilder named = JSON.createObjectBuilder(data).add("provider", provider);
+      state.shop.discard(
+          event.id(), JSON.createObjectBuilder(event.body()).add("data", named).build().toString());
+    }
     state.shop.deliver(provider, event);
     if (data.containsKey("refundRef")) {
       state.knownFacts.reportedRefunds.add(data.getString("refundRef"));

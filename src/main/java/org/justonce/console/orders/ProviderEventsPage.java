@@ -37,6 +37,8 @@ public class ProviderEventsPage extends PagedList<ProviderEvent> {
           "It is of another account, or its mode (live or test) is not that of the API key. Check which webhooks point here.",
           "refund-doubled",
           "The provider made two refunds for one request, and both are booked. Ask the customer to return one.",
+          "discarded",
+          "Its dead letter was discarded. If the order lacks this refund or dispute, have it sent again with a new id.",
           "webhook-missed",
           "Polling found it, and it is booked. Check the webhook's URL, secret and event types at the provider.",
           "wrong-signature",

@@ -25,6 +25,7 @@ import org.justonce.order.value.Decision;
 import org.justonce.order.value.MoneyAtRisk;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.Plan;
+import org.justonce.order.value.ProviderTenants;
 import org.justonce.order.value.ProviderWorkDue;
 import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.RefundPart;
@@ -46,6 +47,7 @@ public class UnappliedPayments {
   private ReceiptBookkeeper bookkeeper;
   private RefundStore refunds;
   private Event<ProviderWorkDue> workDue;
+  private ProviderTenants providerTenants;
 
   /** For the container. */
   public UnappliedPayments() {}
@@ -58,7 +60,8 @@ public class UnappliedPayments {
       Claims claims,
       ReceiptBookkeeper bookkeeper,
       RefundStore refunds,
-      Event<ProviderWorkDue> workDue) {
+      Event<ProviderWorkDue> workDue,
+      ProviderTenants providerTenants) {
     this.orders = orders;
     this.payments = payments;
     this.locks = locks;
@@ -66,6 +69,7 @@ public class UnappliedPayments {
     this.bookkeeper = bookkeeper;
     this.refunds = refunds;
     this.workDue = workDue;
+    this.providerTenants = providerTenants;
   }
 
   /**
@@ -83,6 +87,23 @@ public class UnappliedPayments {
       bookkeeper.book(payments.find(fact).orElseThrow().id());
     }
     return payments.find(fact).orElseThrow().isOfOtherApplication();
+  }
+
+  /** Keeps the payment of a discarded message as unapplied, unless it is recorded already. */
+  public void recordDiscarded(PaymentFact fact, Arrival arrival) {
+    PaymentFact toStore =
+        orders
+            .lock(TenantScope.ALL, fact.orderId())
+            .flatMap(order -> providerTenants.rejectionFor(fact.provider(), order.tenant()))
+            .map(rejection -> fact.withoutOrder())
+            .orElse(fact);
+    payments.recordUnapplied(toStore, arrival, StoredInstant.now(), "message-discarded");
+    Payment first = locks.lock(payments.find(fact).orElseThrow().id(), null).orElseThrow();
+    if (!payments.shared().isRecorded(first, fact)) {
+      Receipt receipt = payments.receipts().of(first.id());
+      payments.shared().addReport(receipt, toStore, arrival, StoredInstant.now());
+    }
+    bookkeeper.book(first.id());
   }
 
   /**

@@ -17,6 +17,7 @@ import org.justonce.order.value.Door;
 import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.platform.Sha256;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
@@ -90,6 +91,33 @@ public class PaymentDeliveries {
   DeliveryOutcome recordDuplicateMessage(Delivery delivery) {
     return recordDuplicate(
         PaymentEventReader.ofMessage(delivery.body()), arrival(delivery, Door.QUEUE));
+  }
+
+  /**
+   * Keeps the money of a dead letter that is being discarded, once, without changing any order.
+   *
+   * @return the payment, refund or dispute that it reports, if that is readable
+   */
+  @Transactional(Transactional.TxType.MANDATORY)
+  public Optional<PaymentFact> keepDiscarded(String messageId, String text) {
+    PaymentEvent event = PaymentEventReader.ofDeadLetter(QUEUE_SOURCE, text);
+    // The message's own id may be unusable, or in use for another body.
+    Delivery delivery = new Delivery("discarded-payments", Sha256.hex(messageId + text), text);
+    Arrival arrival = arrival(delivery, Door.QUEUE);
+    if (event instanceof PaymentEvent.Settled settled) {
+      unappliedPayments.recordDiscarded(settled.fact(), arrival);
+      return Optional.of(settled.fact());
+    }
+    if (event instanceof PaymentEvent.GivenBack reversal) {
+      PaymentReversalFact fact = reversal.fact();
+      eventStore.record(
+          fact.payment().provider(), delivery, Reason.DISCARDED, fact.change().type());
+      return Optional.of(fact.payment());
+    }
+    if (event instanceof PaymentEvent.Incomplete) {
+      inbox.once(delivery, () -> apply(QUEUE_SOURCE, event, delivery, Door.QUEUE));
+    }
+    return Optional.empty();
   }
 
   /**

@@ -23,6 +23,7 @@ import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.money.RefundResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.CapturePayment;
+import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.RefundOrder;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.platform.StoredInstant;
@@ -347,6 +348,11 @@ public final class TestedShop implements AutoCloseable {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** Does what precedes the discarding of a dead letter; returns the money for the audit log. */
+  public Optional<PaymentFact> discard(String messageId, String text) {
+    return services.transactions.commit(() -> deliveries.keepDiscarded(messageId, text));
   }
 
   public void deliverWebhooks() {
