@@ -109,6 +109,7 @@ paths:
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/after"
         - $ref: "#/components/parameters/overdue"
+        - $ref: "#/components/parameters/owed"
       responses:
         "200":
           description: A page of orders.
@@ -848,7 +849,7 @@ paths:
           schema: {type: string, format: date}
       responses:
         "200":
-          description: The sums by currency.
+          description: The sums by currency, and the findings.
           content:
             application/json:
               schema:
@@ -1114,7 +1115,7 @@ paths:
         - name: providerRef
           in: query
           description: >-
-            a payment's reference at any provider; finds the order that the payment paid or, if it paid none, the order it was meant for
+            a payment's reference at any provider; finds each order that a part of that money pays or waits for
           schema: {type: string}
         - name: createdAfter
           in: query
@@ -1125,6 +1126,7 @@ paths:
         - $ref: "#/components/parameters/limit"
         - $ref: "#/components/parameters/after"
         - $ref: "#/components/parameters/overdue"
+        - $ref: "#/components/parameters/owed"
       responses:
         "200":
           description: A page of orders.
@@ -2425,6 +2427,11 @@ components:
       in: query
       description: the shop's own number of the order
       schema: {type: string}
+    owed:
+      name: owed
+      in: query
+      description: "`true` lists only paid orders whose `owedMinor` is above 0"
+      schema: {type: boolean}
     overdue:
       name: overdue
       in: query
@@ -2739,6 +2746,24 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/MoneyCheck"
+        findings:
+          type: array
+          description: up to 100 of each type for each day, or for all time if no days are given
+          items:
+            $ref: "#/components/schemas/MoneyFinding"
+    MoneyFinding:
+      type: object
+      properties:
+        type:
+          type: string
+          description: >-
+            `UNASSIGNED_REVERSAL`, `RECEIPT_OVER_REVERSED`, `PAYMENT_OVER_REVERSED`, `SHARES_DO_NOT_ADD_UP`, `CLAIM_CONTRADICTED`,
+            `POSSIBLY_SAME_MONEY`, `PAYMENT_NOT_CAPTURED`, `ORDER_OWED` or `ORDER_OVERPAID`
+        paymentId: {type: [string, "null"]}
+        orderId: {type: [string, "null"]}
+        reversalId: {type: [string, "null"], description: the id of a refund or dispute}
+        amountMinor: {type: integer, format: int64, description: "the amount that is unclear, missing or in excess"}
+        currency: {type: string}
     FailFastMode:
       type: string
       enum: [closed, automatic]
@@ -3701,7 +3726,7 @@ components:
         id: {type: string}
         provider: {type: string}
         deliveryId: {type: [string, "null"]}
-        reason: {type: string, description: "`unknown-type`, `unreadable`, `unknown-subject`, `other-amount`, `other-account`, `refund-doubled`, `webhook-missed`, `wrong-signature` or `wrong-time`"}
+        reason: {type: string, description: "`unknown-type`, `unreadable`, `unknown-subject`, `other-amount`, `other-account`, `refund-doubled`, `webhook-missed`, `discarded`, `wrong-signature` or `wrong-time`"}
         type: {type: [string, "null"]}
         times: {type: integer, description: how often it has come}
         receivedAt: {type: string, format: date-time, description: the first time}

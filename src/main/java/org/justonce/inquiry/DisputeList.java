@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Paging;
@@ -14,6 +15,7 @@ import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.SortedQuery;
 import org.justonce.application.paging.TimeRange;
 import org.justonce.order.ownership.TenantTable;
+import org.justonce.order.receipt.LegacyLinks;
 import org.justonce.order.report.MovementSql;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
@@ -29,12 +31,21 @@ public class DisputeList {
   private static final String SELECT =
       """
       SELECT id, told_at, provider, back_ref, COALESCE(order_id, (
-          SELECT p.order_id FROM payment p WHERE p.provider = money_back.provider AND p.provider_ref = money_back.provider_ref)),
-        amount_minor, currency, state, due_by, reason FROM money_back""";
+          SELECT p.order_id FROM payment p WHERE %s AND money_back.unassigned_minor IS NULL)),
+        %%s, currency, state, due_by, reason FROM money_back"""
+          .formatted(LegacyLinks.joins("p", "money_back"));
 
   private static final int MAX_PER_ORDER = 100;
 
-  @Inject private Database database;
+  private Database database;
+
+  /** For the container. */
+  DisputeList() {}
+
+  @Inject
+  public DisputeList(Database database) {
+    this.database = database;
+  }
 
   public enum State {
     OPEN,
@@ -62,7 +73,7 @@ public class DisputeList {
         tenant,
         page,
         () ->
-            selectAll()
+            select(TenantTable.tenantOfPayment("p"), tenant.singleTenant())
                 .and("kind = 'DISPUTE' AND " + MovementSql.excludeOtherApplications("money_back"))
                 .and("state = ?", state)
                 .within(period));
@@ -74,18 +85,25 @@ public class DisputeList {
         CurrentCaller.scope(),
         new Paging(Sort.OLDEST, null, MAX_PER_ORDER),
         () ->
-            selectAll()
+            select("p.order_id", Optional.of(orderId))
                 .and("kind = 'DISPUTE'")
                 .and(
                     """
             id IN (SELECT d.id FROM money_back d WHERE d.order_id = ?
-              UNION SELECT d.id FROM payment p, money_back d
-                WHERE p.order_id = ? AND d.provider = p.provider AND d.provider_ref = p.provider_ref)""",
+              UNION SELECT s.reversal_id FROM reversal_share s WHERE s.order_id = ?
+              UNION SELECT d.id FROM payment p, money_back d WHERE p.order_id = ? AND %s AND d.unassigned_minor IS NULL
+              UNION SELECT d.id FROM payment p, money_back d WHERE p.order_id = ? AND d.payment_id = COALESCE(p.receipt_id, p.id)
+                AND (d.unassigned_minor > 0 OR d.currency <> p.currency))"""
+                        .formatted(LegacyLinks.joins("p", "d")),
                     orderId));
   }
 
-  private static SortedQuery selectAll() {
-    return new SortedQuery(SELECT, "told_at", "amount_minor");
+  /** The amount of a divided dispute is the owner's share, or all of it if the owner has none. */
+  private static SortedQuery select(String ownerOfPayment, Optional<String> owner) {
+    String share = MovementSql.sumOfShares("money_back", ownerOfPayment + " = ?");
+    String amount = owner.isEmpty() ? "amount_minor" : "COALESCE(" + share + ", amount_minor)";
+    return new SortedQuery(SELECT.formatted(amount), "told_at", "amount_minor")
+        .withSelectValues(owner.stream().toList());
   }
 
   private List<Row> readVisible(TenantScope tenant, Paging page, Supplier<SortedQuery> query) {

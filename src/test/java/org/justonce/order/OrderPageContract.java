@@ -134,7 +134,7 @@ abstract class OrderPageContract {
   }
 
   private OrderFilter ofTenant(OrderStatus status) {
-    return OrderFilter.ofTenant(tenant, status, null, false);
+    return OrderFilter.ofTenant(tenant, status, null, false, false);
   }
 
   private List<String> ids(OrderStatus status, ListCursor after, int limit) {
@@ -149,19 +149,23 @@ abstract class OrderPageContract {
   @Test
   void withoutATenantThoseOfAllAreFound() {
     List<String> all =
-        found(new OrderFilter(TenantScope.ALL, null, null, null, null, null, false), null, 1000);
+        found(
+            new OrderFilter(TenantScope.ALL, null, null, null, null, null, false, false),
+            null,
+            1000);
     assertThat(all)
         .doesNotHaveDuplicates()
         .hasSizeGreaterThan(ORDERS)
         .containsAll(ids(null, null, 100))
-        .containsAll(found(OrderFilter.ofTenant("other-" + tenant, null, null, false), null, 100));
+        .containsAll(
+            found(OrderFilter.ofTenant("other-" + tenant, null, null, false, false), null, 100));
   }
 
   @Test
   void theBoundsOfATimeAreNoPartOfIt() {
     OrderFilter between =
         new OrderFilter(
-            TenantScope.of(tenant), null, null, null, START, START.plusNanos(3_000), false);
+            TenantScope.of(tenant), null, null, null, START, START.plusNanos(3_000), false, false);
     assertThat(found(between, null, 100)).isEqualTo(ids(null, null, 100).subList(1, 5));
     assertThat(found(between, cursorAfter(3), 100)).isEqualTo(ids(null, null, 100).subList(3, 5));
   }
@@ -182,20 +186,27 @@ abstract class OrderPageContract {
         });
     assertThat(
             found(
-                new OrderFilter(TenantScope.ALL, null, null, reference, null, null, false),
+                new OrderFilter(TenantScope.ALL, null, null, reference, null, null, false, false),
                 null,
                 100))
         .containsExactly(all.get(0), all.get(1));
     assertThat(
             found(
-                new OrderFilter(TenantScope.ALL, null, null, reference, null, null, false),
+                new OrderFilter(TenantScope.ALL, null, null, reference, null, null, false, false),
                 cursorAfter(1),
                 100))
         .containsExactly(all.get(1));
     assertThat(
             found(
                 new OrderFilter(
-                    TenantScope.of("other-" + tenant), null, null, reference, null, null, false),
+                    TenantScope.of("other-" + tenant),
+                    null,
+                    null,
+                    reference,
+                    null,
+                    null,
+                    false,
+                    false),
                 null,
                 100))
         .isEmpty();
@@ -210,7 +221,7 @@ abstract class OrderPageContract {
                 .executeUpdate());
     assertThat(
             found(
-                new OrderFilter(TenantScope.ALL, null, null, reference, null, null, false),
+                new OrderFilter(TenantScope.ALL, null, null, reference, null, null, false, false),
                 null,
                 100))
         .as("an operator has applied it to another order")

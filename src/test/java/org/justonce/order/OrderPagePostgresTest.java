@@ -55,18 +55,33 @@ class OrderPagePostgresTest extends OrderPageContract {
     fill();
     List<OrderFilter> searches =
         List.of(
-            new OrderFilter(TenantScope.ALL, null, null, null, null, null, false),
-            new OrderFilter(TenantScope.ALL, OrderStatus.PAID, null, null, null, null, false),
+            new OrderFilter(TenantScope.ALL, null, null, null, null, null, false, false),
             new OrderFilter(
-                TenantScope.ALL, OrderStatus.INVENTORY_RESERVED, null, null, null, null, false),
-            new OrderFilter(TenantScope.of("many-3"), null, null, null, null, null, false),
+                TenantScope.ALL, OrderStatus.PAID, null, null, null, null, false, false),
             new OrderFilter(
-                TenantScope.of("many-1"), OrderStatus.EXPIRED, null, null, null, null, false),
-            new OrderFilter(TenantScope.of("nobody"), null, null, null, null, null, false),
-            new OrderFilter(TenantScope.ALL, null, null, "many-7", null, null, false),
-            new OrderFilter(TenantScope.ALL, null, null, "nothing", null, null, false),
-            new OrderFilter(TenantScope.ALL, null, null, null, MIDDLE, null, false),
-            new OrderFilter(TenantScope.ALL, null, null, null, null, MIDDLE, false));
+                TenantScope.ALL,
+                OrderStatus.INVENTORY_RESERVED,
+                null,
+                null,
+                null,
+                null,
+                false,
+                false),
+            new OrderFilter(TenantScope.of("many-3"), null, null, null, null, null, false, false),
+            new OrderFilter(
+                TenantScope.of("many-1"),
+                OrderStatus.EXPIRED,
+                null,
+                null,
+                null,
+                null,
+                false,
+                false),
+            new OrderFilter(TenantScope.of("nobody"), null, null, null, null, null, false, false),
+            new OrderFilter(TenantScope.ALL, null, null, "many-7", null, null, false, false),
+            new OrderFilter(TenantScope.ALL, null, null, "nothing", null, null, false, false),
+            new OrderFilter(TenantScope.ALL, null, null, null, MIDDLE, null, false, false),
+            new OrderFilter(TenantScope.ALL, null, null, null, null, MIDDLE, false, false));
     for (OrderFilter search : searches) {
       for (ListCursor after : Stream.of((ListCursor) null, new ListCursor(MIDDLE, "o")).toList()) {
         assertThat(rowsRead(search, after)).as("%s %s", search, after).isLessThan(20 * LIMIT);

@@ -5,8 +5,8 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
@@ -29,6 +29,7 @@ import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.PageResponse;
 import org.justonce.application.paging.QueryParameter;
 import org.justonce.order.report.DailyTotals;
+import org.justonce.order.report.MoneyFinding;
 import org.justonce.order.report.MoneyMovement;
 import org.justonce.order.report.ReconciliationCheck;
 import org.justonce.order.report.ReconciliationReport;
@@ -63,18 +64,15 @@ public class AdminMoneyResource {
       @QueryParam("to") String to,
       @QueryParam("tenant") String tenant) {
     ReportPeriod days = ReportPeriod.read(from, to, scope(tenant));
-    return response(days, days.dailyTotals(report).stream().map(DailyTotals::json).toList());
+    List<JsonObject> items = days.dailyTotals(report).stream().map(DailyTotals::json).toList();
+    return Response.ok(jsonOf(days).add("items", JSON.createArrayBuilder(items)).build()).build();
   }
 
-  private static Response response(ReportPeriod days, List<JsonObject> items) {
-    return Response.ok(
-            JSON.createObjectBuilder()
-                .add("from", days.from().toString())
-                .add("to", days.to().toString())
-                .add("timeZone", BusinessTime.zone().getId())
-                .add("items", JSON.createArrayBuilder(items))
-                .build())
-        .build();
+  private static JsonObjectBuilder jsonOf(ReportPeriod days) {
+    return JSON.createObjectBuilder()
+        .add("from", days.from().toString())
+        .add("to", days.to().toString())
+        .add("timeZone", BusinessTime.zone().getId());
   }
 
   /** Responds with the totals of {@link #list} as a CSV file. */
@@ -96,7 +94,7 @@ public class AdminMoneyResource {
 
   /**
    * Responds 200 with the totals stored on orders and, for comparison, the totals of their money
-   * movements. Without dates, the check covers all time. Errors: 400.
+   * movements, and with the findings. Without dates, the check covers all time. Errors: 400.
    */
   @GET
   @Path("check")
@@ -109,12 +107,19 @@ public class AdminMoneyResource {
           CommonProblem.INVALID_PARAMETER, "The check is of all tenants together.");
     }
     if (from == null && to == null) {
-      JsonArrayBuilder items = JSON.createArrayBuilder();
-      report.checkAllTime().forEach(check -> items.add(check.json()));
-      return Response.ok(JSON.createObjectBuilder().add("items", items).build()).build();
+      return checkResponse(
+          JSON.createObjectBuilder(), report.checkAllTime(), report.findings(null));
     }
     ReportPeriod days = ReportPeriod.read(from, to, TenantScope.ALL);
-    return response(days, days.check(report).stream().map(ReconciliationCheck::json).toList());
+    return checkResponse(jsonOf(days), days.check(report), days.findings(report));
+  }
+
+  private static Response checkResponse(
+      JsonObjectBuilder body, List<ReconciliationCheck> sums, List<MoneyFinding> found) {
+    body.add(
+        "items", JSON.createArrayBuilder(sums.stream().map(ReconciliationCheck::json).toList()));
+    body.add("findings", JSON.createArrayBuilder(found.stream().map(MoneyFinding::json).toList()));
+    return Response.ok(body.build()).build();
   }
 
   /** Responds 200 with a page of a day's money movements, oldest first. Errors: 400. */

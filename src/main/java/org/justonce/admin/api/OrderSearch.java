@@ -34,6 +34,9 @@ public class OrderSearch {
   @QueryParam("overdue")
   private String overdue;
 
+  @QueryParam("owed")
+  private String owed;
+
   @QueryParam("limit")
   private String limit;
 
@@ -80,7 +83,8 @@ public class OrderSearch {
             QueryParameter.text("providerRef", providerRef),
             QueryParameter.instant("createdAfter", createdAfter),
             QueryParameter.instant("createdBefore", createdBefore),
-            Boolean.TRUE.equals(QueryParameter.truth("overdue", overdue))),
+            Boolean.TRUE.equals(QueryParameter.truth("overdue", overdue)),
+            Boolean.TRUE.equals(QueryParameter.truth("owed", owed))),
         QueryParameter.cursor(after, ListCursor::decode),
         PageLimit.read(limit));
   }

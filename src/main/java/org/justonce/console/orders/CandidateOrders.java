@@ -68,7 +68,7 @@ public class CandidateOrders {
   }
 
   private static Candidate candidate(OrderList.Row order, boolean isNamed, long amount) {
-    long dueMinor = order.amountMinor() - order.paidMinor();
+    long dueMinor = order.balance().outstandingMinor();
     return new Candidate(
         order,
         isNamed,

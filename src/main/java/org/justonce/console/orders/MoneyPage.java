@@ -13,6 +13,7 @@ import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.console.page.PageUrls;
 import org.justonce.order.report.DailyTotals;
+import org.justonce.order.report.MoneyFinding;
 import org.justonce.order.report.ReconciliationCheck;
 import org.justonce.order.report.ReconciliationReport;
 import org.justonce.order.report.ReportColumn;
@@ -32,6 +33,7 @@ public class MoneyPage {
   private ReportPeriod period;
   private List<DailyTotals> dailyTotals = List.of();
   private List<ReconciliationCheck> comparisons;
+  private List<MoneyFinding> findings = List.of();
 
   /** Loads the daily totals, or exports them or each payment, refund and dispute ("movement"). */
   public void load() throws IOException {
@@ -53,6 +55,7 @@ public class MoneyPage {
     dailyTotals = period.dailyTotals(dailyReport);
     if (isCheckable() && isFlagSet("check")) {
       comparisons = period.check(dailyReport);
+      findings = period.findings(dailyReport);
     }
   }
 
@@ -110,6 +113,10 @@ public class MoneyPage {
   /** Returns the comparison of the totals with the orders, or null if it was not requested. */
   public List<ReconciliationCheck> getChecks() {
     return comparisons;
+  }
+
+  public List<MoneyFinding> getFindings() {
+    return findings;
   }
 
   /** Whether the orders of these days agree with their payments, refunds and disputes. */

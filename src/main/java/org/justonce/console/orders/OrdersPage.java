@@ -70,8 +70,9 @@ public class OrdersPage extends ListPage<OrderList.Row> {
         new FileColumn<>("Status", row -> new Labels().of(row.status())),
         new FileColumn<>("Currency", OrderList.Row::currency),
         new FileColumn<>("Total", row -> Amounts.decimal(row.amountMinor(), row.currency())),
-        new FileColumn<>("Paid", row -> Amounts.decimal(row.paidMinor(), row.currency())),
-        new FileColumn<>("Refunded", row -> Amounts.decimal(row.refundedMinor(), row.currency())));
+        new FileColumn<>("Paid", row -> Amounts.decimal(row.balance().paidMinor(), row.currency())),
+        new FileColumn<>(
+            "Refunded", row -> Amounts.decimal(row.balance().refundedMinor(), row.currency())));
   }
 
   public OrderList.State[] getStatuses() {

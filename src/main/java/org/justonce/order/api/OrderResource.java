@@ -116,6 +116,7 @@ public class OrderResource {
       @QueryParam("status") String status,
       @QueryParam("reference") String reference,
       @QueryParam("overdue") String overdue,
+      @QueryParam("owed") String owed,
       @QueryParam("limit") String limit,
       @QueryParam("after") String after) {
     ListParameters<OrderStatus> page = ListParameters.read(OrderStatus.class, status, limit, after);
@@ -126,7 +127,8 @@ public class OrderResource {
                 CallerTenant.require(request),
                 page.status(),
                 orderNumber,
-                Boolean.TRUE.equals(QueryParameter.truth("overdue", overdue))),
+                Boolean.TRUE.equals(QueryParameter.truth("overdue", overdue)),
+                Boolean.TRUE.equals(QueryParameter.truth("owed", owed))),
             page.after(),
             page.limit() + 1);
     return PageResponse.of(

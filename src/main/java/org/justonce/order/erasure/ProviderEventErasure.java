@@ -54,6 +54,10 @@ public final class ProviderEventErasure {
       UNION SELECT p.id FROM payment p WHERE p.claimed_order_id = ?
       UNION SELECT e.id FROM payment p, payment e WHERE p.order_id = ? AND e.settled_as = p.id
       UNION SELECT p.split_id FROM payment p WHERE p.claimed_order_id = ? AND p.split_id IS NOT NULL
+      UNION SELECT p.receipt_id FROM payment p WHERE p.order_id = ? AND p.receipt_id IS NOT NULL
+      UNION SELECT p.receipt_id FROM payment p WHERE p.claimed_order_id = ? AND p.receipt_id IS NOT NULL
+      UNION SELECT e.id FROM payment p, payment e
+        WHERE p.order_id = ? AND e.receipt_id = COALESCE(p.receipt_id, p.id) AND e.status = 'DISMISSED'
       UNION SELECT p.id FROM customer_order o, payment p
         WHERE o.id = ? AND p.claimed_order_id = o.reference AND p.order_id IS NULL AND\s"""
           + REFERENCE_IS_UNIQUE;
@@ -64,6 +68,7 @@ public final class ProviderEventErasure {
       UNION SELECT provider, provider_payment_id FROM payment_request WHERE order_id = ?
       UNION SELECT provider, provider_ref FROM payment_authorization WHERE order_id = ?
       UNION SELECT provider, back_ref FROM money_back WHERE order_id = ?
+      UNION SELECT b.provider, b.back_ref FROM reversal_share s, money_back b WHERE s.order_id = ? AND b.id = s.reversal_id
       UNION SELECT CAST(NULL AS VARCHAR(32)), o.reference FROM customer_order o WHERE o.id = ? AND\s"""
           + REFERENCE_IS_UNIQUE;
 
@@ -92,9 +97,9 @@ public final class ProviderEventErasure {
             read(
                 REFERENCES_SQL,
                 row -> new Reference(row.getString(1), row.getString(2)),
-                Collections.nCopies(5, orderId)));
+                Collections.nCopies(6, orderId)));
     for (String id :
-        read(PAYMENT_IDS_SQL, row -> row.getString(1), Collections.nCopies(5, orderId))) {
+        read(PAYMENT_IDS_SQL, row -> row.getString(1), Collections.nCopies(8, orderId))) {
       StoredPayment payment = payment(id);
       references.add(payment.reference());
       if (payment.event() != null && !payment.isUnresolvedAndUnreadable()) {

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
+import org.justonce.order.receipt.LegacyLinks;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 
@@ -150,6 +151,6 @@ public enum TenantTable {
   }
 
   private static String joinsPayment(String alias) {
-    return "its.provider = %1$s.provider AND its.provider_ref = %1$s.provider_ref".formatted(alias);
+    return LegacyLinks.joins("its", alias);
   }
 }

@@ -23,6 +23,7 @@ import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.SortedQuery;
 import org.justonce.application.paging.TimeRange;
 import org.justonce.order.Order;
+import org.justonce.order.receipt.OrderBalance;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
@@ -41,7 +42,8 @@ public class OrderList {
   static final String SELECT =
       """
       SELECT id, created_at, tenant, reference, status, currency, total_minor, paid_minor,
-        refunded_minor, disputed_minor, partial_payments, authorization_status, due_at FROM customer_order""";
+        refunded_minor, disputed_minor, lost_minor, written_off_minor, partial_payments, authorization_status, due_at
+      FROM customer_order""";
 
   private static final Duration OVER_REFUND_WINDOW = Duration.ofDays(30);
 
@@ -68,6 +70,8 @@ public class OrderList {
     REFUNDED,
     DISPUTED,
     OVERDUE,
+    /** The order is paid, but lacks money again, for example after a lost dispute. */
+    OWED,
     /** A card authorization holds the order's amount. */
     HELD,
     /** The card authorization expires within a day. */
@@ -89,6 +93,7 @@ public class OrderList {
         case REFUNDED -> "refunded_minor > 0";
         case DISPUTED -> "disputed_minor > 0";
         case OVERDUE -> "status = 'INVENTORY_RESERVED' AND due_at <= CURRENT_TIMESTAMP";
+        case OWED -> OrderBalance.IS_OWED_SQL;
         case HELD -> "authorization_status IN ('HELD', 'CAPTURING')";
         case LAPSING -> "id IN (SELECT h.order_id FROM " + expiringHoldsSql(database) + ")";
         default -> "status = '" + name() + "'";
@@ -101,7 +106,7 @@ public class OrderList {
    *
    * @param reference the shop's order number; null for none
    * @param amountMinor the order's total
-   * @param badges the labels shown for an unpaid order: its card authorization's status, OVERDUE
+   * @param badges an unpaid order's authorization status and OVERDUE, or a paid order's OWED
    */
   public record Row(
       String id,
@@ -111,17 +116,20 @@ public class OrderList {
       OrderStatus status,
       String currency,
       Long amountMinor,
-      long paidMinor,
-      long refundedMinor,
-      long disputedMinor,
+      OrderBalance balance,
       boolean partialPayments,
       List<String> badges)
-      implements Sort.Row {}
+      implements Sort.Row {
+
+    public long paidMinor() {
+      return balance.paidMinor();
+    }
+  }
 
   /**
    * The search criteria. An order must match every field that is not null.
    *
-   * @param providerRef the reference of a payment that has paid the order, or names it
+   * @param providerRef the reference of a receipt of which a part pays the order, or names it
    * @param total in major units, such as 12.90
    * @param metadata the value of an indexed metadata key, such as an email address
    */
@@ -212,6 +220,7 @@ public class OrderList {
         applyFilter(select("SELECT id, created_at FROM customer_order"), filter, database)
             .query()
             .and("status = ?", parameters.status())
+            .and(parameters.onlyOwed() ? OrderBalance.IS_OWED_SQL : null)
             .orderBy("created_at DESC", "id DESC")
             .after(after, ListCursor::keys)
             .columns(entityManager, database, limit, "")
@@ -248,18 +257,27 @@ public class OrderList {
             "id IN (SELECT r.order_id FROM order_reference r WHERE r.reference IN (?))",
             filter.reference())
         .andText(
-            "id IN (SELECT COALESCE(p.order_id, p.claimed_order_id) FROM payment p WHERE p.provider_ref IN (?))",
+            """
+            id IN (SELECT COALESCE(p.order_id, p.claimed_order_id) FROM payment p WHERE p.provider_ref IN (?)
+              UNION SELECT COALESCE(p.order_id, p.claimed_order_id) FROM payment r, payment p
+                WHERE r.provider_ref IN (?) AND p.receipt_id = r.id)""",
             filter.providerRef())
         .within(filter.period());
   }
 
-  /** Returns the newest unpaid orders with exactly this amount due. Transaction: required. */
+  /**
+   * Returns the newest orders that are owed, or due, exactly this amount. Transaction: required.
+   */
   public List<Row> withAmountDue(long amountMinor, String currency, int limit) {
-    return callersOrders()
-        .and("status = ?", OrderStatus.INVENTORY_RESERVED)
-        .and("currency = ?", currency)
-        .and("total_minor - COALESCE(paid_minor, 0) = ?", amountMinor)
-        .read(database, new Paging(Sort.NEWEST, null, limit), OrderList::row);
+    Paging page = new Paging(Sort.NEWEST, null, limit);
+    return Stream.of(
+            "status = 'INVENTORY_RESERVED' AND " + OrderBalance.DUE_SQL + " = ?",
+            OrderBalance.IS_OWED_SQL + " AND " + OrderBalance.OWED_SQL + " = ?")
+        .map(condition -> callersOrders().and(condition, amountMinor).and("currency = ?", currency))
+        .flatMap(orders -> orders.read(database, page, OrderList::row).stream())
+        .sorted(page.sort().comparator())
+        .limit(limit)
+        .toList();
   }
 
   /**
@@ -270,8 +288,9 @@ public class OrderList {
     return callersOrders()
         .and(
             """
-            id IN (SELECT b.order_id FROM money_back b WHERE b.told_at > ?) AND refunded_minor + disputed_minor
-              > COALESCE(paid_minor, CASE WHEN status = 'PAID' THEN total_minor ELSE 0 END)""",
+            id IN (SELECT b.order_id FROM money_back b WHERE b.told_at > ?
+              UNION ALL SELECT s.order_id FROM money_back b, reversal_share s WHERE b.told_at > ? AND s.reversal_id = b.id)
+            AND refunded_minor + disputed_minor > COALESCE(paid_minor, CASE WHEN status = 'PAID' THEN total_minor ELSE 0 END)""",
             Timestamp.from(StoredInstant.now().minus(OVER_REFUND_WINDOW)))
         .read(database, page, OrderList::row);
   }
@@ -310,7 +329,17 @@ public class OrderList {
 
   static Row row(ResultSet row) throws SQLException {
     OrderStatus status = OrderStatus.valueOf(row.getString("status"));
-    long total = row.getLong("total_minor");
+    OrderBalance balance =
+        OrderBalance.ofColumns(
+            status == OrderStatus.PAID,
+            row.getLong("total_minor"),
+            row.getObject("paid_minor", Long.class),
+            row.getLong("refunded_minor"),
+            row.getLong("disputed_minor"),
+            row.getLong("lost_minor"),
+            row.getObject("written_off_minor", Long.class));
+    boolean isOwed = status == OrderStatus.PAID && balance.outstandingMinor() > 0;
+    List<String> owedBadge = isOwed ? List.of(State.OWED.name()) : List.of();
     return new Row(
         row.getString("id"),
         row.getTimestamp("created_at").toInstant(),
@@ -318,13 +347,10 @@ public class OrderList {
         row.getString("reference"),
         status,
         row.getString("currency"),
-        total,
-        Objects.requireNonNullElse(
-            row.getObject("paid_minor", Long.class), status == OrderStatus.PAID ? total : 0),
-        row.getLong("refunded_minor"),
-        row.getLong("disputed_minor"),
+        balance.totalMinor(),
+        balance,
         row.getInt("partial_payments") == 1,
-        status == OrderStatus.INVENTORY_RESERVED ? badges(row) : List.of());
+        status == OrderStatus.INVENTORY_RESERVED ? badges(row) : owedBadge);
   }
 
   private static List<String> badges(ResultSet row) throws SQLException {

@@ -3,6 +3,7 @@ package org.justonce.order.report;
 import org.justonce.application.TenantScope;
 import org.justonce.order.Payment;
 import org.justonce.order.ownership.TenantTable;
+import org.justonce.order.receipt.LegacyLinks;
 import org.justonce.order.value.Decision;
 
 /**
@@ -32,47 +33,52 @@ public final class MovementSql {
    * All movements from ?1 until before ?2. The parts of the union are: ordinary payments; rebooked
    * payments, with the state and amount of their replacement; refunds and disputes; refunds that
    * only an operator has recorded. A payment can be rebooked twice. If two payments were rebooked
-   * as the same payment, only the earlier counts.
+   * as the same payment, only the earlier counts. A merged claim has its receipt's provider and
+   * reference. The remaining placeholder is the amount of a divided refund or dispute b.
    */
-  static final String IN_PERIOD =
+  private static final String IN_PERIOD =
       """
-      (SELECT p.id, p.recorded_at, p.status, p.provider, p.provider_ref,
-        CAST(NULL AS VARCHAR(255)), p.order_id, p.amount_minor, p.currency
+      (SELECT p.id, p.recorded_at, p.status,
+        COALESCE((SELECT r.provider FROM payment r WHERE r.id = p.receipt_id AND p.shared_ref IS NULL), p.provider),
+        COALESCE((SELECT r.provider_ref FROM payment r WHERE r.id = p.receipt_id AND p.shared_ref IS NULL), p.provider_ref),
+        CAST(NULL AS VARCHAR(255)), p.order_id, p.amount_minor, p.currency, FALSE
       FROM payment p
       WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND %4$s
       UNION ALL
       SELECT p.id, p.recorded_at, m.status, p.provider, COALESCE(p.provider_ref, s.provider_ref),
-        CAST(NULL AS VARCHAR(255)), m.order_id, m.amount_minor, m.currency
+        CAST(NULL AS VARCHAR(255)), m.order_id, m.amount_minor, m.currency, FALSE
       FROM payment p
       JOIN payment s ON s.id = p.settled_as
-      JOIN payment m ON m.id = COALESCE(s.settled_as, s.id)
+      JOIN payment m ON m.id = COALESCE(s.settled_as, s.id) AND m.status <> 'DISMISSED' AND s.recorded_at <= m.recorded_at
       WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND %5$s
       UNION ALL
       SELECT b.id, b.told_at, b.state, b.provider, b.provider_ref, b.back_ref, b.order_id,
-        b.amount_minor, b.currency
+        CASE WHEN b.unassigned_minor IS NULL THEN b.amount_minor ELSE %%s END, b.currency, b.unassigned_minor IS NOT NULL
       FROM money_back b
       WHERE b.told_at >= ?1 AND b.told_at < ?2 AND %3$s
       UNION ALL
       SELECT t.id, t.resolved_at, CAST('NOTED' AS VARCHAR(16)), t.provider, t.provider_ref,
-        CAST(NULL AS VARCHAR(255)), CAST(NULL AS VARCHAR(36)), t.amount_minor - t.reported, t.currency
+        CAST(NULL AS VARCHAR(255)), CAST(NULL AS VARCHAR(36)), t.amount_minor - t.reported, t.currency, FALSE
       FROM (
-        SELECT p.id, p.resolved_at, p.provider, COALESCE(e.provider_ref, p.provider_ref)
-            AS provider_ref, p.amount_minor, p.currency, COALESCE((
-          SELECT SUM(b.amount_minor) FROM money_back b
-          WHERE b.provider = p.provider AND b.provider_ref = COALESCE(e.provider_ref, p.provider_ref)
-            AND b.currency = p.currency AND b.kind = 'REFUND' AND b.state = 'DONE'), 0) AS reported
-        FROM payment p
-        LEFT JOIN payment e ON e.settled_as = p.id AND e.provider_ref IS NOT NULL
-        WHERE p.resolved_at >= ?1 AND p.resolved_at < ?2 AND p.status = 'REFUNDED'
-          AND p.resolved_by <> '%1$s' || p.provider AND %2$s) t
+        SELECT p.*, %6$s + COALESCE((SELECT SUM(b.amount_minor) FROM money_back b
+          WHERE %7$s AND COALESCE(b.payment_id, '') = '' AND b.currency = p.currency AND b.state = 'DONE'), 0) AS reported
+        FROM (
+          SELECT p.id, p.resolved_at, COALESCE(e.provider, p.provider) AS provider,
+            COALESCE(e.provider_ref, p.provider_ref) AS provider_ref, p.amount_minor, p.currency
+          FROM payment p
+          LEFT JOIN payment e ON e.settled_as = p.id AND e.provider_ref IS NOT NULL AND e.id = COALESCE(p.receipt_id, e.id)
+          WHERE p.resolved_at >= ?1 AND p.resolved_at < ?2 AND p.status = 'REFUNDED'
+            AND p.resolved_by <> '%1$s' || p.provider AND %2$s) p) t
       WHERE t.amount_minor > t.reported)
-      m (id, moved_at, state, provider, provider_ref, back_ref, order_id, amount_minor, currency)"""
+      m (id, moved_at, state, provider, provider_ref, back_ref, order_id, amount_minor, currency, is_divided)"""
           .formatted(
               Decision.PROVIDER_PREFIX,
               "NOT " + isOfOtherApplication("p"),
               excludeOtherApplications("b"),
               IS_ORDINARY,
-              IS_REBOOKED);
+              IS_REBOOKED,
+              reversedOfPart("'DONE'"),
+              LegacyLinks.joins("p", "b"));
 
   /**
    * The movements, at any time, of the orders placed from ?1 until before ?2. Payments rebooked
@@ -89,11 +95,14 @@ public final class MovementSql {
       UNION ALL
       SELECT m.status, m.amount_minor, m.currency
       FROM customer_order o JOIN payment m ON m.order_id = o.id
-      JOIN payment s ON s.settled_as = m.id JOIN payment p ON p.settled_as = s.id
+      JOIN payment s ON s.settled_as = m.id AND s.recorded_at <= m.recorded_at JOIN payment p ON p.settled_as = s.id
       WHERE %1$s AND %3$s
       UNION ALL
       SELECT b.state, b.amount_minor, b.currency
-      FROM customer_order o JOIN money_back b ON b.order_id = o.id WHERE %1$s AND %4$s)
+      FROM customer_order o JOIN money_back b ON b.order_id = o.id WHERE %1$s AND %4$s
+      UNION ALL
+      SELECT b.state, s.amount_minor, b.currency
+      FROM customer_order o JOIN reversal_share s ON s.order_id = o.id JOIN money_back b ON b.id = s.reversal_id WHERE %1$s)
       m (state, amount_minor, currency)"""
           .formatted(
               "o.created_at >= ?1 AND o.created_at < ?2",
@@ -101,7 +110,28 @@ public final class MovementSql {
               IS_REBOOKED,
               excludeOtherApplications("b"));
 
+  /** The movements of a period, in which a divided reversal lacks the shares of orders. */
+  static final String LESS_ORDERS_SHARES =
+      IN_PERIOD.formatted(
+          "b.amount_minor - COALESCE(" + sumOfShares("b", "s.order_id IS NOT NULL") + ", 0)");
+
   private MovementSql() {}
+
+  /** Returns SQL for the sum of a reversal's matching shares s in payments p; NULL for none. */
+  public static String sumOfShares(String reversal, String condition) {
+    return "(SELECT SUM(s.amount_minor) FROM reversal_share s, payment p WHERE s.reversal_id = %s.id AND p.id = s.payment_id AND %s)"
+        .formatted(reversal, condition);
+  }
+
+  /** Returns SQL for the amount that reversals in these states take from the payment p. */
+  static String reversedOfPart(String states) {
+    return """
+        COALESCE((SELECT SUM(b.amount_minor) FROM money_back b
+          WHERE b.payment_id = p.id AND b.unassigned_minor IS NULL AND b.currency = p.currency AND b.state IN (%1$s)), 0)
+        + COALESCE((SELECT SUM(s.amount_minor) FROM reversal_share s, money_back b
+          WHERE s.payment_id = p.id AND b.id = s.reversal_id AND b.state IN (%1$s)), 0)"""
+        .formatted(states);
+  }
 
   private static String isOfOtherApplication(String alias) {
     return "(%1$s.status <> 'APPLIED' AND %1$s.reason = '%2$s')"
@@ -110,12 +140,23 @@ public final class MovementSql {
 
   /** Returns SQL that excludes the refunds and disputes of other applications' payments. */
   public static String excludeOtherApplications(String table) {
-    return "NOT EXISTS (SELECT 1 FROM payment x WHERE x.provider = %1$s.provider AND x.provider_ref = %1$s.provider_ref AND %2$s)"
-        .formatted(table, isOfOtherApplication("x"));
+    return "NOT EXISTS (SELECT 1 FROM payment x WHERE %s AND %s)"
+        .formatted(LegacyLinks.joins("x", table), isOfOtherApplication("x"));
   }
 
-  /** Returns SQL that restricts the movements to the tenant ?6; empty for all tenants. */
-  static String tenantCondition(TenantScope tenant) {
-    return tenant.isAll() ? "" : " AND " + TenantTable.tenantOfMovement("m") + " = ?6";
+  /**
+   * Returns the SQL after FROM for the movements of the tenant ?6. Of a divided reversal, a tenant
+   * has its shares, and the owner of the receipt has the unassigned rest.
+   */
+  static String inPeriod(TenantScope tenant) {
+    String ownAmount =
+        "COALESCE(%s, 0) + CASE WHEN %s = ?6 THEN b.unassigned_minor ELSE 0 END"
+            .formatted(
+                sumOfShares("b", TenantTable.tenantOfPayment("p") + " = ?6"),
+                TenantTable.tenantOfMovement("b"));
+    return tenant.isAll()
+        ? IN_PERIOD.formatted("b.amount_minor") + " WHERE 1 = 1"
+        : "%s WHERE (m.is_divided AND m.amount_minor > 0 OR NOT m.is_divided AND %s = ?6)"
+            .formatted(IN_PERIOD.formatted(ownAmount), TenantTable.tenantOfMovement("m"));
   }
 }

@@ -49,14 +49,13 @@ public class ReconciliationReport {
       """
       SELECT m.provider, m.currency, m.state, COUNT(m.id),
         SUM(CAST(m.amount_minor AS DECIMAL(31)))
-      FROM %s WHERE 1 = 1%s GROUP BY m.provider, m.currency, m.state""";
+      FROM %s GROUP BY m.provider, m.currency, m.state""";
 
   private static final String MOVEMENTS_PAGE =
       """
       SELECT m.id, m.moved_at, m.state, m.provider, m.provider_ref, m.back_ref, m.order_id,
         m.amount_minor, m.currency
-      FROM %s
-      WHERE (m.moved_at > ?1 OR m.id > ?3)%s%s%s
+      FROM %s AND (m.moved_at > ?1 OR m.id > ?3)%s%s
       ORDER BY m.moved_at, m.id FETCH FIRST %d ROWS ONLY""";
 
   private static final String BALANCE_CHECK =
@@ -75,9 +74,10 @@ public class ReconciliationReport {
       SELECT m.currency, m.state, SUM(CAST(m.amount_minor AS DECIMAL(31))),
         SUM(CAST(m.amount_minor AS DECIMAL(31))), CAST(0 AS DECIMAL(31))
       FROM %s WHERE m.order_id IS NULL AND m.currency IS NOT NULL GROUP BY m.currency, m.state"""
-          .formatted(MovementSql.OF_ORDERS, MovementSql.IN_PERIOD);
+          .formatted(MovementSql.OF_ORDERS, MovementSql.LESS_ORDERS_SHARES);
 
   private static final Instant END_OF_TIME = Instant.parse("9999-12-31T00:00:00Z");
+  private static final int MAX_FINDINGS = 100;
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -98,8 +98,7 @@ public class ReconciliationReport {
     Map<String, DailyTotals> totals = new TreeMap<>();
     Query query =
         query(
-            SUMS.formatted(MovementSql.IN_PERIOD, MovementSql.tenantCondition(tenant))
-                + database.withoutWaiting(),
+            SUMS.formatted(MovementSql.inPeriod(tenant)) + database.withoutWaiting(),
             startOfDay(day),
             startOfDay(day.plusDays(1)),
             tenant);
@@ -141,10 +140,9 @@ public class ReconciliationReport {
     boolean isFirstPage = after == null || after.createdAt().isBefore(start);
     String sql =
         MOVEMENTS_PAGE.formatted(
-            MovementSql.IN_PERIOD,
+            MovementSql.inPeriod(tenant),
             provider == null ? "" : " AND m.provider = ?4",
             currency == null ? "" : " AND m.currency = ?5",
-            MovementSql.tenantCondition(tenant),
             limit);
     Query query =
         query(
@@ -218,6 +216,20 @@ public class ReconciliationReport {
       }
     }
     return ReconciliationCheck.totals(checks);
+  }
+
+  /** Returns up to 100 findings of each type, of the given day or, for null, of all time. */
+  public List<MoneyFinding> findings(LocalDate day) {
+    database.limitStatements();
+    Instant from = day == null ? Instant.EPOCH : startOfDay(day);
+    Instant until = day == null ? END_OF_TIME : startOfDay(day.plusDays(1));
+    List<MoneyFinding> findings = new ArrayList<>();
+    for (MoneyFinding.Type type : MoneyFinding.Type.values()) {
+      String sql = type.sql + database.firstRows(MAX_FINDINGS) + database.withoutWaiting();
+      rows(query(sql, from, until, TenantScope.ALL))
+          .forEach(row -> findings.add(MoneyFinding.read(type, row)));
+    }
+    return findings;
   }
 
   /**

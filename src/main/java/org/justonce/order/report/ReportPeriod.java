@@ -54,6 +54,11 @@ public record ReportPeriod(LocalDate from, LocalDate to, TenantScope tenant) {
         daysDescending().flatMap(day -> report.check(day).stream()).toList());
   }
 
+  /** Returns the findings of all tenants, latest day first. Transaction: one for each day. */
+  public List<MoneyFinding> findings(ReconciliationReport report) {
+    return daysDescending().flatMap(day -> report.findings(day).stream()).distinct().toList();
+  }
+
   private Stream<LocalDate> daysDescending() {
     return Stream.iterate(to, day -> !day.isBefore(from), day -> day.minusDays(1));
   }

@@ -12,6 +12,7 @@ import org.justonce.application.TenantScope;
  * @param createdAfter exclusive
  * @param createdBefore exclusive
  * @param onlyOverdue whether the orders must be unpaid invoices past their due date
+ * @param onlyOwed whether the orders must be paid, but lack money again
  */
 public record OrderFilter(
     TenantScope tenant,
@@ -20,12 +21,13 @@ public record OrderFilter(
     String providerRef,
     Instant createdAfter,
     Instant createdBefore,
-    boolean onlyOverdue) {
+    boolean onlyOverdue,
+    boolean onlyOwed) {
 
   /** A filter for one tenant's orders. A null status or reference matches any order. */
   public static OrderFilter ofTenant(
-      String tenant, OrderStatus status, String reference, boolean onlyOverdue) {
+      String tenant, OrderStatus status, String reference, boolean onlyOverdue, boolean onlyOwed) {
     return new OrderFilter(
-        TenantScope.of(tenant), status, reference, null, null, null, onlyOverdue);
+        TenantScope.of(tenant), status, reference, null, null, null, onlyOverdue, onlyOwed);
   }
 }

@@ -21,7 +21,7 @@ class OrderSearchTest {
 
   @Test
   void absentAndEmptyParametersAreTheSame() {
-    OrderFilter any = new OrderFilter(TenantScope.ALL, null, null, null, null, null, false);
+    OrderFilter any = new OrderFilter(TenantScope.ALL, null, null, null, null, null, false, false);
     assertThat(
             new OrderSearch(null, null, null, null, null, null, null, 7)
                 .read(TenantScope::ofFilter))
@@ -52,6 +52,7 @@ class OrderSearchTest {
                     "tx 1",
                     NOON,
                     Instant.parse("2027-01-01T00:00:00Z"),
+                    false,
                     false),
                 CURSOR,
                 50));

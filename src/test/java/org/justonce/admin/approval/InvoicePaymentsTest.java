@@ -113,7 +113,7 @@ class InvoicePaymentsTest {
     return shop
         .services
         .queries
-        .list(OrderFilter.ofTenant(TENANT, null, null, true), null, 9)
+        .list(OrderFilter.ofTenant(TENANT, null, null, true, false), null, 9)
         .stream()
         .map(OrderView::id)
         .toList();

@@ -109,9 +109,7 @@ class ReadModelTest {
                       order.status(),
                       order.currency(),
                       order.totalMinor(),
-                      order.paidMinor(),
-                      order.refundedMinor(),
-                      order.disputedMinor(),
+                      entities.find(Order.class, "order").amounts(),
                       order.partialPayments(),
                       order.overdue() ? List.of("OVERDUE") : List.of()));
         });

@@ -1,0 +1,111 @@
+package org.justonce.order.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
+import org.justonce.application.TenantScope;
+import org.justonce.order.TestedOrders;
+import org.justonce.order.report.ReconciliationReport;
+import org.justonce.order.value.AmountRule;
+import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentShare;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.OnEachDatabase;
+import org.justonce.provider.generic.GenericAccount;
+import org.justonce.provider.reconcile.TestedShop;
+import org.justonce.security.ApiClient;
+import org.justonce.security.Roles;
+import org.justonce.security.TestedCaller;
+
+/** Two invoices of different tenants, of 100 and 50 cents, and the money that pays them. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@OnEachDatabase
+abstract class ReceiptFixture {
+
+  static final Decision DECISION = new Decision("ann", "by the statement");
+
+  private static final String INVOICE =
+      "{'currency':'EUR','lines':[{'name':'Advice','quantity':1,'unitPriceMinor':%d}]}";
+
+  private TestedShop shop;
+  TestedOrders services;
+  Database database;
+  ReconciliationReport report;
+  String acmeOrder;
+  String globexOrder;
+
+  @OnEachDatabase.BeforeDatabase
+  void createShop(DataSource emptyDatabase) {
+    shop = new TestedShop(emptyDatabase);
+    services = shop.services;
+    database = services.transactions.database;
+    report = new ReconciliationReport(services.transactions.entityManager);
+  }
+
+  @OnEachDatabase.AfterDatabase
+  void closeShop() {
+    shop.close();
+  }
+
+  @BeforeEach
+  void placeInvoices() {
+    shop.reset(List.of("plain"));
+    acmeOrder = services.placeOrder("acme", INVOICE.formatted(100));
+    globexOrder = services.placeOrder("globex", INVOICE.formatted(50));
+  }
+
+  /** Delivers the provider's webhook about the transfer {@code tx}. */
+  void deliver(String type, String orderId, long amountMinor) {
+    String id = Identifiers.next();
+    String body =
+        """
+        {'type':'payment.%s','data':{'providerRef':'tx','refundRef':'%s','disputeRef':'dp','orderId':'%s',
+        'amountMinor':%d,'currency':'EUR','payer':'Erika'}}"""
+            .formatted(type, id, orderId, amountMinor);
+    shop.deliver("plain", new GenericAccount.Event(id, TestedOrders.json(body)));
+  }
+
+  /** Receives the transfer, and splits it between the invoices. Any excess stays unapplied. */
+  void splitTransferOf(long amountMinor) {
+    deliver("settled", "unknown", amountMinor);
+    services.ungated.split(
+        paymentWith("provider_ref", "tx"),
+        List.of(
+            new PaymentShare(acmeOrder, 100, AmountRule.MUST_FIT),
+            new PaymentShare(globexOrder, 50, AmountRule.MUST_FIT)),
+        DECISION);
+  }
+
+  /** Pays the invoice of 100 on its shop's word. */
+  void claim(String provider, String reference) {
+    services.orders.markPaid(
+        TenantScope.ALL,
+        new PaymentFact(provider, reference, acmeOrder, 100, "EUR"),
+        Arrival.byApi());
+  }
+
+  String paymentWith(String column, String value) {
+    return services.queryStrings("SELECT id FROM payment WHERE " + column + " = ?", value).get(0);
+  }
+
+  /** Runs the work in a transaction, as an operator of all tenants. */
+  <T> T asOperator(Supplier<T> work) {
+    return TestedCaller.runAs(
+        new ApiClient("ann", null, Set.of(Roles.OPS), "ann", "test"),
+        () -> services.transactions.commit(work::get));
+  }
+
+  void assertSumsAgree() {
+    assertThat(asOperator(report::checkAllTime))
+        .isNotEmpty()
+        .allMatch(check -> check.difference().signum() == 0);
+  }
+}

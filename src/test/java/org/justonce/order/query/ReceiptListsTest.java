@@ -1,0 +1,173 @@
+package org.justonce.order.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.justonce.application.BusinessTime;
+import org.justonce.application.TenantScope;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.TimeRange;
+import org.justonce.inquiry.Backlogs;
+import org.justonce.inquiry.DisputeList;
+import org.justonce.inquiry.UnassignedReversal;
+import org.justonce.order.OrderView;
+import org.justonce.order.TestedOrders;
+import org.justonce.order.report.MoneyMovement;
+import org.justonce.order.search.MetadataIndex;
+import org.justonce.order.value.Correction;
+import org.justonce.order.value.OrderFilter;
+
+/** Tests how lists, the daily report and erasure treat a receipt with several parts. */
+class ReceiptListsTest extends ReceiptFixture {
+
+  private static final Paging PAGE = new Paging(Sort.OLDEST, null, 9);
+  private static final TenantScope GLOBEX = TenantScope.of("globex");
+  private static final TenantScope STRANGER = TenantScope.of("initech");
+
+  private List<String> ordersWith(String providerRef, boolean onlyOwed) {
+    OrderFilter filter =
+        new OrderFilter(TenantScope.ALL, null, null, providerRef, null, null, false, onlyOwed);
+    return services.queries.list(filter, null, 9).stream().map(OrderView::id).toList();
+  }
+
+  private List<MoneyMovement> movements(TenantScope tenant, String type) {
+    return asOperator(
+            () -> report.movementsOfDay(tenant, BusinessTime.today(), null, null, null, 9))
+        .stream()
+        .filter(movement -> movement.state().type().equals(type))
+        .toList();
+  }
+
+  @Test
+  void theReferenceOfASplitTransferFindsAllOfItsOrders() {
+    splitTransferOf(150);
+
+    assertThat(ordersWith("tx", false)).containsExactlyInAnyOrder(acmeOrder, globexOrder);
+  }
+
+  @Test
+  void aPaidOrderIsListedAsOwedUntilItsLossIsWrittenOff() {
+    OrderList orders = new OrderList(database, new MetadataIndex("email"));
+    splitTransferOf(150);
+    deliver("dispute-lost", acmeOrder, 60);
+
+    assertThat(ordersWith(null, true)).containsExactly(acmeOrder);
+    assertThat(asOperator(() -> orders.withAmountDue(60, "EUR", 9)))
+        .map(OrderList.Row::badges)
+        .containsExactly(List.of("OWED"));
+
+    services.ungated.correct(new Correction.WriteOff(acmeOrder), DECISION);
+    assertThat(ordersWith(null, true)).isEmpty();
+  }
+
+  @Test
+  void theReportHasADividedDisputeOnceAndGivesATenantItsShare() {
+    splitTransferOf(170);
+    deliver("dispute-lost", "unknown", 170);
+
+    assertSumsAgree();
+    assertThat(movements(TenantScope.ALL, "dispute"))
+        .map(MoneyMovement::amountMinor)
+        .containsExactly(170L);
+    assertThat(movements(GLOBEX, "dispute")).map(MoneyMovement::amountMinor).containsExactly(50L);
+    assertThat(movements(STRANGER, "dispute")).isEmpty();
+    assertThat(asOperator(() -> report.sums(GLOBEX, BusinessTime.today())).get(0).net()).isZero();
+  }
+
+  @Test
+  void theDisputeListsOfAnOrderAndATenantShowTheirShare() {
+    DisputeList disputes = new DisputeList(database);
+    splitTransferOf(150);
+    deliver("disputed", "unknown", 150);
+
+    assertThat(asOperator(() -> disputes.ofOrder(acmeOrder)))
+        .map(DisputeList.Row::amountMinor)
+        .containsExactly(100L);
+    assertThat(asOperator(() -> disputes.page(GLOBEX, null, TimeRange.UNBOUNDED, PAGE)))
+        .map(DisputeList.Row::amountMinor)
+        .containsExactly(50L);
+    assertThat(asOperator(() -> disputes.page(STRANGER, null, TimeRange.UNBOUNDED, PAGE)))
+        .isEmpty();
+  }
+
+  @Test
+  void aNotedRefundCountsOnceWhenADividedRefundIncludesIt() {
+    splitTransferOf(170);
+    services.ungated.markRefunded(paymentWith("status", "UNAPPLIED"), DECISION);
+    assertThat(movements(TenantScope.ALL, "refund"))
+        .map(MoneyMovement::amountMinor)
+        .containsExactly(20L);
+
+    deliver("refunded", "unknown", 170);
+
+    assertThat(movements(TenantScope.ALL, "refund"))
+        .map(MoneyMovement::amountMinor)
+        .containsExactly(170L);
+  }
+
+  @Test
+  void aMergedClaimCountsOnceUnderItsProvidersReference() {
+    claim("bank", "statement");
+    deliver("settled", "unknown", 100);
+    services.ungated.correct(
+        new Correction.Merge(paymentWith("provider", "bank"), paymentWith("provider", "plain")),
+        DECISION);
+
+    assertThat(movements(TenantScope.ALL, "payment"))
+        .map(payment -> payment.provider() + " " + payment.providerRef())
+        .containsExactly("plain tx");
+    assertThat(ordersWith("tx", false)).containsExactly(acmeOrder);
+    assertSumsAgree();
+  }
+
+  @Test
+  void anUnassignedDisputeIsListedForTheTenantsOfItsReceiptUntilItIsAssigned() {
+    Backlogs backlogs = new Backlogs(database);
+    splitTransferOf(150);
+    deliver("disputed", "unknown", 30);
+    String part = paymentWith("order_id", globexOrder);
+
+    assertThat(asOperator(() -> backlogs.unassignedReversals()).count()).isOne();
+    assertThat(asOperator(() -> backlogs.unassignedReversals(STRANGER, PAGE))).isEmpty();
+    assertThat(asOperator(() -> backlogs.unassignedReversals(GLOBEX, PAGE)))
+        .map(UnassignedReversal::paymentId)
+        .containsExactly(part);
+    assertThat(asOperator(() -> new DisputeList(database).ofOrder(acmeOrder))).hasSize(1);
+
+    String id = asOperator(() -> backlogs.unassignedReversals(TenantScope.ALL, PAGE)).get(0).id();
+    services.ungated.correct(new Correction.Assign(id, Map.of(part, 30L)), DECISION);
+    assertThat(asOperator(() -> backlogs.unassignedReversals(TenantScope.ALL, PAGE))).isEmpty();
+    assertThat(asOperator(() -> new DisputeList(database).ofOrder(acmeOrder))).isEmpty();
+  }
+
+  @Test
+  void erasureCoversAReportThatCorrectedAClaimWithoutNamingItsOrder() {
+    claim("plain", "tx");
+    deliver("settled", "unknown", 90);
+
+    services.metadataErasure.erase(acmeOrder);
+
+    assertThat(services.queryStrings("SELECT raw_event FROM payment WHERE status = 'DISMISSED'"))
+        .singleElement()
+        .asString()
+        .doesNotContain("Erika");
+  }
+
+  @Test
+  void erasureCoversAnEventThatNamesOnlyADividedDispute() {
+    splitTransferOf(150);
+    deliver("disputed", "unknown", 150);
+    deliver("evidence-sent", "unknown", 150);
+    String body = TestedOrders.json("{'data':{'disputeRef':'dp','payer':'Erika'}}").toString();
+    asOperator(() -> database.execute("UPDATE provider_event SET body = ?", body));
+
+    services.metadataErasure.erase(acmeOrder);
+
+    assertThat(services.queryStrings("SELECT body FROM provider_event"))
+        .isNotEmpty()
+        .noneMatch(event -> event.contains("Erika"));
+  }
+}
