@@ -4,9 +4,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
 import org.justonce.order.PaymentView;
 import org.justonce.order.query.OrderList;
+import org.justonce.order.query.OrderQueries;
+import org.justonce.order.receipt.OrderBalance;
 import org.justonce.order.value.OrderStatus;
+import org.justonce.order.value.ProviderTenants;
 import org.justonce.platform.StoredText;
 
 /** Suggests orders to which an unapplied payment (money that pays no order) can be applied. */
@@ -20,15 +24,18 @@ public class CandidateOrders {
   static final int MAX_MATCHES = 1000;
 
   @Inject private OrderList orders;
+  @Inject private OrderQueries orderQueries;
+  @Inject private ProviderTenants providerTenants;
 
   /**
-   * A suggested order, which is awaiting payment.
+   * A suggested order, which is awaiting payment, is owed money or has a write-off.
    *
    * @param isNamed whether the payment names this order, by its id or the shop's reference
    * @param differenceMinor the payment minus the amount due; 0 for an allowed partial payment
+   * @param offersPartPayment whether the operator may leave a shortfall due instead of accepting it
    */
   public record Candidate(
-      OrderList.Row order, boolean isNamed, long dueMinor, long differenceMinor) {}
+      OrderList.Row order, boolean isNamed, long differenceMinor, boolean offersPartPayment) {}
 
   /**
    * Returns the proposed order, the orders that the payment refers to, and then the newest orders
@@ -47,7 +54,8 @@ public class CandidateOrders {
             orders.withAmountDue(amount, currency, MAX_CANDIDATES))
         .flatMap(List::stream)
         .distinct()
-        .filter(order -> order.status() == OrderStatus.INVENTORY_RESERVED)
+        .filter(order -> isOpenFor(order, amount))
+        .filter(order -> providerTenants.rejectionFor(payment.provider(), order.tenant()).isEmpty())
         .filter(order -> order.currency().equals(currency))
         .limit(MAX_CANDIDATES)
         .map(order -> candidate(order, matches.contains(order), amount))
@@ -67,12 +75,22 @@ public class CandidateOrders {
     return matches.stream().map(OrderList.Row::tenant).distinct().count() <= 1;
   }
 
-  private static Candidate candidate(OrderList.Row order, boolean isNamed, long amount) {
-    long dueMinor = order.balance().outstandingMinor();
-    return new Candidate(
-        order,
-        isNamed,
-        dueMinor,
-        order.partialPayments() && amount < dueMinor ? 0 : amount - dueMinor);
+  private static boolean isOpenFor(OrderList.Row order, long amount) {
+    return order.status() == OrderStatus.PAID
+        ? order.balance().outstandingMinor() > 0 || amount <= order.balance().collectibleMinor()
+        : order.status() == OrderStatus.INVENTORY_RESERVED;
+  }
+
+  private Candidate candidate(OrderList.Row order, boolean isNamed, long amount) {
+    OrderBalance balance = order.balance();
+    boolean takesParts = order.partialPayments() || order.status() == OrderStatus.PAID;
+    long difference =
+        takesParts && amount <= balance.collectibleMinor()
+            ? 0
+            : amount - balance.outstandingMinor();
+    boolean offersPartPayment =
+        difference < 0
+            && !orderQueries.find(TenantScope.ALL, order.id()).orElseThrow().manualCapture();
+    return new Candidate(order, isNamed, difference, offersPartPayment);
   }
 }
