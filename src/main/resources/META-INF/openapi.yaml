@@ -3411,7 +3411,7 @@ components:
             - $ref: "#/components/schemas/Currency"
         reason:
           type: [string, "null"]
-          description: why it could not be applied when it arrived; a problem code, `unreadable-data`, `split`, `split-remainder`, `allocation-reversed`, `not-captured`, or `order-cancelled` or `order-expired` for a part that was released
+          description: why it could not be applied when it arrived; a problem code, `unreadable-data`, `split`, `split-remainder`, `allocation-reversed`, `not-captured`, `message-discarded`, or `order-cancelled` or `order-expired` for a part that was released
         claimedOrderId:
           type: [string, "null"]
           description: the order that the sender named
