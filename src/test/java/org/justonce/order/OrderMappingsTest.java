@@ -79,7 +79,7 @@ class OrderMappingsTest {
   void theReaderReadsEveryFieldThatJpaReads() {
     database.execute(
         """
-    UPDATE customer_order SET paid_minor = 30, refunded_minor = 20, disputed_minor = 10,
+    UPDATE customer_order SET paid_minor = 30, refunded_minor = 20, disputed_minor = 10, lost_minor = 5, written_off_minor = 3,
       provider_wait = 'PAGE', authorization_status = 'HELD', authorization_json = '{}'
     WHERE id = '%s'"""
             .formatted(order.id()));

@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -47,6 +48,17 @@ public final class VirtualClock implements AutoCloseable {
     return SQL_CLOCK_CALL
         .matcher(sql)
         .replaceAll("{fn TIMESTAMPADD(SQL_TSI_SECOND, " + aheadSeconds + ", $0)}");
+  }
+
+  /** Wraps a data source so that it counts the statements that are prepared. */
+  public static DataSource counting(DataSource source, AtomicInteger count) {
+    return rewritingProxy(
+        DataSource.class,
+        source,
+        (connection, sql) -> {
+          count.incrementAndGet();
+          return sql;
+        });
   }
 
   interface SqlRewriter {

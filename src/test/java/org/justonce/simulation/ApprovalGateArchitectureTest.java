@@ -72,11 +72,14 @@ class ApprovalGateArchitectureTest {
   }
 
   @Test
-  void operatorCodeChangesNoMoneyEntityOrReceiptRow() {
+  void operatorCodeUsesNoMoneyEntityAndNoStoreOfReceipts() {
     assertThat(operatorCodeAccesses(productClasses))
-        .extracting(call -> call.getTargetOwner().getSimpleName())
-        .isNotEmpty()
-        .doesNotContain("Order", "Payment", "PaymentReversal", "PaymentShareStore", "ReceiptStore");
+        .filteredOn(
+            call ->
+                call.getTargetOwner()
+                    .getName()
+                    .matches(".*\\.(Order|Payment|PaymentReversal|PaymentShareStore|ReceiptStore)"))
+        .isEmpty();
   }
 
   @Test

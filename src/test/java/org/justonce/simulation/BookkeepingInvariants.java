@@ -27,12 +27,14 @@ record BookkeepingInvariants(SimulationState state) {
         OR (o.refunded_minor, o.disputed_minor) <> (
           SELECT COALESCE(SUM(amount_minor) FILTER (WHERE state = 'DONE'), 0),
             COALESCE(SUM(amount_minor) FILTER (WHERE state IN ('OPEN', 'LOST')), 0)
-          FROM money_back WHERE order_id = o.id)
+          FROM (SELECT state, amount_minor FROM money_back WHERE order_id = o.id
+            UNION ALL SELECT b.state, s.amount_minor FROM reversal_share s JOIN money_back b ON b.id = s.reversal_id
+              JOIN payment p ON p.id = s.payment_id WHERE p.order_id = o.id) reversal)
       UNION ALL
       SELECT concat_ws(' ', split_part(provider_ref, '#', 1), amount_minor,
         CASE WHEN reason IS DISTINCT FROM 'other-application'
-          AND (reason NOT IN ('order-expired', 'order-cancelled') OR claimed_order_id NOT LIKE 'WEB%' OR reason IS NULL)
-          THEN claimed_order_id END)
+          AND COALESCE(named_order_id, claimed_order_id) NOT LIKE 'WEB%'
+          THEN NULLIF(COALESCE(named_order_id, claimed_order_id), '') END)
       FROM payment WHERE door = 'CALLBACK' AND provider_ref IS NOT NULL""";
 
   /** Checks the invariants that hold after each step, and returns the booked payments. */
@@ -86,8 +88,9 @@ record BookkeepingInvariants(SimulationState state) {
             selectRows(
                 "b.back_ref",
                 """
-                money_back b JOIN payment p ON p.provider_ref = b.provider_ref
-                WHERE b.order_id IS DISTINCT FROM p.order_id OR b.provider <> p.provider"""))
+                money_back b JOIN payment p ON p.provider_ref = b.provider_ref LEFT JOIN payment part ON part.id = b.payment_id
+                WHERE part.id IS NULL OR b.unassigned_minor IS NULL AND b.order_id IS DISTINCT FROM part.order_id
+                  OR b.provider <> p.provider"""))
         .as("final state: refunds and disputes whose order or provider is not their payment's")
         .isEmpty();
     selectRows("id, status, split_part(provider_ref, '#', 1)", "refund")
@@ -136,8 +139,8 @@ record BookkeepingInvariants(SimulationState state) {
     StripeLedger stripe = state.shop.stripe;
     assertThat(
             selectRows(
-                "provider_ref, SUM(amount_minor)",
-                "money_back WHERE state IN ('OPEN', 'LOST') GROUP BY provider_ref"))
+                "split_part(provider_ref, '#', 1), SUM(amount_minor)",
+                "money_back WHERE state IN ('OPEN', 'LOST') GROUP BY split_part(provider_ref, '#', 1)"))
         .as("final state: disputed money")
         .containsExactlyInAnyOrderElementsOf(
             stripe.all("payment_intent").stream()

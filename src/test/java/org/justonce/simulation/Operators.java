@@ -196,7 +196,7 @@ final class Operators {
   }
 
   private String thresholdScopeOf(JsonObject payment) {
-    String claimedId = payment.getString("claimedOrderId", "");
+    String claimedId = payment.getString("formerOrderId", payment.getString("claimedOrderId", ""));
     boolean exists =
         !state.queryStrings("SELECT id FROM customer_order WHERE id = ?", claimedId).isEmpty();
     return "out of " + (exists ? claimedId : payment.getString("id"));
@@ -204,7 +204,7 @@ final class Operators {
 
   long dueMinor(String order) {
     Optional<OrderView> found = state.shop.services.queries.find(TenantScope.ALL, order);
-    return found.map(view -> view.json().getInt("dueMinor")).orElse(0);
+    return found.map(view -> view.dueMinor() + view.owedMinor()).orElse(0L);
   }
 
   static boolean isResolved(Optional<ResolutionResult> result) {

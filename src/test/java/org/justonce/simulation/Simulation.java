@@ -71,6 +71,8 @@ final class Simulation {
               new Action(5, run -> run.operators.resolveAPayment()),
               new Action(3, run -> run.operators.approveOrRejectRequest()),
               new Action(1, run -> run.operators.reconcileRandomOrder()),
+              new Action(3, run -> new CorrectionActions(run.state, run.operators).correct()),
+              new Action(1, run -> new CorrectionActions(run.state, run.operators).runJobs()),
               new Action(2, Simulation::backUpOrRestore),
               new Action(11, Simulation::waitAWhile))
           .flatMap(action -> Stream.generate(action::work).limit(action.weight()))

@@ -364,8 +364,9 @@ class InvoicePaymentsTest {
 
     assertThat(shop.services.queryStrings("SELECT id FROM payment WHERE status = 'UNAPPLIED'"))
         .isEmpty();
-    assertThat(shop.services.queryStrings("SELECT reason FROM provider_event"))
-        .hasSize(refundedMinor == 200 ? 0 : 1);
+    assertThat(shop.services.queryStrings("SELECT reason FROM provider_event")).isEmpty();
+    assertThat(shop.services.orderJson(invoice).getInt("refundedMinor"))
+        .isEqualTo(1300 - refundableMinor);
     assertThat(shop.refund(invoice, refundableMinor + 1, "R-1", null))
         .isInstanceOf(RefundResult.Refused.class);
     assertThat(shop.refund(invoice, refundableMinor, "R-2", null))

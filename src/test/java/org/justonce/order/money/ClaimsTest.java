@@ -1,0 +1,103 @@
+package org.justonce.order.money;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.order.PaymentResult;
+import org.justonce.order.value.AmountRule;
+import org.justonce.order.value.Correction;
+import org.justonce.platform.Identifiers;
+import org.justonce.provider.generic.GenericAccount;
+
+/** Tests money that both a shop and its provider report. */
+class ClaimsTest extends MoneyFixture {
+
+  @ParameterizedTest
+  @CsvSource({"41, PAID paid 41 owed 369, 0", "500, PAID paid 410, 90"})
+  void theProvidersAmountCounts(long reported, String books, long unallocated) {
+    String order = invoice(410);
+    claim("tx", order, 410);
+    transfer("tx", order, reported);
+    transfer("tx", order, reported);
+
+    assertThat(books(order)).isEqualTo(books);
+    assertThat(receipt().amountMinor()).isEqualTo(reported);
+    assertThat(receipt().unallocatedMinor()).isEqualTo(unallocated);
+    assertThat(tryRefund(order, reported - unallocated + 1)).isFalse();
+    assertThat(tryRefund(order, reported - unallocated)).isTrue();
+  }
+
+  @Test
+  void aFurtherReportOfAConfirmedClaimWaitsForAnOperator() {
+    String order = invoice(100);
+    claim("tx", order, 100);
+    transfer("tx", order, 100);
+    transfer("tx", order, 30);
+    assertThat(books(order)).isEqualTo("PAID paid 100");
+    assertThat(waitingAmounts()).containsExactly("30");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aReportThatNamesALostOrderPaysTheOrderOfItsClaim(boolean isClaimFirst) {
+    String order = invoice(100);
+    if (isClaimFirst) {
+      claim("tx", order, 100);
+    }
+    transfer("tx", Identifiers.next(), 100);
+
+    assertThat(claim("tx", order, 100)).isNotInstanceOf(PaymentResult.Refused.class);
+    assertThat(books(order)).isEqualTo("PAID paid 100");
+    assertThat(waitingAmounts()).isEmpty();
+  }
+
+  @Test
+  void aClaimForAnotherOrderAddsNothingToWhatCanBeRefunded() {
+    String claimed = invoice(100);
+    claim("tx", claimed, 100);
+    transfer("tx", invoice(100), 100);
+    assertThat(tryRefund(claimed, 100)).isTrue();
+    assertThat(shop.services.ungated.refundUnapplied(paymentId("tx#share-2"), DECISION))
+        .isInstanceOf(RefundResult.Refused.class);
+  }
+
+  @Test
+  void twoClaimsMergeWithOneTransferAndAreRefundedUnderItsReference() {
+    List<String> orders = List.of(invoice(100), invoice(50));
+    claim("line-1", orders.get(0), 100);
+    claim("line-2", orders.get(1), 50);
+    Correction first = new Correction.Merge(transfer("tx", "INV", 150), paymentId("line-1"));
+    assertThat(List.of(correct(first), correct(first))).containsExactly("done", "repeated");
+    assertThat(waitingAmounts()).containsExactly("50");
+    correct(new Correction.Merge(paymentId("line-2"), paymentId("tx#share-2")));
+
+    tryRefund(orders.get(1), 30);
+    sendRefunds();
+    shop.deliverWebhooks();
+
+    assertThat(receipt().amountMinor()).isEqualTo(150);
+    assertThat(bank.refunds.values())
+        .extracting(GenericAccount.Refund::paymentRef)
+        .containsExactly("tx");
+    assertThat(orders)
+        .map(this::books)
+        .containsExactly("PAID paid 100", "PAID paid 50 refunded 30");
+  }
+
+  @Test
+  void moneyThatArrivesUnderADismissedClaimIsNotLost() {
+    String order = invoice(100);
+    claim("tx", order, 100);
+    correct(new Correction.Move(paymentId("tx"), null, AmountRule.MUST_FIT));
+    shop.services.ungated.dismiss(paymentId("tx"), DECISION);
+    assertThat(waitingAmounts()).isEmpty();
+
+    transfer("tx", order, 100);
+    assertThat(books(order)).isEqualTo("PAID owed 100");
+    assertThat(waitingAmounts()).containsExactly("100");
+  }
+}

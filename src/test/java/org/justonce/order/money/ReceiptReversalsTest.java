@@ -1,0 +1,144 @@
+package org.justonce.order.money;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.order.value.PaymentReversalFact.Change;
+import org.justonce.order.value.PaymentReversalResult;
+import org.justonce.order.value.RefundStatus;
+import org.justonce.platform.Rivals;
+
+/** Tests whose money a refund or dispute takes, and what an order is due afterwards. */
+class ReceiptReversalsTest extends MoneyFixture {
+
+  @Test
+  void aLostInstalmentIsDueAgainUntilTheDisputeIsWon() {
+    String order = invoice(100, true);
+    transfer("tx", order, 60);
+    report(Change.DISPUTE_LOST, "dp", null, 60);
+    transfer("rest", order, 40);
+    assertThat(books(order)).isEqualTo("OPEN paid 100 due 60 disputed 60");
+
+    report(Change.DISPUTE_WON, "dp", null, 60);
+    assertThat(books(order)).isEqualTo("PAID paid 100");
+    assertThat(shop.services.eventTypes(order)).containsOnlyOnce("order.paid");
+  }
+
+  @Test
+  void aRefundTakesTheRemainderFirstEvenIfItNamesTheOrder() {
+    String order = splitTransfer(120, 100).get(0);
+    report(Change.REFUNDED, "re", order, 20);
+    assertThat(waitingAmounts()).isEmpty();
+    assertThat(books(order)).isEqualTo("PAID paid 100");
+
+    report(Change.REFUND_FAILED, "re", order, 20);
+    assertThat(waitingAmounts()).containsExactly("20");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"re, 20", "other, 0"})
+  void aReportWithoutIdsWaitsForTheResponseToOurRefund(String responseRef, long unallocated) {
+    String order = splitTransfer(170, 100, 50).get(1);
+    String id = ((RefundResult.Accepted) shop.refund(order, 20, null, null)).parts().get(0).id();
+    shop.services.refundOutcomes.tryBeginAttempt(id);
+    report(Change.REFUNDED, "re", null, 20);
+    assertThat(waitingAmounts()).containsExactly("20");
+
+    shop.services.refundOutcomes.recordResponse(
+        shop.services.refundOutcomes.findPending(id).orElseThrow(),
+        responseRef,
+        RefundStatus.DONE,
+        null);
+
+    assertThat(shop.services.refundOutcomes.findPending(id)).isEmpty();
+    assertThat(books(order)).isEqualTo("PAID paid 50 refunded 20");
+    assertThat(receipt().unallocatedMinor()).isEqualTo(unallocated);
+    assertThat(shop.services.eventTypes(order)).containsOnlyOnce("order.refunded");
+  }
+
+  @Test
+  void aChargebackOfASplitTransferReachesEachOrderOnce() {
+    List<String> orders = splitTransfer(170, 100, 50);
+    report(Change.DISPUTED, "dp", orders.get(0), 170);
+    try (Rivals threads = new Rivals()) {
+      threads.race(4, () -> report(Change.DISPUTE_LOST, "dp", null, 170));
+    }
+
+    assertThat(orders)
+        .map(this::books)
+        .containsExactly("PAID paid 100 disputed 100 owed 100", "PAID paid 50 disputed 50 owed 50");
+    assertThat(orders)
+        .map(shop.services::eventTypes)
+        .containsOnly(
+            List.of("order.placed", "order.paid", "order.disputed", "order.dispute-lost"));
+    assertThat(waitingAmounts()).isEmpty();
+  }
+
+  @Test
+  void anOpenDisputeOfOneShareHoldsTheWholeReceipt() {
+    List<String> orders = splitTransfer(150, 100, 50);
+    report(Change.DISPUTED, "dp", orders.get(1), 50);
+    assertThat(tryRefund(orders.get(0), 1)).isFalse();
+    report(Change.DISPUTE_LOST, "dp", null, 50);
+    assertThat(tryRefund(orders.get(0), 100)).isTrue();
+  }
+
+  @Test
+  void anUnclearRefundLimitsConcurrentRefundsOfTheWholeReceipt() {
+    Queue<String> orders = new ConcurrentLinkedQueue<>(splitTransfer(500, 100, 100, 100, 100, 100));
+    assertThat(report(Change.REFUNDED, "re", null, 100)).isEqualTo(PaymentReversalResult.UNMATCHED);
+    assertThat(orders).map(this::books).containsOnly("PAID paid 100");
+
+    try (Rivals threads = new Rivals()) {
+      assertThat(threads.race(5, () -> tryRefund(orders.remove(), 100))).containsOnlyOnce(false);
+    }
+  }
+
+  @Test
+  void aRefundThatPrecedesItsPaymentLeavesTheOrderThatItNamedWrongly() {
+    String named = invoice(100);
+    String paid = invoice(100);
+    report(Change.REFUNDED, "re", named, 30);
+    transfer("tx", paid, 100);
+    assertThat(List.of(named, paid))
+        .map(this::books)
+        .containsExactly("OPEN due 100", "PAID paid 100 refunded 30");
+  }
+
+  @Test
+  void aShareIsNotRefundedAgainUnderAnotherKeyAfterARestore() {
+    String order = splitTransfer(170, 100, 50).get(0);
+    shop.backUpDatabase();
+    shop.refund(order, 20, null, "first-key");
+    sendRefunds();
+    shop.restoreDatabase();
+    String id =
+        ((RefundResult.Accepted) shop.refund(order, 20, null, "second-key")).parts().get(0).id();
+    sendRefunds();
+    assertThat(bank.refunds).hasSize(1);
+
+    shop.services.ungated.resolveRefund(id, true, null, DECISION);
+    assertThat(books(order)).isEqualTo("PAID paid 100 refunded 20");
+    assertThat(receipt().unallocatedMinor()).isEqualTo(20);
+  }
+
+  @Test
+  void aBalanceTakesAsManyQueriesForAHundredSharesAsForTwo() {
+    assertThat(queriesOfBalance(100)).isPositive().isEqualTo(queriesOfBalance(2));
+  }
+
+  private int queriesOfBalance(int shares) {
+    reset();
+    String order =
+        splitTransfer(1000, LongStream.generate(() -> 10).limit(shares).toArray()).get(0);
+    statements.set(0);
+    assertThat(tryRefund(order, 11)).isFalse();
+    return statements.get();
+  }
+}
