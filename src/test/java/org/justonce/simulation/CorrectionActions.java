@@ -50,7 +50,7 @@ record CorrectionActions(SimulationState state, Operators operators) {
     Map<String, Long> amounts = new TreeMap<>();
     for (OrderView order :
         state.shop.services.queries.list(
-            OrderFilter.ofTenant(TestedOrders.TENANT, null, null, false), null, 100)) {
+            OrderFilter.ofTenant(TestedOrders.TENANT, null, null, false, false), null, 100)) {
       amounts.put(order.id(), order.dueMinor() + order.owedMinor());
     }
     return amounts;

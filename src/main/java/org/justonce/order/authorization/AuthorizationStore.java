@@ -42,6 +42,12 @@ public class AuthorizationStore {
     return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
+  /** Whether the payment's reference is that of a hold, of any order, that was not captured. */
+  public static boolean isUncaptured(Database database, PaymentFact payment) {
+    String sql = "SELECT 1 FROM payment_authorization WHERE id = ? AND status <> 'CAPTURED'";
+    return !database.readWithoutWaiting(sql, row -> true, idOf(payment)).isEmpty();
+  }
+
   /** Stores a new authorization with the status {@code HELD}. */
   public PaymentAuthorization add(AuthorizationFact fact, Instant now) {
     PaymentAuthorization added = new PaymentAuthorization(idOf(fact.payment()), fact, now);

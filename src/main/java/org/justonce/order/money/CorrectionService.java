@@ -197,7 +197,7 @@ public class CorrectionService {
             .toList();
     return planned(
         effects,
-        claim.amountMinor(),
+        Math.max(claim.amountMinor(), report.amountMinor()),
         claim.currency(),
         () -> {
           unapply(report, decision);

@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.application.json.Nfc;
+import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.receipt.OrderReceipts.UnmatchedReversal;
+import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact.State;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.ReportedRefund;
@@ -76,8 +78,21 @@ public record ReceiptStore(Database database) {
     List<PaymentRow> rows = rowsOf(paymentId);
     PaymentRow first = rows.get(0);
     Map<String, String> legacyIds = LegacyLinks.idsByReference(rows);
+    boolean isOnlyHeld =
+        first.claim() == Claim.OPEN
+            && AuthorizationStore.isUncaptured(
+                database,
+                new PaymentFact(
+                    first.provider(),
+                    first.storedRef(),
+                    null,
+                    first.amountMinor(),
+                    first.currency()));
     List<ReceiptPart> parts =
-        rows.stream().filter(row -> row.use() != null).map(row -> row.asPartOf(first)).toList();
+        rows.stream()
+            .filter(row -> row.use() != null)
+            .map(row -> row.asPartOf(first, isOnlyHeld))
+            .toList();
     List<RequestedRefund> requests =
         readOfRows(
             rows,
