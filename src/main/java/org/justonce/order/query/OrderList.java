@@ -119,12 +119,7 @@ public class OrderList {
       OrderBalance balance,
       boolean partialPayments,
       List<String> badges)
-      implements Sort.Row {
-
-    public long paidMinor() {
-      return balance.paidMinor();
-    }
-  }
+      implements Sort.Row {}
 
   /**
    * The search criteria. An order must match every field that is not null.
