@@ -15,6 +15,7 @@ import org.justonce.order.PaymentView;
 import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.PaymentShare;
+import org.justonce.simulation.money.Dimensions.Mistake;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.ReversalState;
 import org.justonce.simulation.money.Truth.TruePayment;
@@ -56,6 +57,8 @@ final class Bookkeeper {
                   commands.markPaid(
                       order, payment, ruleFor(order, payment.amountMinor(), payment)));
     }
+    // Money cannot be moved while one of its refunds or disputes is unassigned.
+    assignments.correctOne(payment, books.partsOf(payment));
     takeOffWrongOrders(payment);
     detachReturnedShares(payment);
     for (int step = 0; step < MAX_ALLOCATION_STEPS; step++) {
@@ -64,6 +67,30 @@ final class Bookkeeper {
         return;
       }
     }
+  }
+
+  /** Makes the mistake of giving money to order C, unless some of the payment has gone back. */
+  void misallocate(TruePayment payment) {
+    List<PaymentView> parts = books.partsOf(payment);
+    if (parts.isEmpty() || !payment.reversals.isEmpty()) {
+      return;
+    }
+    PaymentView part = parts.get(0);
+    state.log("the operator errs");
+    if (part.status() == Payment.Status.UNAPPLIED && payment.isReportedByProvider) {
+      commands.split(
+          part,
+          List.of(
+              new PaymentShare(
+                  state.orderIds.get(Purpose.ORDER_C),
+                  part.amountMinor() / 2,
+                  AmountRule.PART_PAYMENT)));
+    } else if (part.status() == Payment.Status.APPLIED) {
+      commands.move(part, Purpose.ORDER_C, AmountRule.PART_PAYMENT);
+    } else {
+      commands.apply(part, Purpose.ORDER_C, AmountRule.PART_PAYMENT);
+    }
+    state.noteEffectOf(Mistake.class);
   }
 
   private void mergeDuplicates(TruePayment payment) {

@@ -98,8 +98,12 @@ final class Books {
   }
 
   List<RefundView> pendingRefunds() {
-    return services.refunds.list(
-        TenantScope.ALL, RefundStatus.PENDING, TimeSlice.oldestFirst(null), PAGE_SIZE);
+    return refunds(RefundStatus.PENDING);
+  }
+
+  /** The requested refunds with this status, or all if it is null. */
+  List<RefundView> refunds(RefundStatus status) {
+    return services.refunds.list(TenantScope.ALL, status, TimeSlice.oldestFirst(null), PAGE_SIZE);
   }
 
   /** The order's events as subscribers get them. No relay runs, so they stay in the outbox. */

@@ -125,9 +125,14 @@ final class Checkout {
       state.noteEffectOf(Funds.class);
     }
     assertThat(provider.hasHold()).as("each hold ends").isFalse();
-    assertThat(provider.receivedMinor(payment.ref))
+    Map<String, Long> captures = provider.capturesOf(payment.ref);
+    assertThat(Truth.sum(captures))
         .as("what the shop asked for is captured, once")
         .isEqualTo(payment.amountMinor());
+    if (!captures.isEmpty() && !captures.containsKey(payment.ref)) {
+      payment.aliases.add(payment.ref);
+      payment.ref = captures.keySet().iterator().next();
+    }
   }
 
   private void capture(TruePayment payment) {

@@ -38,7 +38,7 @@ final class Claims {
     Mistake mistake = mistakeOf(claimant);
     boolean isAccepted =
         switch (mistake) {
-          case NO_MISTAKE, CUSTOMER_NAMES_WRONG_ORDER ->
+          case NO_MISTAKE, CUSTOMER_NAMES_WRONG_ORDER, OPERATOR_MISALLOCATES ->
               claim(claimant, Purpose.ORDER_A, payment.ref, amount);
           // A shop reports the order's total without looking, and an operator types a digit too
           // many.

@@ -8,6 +8,7 @@ import org.justonce.order.value.OrderStatus;
 import org.justonce.simulation.money.Dimensions.Debt;
 import org.justonce.simulation.money.Dimensions.Incident;
 import org.justonce.simulation.money.Dimensions.Restore;
+import org.justonce.simulation.money.Dimensions.SecondIncident;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.TruePayment;
 
@@ -98,8 +99,10 @@ final class Closing {
       }
     }
     refundUnappliedAndSend();
-    if (state.scenario.has(Incident.REFUND_HERE_FAILS_LATE)
-        && !state.scenario.has(Restore.NO_RESTORE)) {
+    boolean hasFailedLate =
+        state.scenario.has(Incident.REFUND_HERE_FAILS_LATE)
+            || state.scenario.has(SecondIncident.THEN_UNDONE);
+    if (hasFailedLate && !state.scenario.has(Restore.NO_RESTORE)) {
       // An operator's first request after a restore repeats the lost one, and so shows its failure.
       refundUnappliedAndSend();
     }

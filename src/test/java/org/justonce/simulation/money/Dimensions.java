@@ -44,6 +44,8 @@ final class Dimensions {
     /** A second payment for an order that is already paid, which must stay unapplied. */
     PAID_TWICE(0, 0, 10_000),
     HOLD_CAPTURED(10_000, 0, 0),
+    /** The captured money gets another reference than its hold had, as at PayPal. */
+    HOLD_CAPTURED_UNDER_NEW_REFERENCE(10_000, 0, 0),
     HOLD_PARTLY_CAPTURED(6000, 0, 0),
     HOLD_LAPSED(0, 0, 0);
 
@@ -73,7 +75,7 @@ final class Dimensions {
     }
 
     boolean isHold() {
-      return this == HOLD_CAPTURED || this == HOLD_PARTLY_CAPTURED || this == HOLD_LAPSED;
+      return name().startsWith("HOLD_");
     }
 
     /** Whether no order can take the money unless an operator decides. */
@@ -131,7 +133,7 @@ final class Dimensions {
     }
   }
 
-  /** What is wrong in the first claim, or in the customer's own payment. */
+  /** Who errs, and how. Of several claims, only the first is wrong. */
   enum Mistake {
     NO_MISTAKE,
     CLAIM_TOO_HIGH,
@@ -141,10 +143,12 @@ final class Dimensions {
     CLAIM_FOR_WRONG_ORDER,
     /** A further claim, for order C, has no money behind it. */
     CLAIM_WITHOUT_MONEY,
-    CUSTOMER_NAMES_WRONG_ORDER;
+    CUSTOMER_NAMES_WRONG_ORDER,
+    /** After right reports, an operator gives all or half of the money to order C. */
+    OPERATOR_MISALLOCATES;
 
     boolean isInClaim() {
-      return this != NO_MISTAKE && this != CUSTOMER_NAMES_WRONG_ORDER;
+      return name().startsWith("CLAIM_");
     }
   }
 
@@ -220,6 +224,8 @@ final class Dimensions {
     THEN_PART_REFUNDED_THERE(Incident.REFUND_THERE, Extent.PART_OF_FIRST_SHARE),
     THEN_ALL_REFUNDED_THERE(Incident.REFUND_THERE, Extent.ALL_SHARES),
     THEN_ALL_CHARGED_BACK(Incident.DISPUTE_LOST, Extent.ALL_SHARES),
+    /** The refund fails, or the dispute is won, only after the operator has booked it. */
+    THEN_UNDONE(Incident.NO_INCIDENT, Extent.ALL_SHARES),
     THEN_CANCELLED(Incident.CANCELLATION, Extent.ALL_SHARES);
 
     final Incident incident;

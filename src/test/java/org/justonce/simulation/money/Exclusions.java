@@ -1,5 +1,6 @@
 package org.justonce.simulation.money;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.justonce.simulation.money.Dimensions.Approving;
@@ -35,7 +36,8 @@ final class Exclusions {
       return incidentExcludes(incident, other);
     }
     if (value.equals(Protocol.STRIPE)) {
-      return variesAny(other, Set.of(PaymentFields.class, ReversalFields.class));
+      return variesAny(other, Set.of(PaymentFields.class, ReversalFields.class))
+          || other.equals(Funds.HOLD_CAPTURED_UNDER_NEW_REFERENCE);
     }
     if (value.equals(Restore.REFUND_AND_ITS_KEY_LOST)) {
       // Only a lookup can find the lost refund, so the manual forbids a new key without lookups.
@@ -57,6 +59,7 @@ final class Exclusions {
     boolean needsMoney =
         (other instanceof Incident incident && incident.isReversal())
             || (other instanceof SecondIncident second && second.incident.isReversal())
+            || Set.of(SecondIncident.THEN_UNDONE, Mistake.OPERATOR_MISALLOCATES).contains(other)
             || variesAny(other, Set.of(Extent.class, ReversalFields.class));
     boolean needsTransfer =
         variesAny(other, Set.of(PaymentFields.class))
@@ -87,6 +90,14 @@ final class Exclusions {
   private static boolean incidentExcludes(Incident incident, Enum<?> other) {
     if (other.equals(Restore.REFUND_AND_ITS_KEY_LOST)) {
       return incident != Incident.REFUND_HERE;
+    }
+    if (other.equals(SecondIncident.THEN_UNDONE)) {
+      return !EnumSet.of(
+              Incident.REFUND_HERE,
+              Incident.REFUND_THERE,
+              Incident.DISPUTE_OPEN,
+              Incident.DISPUTE_LOST)
+          .contains(incident);
     }
     return switch (incident) {
       case NO_INCIDENT ->

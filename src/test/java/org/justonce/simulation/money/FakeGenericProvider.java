@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.justonce.provider.generic.GenericAccount;
+import org.justonce.simulation.money.Dimensions.Funds;
 import org.justonce.simulation.money.Dimensions.ReversalFields;
 import org.justonce.stripe.StripeApi.Fault;
 
@@ -17,6 +19,7 @@ final class FakeGenericProvider implements FakeProvider {
   FakeGenericProvider(HistoryState state) {
     this.state = state;
     account = state.shop.genericAccounts.get(state.providerName());
+    account.capturesGetNewReference = state.scenario.has(Funds.HOLD_CAPTURED_UNDER_NEW_REFERENCE);
     account.reversalsHaveOrderId = state.scenario.get(ReversalFields.class).hasOrderId();
     account.refundsHaveRefundId = state.scenario.get(ReversalFields.class).hasRefundId();
   }
@@ -38,12 +41,11 @@ final class FakeGenericProvider implements FakeProvider {
   }
 
   @Override
-  public long receivedMinor(String paymentRef) {
-    // A second capture of a hold gets the hold's reference with a suffix.
+  public Map<String, Long> capturesOf(String holdRef) {
+    // A capture's own reference is that of its hold with a suffix.
     return account.payments.stream()
-        .filter(payment -> payment.ref().startsWith(paymentRef))
-        .mapToLong(GenericAccount.Payment::amount)
-        .sum();
+        .filter(payment -> payment.ref().startsWith(holdRef))
+        .collect(Collectors.toMap(GenericAccount.Payment::ref, GenericAccount.Payment::amount));
   }
 
   @Override

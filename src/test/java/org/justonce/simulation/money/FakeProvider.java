@@ -1,6 +1,7 @@
 package org.justonce.simulation.money;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.justonce.stripe.StripeApi.Fault;
 
@@ -22,8 +23,8 @@ interface FakeProvider {
 
   boolean hasHold();
 
-  /** The amount that was paid or captured under the reference. */
-  long receivedMinor(String paymentRef);
+  /** The amounts that were captured of a hold, by their references. */
+  Map<String, Long> capturesOf(String holdRef);
 
   /** Refunds in the dashboard, and returns the refund's reference. */
   String refund(String paymentRef, long amountMinor, String orderId);

@@ -43,8 +43,8 @@ final class FakeStripe implements FakeProvider {
   }
 
   @Override
-  public long receivedMinor(String paymentRef) {
-    return ledger.get(paymentRef).getInt("amount_received", 0);
+  public Map<String, Long> capturesOf(String holdRef) {
+    return Map.of(holdRef, (long) ledger.get(holdRef).getInt("amount_received", 0));
   }
 
   @Override

@@ -46,6 +46,9 @@ final class History {
   /** Whether the books were found right, and no restore has lost the corrections since. */
   private boolean isCorrected;
 
+  /** How many refunds and disputes the payment had at the last correction. */
+  private int correctedReversalCount;
+
   History(HistoryState state, TestedApprovalServices approvalServices) {
     this.state = state;
     scenario = state.scenario;
@@ -71,13 +74,16 @@ final class History {
       refundProbe.check(payment);
       checkout.endHold(payment);
     }
+    if (scenario.has(Mistake.OPERATOR_MISALLOCATES)) {
+      bookkeeper.misallocate(payment);
+    }
     attemptIncident(Timing.AFTER_ALL_REPORTS);
     checkAndCorrectReports();
     attemptIncident(Timing.AFTER_CORRECTIONS).ifPresent(this::checkAndCorrectIncident);
 
     SecondIncident second = scenario.get(SecondIncident.class);
     incidents
-        .attempt(second.incident, second.extent, payment, true)
+        .attemptSecond(second, payment)
         .ifPresent(
             evidence -> {
               state.occurred.add(second);
@@ -92,6 +98,7 @@ final class History {
     state.shop.clock.advance(Duration.ofHours(1));
     refunds.send();
     oracle.checkBooks("in the end");
+    refunds.checkStatuses();
     oracle.checkEvents();
     oracle.checkTenants();
   }
@@ -210,6 +217,8 @@ final class History {
     refundProbe.check(payment);
     if (evidence.isClear()) {
       oracle.checkBooks("after a clear incident");
+      oracle.checkEventAmounts(
+          payment.reversals.subList(correctedReversalCount, payment.reversals.size()));
       refunds.endPendingRefunds();
     } else {
       oracle.checkNothingIsGuessed(payment, evidence.unassignedMinor());
@@ -222,5 +231,6 @@ final class History {
     bookkeeper.correctBooks();
     oracle.checkBooks("after corrections");
     isCorrected = true;
+    correctedReversalCount = payment.reversals.size();
   }
 }

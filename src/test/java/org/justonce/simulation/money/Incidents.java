@@ -15,6 +15,7 @@ import org.justonce.simulation.money.Dimensions.Extent;
 import org.justonce.simulation.money.Dimensions.Incident;
 import org.justonce.simulation.money.Dimensions.Protocol;
 import org.justonce.simulation.money.Dimensions.ReversalFields;
+import org.justonce.simulation.money.Dimensions.SecondIncident;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.ReversalState;
 import org.justonce.simulation.money.Truth.TruePayment;
@@ -85,6 +86,22 @@ final class Incidents {
     state.occurred.add(extent);
     state.noteEffectOf(ReversalFields.class);
     return Optional.of(made.get(0).state == ReversalState.UNDONE ? Evidence.CLEAR : evidence);
+  }
+
+  Optional<Evidence> attemptSecond(SecondIncident second, TruePayment payment) {
+    if (second != SecondIncident.THEN_UNDONE) {
+      return attempt(second.incident, second.extent, payment, true);
+    }
+    List<TrueReversal> reversals = payment.reversalsInEffect();
+    reversals.forEach(
+        reversal ->
+            conclude(
+                reversal.state == ReversalState.REFUNDED
+                    ? Incident.REFUND_THERE_FAILS_LATE
+                    : Incident.DISPUTE_WON,
+                reversal));
+    network.deliverWebhooks();
+    return reversals.isEmpty() ? Optional.empty() : Optional.of(Evidence.CLEAR);
   }
 
   /** Cancels order A as its shop, and returns whether that is accepted. */

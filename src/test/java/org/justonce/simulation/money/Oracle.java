@@ -6,6 +6,7 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.order.OrderView;
 import org.justonce.order.PaymentView;
@@ -15,6 +16,7 @@ import org.justonce.simulation.money.Dimensions.Tenants;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.ReversalState;
 import org.justonce.simulation.money.Truth.TruePayment;
+import org.justonce.simulation.money.Truth.TrueReversal;
 
 /**
  * Compares the books with the truth. The description of each assertion is the rule that it checks.
@@ -142,7 +144,7 @@ final class Oracle {
       List<String> announcedRefs =
           events.stream()
               .map(event -> event.getJsonObject("data"))
-              .map(data -> data.getString("refundRef", data.getString("disputeRef", "")))
+              .map(Oracle::reversalRefOf)
               .toList();
       List<String> trueRefs =
           truth.payments.stream()
@@ -152,6 +154,30 @@ final class Oracle {
               .toList();
       assertThat(trueRefs).as("a shop hears of each refund and dispute").isSubsetOf(announcedRefs);
     }
+  }
+
+  /** Checks the events of reversals that have been on the right orders from the start. */
+  void checkEventAmounts(List<TrueReversal> reversals) {
+    for (TrueReversal reversal : reversals) {
+      for (Purpose order : state.orderIds.keySet()) {
+        if (reversal.state != ReversalState.UNDONE && !truth.isCancelled(order)) {
+          List<Long> amounts =
+              books.events(order).stream()
+                  .map(event -> event.getJsonObject("data"))
+                  .filter(data -> reversalRefOf(data).equals(reversal.ref))
+                  .map(data -> data.getJsonNumber("amountMinor").longValue())
+                  .distinct()
+                  .toList();
+          assertThat(amounts)
+              .as("an order's events have its own share of a reversal")
+              .isEqualTo(Stream.ofNullable(reversal.shares.get(order)).toList());
+        }
+      }
+    }
+  }
+
+  private static String reversalRefOf(JsonObject eventData) {
+    return eventData.getString("refundRef", eventData.getString("disputeRef", ""));
   }
 
   void checkTenants() {

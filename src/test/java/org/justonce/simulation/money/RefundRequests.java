@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.justonce.order.money.RefundResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.RefundOrder;
+import org.justonce.order.value.RefundStatus;
 import org.justonce.order.value.RefundView;
-import org.justonce.simulation.money.Dimensions.Mistake;
+import org.justonce.simulation.money.Dimensions.Network;
+import org.justonce.simulation.money.Dimensions.Protocol;
 import org.justonce.simulation.money.Dimensions.Restore;
+import org.justonce.simulation.money.Dimensions.ReversalFields;
 import org.justonce.simulation.money.Truth.Purpose;
 import org.justonce.simulation.money.Truth.ReversalState;
 import org.justonce.simulation.money.Truth.TruePayment;
@@ -32,6 +37,7 @@ final class RefundRequests {
   private final Map<String, Purpose> awaitedRefunds = new HashMap<>();
 
   private final List<ShopRequest> acceptedRequests = new ArrayList<>();
+  private final Set<Long> amountsBeforeRestore = new HashSet<>();
   private int keyCount;
 
   RefundRequests(
@@ -99,6 +105,9 @@ final class RefundRequests {
 
   /** Repeats the shop's requests after a restore, which must not refund anything again. */
   void repeatRequests() {
+    provider.refunds().stream()
+        .filter(refund -> refund.refundId() != null)
+        .forEach(refund -> amountsBeforeRestore.add(refund.amountMinor()));
     boolean isKeyLost = state.scenario.has(Restore.REFUND_AND_ITS_KEY_LOST);
     for (ShopRequest request : acceptedRequests) {
       submit(
@@ -137,11 +146,47 @@ final class RefundRequests {
     send();
     for (RefundView refund : books.pendingRefunds()) {
       assertThat(refund.needsOperator()).as("no refund stays pending unnoticed").isTrue();
-      assertThat(state.scenario.has(Restore.NO_RESTORE) && state.scenario.has(Mistake.NO_MISTAKE))
-          .as("a refund needs an operator only after a restore or a mistake")
-          .isFalse();
-      commands.endRefund(refund, makeByHandIfAwaited(refund).orElse(null));
+      assertThat(mayBeUncertain(refund))
+          .as("a refund needs an operator only if its outcome is uncertain")
+          .isTrue();
+      commands.endRefund(
+          refund, refInLedger(refund).or(() -> makeByHandIfAwaited(refund)).orElse(null));
       network.deliverWebhooks();
+    }
+  }
+
+  /**
+   * Whether a restore may have lost an equal refund, or nothing links the request to its report.
+   */
+  private boolean mayBeUncertain(RefundView refund) {
+    Scenario scenario = state.scenario;
+    boolean lacksLink =
+        scenario.has(Network.RESPONSE_LOST)
+            && scenario.has(Protocol.GENERIC_WITHOUT_LOOKUPS)
+            && !scenario.get(ReversalFields.class).hasRefundId();
+    return lacksLink || amountsBeforeRestore.contains(refund.amountMinor());
+  }
+
+  private Optional<String> refInLedger(RefundView refund) {
+    return provider.refunds().stream()
+        .filter(
+            made -> refund.id().equals(made.refundId()) || made.ref().equals(refund.refundRef()))
+        .map(FakeProvider.LedgerRefund::ref)
+        .findFirst();
+  }
+
+  /** Checks that each listed refund has ended, and is done just if the customer has its money. */
+  void checkStatuses() {
+    List<String> madeRefs =
+        state.truth.payments.stream()
+            .flatMap(payment -> payment.reversalsInEffect().stream())
+            .map(reversal -> reversal.ref)
+            .toList();
+    for (RefundView refund : books.refunds(null)) {
+      boolean isMade = refInLedger(refund).filter(madeRefs::contains).isPresent();
+      assertThat(refund.status())
+          .as("a refund's status is the provider's")
+          .isEqualTo(isMade ? RefundStatus.DONE : RefundStatus.FAILED);
     }
   }
 

@@ -36,7 +36,8 @@ final class ReversalAssignments {
             .toList();
     for (Reversal reversal : booked) {
       Map<Purpose, Long> trueShares = truthByRef.get(reversal.reference()).shares;
-      Map<String, Long> wanted = distribute(trueShares, parts, roomFor(reversal, booked, parts));
+      Map<String, Long> wanted =
+          distribute(payment, trueShares, parts, roomFor(reversal, booked, parts));
       if (Truth.sum(wanted) == reversal.amountMinor()
           && !byPurpose(wanted, parts).equals(byPurpose(reversal.shares(), parts))) {
         commands.assign(reversal, wanted);
@@ -58,9 +59,12 @@ final class ReversalAssignments {
     return room;
   }
 
-  /** Puts each share on its order's parts, and on unallocated money while those are too small. */
+  /** Puts each share on its order's parts, and the rest on money that has yet to get there. */
   private Map<String, Long> distribute(
-      Map<Purpose, Long> shares, List<PaymentView> parts, Map<String, Long> room) {
+      TruePayment payment,
+      Map<Purpose, Long> shares,
+      List<PaymentView> parts,
+      Map<String, Long> room) {
     Map<String, Long> amounts = new TreeMap<>();
     List<PaymentView> allocatedFirst =
         parts.stream().sorted(Comparator.comparing(books::purposeOf)).toList();
@@ -69,7 +73,10 @@ final class ReversalAssignments {
       for (PaymentView part : allocatedFirst) {
         Purpose purpose = books.purposeOf(part);
         long amount = Math.min(rest, room.get(part.id()) - amounts.getOrDefault(part.id(), 0L));
-        if (amount > 0 && (purpose == share.getKey() || purpose == Purpose.NO_ORDER)) {
+        if (amount > 0
+            && (purpose == share.getKey()
+                || purpose == Purpose.NO_ORDER
+                || payment.shareMinor(purpose) == 0)) {
           amounts.merge(part.id(), amount, Long::sum);
           rest -= amount;
         }

@@ -52,7 +52,9 @@ final class Truth {
 
   /** Money that has reached the provider. A hold has no shares until it is captured. */
   static final class TruePayment {
-    final String ref;
+    /** The provider's reference, which may change when a hold is captured. */
+    String ref;
+
     final Map<Purpose, Long> shares = new EnumMap<>(Purpose.class);
     final List<TrueReversal> reversals = new ArrayList<>();
 
