@@ -3,6 +3,7 @@ package org.justonce.order;
 import jakarta.inject.Inject;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.order.receipt.Claim;
 import org.justonce.order.receipt.Receipt;
@@ -12,6 +13,7 @@ import org.justonce.order.value.Door;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.ResolutionAction;
+import org.justonce.platform.Identifiers;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.StoredInstant;
 
@@ -65,7 +67,16 @@ public class Claims {
     }
     Receipt receipt = payments.receipts().of(first.id());
     Payment added = payments.shared().addReport(receipt, toStore, arrival, StoredInstant.now());
-    if (!first.isUnconfirmedClaim()
+    // After a restore, the provider still names the lost order, which its shop has placed anew
+    // and paid by message. Two webhooks, however, may be two shares of one transfer.
+    boolean isOfLostOrder =
+        first.door() == Door.QUEUE
+            && arrival.door() == Door.CALLBACK
+            && namedOrder == null
+            && Identifiers.isWellFormed(report.orderId())
+            && first.orderId() != null
+            && first.hasAmountOf(report);
+    if (!(first.isUnconfirmedClaim() || isOfLostOrder)
         || receipt.part(first.id()).isEmpty()
         || !first.currency().equals(report.currency())
         || (namedOrder != null && !first.isFor(namedOrder.id()))) {
@@ -73,17 +84,18 @@ public class Claims {
       return Optional.empty();
     }
     correct(first, added, namedOrder, arrival);
+
     return Optional.of(first);
   }
 
   /** Whether this very report is recorded. If a claim has recorded it, the claim is confirmed. */
   public boolean confirmIfRecorded(Payment first, PaymentFact report) {
-    if (first.isUnconfirmedClaim() && first.isRepeatedBy(report)) {
+    if (first.mayBeUnconfirmedClaim() && first.isRepeatedBy(report)) {
       // An operator may have dismissed or merged the claim before the lock was granted.
       Payment claim = locks.lock(first.id(), null).orElseThrow();
       if (claim.isRepeatedBy(report)) {
         payments.ofReceipt(claim.id()).stream()
-            .filter(Payment::isUnconfirmedClaim)
+            .filter(Payment::mayBeUnconfirmedClaim)
             .forEach(row -> row.setClaim(Claim.CONFIRMED));
       }
     }
@@ -132,7 +144,7 @@ public class Claims {
               receipt,
               report,
               0,
-              claim.orderId() == null ? claim.claimedOrderId() : claim.orderId(),
+              claim.relatedOrderId(),
               report.amountMinor() - keptMinor,
               Payment.REMAINDER);
     }
@@ -141,10 +153,14 @@ public class Claims {
     if (claim.mayBeUnconfirmedClaim() && !report.isUnconfirmedClaim()) {
       claim.setClaim(Claim.MERGED);
     }
+    Stream.of(claim.relatedOrderId(), report.relatedOrderId())
+        .distinct()
+        .flatMap(id -> orders.lock(TenantScope.ALL, id).stream())
+        .forEach(related -> history.noted(related, "payments-merged", report, keptMinor, arrival));
     Order order = orders.lock(TenantScope.ALL, claim.orderId()).orElse(null);
     if (order != null) {
       order.add(changeMinor, 0);
-      history.noted(order, "payments-merged", report, keptMinor, arrival);
+
       if (changeMinor != 0) {
         history.noted(order, "payment-corrected", claim, changeMinor, arrival);
       }
@@ -154,27 +170,36 @@ public class Claims {
     bookkeeper.rebook(receipt);
   }
 
-  /**
-   * Locks the row under a claim's reference, if the claim can take it over: a provider's payment of
-   * that amount that names no known order or, for an operator, a claim that was dismissed.
-   */
-  Optional<Payment> findWaitingFor(PaymentFact claim, Door channel) {
-    Predicate<Payment> isWaiting =
-        payment ->
-            payment.isDismissedClaim()
-                ? channel == Door.OPERATOR
-                    && claim.currency().equals(payment.currency())
-                    && payments.receipts().of(payment.id()).parts().isEmpty()
-                : payment.status() == Payment.Status.UNAPPLIED
-                    && OrderProblem.ORDER_NOT_FOUND.code().equals(payment.reason())
-                    && payment.hasAmountOf(claim);
+  /** Locks the row that has the reference of a new payment, if the order can take that row over. */
+  Optional<Payment> findWaitingFor(Order order, PaymentFact fact, Door channel) {
+    Predicate<Payment> isWaiting = payment -> canTakeOver(payment, order, fact, channel);
     return payments
-        .find(claim)
+        .find(fact)
         .filter(isWaiting)
         .flatMap(payment -> locks.lock(payment.id(), null))
         .filter(isWaiting)
         .filter(
             payment -> payments.receipts().of(payment.id()).refusalToUse(payment.id()).isEmpty());
+  }
+
+  /**
+   * An operator may renew a dismissed claim of the same tenant. A claim takes a provider's payment
+   * that names no known order, and a message takes a webhook's payment that names a lost order.
+   */
+  private boolean canTakeOver(Payment row, Order order, PaymentFact fact, Door channel) {
+    if (row.isDismissedClaim()) {
+      return channel == Door.OPERATOR
+          && fact.currency().equals(row.currency())
+          && orders.find(TenantScope.of(order.tenant()), row.claimedOrderId()).isPresent()
+          && payments.receipts().of(row.id()).parts().isEmpty();
+    }
+    return row.status() == Payment.Status.UNAPPLIED
+        && OrderProblem.ORDER_NOT_FOUND.code().equals(row.reason())
+        && row.hasAmountOf(fact)
+        && (!channel.keepsRefused()
+            || (channel == Door.QUEUE
+                && row.door() == Door.CALLBACK
+                && Identifiers.isWellFormed(row.namedOrderId())));
   }
 
   /** Dismisses a claim whose money was only held, and has been released. */

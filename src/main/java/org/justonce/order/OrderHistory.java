@@ -118,7 +118,7 @@ public class OrderHistory {
             payment.provider(),
             payment.providerRef(),
             amountMinor,
-            order.currency(),
+            payment.currency(),
             null,
             arrival),
         StoredInstant.now());

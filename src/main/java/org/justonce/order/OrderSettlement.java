@@ -107,7 +107,7 @@ class OrderSettlement {
     Optional<Refusal> rejection = check(order, fact, rule, Door.OPERATOR);
     if (rejection.isEmpty()
         && (payments.find(fact).isEmpty()
-            || claims.findWaitingFor(fact, Door.OPERATOR).isPresent())) {
+            || claims.findWaitingFor(order, fact, Door.OPERATOR).isPresent())) {
       OrderEffect effect = order.effectOf(fact.amountMinor(), rule);
       return Plan.of(
           MoneyAtRisk.onOrders(
@@ -142,13 +142,10 @@ class OrderSettlement {
         .orElseGet(OrderSettlement::referenceConflict);
   }
 
-  /** Applies the row that already has the reference of a claim, if the claim can take it over. */
+  /** Applies the row that already has the payment's reference, if the order can take it over. */
   private Optional<PaymentResult> applyWaitingPayment(
       Order order, PaymentFact fact, AmountRule rule, Arrival arrival) {
-    Payment payment =
-        isFromProvider(arrival.door())
-            ? null
-            : claims.findWaitingFor(fact, arrival.door()).orElse(null);
+    Payment payment = claims.findWaitingFor(order, fact, arrival.door()).orElse(null);
     if (payment == null) {
       return Optional.empty();
     }

@@ -244,9 +244,12 @@ public class Payment {
 
   /** Whether it pays this order, or waits in its name; false for null. */
   boolean isFor(String order) {
-    return order != null
-        && status != Status.DISMISSED
-        && order.equals(orderId == null ? claimedOrderId : orderId);
+    return order != null && status != Status.DISMISSED && order.equals(relatedOrderId());
+  }
+
+  /** The order that the payment pays or waits for; null for none. */
+  public String relatedOrderId() {
+    return orderId == null ? claimedOrderId : orderId;
   }
 
   /** What its provider calls it. */
@@ -376,7 +379,7 @@ public class Payment {
    *
    * @throws IllegalStateException when it was not sent back
    */
-  void reopen() {
+  public void reopen() {
     if (status != Status.REFUNDED) {
       throw new IllegalStateException("it is " + status);
     }
@@ -441,7 +444,7 @@ public class Payment {
   }
 
   /** The order that the payment has left; null for none. */
-  public String formerOrderId() {
+  String formerOrderId() {
     return namedOrderId == null || orderId != null ? null : claimedOrderId;
   }
 

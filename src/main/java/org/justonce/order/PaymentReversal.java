@@ -116,9 +116,7 @@ public class PaymentReversal {
     boolean isChanged = fact.change().state() != state || reportedMinor != amountMinor;
     PaymentReversalFact.Details details = fact.details();
     if (isChanged) {
-      String history =
-          formerStates == null ? stateAndAmount() : formerStates + " " + stateAndAmount();
-      formerStates = history.substring(Math.max(0, history.length() - MAX_HISTORY_LENGTH));
+      rememberState();
     }
     state = fact.change().state();
     amountMinor = reportedMinor;
@@ -155,6 +153,17 @@ public class PaymentReversal {
     return formerStates == null
         ? 0
         : Collections.frequency(List.of(formerStates.split(" ", -1)), stateAndAmount());
+  }
+
+  int earlierChanges() {
+    return formerStates == null ? 0 : formerStates.split(" ", -1).length;
+  }
+
+  /** Adds the current state to the earlier ones, so that its next event has another id. */
+  void rememberState() {
+    String history =
+        formerStates == null ? stateAndAmount() : formerStates + " " + stateAndAmount();
+    formerStates = history.substring(Math.max(0, history.length() - MAX_HISTORY_LENGTH));
   }
 
   private String stateAndAmount() {

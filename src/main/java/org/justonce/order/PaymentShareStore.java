@@ -105,4 +105,11 @@ public record PaymentShareStore(PaymentStore payments, Database database) {
                 payment.provider())
             .isEmpty();
   }
+
+  /** Whether the payment is readable, and belongs to no other application or provider. */
+  public boolean isOurs(Payment payment) {
+    return payment.isReadable()
+        && !payment.isOfOtherApplication()
+        && !isBookedAtOtherProvider(payment);
+  }
 }

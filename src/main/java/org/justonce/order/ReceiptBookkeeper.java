@@ -3,6 +3,7 @@ package org.justonce.order;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,8 +19,10 @@ import org.justonce.order.receipt.ReversalAssignment;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.HistoryNote;
+import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentOutcome;
 import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.PaymentReversalFact.Change;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Outcome;
@@ -81,18 +84,20 @@ public class ReceiptBookkeeper {
       orderIds.addAll(reversal.bookedOnOrders().keySet());
       orderIds.addAll(receipt.sharesByOrder(reversal).keySet());
     }
+    Set<String> reassignedIds = new HashSet<>();
     for (String orderId : orderIds) {
       Order order = orders.lock(TenantScope.ALL, orderId).orElseThrow();
       updateBalance(order, receipt);
-      changed.forEach(
-          reversal ->
-              announce(
-                  order,
-                  receipt,
-                  reversal,
-                  report.filter(news -> news.reversalId().equals(reversal.id()))));
+      for (Reversal reversal : changed) {
+        Optional<Report> news = report.filter(any -> any.reversalId().equals(reversal.id()));
+        if (tryRetract(order, receipt, reversal, news.isPresent() || reversal.hasNewState())) {
+          reassignedIds.add(reversal.id());
+        }
+        announce(order, receipt, reversal, news);
+      }
       settleIfNothingDue(order);
     }
+    reassignedIds.forEach(id -> reversals.get(id).rememberState());
     receipt.parts().stream()
         .filter(part -> part.orderId() == null)
         .forEach(part -> updateStatus(receipt, part));
@@ -130,11 +135,48 @@ public class ReceiptBookkeeper {
     }
   }
 
+  /**
+   * Takes back a share that an order's shop was told of and that no longer holds, as a failed
+   * refund or a won dispute. A shop that adds up its events then has the right sum.
+   */
+  private boolean tryRetract(Order order, Receipt receipt, Reversal reversal, boolean hasChanged) {
+    Long bookedMinor = reversal.bookedOnOrders().get(order.id());
+    Long shareMinor = receipt.sharesByOrder(reversal).get(order.id());
+    Optional<ReceiptPart> allocation =
+        receipt.parts().stream().filter(part -> order.id().equals(part.orderId())).findFirst();
+    if (bookedMinor == null
+        || allocation.isEmpty()
+        || (hasChanged
+            ? shareMinor != null
+            : bookedMinor.equals(shareMinor) || !reversal.takesMoney())) {
+      return false;
+    }
+    PaymentReversalFact retraction =
+        new PaymentReversalFact(
+            reversal.isRefund() ? Change.REFUND_FAILED : Change.DISPUTE_WON,
+            new PaymentFact(
+                receipt.provider(),
+                allocation.get().bookedRef(),
+                order.id(),
+                bookedMinor,
+                order.currency()),
+            reversal.reference(),
+            null,
+            new PaymentReversalFact.Details(null, null, "reassigned"));
+    // A negative count keeps the event's id apart from that of a real failure or win.
+    int occurrence = -1 - reversals.get(reversal.id()).earlierChanges();
+    orders.appendEventOnce(
+        order, OrderEvent.ofReversal(order, retraction, occurrence, StoredInstant.now()));
+    return true;
+  }
+
   /** Tells an order's shop of its share, if the share or the reversal's state is new. */
   private void announce(Order order, Receipt receipt, Reversal reversal, Optional<Report> report) {
     Long shareMinor = receipt.sharesByOrder(reversal).get(order.id());
     if (shareMinor == null
-        || (report.isEmpty() && shareMinor.equals(reversal.bookedOnOrders().get(order.id())))) {
+        || (report.isEmpty()
+            && !reversal.hasNewState()
+            && shareMinor.equals(reversal.bookedOnOrders().get(order.id())))) {
       return;
     }
     PaymentReversal stored = reversals.get(reversal.id());

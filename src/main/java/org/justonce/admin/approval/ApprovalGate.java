@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
+import java.util.Set;
 import org.justonce.admin.AuditLog;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.PaymentResult;
@@ -11,9 +12,12 @@ import org.justonce.order.money.RefundResult;
 import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.value.CorrectionResult;
 import org.justonce.order.value.MoneyAtRisk;
+import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.Plan;
+import org.justonce.order.value.Refusal;
 import org.justonce.platform.Database;
 import org.justonce.platform.ProblemException;
+import org.justonce.platform.ProblemType;
 import org.justonce.security.ApiClient;
 import org.justonce.security.ApprovalThresholds;
 import org.justonce.security.AuditAction;
@@ -135,7 +139,17 @@ class ApprovalGate {
 
   /** Returns why a waiting request can no longer be carried out, if so, and audits its end. */
   Optional<String> auditIfOutdated(Approval approval, MoneyAction<?> action) {
-    Optional<String> reason = approval.whyOutdated(action.planner().get());
+    Plan<?> plan = action.planner().get();
+    // A pending refund or an open dispute rejects a command only until it has ended.
+    boolean mayPass =
+        plan.rejection()
+            .map(Refusal::problem)
+            .filter(
+                Set.<ProblemType>of(
+                        OrderProblem.PAYMENT_STATE_CONFLICT, OrderProblem.REFUND_TOO_HIGH)
+                    ::contains)
+            .isPresent();
+    Optional<String> reason = mayPass ? Optional.empty() : approval.whyOutdated(plan);
     reason.ifPresent(
         why -> auditApproval(approval, AuditAction.APPROVAL_REJECTED, why, Outcome.FAILED));
     return reason;

@@ -35,7 +35,8 @@ record EarlierDecisions(Database database) {
   private static final String UNVERIFIED_PAYMENTS =
       """
       SELECT SUM(amount_minor) FROM payment WHERE order_id = ?
-      AND (door = 'OPERATOR' OR shared_ref IS NOT NULL OR claimed_order_id IS NULL OR claimed_order_id <> order_id)""";
+      AND (door = 'OPERATOR' OR shared_ref IS NOT NULL OR claimed_order_id IS NULL OR claimed_order_id <> order_id
+          OR reason IN ('allocation-reversed', 'not-captured'))""";
 
   private static final String CORRECTIONS =
       """

@@ -16,12 +16,13 @@ class OutdatedApprovals {
   private static final int MAX_REQUESTS = 200;
 
   void schedule(@Observes JobSchedule jobs, ApprovalStore store, Approvals approvals) {
-    jobs.every(
+    jobs.forEach(
         INTERVAL,
         "Ending of outdated approval requests",
         () ->
-            store
-                .findWaitingWithPlan(StoredInstant.now().minus(INTERVAL), MAX_REQUESTS)
-                .forEach(request -> approvals.endIfOutdated(request.id())));
+            store.findWaitingWithPlan(StoredInstant.now().minus(INTERVAL), MAX_REQUESTS).stream()
+                .map(Approval::id)
+                .toList(),
+        approvals::endIfOutdated);
   }
 }

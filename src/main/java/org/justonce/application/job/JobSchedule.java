@@ -2,8 +2,11 @@ package org.justonce.application.job;
 
 import java.time.Duration;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.justonce.platform.Log;
 import org.justonce.platform.PeriodicWork;
 import org.justonce.platform.WakeUp;
@@ -34,6 +37,26 @@ public final class JobSchedule {
   /** Declares a periodic job that also runs early whenever {@code wakeUp} is signalled. */
   public void every(Duration period, String name, Runnable job, WakeUp wakeUp) {
     scheduler.every(period, name, job, wakeUp);
+  }
+
+  /** Declares a job that works on a batch of ids. An id that fails does not delay the others. */
+  public void forEach(
+      Duration period, String name, Supplier<List<String>> batch, Consumer<String> work) {
+    every(
+        period,
+        name,
+        () -> {
+          for (String id : batch.get()) {
+            if (Thread.currentThread().isInterrupted()) {
+              return;
+            }
+            try {
+              work.accept(id);
+            } catch (RuntimeException e) {
+              LOG.warn(name + " has failed for " + id, e);
+            }
+          }
+        });
   }
 
   /** The container's thread factory, for a job that has a thread pool of its own. */

@@ -48,6 +48,11 @@ public class AuthorizationStore {
     return !database.readWithoutWaiting(sql, row -> true, idOf(payment)).isEmpty();
   }
 
+  public static boolean hasCapture(Database database, String orderId) {
+    String sql = "SELECT 1 FROM payment_authorization WHERE order_id = ? AND status = 'CAPTURED'";
+    return !database.readWithoutWaiting(sql, row -> true, orderId).isEmpty();
+  }
+
   /** Stores a new authorization with the status {@code HELD}. */
   public PaymentAuthorization add(AuthorizationFact fact, Instant now) {
     PaymentAuthorization added = new PaymentAuthorization(idOf(fact.payment()), fact, now);

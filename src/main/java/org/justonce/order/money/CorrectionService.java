@@ -35,6 +35,7 @@ import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.Plan;
 import org.justonce.order.value.ProviderTenants;
 import org.justonce.order.value.Refusal;
+import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -103,10 +104,17 @@ public class CorrectionService {
               ? Refusal.paymentNotFound(move.targetId())
               : Refusal.orderNotFound(move.orderId()));
     }
-    if (target.map(payment::isAppliedTo).orElse(payment.formerOrderId() != null)) {
+    if (target.isEmpty() && payment.isReadable() && payment.isResolvedBy(ResolutionAction.REFUND)) {
+      return planReopening(payment);
+    }
+    if (target
+        .map(payment::isAppliedTo)
+        .orElse(payment.refusalTo(ResolutionAction.APPLY).isEmpty())) {
       return repeated();
     }
-    if (payment.orderId() == null || payment.claim() == Claim.HELD) {
+    if (payment.orderId() == null
+        || (payment.claim() == Claim.HELD
+            && payments.receipts().of(payment.id()).parts().get(0).claim() == Claim.HELD)) {
       return conflict("Only a captured payment that is applied to an order can be moved.");
     }
     Optional<Plan<ResolutionResult>> allocation =
@@ -135,6 +143,18 @@ public class CorrectionService {
         });
   }
 
+  /** Takes back an operator's note of a refund, so that the money waits again. */
+  private Plan<CorrectionResult> planReopening(Payment payment) {
+    Receipt receipt = payments.receipts().of(payment.id());
+    return receipt.isReturned(receipt.part(payment.id()).orElseThrow())
+        ? conflict("The provider has reported that the money has gone back.")
+        : planned(
+            effectsOfUnapplying(payment),
+            payment.amountMinor(),
+            payment.currency(),
+            payment::reopen);
+  }
+
   /** The claim keeps its order. Of two claims or two reports, the applied one does. */
   private Plan<CorrectionResult> planMerge(Correction.Merge merge, Decision decision) {
     locks.lock(List.of(merge.targetId(), merge.paymentId()), List.of());
@@ -145,10 +165,11 @@ public class CorrectionService {
           Refusal.paymentNotFound(target == null ? merge.targetId() : merge.paymentId()));
     }
     if (target.id().equals(other.id())
-        || !target.isReadable()
-        || !other.isReadable()
+        || !payments.shared().isOurs(target)
+        || !payments.shared().isOurs(other)
         || !target.currency().equals(other.currency())) {
-      return conflict("Only two readable payments in one currency can be the same money.");
+      return conflict(
+          "Only two readable payments of this application, in one currency, can be the same money.");
     }
     boolean isOfOneKind = target.mayBeUnconfirmedClaim() == other.mayBeUnconfirmedClaim();
     boolean keepsTarget =
@@ -192,8 +213,13 @@ public class CorrectionService {
     long keptMinor = Math.min(claim.amountMinor(), report.amountMinor());
     List<OrderEffect> effects =
         Stream.concat(
-                order.stream().map(paid -> paid.effectOf(keptMinor - claim.amountMinor(), 0)),
+                orders.lock(TenantScope.ALL, claim.relatedOrderId()).stream()
+                    .map(
+                        related ->
+                            related.effectOf(
+                                order.isEmpty() ? 0 : keptMinor - claim.amountMinor(), 0)),
                 effectsOfUnapplying(report).stream())
+            .distinct()
             .toList();
     return planned(
         effects,
@@ -205,9 +231,16 @@ public class CorrectionService {
         });
   }
 
+  /**
+   * The order of an unapplied payment does not change, but the decision counts towards its limit.
+   */
   private List<OrderEffect> effectsOfUnapplying(Payment payment) {
-    return orders.lock(TenantScope.ALL, payment.orderId()).stream()
-        .map(order -> order.effectOf(-payment.amountMinor(), -order.amounts().writtenOffMinor()))
+    return orders.lock(TenantScope.ALL, payment.relatedOrderId()).stream()
+        .map(
+            order ->
+                payment.orderId() == null
+                    ? order.effectOf(0, 0)
+                    : order.effectOf(-payment.amountMinor(), -order.amounts().writtenOffMinor()))
         .toList();
   }
 

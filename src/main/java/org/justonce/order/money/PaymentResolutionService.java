@@ -169,7 +169,7 @@ public class PaymentResolutionService {
     long verifiedMinor = isVerified ? receipt.refundableMinor(part) : 0;
     long differenceMinor =
         Math.abs(
-            (requestedRule == AmountRule.ACCEPT_DIFFERENCE
+            (requestedRule == AmountRule.ACCEPT_DIFFERENCE || reversedMinor > 0
                     ? effect.outstandingMinor()
                     : part.amountMinor())
                 - verifiedMinor);

@@ -5,7 +5,6 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.order.Order;
@@ -210,26 +209,11 @@ public class PaymentReversalService {
     }
     String id = store.find(fact).orElseThrow().id();
 
-    Receipt loaded = payments.receipts().of(before.id());
-    Reversal stored = loaded.reversal(id).orElseThrow();
-    // A dispute keeps its shares when it is decided, and a lower amount stays on a single part.
-    boolean isAssignedAnew =
-        earlier
-            .filter(
-                old ->
-                    old.amountMinor() >= stored.amountMinor()
-                        && old.unassignedMinor() >= stored.unassignedMinor())
-            .isEmpty();
     Receipt after =
-        ReversalAssignment.assign(
-            loaded.with(
-                earlier.isPresent() && earlier.get().amountMinor() >= stored.amountMinor()
-                    ? stored
-                    : stored.withShares(Map.of())),
-            reversal -> isAssignedAnew && reversal.id().equals(id));
+        ReversalAssignment.assignReported(payments.receipts().of(before.id()), id, earlier);
     bookkeeper.book(after, Optional.of(new ReceiptBookkeeper.Report(id, fact, arrival)));
     Reversal assigned = after.reversal(id).orElseThrow();
-    if (after.sharesByOrder(assigned).isEmpty() && after.parts().size() <= 1) {
+    if (after.sharesByOrder(assigned).isEmpty() && after.partsIn(assigned.currency()).size() <= 1) {
       relatedOrder.ifPresent(
           order -> history.noted(order.id(), fact.toHistoryNote(arrival), StoredInstant.now()));
     }
@@ -254,7 +238,9 @@ public class PaymentReversalService {
                   part ->
                       reversal.state() == State.DONE
                           ? after.isReturned(part) || part.use() == ReceiptPart.Use.MARKED_REFUNDED
-                          : reversal.isRefund() && before.isReturned(part)));
+                          : reversal.isRefund()
+                              && before.isReturned(part)
+                              && part.use() != ReceiptPart.Use.MARKED_REFUNDED));
     }
     // A dispute may exceed the refundable amount.
     return reversal.isRefund()

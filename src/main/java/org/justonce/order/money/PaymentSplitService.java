@@ -168,9 +168,7 @@ public class PaymentSplitService {
   }
 
   private Optional<Refusal> checkOwner(Payment payment) {
-    return !payment.isReadable()
-            || payment.isOfOtherApplication()
-            || payments.shared().isBookedAtOtherProvider(payment)
+    return !payments.shared().isOurs(payment)
         ? Optional.of(
             Refusal.paymentConflict(
                 "The payment is unreadable, or it is another application's or provider's."))

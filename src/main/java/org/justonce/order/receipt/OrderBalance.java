@@ -97,7 +97,7 @@ public record OrderBalance(
         paidMinor,
         receipts.reversedMinor(State.DONE),
         receipts.reversedMinor(State.OPEN) + receipts.reversedMinor(State.LOST),
-        receipts.lostMinor(),
+        receipts.lostMinor(totalMinor),
         writtenOffMinor);
   }
 }

@@ -18,7 +18,18 @@ import org.justonce.order.value.Refundable;
 public record OrderReceipts(List<Allocation> allocations, List<UnmatchedReversal> unmatched) {
 
   /** The part of a receipt that pays the order. */
-  public record Allocation(Receipt receipt, ReceiptPart part) {}
+  public record Allocation(Receipt receipt, ReceiptPart part) {
+
+    /** What lost disputes have taken. An overpayment that was refunded cannot make up for them. */
+    long lostMinor(long totalMinor) {
+      long lostMinor = receipt.reversedMinor(part, State.LOST);
+      long returnedExcessMinor =
+          Math.min(
+              receipt.reversedMinor(part, State.DONE),
+              Math.max(0, part.amountMinor() - totalMinor));
+      return lostMinor == 0 ? 0 : Math.min(part.amountMinor(), lostMinor + returnedExcessMinor);
+    }
+  }
 
   /** A refund or dispute that has taken money, and whose payment is not known. */
   public record UnmatchedReversal(String id, String provider, State state, long amountMinor) {}
@@ -29,12 +40,8 @@ public record OrderReceipts(List<Allocation> allocations, List<UnmatchedReversal
             unmatched, reversal -> reversal.state() == state ? reversal.amountMinor() : 0);
   }
 
-  long lostMinor() {
-    return Receipt.sum(
-        allocations,
-        each ->
-            Math.min(
-                each.part().amountMinor(), each.receipt().reversedMinor(each.part(), State.LOST)));
+  long lostMinor(long totalMinor) {
+    return Receipt.sum(allocations, each -> each.lostMinor(totalMinor));
   }
 
   /** Returns a copy without this refund request, to check whether the refund still fits. */

@@ -73,7 +73,7 @@ record PaymentRow(
     };
   }
 
-  ReceiptPart asPartOf(PaymentRow first, boolean isOnlyHeld) {
+  ReceiptPart asPartOf(PaymentRow first, Claim currentClaim) {
     return new ReceiptPart(
         id,
         use,
@@ -82,6 +82,6 @@ record PaymentRow(
         claimedOrderId,
         amountMinor,
         currency,
-        isOnlyHeld && claim == Claim.OPEN ? Claim.HELD : claim);
+        currentClaim);
   }
 }

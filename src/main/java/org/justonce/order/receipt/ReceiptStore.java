@@ -78,20 +78,11 @@ public record ReceiptStore(Database database) {
     List<PaymentRow> rows = rowsOf(paymentId);
     PaymentRow first = rows.get(0);
     Map<String, String> legacyIds = LegacyLinks.idsByReference(rows);
-    boolean isOnlyHeld =
-        first.claim() == Claim.OPEN
-            && AuthorizationStore.isUncaptured(
-                database,
-                new PaymentFact(
-                    first.provider(),
-                    first.storedRef(),
-                    null,
-                    first.amountMinor(),
-                    first.currency()));
+    Claim claim = currentClaim(first);
     List<ReceiptPart> parts =
         rows.stream()
             .filter(row -> row.use() != null)
-            .map(row -> row.asPartOf(first, isOnlyHeld))
+            .map(row -> row.asPartOf(first, row.claim() == first.claim() ? claim : row.claim()))
             .toList();
     List<RequestedRefund> requests =
         readOfRows(
@@ -126,6 +117,20 @@ public record ReceiptStore(Database database) {
         pending.stream().distinct().toList());
   }
 
+  /**
+   * A claim may name another order's hold, and a node of 1.1.0 may have booked a hold's capture.
+   */
+  private Claim currentClaim(PaymentRow row) {
+    if (row.claim() == Claim.HELD && AuthorizationStore.hasCapture(database, row.orderId())) {
+      return Claim.OPEN;
+    }
+    PaymentFact payment =
+        new PaymentFact(row.provider(), row.storedRef(), null, row.amountMinor(), row.currency());
+    return row.claim() == Claim.OPEN && AuthorizationStore.isUncaptured(database, payment)
+        ? Claim.HELD
+        : row.claim();
+  }
+
   private List<Reversal> reversalsOf(
       List<PaymentRow> rows, List<ReceiptPart> parts, Map<String, String> legacyIds) {
     Map<String, List<Share>> divided = new HashMap<>();
@@ -149,7 +154,7 @@ public record ReceiptStore(Database database) {
         rows,
         """
         id, state, back_ref, refund_id, named_order_id, amount_minor, currency, told_at, provider_ref, payment_id, order_id,
-          unassigned_minor, CASE WHEN %s THEN 0 ELSE 1 END AS is_linked FROM money_back"""
+          unassigned_minor, linked_as, CASE WHEN %s THEN 0 ELSE 1 END AS is_linked FROM money_back"""
             .formatted(LegacyLinks.IS_UNLINKED),
         row ->
             reversal(
@@ -194,6 +199,8 @@ public record ReceiptStore(Database database) {
         stored.stream()
             .filter(share -> share.orderId() != null)
             .collect(Collectors.toMap(Share::orderId, Share::amountMinor, Long::sum)),
+        row.getObject("unassigned_minor") != null
+            && !String.valueOf(row.getString("linked_as")).startsWith(row.getString("state")),
         row.getInt("is_linked") == 1 && shares.size() == stored.size());
   }
 

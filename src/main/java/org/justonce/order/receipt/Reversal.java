@@ -12,6 +12,7 @@ import org.justonce.order.value.PaymentReversalFact.State;
  * @param namedOrderId the order that the provider's report names; null for none
  * @param shares the amounts by the id of their part; their sum may fall short of the amount
  * @param bookedOnOrders the amounts that orders' balances include so far, by order id
+ * @param hasNewState whether a divided reversal's orders have yet to hear of its state
  * @param isSaved whether the stored links are up to date with state and shares
  */
 public record Reversal(
@@ -25,6 +26,7 @@ public record Reversal(
     Instant reportedAt,
     Map<String, Long> shares,
     Map<String, Long> bookedOnOrders,
+    boolean hasNewState,
     boolean isSaved) {
 
   public boolean isRefund() {
@@ -61,6 +63,7 @@ public record Reversal(
         reportedAt,
         newShares,
         bookedOnOrders,
+        hasNewState,
         isSaved && newShares.equals(shares));
   }
 }

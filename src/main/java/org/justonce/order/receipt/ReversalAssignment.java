@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.justonce.order.receipt.ReceiptPart.Use;
 import org.justonce.order.value.OrderProblem;
+import org.justonce.order.value.PaymentReversalFact.State;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.Identifiers;
 
@@ -53,6 +54,45 @@ public final class ReversalAssignment {
       }
     }
     return result;
+  }
+
+  /**
+   * Assigns a reversal that a report has just added or changed. It keeps its shares unless it has
+   * grown, or they no longer hold.
+   *
+   * @param earlier the reversal before the report; empty if it is new
+   */
+  public static Receipt assignReported(
+      Receipt receipt, String reversalId, Optional<Reversal> earlier) {
+    Reversal reported = receipt.reversal(reversalId).orElseThrow();
+    boolean keepsShares =
+        earlier
+            .filter(
+                old ->
+                    old.amountMinor() >= reported.amountMinor()
+                        && old.unassignedMinor() >= reported.unassignedMinor())
+            .isPresent();
+    if (!keepsShares) {
+      return assign(
+          receipt.with(reported.withShares(Map.of())),
+          reversal -> reversal.id().equals(reversalId));
+    }
+    Receipt result = receipt;
+    boolean freesUnallocated =
+        reported.state() == State.FAILED
+            && !reported.shares().isEmpty()
+            && receipt.sharesByOrder(reported).isEmpty();
+    for (Reversal later : receipt.reversals()) {
+      // A later refund of the same amount may have been the second attempt of the failed one.
+      if (freesUnallocated
+          && later.state() == State.DONE
+          && later.amountMinor() == reported.amountMinor()
+          && later.reportedAt().isAfter(reported.reportedAt())
+          && !receipt.sharesByOrder(later).isEmpty()) {
+        result = result.with(later.withShares(Map.of()));
+      }
+    }
+    return assign(result, none -> false);
   }
 
   /** Why an operator cannot give a reversal these shares; empty if they are possible. */

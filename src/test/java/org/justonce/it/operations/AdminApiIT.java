@@ -166,7 +166,7 @@ class AdminApiIT {
         .isEqualTo("422 amount-mismatch");
     assertThat(operator.markPaid(payment.withOrder("no-id")).send().summary())
         .isEqualTo("404 order-not-found");
-    String lost = kept.lost();
+    String lost = kept.keep(Settlement.of("lost-" + id).withAmount(1));
     Settlement known = payment.withReference(read(lost).getString("providerRef"));
     assertThat(operator.markPaid(known).send().summary()).isEqualTo("409 payment-reference-used");
     assertThat(site.webhooks().deliver(id, payment.asCallback()).send().text())

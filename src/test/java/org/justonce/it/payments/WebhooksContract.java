@@ -102,7 +102,7 @@ abstract class WebhooksContract {
         "ALREADY_PAID",
         "amount-mismatch");
     assertPaidOnce(order);
-    assertThat(payment("amount_minor", payment)).containsExactly(String.valueOf(Api.PRICE));
+    assertThat(payment("amount_minor", payment)).as("the provider's amount").containsExactly("1");
   }
 
   @Test

@@ -6,10 +6,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.order.PaymentResult;
+import org.justonce.application.TenantScope;
 import org.justonce.order.value.AmountRule;
+import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Correction;
+import org.justonce.order.value.Door;
+import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Identifiers;
 import org.justonce.provider.generic.GenericAccount;
 
@@ -42,15 +44,19 @@ class ClaimsTest extends MoneyFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aReportThatNamesALostOrderPaysTheOrderOfItsClaim(boolean isClaimFirst) {
+  @CsvSource({"API, true", "API, false", "QUEUE, true", "QUEUE, false"})
+  void aWebhookThatNamesALostOrderIsThePaymentOfTheNewOne(Door channel, boolean isWebhookFirst) {
     String order = invoice(100);
-    if (isClaimFirst) {
-      claim("tx", order, 100);
+    String lostOrder = Identifiers.next();
+    if (isWebhookFirst) {
+      transfer("tx", lostOrder, 100);
     }
-    transfer("tx", Identifiers.next(), 100);
+    shop.services.orders.markPaid(
+        TenantScope.ALL,
+        new PaymentFact(BANK, "tx", order, 100, "EUR"),
+        new Arrival(channel, null, null));
+    transfer("tx", lostOrder, 100);
 
-    assertThat(claim("tx", order, 100)).isNotInstanceOf(PaymentResult.Refused.class);
     assertThat(books(order)).isEqualTo("PAID paid 100");
     assertThat(waitingAmounts()).isEmpty();
   }

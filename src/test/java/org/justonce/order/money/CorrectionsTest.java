@@ -23,6 +23,7 @@ import org.justonce.order.value.Correction;
 import org.justonce.order.value.OrderEffect;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact.Change;
+import org.justonce.order.value.PaymentReversalResult;
 import org.justonce.platform.Rivals;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
@@ -94,6 +95,20 @@ class CorrectionsTest extends MoneyFixture {
   }
 
   @Test
+  void anOperatorHearsThatANotedRefundHasFailedAndTakesTheNoteBack() {
+    String payment = transfer("tx", "INV", 20);
+    Correction reopening = new Correction.Move(payment, null, AmountRule.MUST_FIT);
+    shop.services.ungated.markRefunded(payment, DECISION);
+    report(Change.REFUNDED, "re", null, 20);
+    assertThat(correct(reopening)).isEqualTo("payment-state-conflict");
+
+    assertThat(report(Change.REFUND_FAILED, "re", null, 20))
+        .isEqualTo(PaymentReversalResult.UNMATCHED);
+    assertThat(List.of(correct(reopening), correct(reopening))).containsExactly("done", "repeated");
+    assertThat(waitingAmounts()).containsExactly("20");
+  }
+
+  @Test
   void aPaymentKeepsTheOrderAndTenantThatItHasLeft() {
     String order = invoice(100);
     String payment = transfer("tx", "INV", 40);
@@ -133,6 +148,9 @@ class CorrectionsTest extends MoneyFixture {
     assertThat(orders)
         .map(this::books)
         .containsExactly("PAID paid 100 refunded 60", "PAID paid 50");
+    correct(new Correction.Assign(refund, Map.of(large, 40L, small, 20L)));
+    assertThat(shop.services.eventTypes(orders.get(1)))
+        .endsWith("order.paid", "order.refunded", "order.refund-failed", "order.refunded");
   }
 
   @ParameterizedTest
@@ -165,6 +183,26 @@ class CorrectionsTest extends MoneyFixture {
         .map(Approval::status)
         .contains(Approval.Status.FAILED);
     assertThat(books(order)).isEqualTo("OPEN paid 980 due 20");
+  }
+
+  @Test
+  void mergesOfOneOrdersPaymentsAddUpTowardsTheThreshold() {
+    TestedApprovalServices gate =
+        TestedApprovalServices.of(
+            shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null);
+    String order = invoice(1000);
+    String kept = transfer("tx", order, 400);
+    assertThat(List.of(transfer("second", order, 400), transfer("third", order, 400)))
+        .map(
+            payment ->
+                runAs(
+                        finance("ann"),
+                        () ->
+                            gate.dualControl()
+                                .correct(new Correction.Merge(payment, kept), DECISION))
+                    .approval()
+                    .isPresent())
+        .containsExactly(false, true);
   }
 
   private static ApiClient finance(String name) {

@@ -99,4 +99,16 @@ class LegacyReceiptsTest extends MoneyFixture {
     transfer("rest", order, 40);
     assertThat(books(order)).isEqualTo("OPEN paid 100 due 60 disputed 60");
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {150, 140})
+  void eachOrderHearsThatAnOlderNodeHasMarkedADividedDisputeAsWon(int wonMinor) {
+    List<String> orders = splitTransfer(150, 100, 50);
+    report(Change.DISPUTED, "dp", null, 150);
+    shop.clock.database.execute("UPDATE money_back SET state = 'WON', amount_minor = " + wonMinor);
+    link();
+    assertThat(orders)
+        .map(shop.services::eventTypes)
+        .containsOnly(List.of("order.placed", "order.paid", "order.disputed", "order.dispute-won"));
+  }
 }

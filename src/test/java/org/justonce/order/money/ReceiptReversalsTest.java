@@ -9,6 +9,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.PaymentReversalFact.Change;
 import org.justonce.order.value.PaymentReversalResult;
 import org.justonce.order.value.RefundStatus;
@@ -78,6 +79,27 @@ class ReceiptReversalsTest extends MoneyFixture {
         .containsOnly(
             List.of("order.placed", "order.paid", "order.disputed", "order.dispute-lost"));
     assertThat(waitingAmounts()).isEmpty();
+  }
+
+  @Test
+  void aRefundThatMayReplaceAFailedOneKeepsTheRemainderFromGoingOutAgain() {
+    splitTransfer(120, 100);
+    report(Change.REFUNDED, "first", null, 20);
+    report(Change.REFUNDED, "second", null, 20);
+    report(Change.REFUND_FAILED, "first", null, 20);
+
+    assertThat(receipt().unassignedMinor()).isEqualTo(20);
+    assertThat(shop.services.ungated.refundUnapplied(paymentId("tx#share-3"), DECISION))
+        .isInstanceOf(RefundResult.Refused.class);
+  }
+
+  @Test
+  void aRefundedOverpaymentDoesNotMakeUpForALostDispute() {
+    String order = invoice(100);
+    tryApply(transfer("tx", order, 140), order, AmountRule.ACCEPT_DIFFERENCE);
+    report(Change.REFUNDED, "re", null, 40);
+    report(Change.DISPUTE_LOST, "dp", null, 100);
+    assertThat(books(order)).isEqualTo("PAID paid 140 refunded 40 disputed 100 owed 100");
   }
 
   @Test
