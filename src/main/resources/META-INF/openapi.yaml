@@ -1016,7 +1016,8 @@ paths:
       tags: [admin payments]
       summary: Take a payment off its order, and apply it to another
       description: >-
-        Its refunds and disputes go with it. A paid order stays `PAID`, loses its write-off, and is owed what it then lacks. Role `finance` or above.
+        Its refunds and disputes go with it. A paid order stays `PAID`, loses its write-off, and is owed what it then lacks. Without
+        `orderId`, this also reopens a payment that an operator marked as refunded. Role `finance` or above.
       x-problems: [malformed-request, validation-failed, payment-not-found, payment-state-conflict, order-not-found, order-state-conflict, amount-mismatch, provider-not-allowed]
       requestBody:
         required: true

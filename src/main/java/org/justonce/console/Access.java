@@ -58,6 +58,7 @@ public class Access {
           entry("cancellation", Roles.SUPPORT),
           entry("split", Roles.FINANCE),
           entry("move", Roles.FINANCE),
+          entry("reopening", Roles.FINANCE),
           entry("merge", Roles.FINANCE),
           entry("assignment", Roles.FINANCE),
           entry("writeOff", Roles.FINANCE),

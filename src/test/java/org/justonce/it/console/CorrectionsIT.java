@@ -221,6 +221,17 @@ class CorrectionsIT {
   }
 
   @Test
+  void aPaymentThatWasMarkedAsRefundedIsReopened() {
+    String payment = fixtures.reportPayment(reference, "unknown", 700);
+    operator.resolve(payment, Api.refund()).send().assertStatus(200);
+    String page = "payment.xhtml?id=" + payment;
+
+    assertThat(console.read(page)).contains("Reopen");
+    console.submit(page, "reopening", "do", Map.of("reopening:reason", "the refund failed"));
+    assertThat(console.read(page)).contains("€7.00 Unapplied").doesNotContain("Reopen");
+  }
+
+  @Test
   void anOwedOrderIsProposedByItsAmountUnlessTheProviderMayNotPayIt() {
     long amount = ConsoleFixtures.rareAmount();
     String owed = fixtures.placeOrder("B-" + reference, amount);
