@@ -279,7 +279,9 @@ public class Payment {
 
   /** Why an operator cannot do this with it now; empty if it can. */
   public Optional<Refusal> refusalTo(ResolutionAction action) {
-    if (status != Status.UNAPPLIED) {
+    // A claim that is too low counts as refunded as soon as that much of the real payment is.
+    boolean dismissesClaim = action == ResolutionAction.DISMISS && isUnconfirmedClaim();
+    if (status != Status.UNAPPLIED && !(dismissesClaim && status == Status.REFUNDED)) {
       return Optional.of(Refusal.paymentConflict("The payment is " + status + "."));
     }
     if (action == ResolutionAction.DISMISS

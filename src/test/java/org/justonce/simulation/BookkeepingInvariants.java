@@ -35,7 +35,7 @@ record BookkeepingInvariants(SimulationState state) {
         CASE WHEN reason IS DISTINCT FROM 'other-application'
           AND COALESCE(named_order_id, claimed_order_id) NOT LIKE 'WEB%'
           THEN NULLIF(COALESCE(named_order_id, claimed_order_id), '') END)
-      FROM payment WHERE door = 'CALLBACK' AND provider_ref IS NOT NULL""";
+      FROM payment WHERE door IN ('CALLBACK', 'QUEUE') AND provider_ref IS NOT NULL""";
 
   /** Checks the invariants that hold after each step, and returns the booked payments. */
   List<ReceivedPayment> check() {

@@ -162,7 +162,7 @@ public final class ReversalAssignment {
       take(ofOnlyOrder, part -> restMinor);
     } else if (Identifiers.isWellFormed(reversal.refundId())) {
       // We requested this refund from a certain part, but a database restore has lost the request.
-      take(withUse(Use.ALLOCATED, named), this::availableMinor);
+      take(ofOnlyOrder.equals(parts) ? parts : withUse(Use.ALLOCATED, named), this::availableMinor);
     } else if (!named.isEmpty() && withUse(Use.POSSIBLE_DUPLICATE, named).equals(named)) {
       take(named, this::availableMinor);
     } else {
