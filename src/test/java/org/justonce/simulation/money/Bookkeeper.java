@@ -218,6 +218,9 @@ final class Bookkeeper {
     if (amountMinor == Books.outstandingMinor(order) && payment.reversalsInEffect().isEmpty()) {
       return AmountRule.MUST_FIT;
     }
+    if (amountMinor > purpose.totalMinor) {
+      return AmountRule.ACCEPT_DIFFERENCE;
+    }
     // An order is captured once, so less than its total settles it.
     return order.manualCapture() && order.status() != OrderStatus.PAID
         ? AmountRule.ACCEPT_DIFFERENCE

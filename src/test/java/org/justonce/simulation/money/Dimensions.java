@@ -27,7 +27,8 @@ final class Dimensions {
           List.of(SecondIncident.values()),
           List.of(Tenants.values()),
           List.of(Approving.values()),
-          List.of(Debt.values()));
+          List.of(Debt.values()),
+          List.of(Appeal.values()));
 
   private Dimensions() {}
 
@@ -39,6 +40,8 @@ final class Dimensions {
     /** A part of an order that allows no partial payments. */
     UNDERPAYMENT(9500, 0, 0),
     OVERPAYMENT(10_000, 0, 2000),
+    /** An operator applies all of it to the order, and accepts the difference. */
+    OVERPAYMENT_ACCEPTED(12_000, 0, 0),
     SPLIT(10_000, 5000, 0),
     SPLIT_WITH_REMAINDER(10_000, 5000, 2000),
     /** A second payment for an order that is already paid, which must stay unapplied. */
@@ -80,7 +83,7 @@ final class Dimensions {
 
     /** Whether no order can take the money unless an operator decides. */
     boolean needsOperator() {
-      return this == UNDERPAYMENT || shares().size() > 1;
+      return this == UNDERPAYMENT || this == OVERPAYMENT_ACCEPTED || shares().size() > 1;
     }
   }
 
@@ -119,13 +122,22 @@ final class Dimensions {
     REFUND_THERE,
     REFUND_HERE_FAILS_LATE,
     REFUND_THERE_FAILS_LATE,
+    /** Staff repeat a failed refund, and the second is reported before the failure of the first. */
+    REFUND_THERE_REPEATED,
+    /** An operator marks unapplied money as refunded before the provider reports that refund. */
+    REFUND_THERE_MARKED,
     DISPUTE_OPEN,
     DISPUTE_WON,
     DISPUTE_LOST,
+    DISPUTE_PARTLY_LOST,
     CANCELLATION;
 
     boolean isRefundHere() {
       return this == REFUND_HERE || this == REFUND_HERE_FAILS_LATE;
+    }
+
+    boolean isDispute() {
+      return name().startsWith("DISPUTE_");
     }
 
     boolean isReversal() {
@@ -249,6 +261,12 @@ final class Dimensions {
     APPROVED_AT_ONCE,
     /** The operator's claim is approved only after all other reports. */
     CLAIM_APPROVED_LATE
+  }
+
+  /** Whether a lost dispute is won after all, when its debt is already paid or written off. */
+  enum Appeal {
+    NO_APPEAL,
+    APPEAL_WON
   }
 
   /** What becomes of the amount that a customer still owes in the end. */

@@ -68,6 +68,10 @@ final class Exclusions {
                     Restore.ORDERS_LOST,
                     Restore.REPORTS_AND_INCIDENT_LOST)
                 .contains(other);
+    if (funds == Funds.OVERPAYMENT_ACCEPTED) {
+      // Correcting a mistake would leave the excess waiting, which is the plain overpayment.
+      return variesAny(other, Set.of(Mistake.class));
+    }
     return (funds == Funds.HOLD_LAPSED && needsMoney) || (funds.isHold() && needsTransfer);
   }
 
@@ -83,7 +87,11 @@ final class Exclusions {
         (other instanceof Funds funds
                 && (funds.isHold() || !funds.shares().keySet().equals(Set.of(Purpose.ORDER_A))))
             || variesAny(other, Set.of(PaymentFields.class))
-            || Set.of(Protocol.STRIPE, Mistake.CUSTOMER_NAMES_WRONG_ORDER).contains(other);
+            || Set.of(
+                    Protocol.STRIPE,
+                    Incident.REFUND_THERE_MARKED,
+                    Mistake.CUSTOMER_NAMES_WRONG_ORDER)
+                .contains(other);
     return needsProvider && !reporters.includes(Reporters.PROVIDER);
   }
 
@@ -95,6 +103,9 @@ final class Exclusions {
       return !EnumSet.of(
               Incident.REFUND_HERE,
               Incident.REFUND_THERE,
+              Incident.REFUND_THERE_REPEATED,
+              Incident.REFUND_THERE_MARKED,
+              Incident.DISPUTE_PARTLY_LOST,
               Incident.DISPUTE_OPEN,
               Incident.DISPUTE_LOST)
           .contains(incident);
@@ -105,6 +116,9 @@ final class Exclusions {
               || other.equals(Restore.INCIDENT_LOST);
       case CANCELLATION -> variesAny(other, Set.of(Extent.class, ReversalFields.class));
       case REFUND_HERE, REFUND_HERE_FAILS_LATE -> other.equals(Timing.BEFORE_ANY_REPORT);
+      case REFUND_THERE_MARKED ->
+          variesAny(other, Set.of(Extent.class, Timing.class))
+              || (other instanceof Funds funds && !funds.shares().containsKey(Purpose.NO_ORDER));
       default -> false;
     };
   }

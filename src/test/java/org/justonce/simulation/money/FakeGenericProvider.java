@@ -81,9 +81,15 @@ final class FakeGenericProvider implements FakeProvider {
   }
 
   @Override
-  public void closeDispute(String disputeRef, boolean isWon) {
-    account.emitDispute(
-        isWon ? "payment.dispute-won" : "payment.dispute-lost", disputes.get(disputeRef));
+  public void closeDispute(String disputeRef, long lostMinor) {
+    GenericAccount.Dispute opened = disputes.get(disputeRef);
+    if (lostMinor == 0) {
+      account.emitDispute("payment.dispute-won", opened);
+    } else {
+      account.emitDispute(
+          "payment.dispute-lost",
+          new GenericAccount.Dispute(disputeRef, opened.paymentRef(), lostMinor, opened.order()));
+    }
   }
 
   @Override

@@ -36,7 +36,8 @@ interface FakeProvider {
   /** Opens a dispute, and returns its reference. */
   String openDispute(String paymentRef, long amountMinor, String orderId);
 
-  void closeDispute(String disputeRef, boolean isWon);
+  /** Decides a dispute, which is won if nothing is lost. */
+  void closeDispute(String disputeRef, long lostMinor);
 
   void completePendingCaptures();
 

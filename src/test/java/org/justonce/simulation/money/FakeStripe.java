@@ -77,10 +77,11 @@ final class FakeStripe implements FakeProvider {
   }
 
   @Override
-  public void closeDispute(String disputeRef, boolean isWon) {
+  public void closeDispute(String disputeRef, long lostMinor) {
     // Stripe's timestamps are whole seconds, and no bank decides within one.
     shop.clock.advance(Duration.ofSeconds(2));
-    ledger.closeDispute(disputeRef, isWon ? ledger.get(disputeRef).getInt("amount") : 0);
+    ledger.closeDispute(
+        disputeRef, ledger.get(disputeRef).getInt("amount") - Math.toIntExact(lostMinor));
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.admin.approval.TestedApprovalServices;
+import org.justonce.simulation.money.Dimensions.Appeal;
 import org.justonce.simulation.money.Dimensions.Approving;
 import org.justonce.simulation.money.Dimensions.Extent;
 import org.justonce.simulation.money.Dimensions.Funds;
@@ -19,6 +20,7 @@ import org.justonce.simulation.money.Dimensions.Restore;
 import org.justonce.simulation.money.Dimensions.SecondIncident;
 import org.justonce.simulation.money.Dimensions.Timing;
 import org.justonce.simulation.money.Truth.Purpose;
+import org.justonce.simulation.money.Truth.ReversalState;
 import org.justonce.simulation.money.Truth.TruePayment;
 
 /**
@@ -60,7 +62,7 @@ final class History {
     checkout = new Checkout(state, provider, network);
     claims = new Claims(state, books, commands);
     refunds = new RefundRequests(state, books, commands, provider, network);
-    incidents = new Incidents(state, books, provider, network, refunds);
+    incidents = new Incidents(state, books, commands, provider, network, refunds);
     bookkeeper = new Bookkeeper(state, books, commands);
     closing = new Closing(state, books, commands, bookkeeper, checkout, refunds);
     oracle = new Oracle(state, books);
@@ -93,6 +95,7 @@ final class History {
     if (closing.settleDebts()) {
       oracle.checkBooks("after settling debts");
     }
+    appealChargeback();
     closing.refundEverything();
     state.log("an hour passes, in which the provider is polled");
     state.shop.clock.advance(Duration.ofHours(1));
@@ -101,6 +104,16 @@ final class History {
     refunds.checkStatuses();
     oracle.checkEvents();
     oracle.checkTenants();
+  }
+
+  private void appealChargeback() {
+    if (payment.has(ReversalState.CHARGED_BACK)) {
+      state.noteEffectOf(Appeal.class);
+      if (scenario.has(Appeal.APPEAL_WON)) {
+        incidents.winDisputes(payment, ReversalState.CHARGED_BACK);
+        oracle.checkBooks("after an appeal");
+      }
+    }
   }
 
   private void reportPayment() {
@@ -204,7 +217,7 @@ final class History {
     }
     if (payment.shares.size() > 1) {
       // An open dispute holds the whole payment, so the operator can split it only afterwards.
-      incidents.winOpenDisputes(payment);
+      incidents.winDisputes(payment, ReversalState.DISPUTED);
     }
     correct();
   }

@@ -2,7 +2,7 @@ package org.justonce.simulation.money;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.EnumSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +39,7 @@ final class Incidents {
 
   private final HistoryState state;
   private final Books books;
+  private final OperatorCommands commands;
   private final FakeProvider provider;
   private final ProviderNetwork network;
   private final RefundRequests refunds;
@@ -46,11 +47,13 @@ final class Incidents {
   Incidents(
       HistoryState state,
       Books books,
+      OperatorCommands commands,
       FakeProvider provider,
       ProviderNetwork network,
       RefundRequests refunds) {
     this.state = state;
     this.books = books;
+    this.commands = commands;
     this.provider = provider;
     this.network = network;
     this.refunds = refunds;
@@ -66,6 +69,9 @@ final class Incidents {
           ? Optional.of(Evidence.CLEAR)
           : Optional.empty();
     }
+    if (incident == Incident.REFUND_THERE_MARKED) {
+      return areBooksRight ? refundAndMark(payment) : Optional.empty();
+    }
     Map<Purpose, Long> shares = sharesToReverse(incident, extent, payment);
     if (shares.isEmpty()) {
       return Optional.empty();
@@ -77,14 +83,21 @@ final class Incidents {
     } else {
       reverseAtProvider(incident, shares, payment);
     }
-    List<TrueReversal> made = payment.reversals.subList(earlierCount, payment.reversals.size());
+    List<TrueReversal> made = payment.reversals.stream().skip(earlierCount).toList();
     if (made.isEmpty()) {
       return Optional.empty();
+    }
+    if (incident == Incident.REFUND_THERE_REPEATED) {
+      reverseAtProvider(incident, shares, payment);
     }
     made.forEach(reversal -> conclude(incident, reversal));
     network.deliverWebhooks();
     state.occurred.add(extent);
     state.noteEffectOf(ReversalFields.class);
+    if (incident == Incident.REFUND_THERE_REPEATED || incident == Incident.DISPUTE_PARTLY_LOST) {
+      // The later reports do not say which of several shares gets its money back.
+      return Optional.of(payment.shares.size() == 1 ? Evidence.CLEAR : Evidence.UNCLEAR);
+    }
     return Optional.of(made.get(0).state == ReversalState.UNDONE ? Evidence.CLEAR : evidence);
   }
 
@@ -121,14 +134,20 @@ final class Incidents {
     return true;
   }
 
-  private static boolean isDispute(Incident incident) {
-    return EnumSet.of(Incident.DISPUTE_OPEN, Incident.DISPUTE_WON, Incident.DISPUTE_LOST)
-        .contains(incident);
+  private Optional<Evidence> refundAndMark(TruePayment payment) {
+    List<PaymentView> parts = Books.unapplied(books.partsOf(payment));
+    for (PaymentView part : parts) {
+      reverseAtProvider(
+          Incident.REFUND_THERE, Map.of(Purpose.NO_ORDER, part.amountMinor()), payment);
+      commands.markRefunded(part);
+    }
+    network.deliverWebhooks();
+    return parts.isEmpty() ? Optional.empty() : Optional.of(Evidence.CLEAR);
   }
 
   private Map<Purpose, Long> sharesToReverse(
       Incident incident, Extent extent, TruePayment payment) {
-    if (isDispute(incident)
+    if (incident.isDispute()
         && (extent == Extent.ALL_SHARES || state.scenario.has(Protocol.STRIPE))) {
       // A bank takes the whole payment back although some of it was refunded, but only once.
       return payment.has(ReversalState.DISPUTED) || payment.has(ReversalState.CHARGED_BACK)
@@ -193,7 +212,7 @@ final class Incidents {
     String orderId =
         state.orderIds.get(
             shares.keySet().equals(Set.of(Purpose.ORDER_B)) ? Purpose.ORDER_B : Purpose.ORDER_A);
-    if (isDispute(incident)) {
+    if (incident.isDispute()) {
       state.log("the customer disputes " + shares);
       payment.reverse(
           provider.openDispute(payment.ref, Truth.sum(shares), orderId),
@@ -207,20 +226,35 @@ final class Incidents {
   }
 
   private void conclude(Incident incident, TrueReversal reversal) {
-    if (incident == Incident.REFUND_HERE_FAILS_LATE
-        || incident == Incident.REFUND_THERE_FAILS_LATE) {
-      provider.endRefund(reversal.ref, false);
-      reversal.state = ReversalState.UNDONE;
-    } else if (incident == Incident.DISPUTE_WON || incident == Incident.DISPUTE_LOST) {
-      provider.closeDispute(reversal.ref, incident == Incident.DISPUTE_WON);
-      reversal.state =
-          incident == Incident.DISPUTE_WON ? ReversalState.UNDONE : ReversalState.CHARGED_BACK;
+    switch (incident) {
+      case REFUND_HERE_FAILS_LATE, REFUND_THERE_FAILS_LATE, REFUND_THERE_REPEATED -> {
+        provider.endRefund(reversal.ref, false);
+        reversal.state = ReversalState.UNDONE;
+      }
+      case DISPUTE_WON -> {
+        provider.closeDispute(reversal.ref, 0);
+        reversal.state = ReversalState.UNDONE;
+      }
+      case DISPUTE_LOST -> lose(reversal);
+      case DISPUTE_PARTLY_LOST -> {
+        reversal.shares.keySet().retainAll(Set.of(Collections.min(reversal.shares.keySet())));
+        reversal.shares.replaceAll((purpose, amount) -> amount / 2);
+        lose(reversal);
+      }
+      default -> {}
     }
   }
 
-  void winOpenDisputes(TruePayment payment) {
+  private void lose(TrueReversal dispute) {
+    state.log("the bank gives the customer " + dispute.shares);
+    provider.closeDispute(dispute.ref, Truth.sum(dispute.shares));
+    dispute.state = ReversalState.CHARGED_BACK;
+  }
+
+  /** Lets the shop win the payment's disputes that are open, or those that it has lost. */
+  void winDisputes(TruePayment payment, ReversalState presentState) {
     payment.reversals.stream()
-        .filter(reversal -> reversal.state == ReversalState.DISPUTED)
+        .filter(reversal -> reversal.state == presentState)
         .forEach(dispute -> conclude(Incident.DISPUTE_WON, dispute));
     network.deliverWebhooks();
   }

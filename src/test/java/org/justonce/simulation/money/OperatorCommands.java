@@ -124,6 +124,14 @@ final class OperatorCommands {
     state.occurred.add(CorrectionKind.DISMISS);
   }
 
+  void markRefunded(PaymentView part) {
+    ResolvePayment command =
+        new ResolvePayment(
+            ResolutionAction.REFUND, null, null, AmountRule.MUST_FIT, List.of(), DECISION);
+    execute(
+        "marks as refunded", Books.describe(part), () -> dualControl.resolve(part.id(), command));
+  }
+
   void move(PaymentView part, Purpose order, AmountRule rule) {
     Correction move = new Correction.Move(part.id(), state.orderIds.get(order), rule);
     if (state.scenario.has(Tenants.TWO_TENANTS) && order == Purpose.ORDER_A) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.order.OrderView;
 import org.justonce.order.PaymentView;
@@ -161,16 +161,15 @@ final class Oracle {
     for (TrueReversal reversal : reversals) {
       for (Purpose order : state.orderIds.keySet()) {
         if (reversal.state != ReversalState.UNDONE && !truth.isCancelled(order)) {
-          List<Long> amounts =
+          Optional<Long> latestAmount =
               books.events(order).stream()
                   .map(event -> event.getJsonObject("data"))
                   .filter(data -> reversalRefOf(data).equals(reversal.ref))
                   .map(data -> data.getJsonNumber("amountMinor").longValue())
-                  .distinct()
-                  .toList();
-          assertThat(amounts)
+                  .reduce((earlier, later) -> later);
+          assertThat(latestAmount)
               .as("an order's events have its own share of a reversal")
-              .isEqualTo(Stream.ofNullable(reversal.shares.get(order)).toList());
+              .isEqualTo(Optional.ofNullable(reversal.shares.get(order)));
         }
       }
     }

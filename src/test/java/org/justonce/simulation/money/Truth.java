@@ -102,6 +102,14 @@ final class Truth {
                   .sum());
     }
 
+    /** What counts towards the order's total. A refunded excess cannot make up for a chargeback. */
+    private long creditMinor(Purpose order) {
+      long excess = Math.max(0, shareMinor(order) - order.totalMinor);
+      long refundedExcess = Math.min(excess, reversedMinor(order, ReversalState.REFUNDED));
+      return Math.max(
+          0, shareMinor(order) - refundedExcess - reversedMinor(order, ReversalState.CHARGED_BACK));
+    }
+
     boolean has(ReversalState state) {
       return reversals.stream().anyMatch(reversal -> reversal.state == state);
     }
@@ -180,7 +188,8 @@ final class Truth {
 
   /** The debt before any write-off. A chargeback is owed again, and a refund is not. */
   long debtMinor(Purpose order) {
-    return isCancelled(order) ? 0 : order.totalMinor - paidMinor(order) + chargedBackMinor(order);
+    long kept = total(payment -> payment.creditMinor(order));
+    return isCancelled(order) ? 0 : Math.max(0, order.totalMinor - kept);
   }
 
   long refundableMinor(Purpose purpose) {
