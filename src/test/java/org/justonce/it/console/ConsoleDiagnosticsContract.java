@@ -211,6 +211,61 @@ abstract class ConsoleDiagnosticsContract {
   }
 
   @Test
+  void aDiscardedPaymentWaitsAsUnappliedAndItsAmountIsAudited() {
+    Settlement payment = Settlement.of(null).withAmount(900_017);
+    try (PaymentQueue queue = app.queue()) {
+      // A payment message without an order cannot be applied.
+      queue.send(id, payment.asEvent().replace("orderId", "note"));
+      await().until(() -> queue.deadMessages().contains(id));
+      await().until(() -> searchResultPage(id).startsWith("dead-letter.xhtml"));
+      operator
+          .submit(searchResultPage(id), "redrive", "discard", Map.of("redrive:reason", "no order"))
+          .assertStatus(302);
+    }
+
+    assertThat(
+            app.rows()
+                .run("SELECT reason FROM payment WHERE provider_ref = ?", payment.providerRef()))
+        .containsExactly("message-discarded");
+    assertThat(operator.read("audit.xhtml?target=" + id)).contains("9,000.17");
+  }
+
+  @Test
+  void anUnassignedDisputeIsOnTheOverviewInTheMoneyCheckAndInTheApi() {
+    Settlement transfer = Settlement.of("unknown").withAmount(2 * Api.PRICE);
+    app.webhooks().deliver(id, transfer.asCallback()).send();
+    String payment =
+        app.rows()
+            .run("SELECT id FROM payment WHERE provider_ref = ?", transfer.providerRef())
+            .get(0);
+    String split =
+        """
+        {"action":"split","note":"two invoices","shares":[{"orderId":"%s","amountMinor":100},{"orderId":"%s","amountMinor":100}]}"""
+            .formatted(app.acme().newOrder(), app.acme().newOrder());
+    Api api = app.as(Api.OPERATOR);
+    api.post("/api/v1/admin/payments/" + payment + "/resolution", split).send().assertStatus(200);
+    String dispute =
+        """
+        {"type":"payment.disputed","data":{"providerRef":"%s","disputeRef":"%s","amountMinor":30,"currency":"EUR"}}"""
+            .formatted(transfer.providerRef(), id);
+    app.webhooks().deliver(id + "-open", dispute).send();
+
+    assertThat(api.get("/api/v1/admin/reversals").send().text()).contains(payment);
+    assertThat(api.get("/api/v1/admin/money/check").send().text())
+        .contains("UNASSIGNED_REVERSAL", payment);
+    assertThat(operator.open("money.xhtml?check=true").text())
+        .contains("Unassigned reversal", "payment.xhtml?id=" + payment);
+    await()
+        .untilAsserted(
+            () -> assertThat(operator.read("index.xhtml")).contains("unassigned reversal"));
+    assertThat(operator.read("orders.xhtml?providerRef=" + transfer.providerRef()))
+        .contains("1.00");
+
+    app.webhooks().deliver(id + "-won", dispute.replace("disputed", "dispute-won")).send();
+    assertThat(api.get("/api/v1/admin/reversals").send().text()).doesNotContain(payment);
+  }
+
+  @Test
   void anAcknowledgedFailureReappearsWhenTheMessageFailsAgain() {
     Settlement payment = Settlement.of(app.acme().newOrder());
     app.webhooks().deliver(id, payment.asCallback()).send();
