@@ -2,6 +2,7 @@ package org.justonce.simulation.money;
 
 import jakarta.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.TimeSlice;
 import org.justonce.it.rig.JsonText;
@@ -95,6 +96,20 @@ final class Books {
 
   Receipt receiptOf(PaymentView part) {
     return services.paymentQueries.receiptOf(part.id()).orElseThrow();
+  }
+
+  Optional<PaymentView> paymentOf(RefundView refund) {
+    return payments(TenantScope.ALL).stream()
+        .filter(
+            part ->
+                part.storedRef().equals(refund.providerRef())
+                    || referenceOf(part).equals(refund.providerRef()))
+        .findFirst();
+  }
+
+  /** How many webhooks are kept for an operator to review. */
+  int providerEventCount() {
+    return services.queryStrings("SELECT id FROM provider_event").size();
   }
 
   List<RefundView> pendingRefunds() {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.OrderView;
+import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
 import org.justonce.simulation.money.Dimensions.Extent;
 import org.justonce.simulation.money.Dimensions.Incident;
@@ -105,6 +106,7 @@ final class Incidents {
     if (second != SecondIncident.THEN_UNDONE) {
       return attempt(second.incident, second.extent, payment, true);
     }
+    int earlierEventCount = books.providerEventCount();
     List<TrueReversal> reversals = payment.reversalsInEffect();
     reversals.forEach(
         reversal ->
@@ -114,7 +116,24 @@ final class Incidents {
                     : Incident.DISPUTE_WON,
                 reversal));
     network.deliverWebhooks();
+    if (state.scenario.has(Incident.REFUND_THERE_MARKED)) {
+      reopenMarkedParts(payment, earlierEventCount);
+    }
     return reversals.isEmpty() ? Optional.empty() : Optional.of(Evidence.CLEAR);
+  }
+
+  /**
+   * An operator's mark outlasts a failed refund, since the money may have gone back another way.
+   */
+  private void reopenMarkedParts(TruePayment payment, int earlierEventCount) {
+    for (PaymentView part : books.partsOf(payment)) {
+      if (part.status() == Payment.Status.REFUNDED) {
+        assertThat(books.providerEventCount())
+            .as("an operator hears that a marked refund has failed")
+            .isGreaterThan(earlierEventCount);
+        commands.unapply(part);
+      }
+    }
   }
 
   /** Cancels order A as its shop, and returns whether that is accepted. */

@@ -192,11 +192,12 @@ final class RefundRequests {
 
   private Optional<String> makeByHandIfAwaited(RefundView refund) {
     Purpose purpose = awaitedRefunds.remove(refund.id());
-    Optional<TruePayment> payment = state.truth.find(refund.providerRef());
+    Optional<TruePayment> payment =
+        books.paymentOf(refund).map(books::referenceOf).flatMap(state.truth::find);
     if (purpose == null || payment.isEmpty()) {
       return Optional.empty();
     }
-    String ref = provider.refund(refund.providerRef(), refund.amountMinor(), refund.orderId());
+    String ref = provider.refund(payment.get().ref, refund.amountMinor(), refund.orderId());
     payment.get().reverse(ref, Map.of(purpose, refund.amountMinor()), ReversalState.REFUNDED);
     return Optional.of(ref);
   }
