@@ -3,10 +3,8 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.admin.ReceiptView;
@@ -207,9 +205,8 @@ public class PaymentPage extends ReasonForm {
 
   /** Applies the payment to a suggested order, unless the page showed a different discrepancy. */
   public String applyToCandidate(int index, AmountRule ruleForDiscrepancy) {
-    HttpServletRequest request = ConsolePage.request();
-    String order = Objects.toString(request.getParameter("candidate" + index), "");
-    String shownDiscrepancy = Objects.toString(request.getParameter("accepted" + index), "");
+    String order = FormFields.submitted("candidate" + index);
+    String shownDiscrepancy = FormFields.submitted("accepted" + index);
     String discrepancy =
         isUnapplied() && isReadable()
             ? candidateFinder.findFor(payment, order).stream()
@@ -218,7 +215,7 @@ public class PaymentPage extends ReasonForm {
                 .findFirst()
                 .orElse("")
             : "";
-    if (!discrepancy.isEmpty() && !discrepancy.equals(shownDiscrepancy)) {
+    if (!discrepancy.isEmpty() && !discrepancy.strip().equals(shownDiscrepancy)) {
       return showError(
           "The order or the payment has changed meanwhile. Look again. Nothing was changed.");
     }
