@@ -100,7 +100,7 @@ abstract class ReceiptFixture {
   <T> T asOperator(Supplier<T> work) {
     return TestedCaller.runAs(
         new ApiClient("ann", null, Set.of(Roles.OPS), "ann", "test"),
-        () -> services.transactions.commit(work::get));
+        () -> services.transactions.commit(work));
   }
 
   void assertSumsAgree() {
