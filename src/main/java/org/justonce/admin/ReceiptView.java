@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.justonce.application.json.NullableText;
+import org.justonce.order.plan.Correction;
 import org.justonce.order.receipt.Receipt;
 import org.justonce.order.receipt.ReceiptPart;
 import org.justonce.order.receipt.Reversal;
-import org.justonce.order.value.Correction;
 
 /**
  * A receipt as an operator may see it. The parts of other tenants, and their shares of refunds and

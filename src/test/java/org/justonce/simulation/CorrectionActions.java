@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import org.justonce.order.OrderView;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.plan.Correction;
 import org.justonce.order.receipt.Receipt;
 import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Correction;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.security.ApiClient;
 

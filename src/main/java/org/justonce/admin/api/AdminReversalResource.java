@@ -24,7 +24,7 @@ import org.justonce.idempotency.Idempotent;
 import org.justonce.inquiry.Backlogs;
 import org.justonce.inquiry.UnassignedReversal;
 import org.justonce.order.ownership.TenantTable;
-import org.justonce.order.value.Correction;
+import org.justonce.order.plan.Correction;
 import org.justonce.platform.PageLimit;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;

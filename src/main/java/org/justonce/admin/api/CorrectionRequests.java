@@ -7,8 +7,8 @@ import org.justonce.admin.Reason;
 import org.justonce.admin.approval.DualControl;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.order.api.Refusals;
-import org.justonce.order.value.Correction;
-import org.justonce.order.value.CorrectionResult;
+import org.justonce.order.plan.Correction;
+import org.justonce.order.plan.CorrectionResult;
 import org.justonce.order.value.Decision;
 import org.justonce.security.CurrentCaller;
 

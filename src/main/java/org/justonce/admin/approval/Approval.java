@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
-import org.justonce.order.value.MoneyAtRisk;
-import org.justonce.order.value.OrderEffect;
-import org.justonce.order.value.Plan;
+import org.justonce.order.plan.MoneyAtRisk;
+import org.justonce.order.plan.OrderEffect;
+import org.justonce.order.plan.Plan;
 import org.justonce.order.value.Refusal;
 import org.justonce.security.ApiClient;
 

@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.justonce.order.value.MoneyAtRisk;
+import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.security.ApiClient;

@@ -1,9 +1,9 @@
 package org.justonce.admin.approval;
 
 import org.justonce.order.money.Refund;
+import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.receipt.LegacyLinks;
 import org.justonce.order.value.Decision;
-import org.justonce.order.value.MoneyAtRisk;
 import org.justonce.platform.Database;
 
 /** Sums what operators have decided before, so that small steps cannot evade the threshold. */

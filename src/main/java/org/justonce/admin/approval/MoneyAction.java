@@ -1,7 +1,7 @@
 package org.justonce.admin.approval;
 
 import java.util.function.Supplier;
-import org.justonce.order.value.Plan;
+import org.justonce.order.plan.Plan;
 
 /**
  * An operator's command that moves money, ready for {@link ApprovalGate} to check and execute.

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.justonce.order.value.MoneyAtRisk;
+import org.justonce.order.plan.MoneyAtRisk;
 
 /**
  * Converts between minor units and the decimal amounts that operators read and type. Input may use

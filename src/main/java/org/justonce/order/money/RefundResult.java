@@ -1,7 +1,7 @@
 package org.justonce.order.money;
 
 import java.util.List;
-import org.justonce.order.value.Plan;
+import org.justonce.order.plan.Plan;
 import org.justonce.order.value.Refusal;
 
 /** The result of a refund command. A refund has one part for each payment that it draws on. */

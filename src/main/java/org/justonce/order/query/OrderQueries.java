@@ -20,7 +20,7 @@ import org.justonce.order.OrderStore;
 import org.justonce.order.OrderView;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentStore;
-import org.justonce.order.value.MoneyAtRisk;
+import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.OverdueOrder;

@@ -45,7 +45,8 @@ public record PaymentShare(
     return List.copyOf(shares);
   }
 
-  static List<RequestDocument> readItems(RequestDocument document, int maxItems) {
+  /** Returns the items of the field {@code shares}, and notes an error for none or too many. */
+  public static List<RequestDocument> readItems(RequestDocument document, int maxItems) {
     List<RequestDocument> items = document.objects("shares", maxItems);
     if (document.errors().isEmpty() && (items.isEmpty() || items.size() > maxItems)) {
       document.note("shares", "size", "must have 1 to " + maxItems + " items");

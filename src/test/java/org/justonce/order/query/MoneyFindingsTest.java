@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.BusinessTime;
+import org.justonce.order.plan.Correction;
 import org.justonce.order.report.MoneyFinding;
 import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.Correction;
 import org.justonce.order.value.PaymentShare;
 
 /**

@@ -15,9 +15,9 @@ import org.justonce.inquiry.DisputeList;
 import org.justonce.inquiry.UnassignedReversal;
 import org.justonce.order.OrderView;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.plan.Correction;
 import org.justonce.order.report.MoneyMovement;
 import org.justonce.order.search.MetadataIndex;
-import org.justonce.order.value.Correction;
 import org.justonce.order.value.OrderFilter;
 
 /** Tests how lists, the daily report and erasure treat a receipt with several parts. */

@@ -1,4 +1,4 @@
-package org.justonce.order.value;
+package org.justonce.order.plan;
 
 import java.util.List;
 

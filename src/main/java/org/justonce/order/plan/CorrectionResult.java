@@ -1,4 +1,6 @@
-package org.justonce.order.value;
+package org.justonce.order.plan;
+
+import org.justonce.order.value.Refusal;
 
 /** The result of a {@link Correction}. */
 public sealed interface CorrectionResult {

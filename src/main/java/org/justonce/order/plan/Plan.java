@@ -1,8 +1,9 @@
-package org.justonce.order.value;
+package org.justonce.order.plan;
 
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.justonce.order.value.Refusal;
 
 /**
  * What a command is going to do, decided under the command's locks. A plan holds until its

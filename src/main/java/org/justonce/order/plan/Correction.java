@@ -1,4 +1,4 @@
-package org.justonce.order.value;
+package org.justonce.order.plan;
 
 import static org.justonce.platform.SharedJson.JSON;
 
@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.json.RequestDocument;
+import org.justonce.order.value.AmountRule;
+import org.justonce.order.value.PaymentShare;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.StoredText;
 
