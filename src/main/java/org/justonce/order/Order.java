@@ -32,6 +32,7 @@ import org.justonce.order.authorization.OrderAuthorization;
 import org.justonce.order.authorization.PaymentAuthorization;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.receipt.OrderBalance;
+import org.justonce.order.receipt.Receivable;
 import org.justonce.order.value.Adjustment;
 import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Deadlines;
@@ -266,19 +267,12 @@ public class Order {
    * owed or has written off.
    */
   Optional<Refusal> refusalToAllocate(PaymentFact fact, AmountRule rule) {
-    OrderBalance amounts = amounts();
-    boolean isCollectible = fact.amountMinor() <= amounts.collectibleMinor();
-    if (!isWaiting() && (status != OrderStatus.PAID || (owedMinor() == 0 && !isCollectible))) {
+    Receivable receivable =
+        new Receivable(status, amounts(), balance.allowsPartialPayments(), isManualCapture());
+    if (!receivable.isOpenFor(fact.amountMinor())) {
       return Optional.of(conflict());
     }
-    boolean takesParts =
-        !isWaiting()
-            || balance.allowsPartialPayments()
-            || (rule == AmountRule.PART_PAYMENT && !isManualCapture());
-    boolean fits =
-        rule == AmountRule.ACCEPT_DIFFERENCE
-            || (takesParts ? isCollectible : fact.amountMinor() == amounts.outstandingMinor());
-    return fits && fact.currency().equals(currency())
+    return receivable.fits(fact.amountMinor(), rule) && fact.currency().equals(currency())
         ? Optional.empty()
         : Optional.of(amountMismatch());
   }

@@ -14,6 +14,7 @@ import java.util.Map;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.authorization.AuthorizationView;
+import org.justonce.order.receipt.OrderBalance;
 import org.justonce.order.value.Adjustment;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.StoredInstant;
@@ -50,6 +51,7 @@ public record OrderView(
     long disputedMinor,
     long owedMinor,
     long writtenOffMinor,
+    OrderBalance balance,
     List<AppliedPayment> payments,
     boolean paymentProcessing,
     boolean manualCapture,
@@ -143,6 +145,7 @@ public record OrderView(
         order.amounts().disputedMinor(),
         order.owedMinor(),
         order.amounts().writtenOffMinor(),
+        order.amounts(),
         payments.stream().map(AppliedPayment::of).toList(),
         order.isPaymentProcessing(),
         order.isManualCapture(),

@@ -4,12 +4,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.stream.Stream;
-import org.justonce.application.TenantScope;
 import org.justonce.order.PaymentView;
 import org.justonce.order.query.OrderList;
-import org.justonce.order.query.OrderQueries;
-import org.justonce.order.receipt.OrderBalance;
-import org.justonce.order.value.OrderStatus;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.ProviderTenants;
 import org.justonce.platform.StoredText;
 
@@ -24,7 +21,6 @@ public class CandidateOrders {
   static final int MAX_MATCHES = 1000;
 
   @Inject private OrderList orders;
-  @Inject private OrderQueries orderQueries;
   @Inject private ProviderTenants providerTenants;
 
   /**
@@ -54,7 +50,7 @@ public class CandidateOrders {
             orders.withAmountDue(amount, currency, MAX_CANDIDATES))
         .flatMap(List::stream)
         .distinct()
-        .filter(order -> isOpenFor(order, amount))
+        .filter(order -> order.receivable().isOpenFor(amount))
         .filter(order -> providerTenants.rejectionFor(payment.provider(), order.tenant()).isEmpty())
         .filter(order -> order.currency().equals(currency))
         .limit(MAX_CANDIDATES)
@@ -75,22 +71,11 @@ public class CandidateOrders {
     return matches.stream().map(OrderList.Row::tenant).distinct().count() <= 1;
   }
 
-  private static boolean isOpenFor(OrderList.Row order, long amount) {
-    return order.status() == OrderStatus.PAID
-        ? order.balance().outstandingMinor() > 0 || amount <= order.balance().collectibleMinor()
-        : order.status() == OrderStatus.INVENTORY_RESERVED;
-  }
-
-  private Candidate candidate(OrderList.Row order, boolean isNamed, long amount) {
-    OrderBalance balance = order.balance();
-    boolean takesParts = order.partialPayments() || order.status() == OrderStatus.PAID;
-    long difference =
-        takesParts && amount <= balance.collectibleMinor()
-            ? 0
-            : amount - balance.outstandingMinor();
-    boolean offersPartPayment =
-        difference < 0
-            && !orderQueries.find(TenantScope.ALL, order.id()).orElseThrow().manualCapture();
-    return new Candidate(order, isNamed, difference, offersPartPayment);
+  private static Candidate candidate(OrderList.Row order, boolean isNamed, long amount) {
+    if (order.receivable().fits(amount, AmountRule.MUST_FIT)) {
+      return new Candidate(order, isNamed, 0, false);
+    }
+    boolean offersPartPayment = order.receivable().fits(amount, AmountRule.PART_PAYMENT);
+    return new Candidate(order, isNamed, order.balance().excessOf(amount), offersPartPayment);
   }
 }

@@ -88,7 +88,7 @@ public class MissingPaymentClues {
     if (reason.equals("amount-mismatch")
         && orderPage.isAwaitingPayment()
         && payment.currency().equals(orderPage.currencyOfOrder())) {
-      long excessMinor = payment.amountMinor() - orderPage.getOrder().dueMinor();
+      long excessMinor = orderPage.getOrder().balance().excessOf(payment.amountMinor());
       return excessMinor == 0
           ? "another amount was due then"
           : "it is %s %s than is due"

@@ -42,9 +42,7 @@ public class OrderProviderSection {
 
   public List<String> getBadges() {
     OrderView order = orderPage.getOrder();
-    return order == null
-        ? List.of()
-        : new Labels().badges(order.paidMinor(), order.refundedMinor(), order.disputedMinor());
+    return order == null ? List.of() : new Labels().badges(order.balance());
   }
 
   /** Whether the order has an attempt or a payment at a provider that supports status lookups. */

@@ -67,11 +67,10 @@ public class OrderSummary {
     if (!sums.isEmpty()) {
       sums.add(0, new Sum("Subtotal", Amounts.format(subtotal, currency), false));
     }
-    long paid = order.paidMinor();
     long refunded = order.refundedMinor();
     long disputed = order.disputedMinor();
     sums.add(new Sum("Total", Amounts.format(order.totalMinor(), currency), true));
-    sums.add(new Sum("Paid", Amounts.format(paid, currency), false));
+    sums.add(new Sum("Paid", Amounts.format(order.paidMinor(), currency), false));
     if (refunded > 0) {
       sums.add(new Sum("Refunded", Amounts.format(-refunded, currency), false));
     }
@@ -80,7 +79,7 @@ public class OrderSummary {
     }
     boolean hasReversals = refunded > 0 || disputed > 0;
     if (hasReversals) {
-      sums.add(new Sum("Net", Amounts.format(paid - refunded - disputed, currency), true));
+      sums.add(new Sum("Net", Amounts.format(order.balance().netMinor(), currency), true));
     }
     if (order.writtenOffMinor() > 0) {
       sums.add(new Sum("Written off", Amounts.format(order.writtenOffMinor(), currency), false));

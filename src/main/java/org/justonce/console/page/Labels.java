@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.justonce.order.receipt.OrderBalance;
 import org.justonce.platform.Identifiers;
 
 /** Turns the codes of states, actions and problems into display labels. */
@@ -108,15 +109,15 @@ public class Labels {
   }
 
   /** Returns the refund and dispute badges to show beside an order's status. */
-  public List<String> badges(long paidMinor, long refundedMinor, long disputedMinor) {
+  public List<String> badges(OrderBalance balance) {
     List<String> badges = new ArrayList<>();
-    if (refundedMinor > 0) {
-      badges.add(refundedMinor < paidMinor ? "PARTLY_REFUNDED" : "REFUNDED");
+    if (balance.refundedMinor() > 0) {
+      badges.add(balance.refundedMinor() < balance.paidMinor() ? "PARTLY_REFUNDED" : "REFUNDED");
     }
-    if (disputedMinor > 0) {
+    if (balance.disputedMinor() > 0) {
       badges.add("DISPUTED");
     }
-    if (refundedMinor + disputedMinor > paidMinor) {
+    if (balance.netMinor() < 0) {
       badges.add("OVERDRAWN");
     }
     return badges;

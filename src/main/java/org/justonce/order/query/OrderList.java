@@ -24,6 +24,7 @@ import org.justonce.application.paging.SortedQuery;
 import org.justonce.application.paging.TimeRange;
 import org.justonce.order.Order;
 import org.justonce.order.receipt.OrderBalance;
+import org.justonce.order.receipt.Receivable;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
@@ -42,7 +43,7 @@ public class OrderList {
   static final String SELECT =
       """
       SELECT id, created_at, tenant, reference, status, currency, total_minor, paid_minor,
-        refunded_minor, disputed_minor, lost_minor, written_off_minor, partial_payments, authorization_status, due_at
+        refunded_minor, disputed_minor, lost_minor, written_off_minor, partial_payments, manual_capture, authorization_status, due_at
       FROM customer_order""";
 
   private static final Duration OVER_REFUND_WINDOW = Duration.ofDays(30);
@@ -116,10 +117,14 @@ public class OrderList {
       OrderStatus status,
       String currency,
       Long amountMinor,
-      OrderBalance balance,
-      boolean partialPayments,
+      Receivable receivable,
       List<String> badges)
-      implements Sort.Row {}
+      implements Sort.Row {
+
+    public OrderBalance balance() {
+      return receivable.balance();
+    }
+  }
 
   /**
    * The search criteria. An order must match every field that is not null.
@@ -284,9 +289,9 @@ public class OrderList {
         .and(
             """
             id IN (SELECT b.order_id FROM money_back b WHERE b.told_at > ?
-              UNION ALL SELECT s.order_id FROM money_back b, reversal_share s WHERE b.told_at > ? AND s.reversal_id = b.id)
-            AND refunded_minor + disputed_minor > COALESCE(paid_minor, CASE WHEN status = 'PAID' THEN total_minor ELSE 0 END)""",
+              UNION ALL SELECT s.order_id FROM money_back b, reversal_share s WHERE b.told_at > ? AND s.reversal_id = b.id)""",
             Timestamp.from(StoredInstant.now().minus(OVER_REFUND_WINDOW)))
+        .and(OrderBalance.NET_SQL + " < 0")
         .read(database, page, OrderList::row);
   }
 
@@ -343,8 +348,11 @@ public class OrderList {
         status,
         row.getString("currency"),
         balance.totalMinor(),
-        balance,
-        row.getInt("partial_payments") == 1,
+        new Receivable(
+            status,
+            balance,
+            row.getInt("partial_payments") == 1,
+            row.getInt("manual_capture") == 1),
         status == OrderStatus.INVENTORY_RESERVED ? badges(row) : owedBadge);
   }
 

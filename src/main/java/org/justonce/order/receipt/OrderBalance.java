@@ -22,6 +22,13 @@ public record OrderBalance(
     long lostMinor,
     long writtenOffMinor) {
 
+  /** {@link #paidMinor} as SQL over {@code customer_order}. */
+  public static final String PAID_SQL =
+      "COALESCE(paid_minor, CASE WHEN status = 'PAID' THEN total_minor ELSE 0 END)";
+
+  /** {@link #netMinor} as SQL. */
+  public static final String NET_SQL = PAID_SQL + " - refunded_minor - disputed_minor";
+
   /** {@link #outstandingMinor} of an unpaid order, as SQL over {@code customer_order}. */
   public static final String DUE_SQL = "(total_minor - COALESCE(paid_minor, 0) + lost_minor)";
 
@@ -72,11 +79,19 @@ public record OrderBalance(
     return Math.max(0, totalMinor - paidMinor + lostMinor);
   }
 
+  /** What is left of the payments after refunds and disputes; negative if more has gone back. */
+  public long netMinor() {
+    return paidMinor - refundedMinor - disputedMinor;
+  }
+
+  /** By how much a payment exceeds what is outstanding; negative if it falls short. */
+  public long excessOf(long paymentMinor) {
+    return paymentMinor - outstandingMinor();
+  }
+
   /** The amount that is written off when a payment is applied under this rule. */
   public long writeOffFor(long paymentMinor, AmountRule rule) {
-    return rule == AmountRule.ACCEPT_DIFFERENCE
-        ? Math.max(0, outstandingMinor() - paymentMinor)
-        : 0;
+    return rule == AmountRule.ACCEPT_DIFFERENCE ? Math.max(0, -excessOf(paymentMinor)) : 0;
   }
 
   /** Adds to the amounts paid and written off. Either may be negative. */

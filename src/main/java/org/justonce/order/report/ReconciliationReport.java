@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.ListCursor;
+import org.justonce.order.receipt.OrderBalance;
 import org.justonce.platform.Database;
 
 /**
@@ -61,8 +62,7 @@ public class ReconciliationReport {
   private static final String BALANCE_CHECK =
       """
       SELECT o.currency, CAST('ORDERS' AS VARCHAR(16)) AS state,
-        SUM(CAST(CASE WHEN o.paid_minor IS NOT NULL THEN o.paid_minor
-          WHEN o.status = 'PAID' THEN o.total_minor ELSE 0 END AS DECIMAL(31))) AS one,
+        SUM(CAST(%s AS DECIMAL(31))) AS one,
         SUM(CAST(o.refunded_minor AS DECIMAL(31))) AS two,
         SUM(CAST(o.disputed_minor AS DECIMAL(31))) AS three
       FROM customer_order o WHERE o.created_at >= ?1 AND o.created_at < ?2 GROUP BY o.currency
@@ -74,7 +74,7 @@ public class ReconciliationReport {
       SELECT m.currency, m.state, SUM(CAST(m.amount_minor AS DECIMAL(31))),
         SUM(CAST(m.amount_minor AS DECIMAL(31))), CAST(0 AS DECIMAL(31))
       FROM %s WHERE m.order_id IS NULL AND m.currency IS NOT NULL GROUP BY m.currency, m.state"""
-          .formatted(MovementSql.OF_ORDERS, MovementSql.LESS_ORDERS_SHARES);
+          .formatted(OrderBalance.PAID_SQL, MovementSql.OF_ORDERS, MovementSql.LESS_ORDERS_SHARES);
 
   private static final Instant END_OF_TIME = Instant.parse("9999-12-31T00:00:00Z");
   private static final int MAX_FINDINGS = 100;

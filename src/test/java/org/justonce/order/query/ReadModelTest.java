@@ -16,6 +16,7 @@ import org.justonce.order.OrderView;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
 import org.justonce.order.ownership.TenantTable;
+import org.justonce.order.receipt.Receivable;
 import org.justonce.order.report.MoneyMovement;
 import org.justonce.order.report.ReconciliationReport;
 import org.justonce.platform.Database;
@@ -109,8 +110,11 @@ class ReadModelTest {
                       order.status(),
                       order.currency(),
                       order.totalMinor(),
-                      entities.find(Order.class, "order").amounts(),
-                      order.partialPayments(),
+                      new Receivable(
+                          order.status(),
+                          order.balance(),
+                          order.partialPayments(),
+                          order.manualCapture()),
                       order.overdue() ? List.of("OVERDUE") : List.of()));
         });
   }
