@@ -11,7 +11,7 @@ public sealed interface ChangeResult {
   record Changed(OrderView order, boolean isRepeat) implements ChangeResult {}
 
   /** The command was rejected, and nothing was changed. */
-  record Refused(Refusal refusal) implements ChangeResult {}
+  record Refused(Refusal refusal) implements ChangeResult, Refusal.Result {}
 
   /** The command's fields are invalid for this order, and nothing was changed. */
   record Invalid(List<FieldError> errors) implements ChangeResult {}

@@ -69,7 +69,7 @@ public sealed interface PaymentResult {
   }
 
   /** The fact was refused; a door that keeps refused money has recorded it as unapplied. */
-  record Refused(Refusal refusal) implements PaymentResult {
+  record Refused(Refusal refusal) implements PaymentResult, Refusal.Result {
 
     @Override
     public <T> T map(

@@ -75,7 +75,7 @@ public record PaymentShareStore(PaymentStore payments, Database database) {
    * Records the copy of a payment under {@code provider:reference}, applied to the fact's order.
    */
   Payment addRenamedCopy(Payment original, PaymentFact fact, Instant now) {
-    payments.recordApplied(fact.withNamedReference(), Door.OPERATOR, now);
+    payments.recordNew(fact.withNamedReference(), Door.OPERATOR, now);
     Payment copy = payments.find(fact.withNamedReference()).orElseThrow();
     copy.setClaim(original.isUnconfirmedClaim() ? Claim.OPEN : Claim.CONFIRMED);
     payments.receipts().link(copy.id(), payments.receipts().of(original.id()).id());

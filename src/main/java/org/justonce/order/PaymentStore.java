@@ -113,19 +113,11 @@ public class PaymentStore {
     return payments.stream().collect(Collectors.groupingBy(Payment::orderId));
   }
 
-  /** As {@link #settling}, without a query while nothing is paid. */
+  /** The order's applied payments, oldest first. It needs no query while nothing is paid. */
   public List<Payment> of(Order order) {
-    return order.paidMinor() > 0 ? settling(order.id()) : List.of();
-  }
-
-  /** All payments that have settled an order, the first ones first. */
-  List<Payment> settling(String orderId) {
-    return entityManager
-        .createQuery(
-            "SELECT p FROM Payment p WHERE p.orderId = :order ORDER BY p.recordedAt, p.id",
-            Payment.class)
-        .setParameter("order", orderId)
-        .getResultList();
+    return order.paidMinor() > 0
+        ? applied(List.of(order.id())).getOrDefault(order.id(), List.of())
+        : List.of();
   }
 
   /** Whether another provider's payment with this reference was applied to the order. */
@@ -141,15 +133,6 @@ public class PaymentStore {
   }
 
   /**
-   * Records the fact as applied, if no rival has recorded it.
-   *
-   * @return whether this call recorded it
-   */
-  boolean recordApplied(PaymentFact fact, Door door, Instant now) {
-    return recordNew(fact, door, now).isPresent();
-  }
-
-  /**
    * A fact that was just recorded as applied.
    *
    * @param payment a copy of which JPA knows nothing
@@ -157,7 +140,7 @@ public class PaymentStore {
    */
   record Recorded(Payment payment, boolean hasMoneyBack) {}
 
-  /** As {@link #recordApplied}; empty when a rival has recorded it. */
+  /** Records the fact as applied; empty if it is recorded already. */
   Optional<Recorded> recordNew(PaymentFact fact, Door door, Instant now) {
     if (isKnownInAnotherForm(fact)) {
       return Optional.empty();

@@ -49,7 +49,7 @@ public class ReceiptLocks {
 
   /** Locks the receipts that pay an order, which the caller has locked, and loads them. */
   public OrderReceipts lockReceiptsOf(Order order) {
-    List<String> paymentIds = payments.settling(order.id()).stream().map(Payment::id).toList();
+    List<String> paymentIds = payments.of(order).stream().map(Payment::id).toList();
     lockFirstRows(paymentIds, receiptsOf(paymentIds));
     return payments.receipts().ofOrder(order.id());
   }

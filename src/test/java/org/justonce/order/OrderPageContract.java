@@ -177,7 +177,7 @@ abstract class OrderPageContract {
     database.run(
         em -> {
           PaymentStore ledger = new PaymentStore(em, new ProviderTenants(name -> Optional.empty()));
-          ledger.recordApplied(fact("one", reference, all.get(0)), Door.API, START);
+          ledger.recordNew(fact("one", reference, all.get(0)), Door.API, START);
           Arrival arrival = new Arrival(Door.QUEUE, "m-1", "{}");
           ledger.recordUnapplied(
               fact("two", reference, all.get(1)), arrival, START, OrderProblem.AMOUNT_MISMATCH);

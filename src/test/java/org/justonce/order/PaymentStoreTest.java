@@ -101,7 +101,7 @@ class PaymentStoreTest {
     String sku = UUID.randomUUID().toString();
     database.run(
         em -> {
-          assertThat(ledger(em).recordApplied(fact(otherOrderId), Door.API, NOW)).isFalse();
+          assertThat(ledger(em).recordNew(fact(otherOrderId), Door.API, NOW)).isEmpty();
           em.persist(new Product(sku, "EUR", 1, 1));
         });
     assertThat(database.number("SELECT count(*) FROM product WHERE sku = '" + sku + "'")).isOne();
@@ -136,7 +136,7 @@ class PaymentStoreTest {
         em -> {
           Payment payment = ledger(em).find(fact).orElseThrow();
           assertThat(payment.isAppliedTo(em.find(Order.class, orderId))).isFalse();
-          assertThat(ledger(em).recordApplied(fact(orderId), Door.API, NOW)).isFalse();
+          assertThat(ledger(em).recordNew(fact(orderId), Door.API, NOW)).isEmpty();
         });
   }
 
@@ -169,7 +169,7 @@ class PaymentStoreTest {
     Future<Boolean> second =
         database.commit(
             em -> {
-              ledger(em).recordApplied(fact(orderId), Door.API, NOW);
+              ledger(em).recordNew(fact(orderId), Door.API, NOW);
               return applyMeanwhile();
             });
     assertThat(Rivals.result(second)).isFalse();
@@ -180,7 +180,7 @@ class PaymentStoreTest {
     Future<Boolean> second =
         database.rollBack(
             em -> {
-              ledger(em).recordApplied(fact(orderId), Door.API, NOW);
+              ledger(em).recordNew(fact(orderId), Door.API, NOW);
               return applyMeanwhile();
             });
     assertThat(Rivals.result(second)).isTrue();
@@ -193,7 +193,7 @@ class PaymentStoreTest {
   }
 
   private boolean apply(PaymentFact fact) {
-    return database.commit(em -> ledger(em).recordApplied(fact, Door.API, NOW));
+    return database.commit(em -> ledger(em).recordNew(fact, Door.API, NOW).isPresent());
   }
 
   private boolean keep(PaymentFact fact) {

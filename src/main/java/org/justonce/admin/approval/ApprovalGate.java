@@ -199,6 +199,7 @@ class ApprovalGate {
   /** Whether the result is neither a rejection nor a repeat. Unknown result types give true. */
   private static boolean tookEffect(Object result) {
     return failureOf(result).isEmpty()
+        && !(result instanceof ResolutionResult.Invalid)
         && !(result instanceof RefundResult.Repeated)
         && !(result instanceof CorrectionResult.Corrected corrected && corrected.isRepeat())
         && !(result instanceof PaymentResult.AlreadyPaid)
@@ -207,24 +208,8 @@ class ApprovalGate {
   }
 
   private static Optional<String> failureOf(Object result) {
-    if (result instanceof CorrectionResult.Refused rejected) {
-      return Optional.of(rejected.refusal().detail());
-    }
-    if (result instanceof RefundResult.Refused rejected) {
-      return Optional.of(rejected.refusal().detail());
-    }
-    if (result instanceof PaymentResult.Refused rejected) {
-      return Optional.of(rejected.refusal().detail());
-    }
-    if (result instanceof ChangeResult.Refused rejected) {
-      return Optional.of(rejected.refusal().detail());
-    }
-    if (result instanceof ResolutionResult.Refused rejected) {
-      return Optional.of(rejected.refusal().detail());
-    }
-    return result instanceof ResolutionResult.Invalid
-        ? Optional.of(
-            "Reference, amount and currency must be given exactly if the payment is unreadable.")
+    return result instanceof Refusal.Result rejected
+        ? Optional.of(rejected.refusal().detail())
         : Optional.empty();
   }
 }

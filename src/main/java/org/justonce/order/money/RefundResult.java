@@ -22,7 +22,7 @@ public sealed interface RefundResult {
   }
 
   /** The command was rejected, and nothing was changed. */
-  record Refused(Refusal refusal) implements RefundResult {}
+  record Refused(Refusal refusal) implements RefundResult, Refusal.Result {}
 
   static Plan<RefundResult> rejected(Refusal refusal) {
     return Plan.rejected(refusal, Refused::new);

@@ -17,7 +17,7 @@ public sealed interface ResolutionResult {
   record Resolved(PaymentView payment, boolean alreadyResolved) implements ResolutionResult {}
 
   /** The decision was refused; the payment is as it was. */
-  record Refused(Refusal refusal) implements ResolutionResult {}
+  record Refused(Refusal refusal) implements ResolutionResult, Refusal.Result {}
 
   /** The data that goes with the decision does not fit the payment, which is as it was. */
   record Invalid(List<FieldError> errors) implements ResolutionResult {}

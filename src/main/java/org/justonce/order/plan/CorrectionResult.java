@@ -9,5 +9,5 @@ public sealed interface CorrectionResult {
   record Corrected(boolean isRepeat) implements CorrectionResult {}
 
   /** The correction was rejected, and nothing was changed. */
-  record Refused(Refusal refusal) implements CorrectionResult {}
+  record Refused(Refusal refusal) implements CorrectionResult, Refusal.Result {}
 }

@@ -1,26 +1,15 @@
 package org.justonce.order.receipt;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.justonce.application.json.Nfc;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.receipt.OrderReceipts.UnmatchedReversal;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact.State;
-import org.justonce.order.value.RefundStatus;
-import org.justonce.order.value.ReportedRefund;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
-import org.justonce.platform.SqlQuery;
 
 /**
  * Loads a receipt in a fixed number of queries, however many parts it has, and stores its links.
@@ -36,8 +25,6 @@ public record ReceiptStore(Database database) {
    * @param paymentIds the receipt's own id comes first; empty for an unknown payment
    */
   public record Members(List<String> paymentIds, List<String> orderIds) {}
-
-  private record Share(String partId, String orderId, long amountMinor) {}
 
   public Members membersOf(String paymentId) {
     List<PaymentRow> rows = rowsOf(paymentId);
@@ -77,44 +64,22 @@ public record ReceiptStore(Database database) {
   public Receipt of(String paymentId) {
     List<PaymentRow> rows = rowsOf(paymentId);
     PaymentRow first = rows.get(0);
-    Map<String, String> legacyIds = LegacyLinks.idsByReference(rows);
     Claim claim = currentClaim(first);
     List<ReceiptPart> parts =
         rows.stream()
             .filter(row -> row.use() != null)
             .map(row -> row.asPartOf(first, row.claim() == first.claim() ? claim : row.claim()))
             .toList();
-    List<RequestedRefund> requests =
-        readOfRows(
-            rows,
-            "id, provider_ref, payment_id, amount_minor, status, first_tried_at, back_ref FROM refund",
-            row ->
-                new RequestedRefund(
-                    row.getString("id"),
-                    paymentIdOf(row, legacyIds),
-                    row.getLong("amount_minor"),
-                    row.getString("status").equals("PENDING"),
-                    row.getTimestamp("first_tried_at") != null,
-                    Nfc.normalize(row.getString("back_ref"))));
-    List<ReportedRefund> pending =
-        database.readWithoutWaiting(
-            """
-            SELECT back_ref, refund_id, amount_minor FROM pending_refund p WHERE provider = ? AND provider_ref IN (%s)
-              AND NOT EXISTS (SELECT 1 FROM money_back b WHERE b.provider = p.provider AND b.kind = 'REFUND' AND b.back_ref = p.back_ref)"""
-                .formatted(placeholders(legacyIds.size())),
-            row ->
-                new ReportedRefund(
-                    row.getString(1), row.getString(2), row.getLong(3), RefundStatus.PENDING),
-            Stream.concat(Stream.of(first.provider()), legacyIds.keySet().stream()).toArray());
+    ReversalReader reader = new ReversalReader(database, rows);
     return new Receipt(
         first.id(),
         first.provider(),
         first.storedRef(),
         first.currency(),
         parts,
-        reversalsOf(rows, parts, legacyIds),
-        requests,
-        pending.stream().distinct().toList());
+        reader.reversals(parts),
+        reader.requests(),
+        reader.pendingAtProvider().stream().distinct().toList());
   }
 
   /**
@@ -129,106 +94,6 @@ public record ReceiptStore(Database database) {
     return row.claim() == Claim.OPEN && AuthorizationStore.isUncaptured(database, payment)
         ? Claim.HELD
         : row.claim();
-  }
-
-  private List<Reversal> reversalsOf(
-      List<PaymentRow> rows, List<ReceiptPart> parts, Map<String, String> legacyIds) {
-    Map<String, List<Share>> divided = new HashMap<>();
-    if (rows.size() > 1) {
-      database
-          .readWithoutWaiting(
-              "SELECT reversal_id, payment_id, order_id, amount_minor FROM reversal_share WHERE payment_id IN (%s)"
-                  .formatted(placeholders(rows.size())),
-              row ->
-                  Map.entry(
-                      row.getString(1),
-                      new Share(row.getString(2), row.getString(3), row.getLong(4))),
-              rows.stream().map(PaymentRow::id).toArray())
-          .forEach(
-              share ->
-                  divided
-                      .computeIfAbsent(share.getKey(), id -> new ArrayList<>())
-                      .add(share.getValue()));
-    }
-    return readOfRows(
-        rows,
-        """
-        id, state, back_ref, refund_id, named_order_id, amount_minor, currency, told_at, provider_ref, payment_id, order_id,
-          unassigned_minor, linked_as, CASE WHEN %s THEN 0 ELSE 1 END AS is_linked FROM money_back"""
-            .formatted(LegacyLinks.IS_UNLINKED),
-        row ->
-            reversal(
-                row,
-                parts,
-                row.getObject("unassigned_minor") == null
-                    ? List.of(
-                        new Share(
-                            paymentIdOf(row, legacyIds),
-                            row.getString("order_id"),
-                            row.getLong("amount_minor")))
-                    : divided.getOrDefault(row.getString("id"), List.of())));
-  }
-
-  /** A share lapses when its row no longer holds money, and all do when they exceed the amount. */
-  private static Reversal reversal(ResultSet row, List<ReceiptPart> parts, List<Share> stored)
-      throws SQLException {
-    String currency = row.getString("currency");
-    long amountMinor = row.getLong("amount_minor");
-    boolean fitsAmount = Receipt.sum(stored, Share::amountMinor) <= amountMinor;
-    Map<String, Long> shares =
-        stored.stream()
-            .filter(
-                share ->
-                    fitsAmount
-                        && parts.stream()
-                            .anyMatch(
-                                part ->
-                                    part.id().equals(share.partId())
-                                        && part.currency().equals(currency)))
-            .collect(Collectors.toMap(Share::partId, Share::amountMinor));
-    return new Reversal(
-        row.getString("id"),
-        State.valueOf(row.getString("state")),
-        Nfc.normalize(row.getString("back_ref")),
-        row.getString("refund_id"),
-        row.getString("named_order_id"),
-        amountMinor,
-        currency,
-        row.getTimestamp("told_at").toInstant(),
-        shares,
-        stored.stream()
-            .filter(share -> share.orderId() != null)
-            .collect(Collectors.toMap(Share::orderId, Share::amountMinor, Long::sum)),
-        row.getObject("unassigned_minor") != null
-            && !String.valueOf(row.getString("linked_as")).startsWith(row.getString("state")),
-        row.getInt("is_linked") == 1 && shares.size() == stored.size());
-  }
-
-  /** Reads the refunds or reversals of payment rows: by id, or by reference if they have none. */
-  private <T> List<T> readOfRows(
-      List<PaymentRow> rows, String columnsAndTable, SqlQuery.RowReader<T> reader) {
-    Set<String> references = LegacyLinks.idsByReference(rows).keySet();
-    List<Object> values = new ArrayList<>(rows.stream().map(PaymentRow::id).toList());
-    values.add(rows.get(0).provider());
-    values.addAll(references);
-    // COALESCE keeps the database off the index of payment_id, which is all null after an upgrade.
-    return database.readWithoutWaiting(
-        """
-        SELECT %1$s WHERE payment_id IN (%2$s)
-        UNION ALL SELECT %1$s WHERE provider = ? AND provider_ref IN (%3$s) AND COALESCE(payment_id, '') = '' ORDER BY 1"""
-            .formatted(columnsAndTable, placeholders(rows.size()), placeholders(references.size())),
-        reader,
-        values.toArray());
-  }
-
-  private static String paymentIdOf(ResultSet row, Map<String, String> legacyIds)
-      throws SQLException {
-    String id = row.getString("payment_id");
-    return id == null ? legacyIds.get(row.getString("provider_ref")) : id;
-  }
-
-  private static String placeholders(int count) {
-    return String.join(", ", Collections.nCopies(count, "?"));
   }
 
   /** Loads the money behind an order. The receipts that are given are not loaded again. */

@@ -5,6 +5,11 @@ import org.justonce.platform.ProblemType;
 /** The rejection of a command, which changed nothing. The detail is a sentence for the caller. */
 public record Refusal(ProblemType problem, String detail) {
 
+  /** The result of any command that was rejected. */
+  public interface Result {
+    Refusal refusal();
+  }
+
   public static Refusal orderNotFound(String orderId) {
     return new Refusal(OrderProblem.ORDER_NOT_FOUND, "No order has the id '" + orderId + "'.");
   }
