@@ -133,8 +133,8 @@ public class AuthorizationService {
       // Store the hold as ended, so that a late report of its authorization does not revive it.
       PaymentAuthorization endedHold = store.add(fact, StoredInstant.now());
       endedHold.end(isCancelled, StoredInstant.now());
-      store.deleteReleaseRefund(endedHold);
       dismissClaim(order, endedHold, arrival);
+      store.deleteReleaseRefund(endedHold);
     }
     for (PaymentAuthorization hold : holds) {
       if (hold.status().isActive()) {
@@ -196,6 +196,7 @@ public class AuthorizationService {
     boolean isPartial =
         payment.isFor(order.id()) && AuthorizationLifecycle.isPartialCapture(order, hold, capture);
     if (isPartial && payment.isAppliedTo(order)) {
+      bookkeeper.removeRelease(hold);
       allocations.writeOffUncaptured(order, capture.amountMinor());
     } else if (isPartial
         && order.isWaiting()
@@ -222,8 +223,7 @@ public class AuthorizationService {
 
   /** Returns true, and records it, if the reported refund is really the release of a hold. */
   public boolean tryMatchRelease(PaymentReversalFact refund) {
-    return !refund.change().isDispute()
-        && refund.details().occurredAt() != null
+    return refund.mayBeRelease()
         && holdOf(refund.payment()).filter(hold -> store.tryMatchRelease(hold, refund)).isPresent();
   }
 

@@ -95,6 +95,7 @@ class OrderSettlement {
             arrival,
             now);
     if (isPartialCapture && claimOfHold.isPresent()) {
+      capturedHold.ifPresent(bookkeeper::removeRelease);
       allocations.writeOffUncaptured(order, fact.amountMinor());
     }
     history.attempted(order.id(), fact, arrival, result, now);

@@ -5,12 +5,15 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
+import org.justonce.order.authorization.AuthorizationStore;
+import org.justonce.order.authorization.PaymentAuthorization;
 import org.justonce.order.receipt.Receipt;
 import org.justonce.order.receipt.ReceiptPart;
 import org.justonce.order.receipt.RequestedRefund;
@@ -19,6 +22,7 @@ import org.justonce.order.receipt.ReversalAssignment;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.HistoryNote;
+import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentOutcome;
 import org.justonce.order.value.PaymentReversalFact;
@@ -43,6 +47,7 @@ public class ReceiptBookkeeper {
   private final PaymentStore payments;
   private final PaymentReversalStore reversals;
   private final OrderHistory history;
+  private final AuthorizationStore holds;
   private final AuthorizationLifecycle authorizations;
   private final Event<Outcome> outcomes;
 
@@ -52,12 +57,14 @@ public class ReceiptBookkeeper {
       PaymentStore payments,
       PaymentReversalStore reversals,
       OrderHistory history,
+      AuthorizationStore holds,
       AuthorizationLifecycle authorizations,
       Event<Outcome> outcomes) {
     this.orders = orders;
     this.payments = payments;
     this.reversals = reversals;
     this.history = history;
+    this.holds = holds;
     this.authorizations = authorizations;
     this.outcomes = outcomes;
   }
@@ -121,6 +128,17 @@ public class ReceiptBookkeeper {
         Optional.empty());
   }
 
+  /** Removes a refund from a claimed order, if it was only the release of the hold's rest. */
+  void removeRelease(PaymentAuthorization hold) {
+    Receipt receipt = payments.receipts().of(payments.find(hold.asPayment()).orElseThrow().id());
+    for (Reversal reversal : receipt.reversals()) {
+      if (holds.tryMatchRelease(hold, reversals.get(reversal.id()).toFact())) {
+        book(receipt.with(reversal.withShares(Map.of())), Optional.empty());
+        holds.deleteReleaseRefund(hold);
+      }
+    }
+  }
+
   /** Recomputes the order's refunded, disputed and lost amounts. */
   public void updateBalance(Order order, Receipt... loaded) {
     order.setAmounts(
@@ -144,8 +162,13 @@ public class ReceiptBookkeeper {
     Long shareMinor = receipt.sharesByOrder(reversal).get(order.id());
     Optional<ReceiptPart> allocation =
         receipt.parts().stream().filter(part -> order.id().equals(part.orderId())).findFirst();
+    // Unapplied money may yet pay an unpaid order, whose order.paid has the true totals either way.
+    boolean isUndecided =
+        allocation.isEmpty()
+            && order.status() != OrderStatus.PAID
+            && receipt.sharesByOrder(reversal).isEmpty();
     if (bookedMinor == null
-        || allocation.isEmpty()
+        || isUndecided
         || (hasChanged
             ? shareMinor != null
             : bookedMinor.equals(shareMinor) || !reversal.takesMoney())) {
@@ -156,7 +179,7 @@ public class ReceiptBookkeeper {
             reversal.isRefund() ? Change.REFUND_FAILED : Change.DISPUTE_WON,
             new PaymentFact(
                 receipt.provider(),
-                allocation.get().bookedRef(),
+                allocation.map(ReceiptPart::bookedRef).orElse(receipt.providerRef()),
                 order.id(),
                 bookedMinor,
                 order.currency()),

@@ -97,7 +97,7 @@ public final class TestedOrders {
     ReceiptLocks locks = new ReceiptLocks(store, payments);
     ReceiptBookkeeper bookkeeper =
         new ReceiptBookkeeper(
-            store, payments, reversalStore, history, holds, Transactions.noOpEvent());
+            store, payments, reversalStore, history, holdStore, holds, Transactions.noOpEvent());
     Allocations allocations = new Allocations(store, payments, bookkeeper, history, holds, tenants);
     Claims claims = new Claims(store, payments, locks, allocations, bookkeeper, history);
     OrderSettlement settlement =

@@ -84,6 +84,9 @@ public class AuthorizationStore {
    * refunds.
    */
   public boolean tryMatchRelease(PaymentAuthorization hold, PaymentReversalFact refund) {
+    if (!refund.mayBeRelease()) {
+      return false;
+    }
     matchRelease(
         hold, refund.reference(), refund.payment().amountMinor(), refund.details().occurredAt());
     return refund.reference().equals(hold.releaseRef());

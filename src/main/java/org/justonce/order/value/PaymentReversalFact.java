@@ -193,4 +193,9 @@ public record PaymentReversalFact(
         details.reason(),
         arrival);
   }
+
+  /** Whether this may be the release of a hold, which only a refund with its time can be. */
+  public boolean mayBeRelease() {
+    return !change.isDispute() && details.occurredAt() != null;
+  }
 }

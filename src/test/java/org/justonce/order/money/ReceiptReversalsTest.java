@@ -9,6 +9,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.justonce.order.plan.Correction;
 import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.PaymentReversalFact.Change;
 import org.justonce.order.value.PaymentReversalResult;
@@ -162,5 +163,32 @@ class ReceiptReversalsTest extends MoneyFixture {
     statements.set(0);
     assertThat(tryRefund(order, 11)).isFalse();
     return statements.get();
+  }
+
+  @Test
+  void aShopHearsThatAnEarlyRefundWasOfADuplicatePayment() {
+    String order = invoice(100);
+    transfer("first", order, 100);
+    report(Change.REFUNDED, "re", order, 100);
+
+    transfer("tx", order, 100);
+
+    assertThat(books(order)).isEqualTo("PAID paid 100");
+    assertThat(shop.services.eventTypes(order)).endsWith("order.refunded", "order.refund-failed");
+  }
+
+  @Test
+  void aShopHearsThatADisputeHasLeftItsOrderAndHasComeBack() {
+    List<String> orders = List.of(invoice(100), invoice(100));
+    String payment = transfer("tx", orders.get(0), 100);
+    report(Change.DISPUTED, "dp", null, 100);
+
+    correct(new Correction.Move(payment, orders.get(1), AmountRule.PART_PAYMENT));
+    correct(new Correction.Move(payment, orders.get(0), AmountRule.PART_PAYMENT));
+
+    assertThat(shop.services.eventTypes(orders.get(0)))
+        .endsWith("order.disputed", "order.dispute-won", "order.disputed");
+    assertThat(shop.services.eventTypes(orders.get(1)))
+        .endsWith("order.disputed", "order.dispute-won");
   }
 }

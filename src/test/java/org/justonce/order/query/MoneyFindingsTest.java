@@ -112,4 +112,34 @@ class MoneyFindingsTest extends ReceiptFixture {
 
     assertThat(findings()).containsExactly("ORDER_OVERPAID 98");
   }
+
+  @Test
+  void aRefundThatAnOlderReleaseBookedOnAnOrderIsFoundWhileTheRemainderWaits() {
+    splitTransferOf(170);
+    deliver("refunded", acmeOrder, 15);
+    assertThat(findings()).isEmpty();
+
+    execute(
+        "UPDATE money_back SET order_id = ?, payment_id = ?, named_order_id = NULL",
+        acmeOrder,
+        paymentWith("order_id", acmeOrder));
+
+    assertThat(findings()).containsExactly("REMAINDER_POSSIBLY_REFUNDED 15");
+  }
+
+  @Test
+  void aRefundThatWasTakenForTheReleaseOfAHoldIsFoundUntilItIsBooked() {
+    deliver("settled", acmeOrder, 100);
+    execute(
+        """
+        INSERT INTO payment_authorization (id, order_id, provider, provider_ref, payment_ref, status, amount_minor, currency,
+          failed_captures, key_number, announced, recorded_at, ended_at, capture_minor, release_ref)
+        SELECT id, order_id, provider, 'tx', 'tx', 'CAPTURED', 130, 'EUR', 0, 0, 0, recorded_at, recorded_at, 100, 're' FROM payment""");
+    assertThat(findings()).containsExactly("REFUND_TAKEN_AS_RELEASE 30");
+
+    deliver("refunded", acmeOrder, 30);
+    execute("UPDATE payment_authorization SET release_ref = (SELECT back_ref FROM money_back)");
+
+    assertThat(findings()).isEmpty();
+  }
 }

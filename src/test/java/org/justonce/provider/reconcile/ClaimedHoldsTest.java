@@ -2,6 +2,11 @@ package org.justonce.provider.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,5 +94,35 @@ class ClaimedHoldsTest extends HeldOrderFixture {
 
     assertThat(orderSummary()).isEqualTo("PAID CAPTURED 1300");
     assertThat(shop.providerEventReasons()).containsExactly("other-amount");
+  }
+
+  /** Before API version 2025-03-31, Stripe reports the uncaptured amount as a refund. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 400, 900})
+  void theReleasedAmountIsNoRefundInWhicheverOrderStripeReportsIt(int captured) {
+    for (int seed = 0; seed < 8; seed++) {
+      authorize("stripe");
+      claim();
+      shop.stripe.holds.reportReleasesAsRefunds(true);
+      if (captured == 0) {
+        cancelByStaff();
+      } else {
+        captureByStaff(captured);
+      }
+      List<JsonObject> webhooks = new ArrayList<>(shop.stripe.takeWebhooks());
+      Collections.shuffle(webhooks, new Random(seed));
+
+      webhooks.forEach(shop::deliver);
+
+      assertThat(List.of("paidMinor", "refundedMinor"))
+          .map(shop.services.orderJson(order)::getInt)
+          .as("seed %d", seed)
+          .containsExactly(captured, 0);
+      assertThat(shop.services.queryStrings("SELECT back_ref FROM money_back"))
+          .as("seed %d", seed)
+          .isEmpty();
+      assertThat(Collections.frequency(events(), "refund-failed"))
+          .isEqualTo(Collections.frequency(events(), "refunded"));
+    }
   }
 }
