@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -59,6 +60,11 @@ class GrownUpgradeIT {
           "V1001__index.sql",
           "CREATE INDEX ${concurrently} next_index ON customer_order (next_note, id);");
 
+  private static final String MONEY_OF_GENERATED_ORDERS =
+      """
+      SELECT md5(string_agg(concat_ws(' ', o.id, o.status, coalesce(o.paid_minor, o.total_minor), o.refunded_minor, o.disputed_minor,
+        b.provider_ref, b.state, b.amount_minor), ',' ORDER BY b.id)) FROM customer_order o JOIN money_back b ON b.order_id = o.id""";
+
   private final List<AppServer> nodes = new CopyOnWriteArrayList<>();
   private final Queue<String> rejections = new ConcurrentLinkedQueue<>();
   private final AtomicInteger paidOrders = new AtomicInteger();
@@ -76,6 +82,7 @@ class GrownUpgradeIT {
         Connection snapshotHolder = database.dataSource().getConnection();
         Statement statement = snapshotHolder.createStatement()) {
       new OrderHistoryGenerator(database, 10_000).growTo(ORDERS);
+      List<String> oldMoney = rows.run(MONEY_OF_GENERATED_ORDERS);
       nodes.add(oldNode);
       List<Future<Boolean>> clients =
           Stream.generate(() -> threads.start(this::placeAndPayOrders)).limit(CLIENTS).toList();
@@ -103,6 +110,15 @@ class GrownUpgradeIT {
         awaitMoreOrders();
         stopClients = true;
         clients.forEach(Rivals::result);
+        await("the linking of all refunds and disputes")
+            .atMost(AppServer.START.plusMillis(ORDERS * 2L))
+            .pollInterval(Duration.ofSeconds(2))
+            .until(
+                () -> rows.count("SELECT count(*) FROM money_back WHERE payment_id IS NULL") == 0);
+        assertThat(rows.run(MONEY_OF_GENERATED_ORDERS)).isEqualTo(oldMoney);
+        assertThat(rows.count("SELECT sum(lost_minor) FROM customer_order"))
+            .isPositive()
+            .isEqualTo(rows.count("SELECT sum(amount_minor) FROM money_back WHERE state = 'LOST'"));
       }
     } finally {
       stopClients = true;
