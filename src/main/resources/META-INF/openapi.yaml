@@ -2718,7 +2718,7 @@ components:
         id: {type: string, format: uuid}
         at: {type: string, format: date-time, description: when it was first reported}
         paymentId: {type: string, format: uuid, description: a payment of its receipt}
-        amountMinor: {type: integer, format: int64, description: "its whole amount, which the shares of an assignment must add up to"}
+        amountMinor: {type: integer, format: int64, description: "its whole amount, which the shares of an assignment must add up to; for a tenant that shares the receipt, only that tenant's amount"}
         currency: {type: string}
     UnassignedReversalPage:
       type: object

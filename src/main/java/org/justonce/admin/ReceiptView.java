@@ -18,8 +18,10 @@ import org.justonce.order.receipt.Reversal;
 /**
  * A receipt as an operator may see it. The parts of other tenants, and their shares of refunds and
  * disputes, are left out of all lists and sums.
+ *
+ * @param isOwner whether the operator may see the amounts that are not assigned to any part
  */
-public record ReceiptView(Receipt whole, Set<String> visiblePartIds) {
+public record ReceiptView(Receipt whole, Set<String> visiblePartIds, boolean isOwner) {
 
   public List<ReceiptPart> parts() {
     return whole.parts().stream().filter(part -> visiblePartIds.contains(part.id())).toList();
@@ -31,7 +33,9 @@ public record ReceiptView(Receipt whole, Set<String> visiblePartIds) {
 
   /** The refunds and disputes, except those that lie wholly on other tenants' parts. */
   public List<Reversal> reversals() {
-    return whole.reversals().stream().filter(reversal -> amountMinor(reversal) > 0).toList();
+    return whole.reversals().stream()
+        .filter(reversal -> amountMinor(reversal) > 0 || reversal.unassignedMinor() > 0)
+        .toList();
   }
 
   /** The refunds and disputes that the operator can divide among the parts, unassigned first. */
@@ -51,13 +55,10 @@ public record ReceiptView(Receipt whole, Set<String> visiblePartIds) {
     return shares;
   }
 
-  /** The amount of a refund or dispute without other tenants' shares. */
+  /** The visible amount of a refund or dispute. */
   public long amountMinor(Reversal reversal) {
-    return reversal.amountMinor()
-        - reversal.shares().entrySet().stream()
-            .filter(share -> !visiblePartIds.contains(share.getKey()))
-            .mapToLong(Map.Entry::getValue)
-            .sum();
+    return reversal.withShares(shares(reversal)).assignedMinor()
+        + (isOwner ? reversal.amountMinor() - reversal.assignedMinor() : 0);
   }
 
   public JsonObject json() {
@@ -79,7 +80,7 @@ public record ReceiptView(Receipt whole, Set<String> visiblePartIds) {
         .add("complete", isComplete())
         .add("amountMinor", visible.amountMinor())
         .add("unallocatedMinor", visible.unallocatedMinor())
-        .add("unassignedMinor", visible.unassignedMinor())
+        .add("unassignedMinor", isOwner ? whole.unassignedMinor() : 0)
         .add("parts", JSON.createArrayBuilder(parts().stream().map(this::json).toList()))
         .add("reversals", JSON.createArrayBuilder(reversals().stream().map(this::json).toList()))
         .build();
@@ -105,7 +106,7 @@ public record ReceiptView(Receipt whole, Set<String> visiblePartIds) {
         .add("reference", reversal.reference())
         .add("amountMinor", amountMinor(reversal))
         .add("currency", reversal.currency())
-        .add("unassignedMinor", reversal.unassignedMinor())
+        .add("unassignedMinor", isOwner ? reversal.unassignedMinor() : 0)
         .add("shares", new Correction.Assign(reversal.id(), shares(reversal)).json().get("shares"))
         .build();
   }

@@ -30,6 +30,9 @@ public class VisibleReceipts {
 
   private ReceiptView view(Receipt receipt) {
     List<String> partIds = receipt.parts().stream().map(ReceiptPart::id).toList();
-    return new ReceiptView(receipt, ownership.ownPayments(CurrentCaller.scope(), partIds));
+    return new ReceiptView(
+        receipt,
+        ownership.ownPayments(CurrentCaller.scope(), partIds),
+        ownership.ownsReceipt(CurrentCaller.scope(), receipt.id()));
   }
 }

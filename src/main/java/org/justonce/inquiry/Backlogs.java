@@ -53,11 +53,13 @@ public class Backlogs {
 
   /** Returns a page of the unassigned reversals of the receipts in which the tenant has a part. */
   public List<UnassignedReversal> unassignedReversals(TenantScope tenant, Paging page) {
-    String paymentId =
-        tenant.isAll() ? "payment_id" : "(SELECT MIN(its.id) FROM " + TenantTable.OWN_PARTS + ")";
-    String select = "SELECT id, told_at, " + paymentId + ", amount_minor, currency FROM money_back";
+    String paymentId = TenantTable.visiblePaymentOfReversal(tenant);
+    String amount = tenant.isAll() ? "amount_minor" : MovementSql.amountOfTenant("money_back", "?");
+    String select =
+        "SELECT id, told_at, %s, %s, currency FROM money_back".formatted(paymentId, amount);
     return new SortedQuery(select, "told_at", "amount_minor")
-        .withSelectValues(tenant.singleTenant().stream().toList())
+        .withSelectValues(
+            tenant.singleTenant().map(name -> List.of(name, name, name)).orElse(List.of()))
         .and("unassigned_minor > 0")
         .and(paymentId + " IS NOT NULL", tenant.singleTenant())
         .read(database, page, UnassignedReversal::read);

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
@@ -73,7 +74,7 @@ public class DisputeList {
         tenant,
         page,
         () ->
-            select(TenantTable.tenantOfPayment("p"), tenant.singleTenant())
+            select(tenant, Optional.empty())
                 .and("kind = 'DISPUTE' AND " + MovementSql.excludeOtherApplications("money_back"))
                 .and("state = ?", state)
                 .within(period));
@@ -85,7 +86,7 @@ public class DisputeList {
         CurrentCaller.scope(),
         new Paging(Sort.OLDEST, null, MAX_PER_ORDER),
         () ->
-            select("p.order_id", Optional.of(orderId))
+            select(CurrentCaller.scope(), Optional.of(orderId))
                 .and("kind = 'DISPUTE'")
                 .and(
                     """
@@ -98,12 +99,19 @@ public class DisputeList {
                     orderId));
   }
 
-  /** The amount of a divided dispute is the owner's share, or all of it if the owner has none. */
-  private static SortedQuery select(String ownerOfPayment, Optional<String> owner) {
-    String share = MovementSql.sumOfShares("money_back", ownerOfPayment + " = ?");
-    String amount = owner.isEmpty() ? "amount_minor" : "COALESCE(" + share + ", amount_minor)";
+  /**
+   * The amount of a divided dispute is the order's share, or else what the tenant may see of it.
+   */
+  private static SortedQuery select(TenantScope tenant, Optional<String> orderId) {
+    String visible =
+        tenant.isAll() ? "amount_minor" : MovementSql.amountOfTenant("money_back", "?");
+    String share = MovementSql.sumOfShares("money_back", "p.order_id = ?");
+    String amount = orderId.isEmpty() ? visible : "COALESCE(%s, %s)".formatted(share, visible);
     return new SortedQuery(SELECT.formatted(amount), "told_at", "amount_minor")
-        .withSelectValues(owner.stream().toList());
+        .withSelectValues(
+            Stream.of(orderId, tenant.singleTenant(), tenant.singleTenant())
+                .flatMap(Optional::stream)
+                .toList());
   }
 
   private List<Row> readVisible(TenantScope tenant, Paging page, Supplier<SortedQuery> query) {

@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.justonce.application.TenantScope;
 import org.justonce.order.ownership.TenantTable;
@@ -54,5 +55,17 @@ public class Ownership {
                 .and("id IN (?)", ids)
                 .and(TenantTable.tenantOfPayment("payment") + " = ?", tenant.singleTenant())
                 .rows(database, row -> row.getString(1), ids.size()));
+  }
+
+  /**
+   * Whether the receipt's unassigned refunds and disputes are the tenant's. Transaction: required.
+   */
+  @Transactional
+  public boolean ownsReceipt(TenantScope tenant, String id) {
+    String sql = "SELECT " + TenantTable.tenantOfReceipt("r.id") + " FROM payment r WHERE r.id = ?";
+    return tenant.isAll()
+        || database
+            .readWithoutWaiting(sql, row -> Optional.ofNullable(row.getString(1)), id)
+            .contains(tenant.singleTenant());
   }
 }

@@ -265,17 +265,31 @@ public class Search {
   private Stream<SearchHit> read(
       SearchTable table, UnaryOperator<String> addCondition, Object... values) {
     return visibleFromClauses(table)
-        .flatMap(from -> query(table, addCondition.apply(from), values));
+        .flatMap(from -> query(table.kind(), table.columns(), addCondition.apply(from), values))
+        .flatMap(
+            hit ->
+                table.equals(SearchTable.DIVIDED_REVERSALS) && hit.id() != null
+                    ? findPaymentOf(hit)
+                    : Stream.of(hit));
   }
 
-  private Stream<SearchHit> query(SearchTable table, String from, Object... values) {
+  /** Points the hit of a divided refund or dispute at a payment, whose page shows the receipt. */
+  private Stream<SearchHit> findPaymentOf(SearchHit reversal) {
+    String columns =
+        TenantTable.visiblePaymentOfReversal(CurrentCaller.scope())
+            + ", provider, back_ref, state, told_at";
+    return query(SearchHit.Kind.PAYMENT, columns, "money_back WHERE id = ?", reversal.id());
+  }
+
+  private Stream<SearchHit> query(
+      SearchHit.Kind kind, String columns, String from, Object... values) {
     String sql =
         "SELECT %s FROM %s FETCH FIRST %s ROWS ONLY%s"
-            .formatted(table.columns(), from, MAX_HITS, database.withoutWaiting());
+            .formatted(columns, from, MAX_HITS, database.withoutWaiting());
     SqlQuery.RowReader<SearchHit> reader =
         row ->
             new SearchHit(
-                table.kind(),
+                kind,
                 row.getString(1),
                 row.getString(2),
                 row.getString(3),

@@ -26,6 +26,16 @@ record SearchTable(
 
   private static final String SQL_NULL = "CAST(NULL AS VARCHAR(1))";
 
+  /** Refunds and disputes that have no single order. A hit has the id of the refund or dispute. */
+  static final SearchTable DIVIDED_REVERSALS =
+      new SearchTable(
+          SearchHit.Kind.PAYMENT,
+          "money_back",
+          "CASE WHEN unassigned_minor IS NOT NULL THEN id END, provider, back_ref, state, told_at",
+          "told_at",
+          List.of(),
+          List.of("back_ref"));
+
   /** The most frequently searched tables come first. */
   static final List<SearchTable> ALL =
       List.of(
@@ -66,6 +76,7 @@ record SearchTable(
               "told_at",
               List.of(),
               List.of("back_ref")),
+          DIVIDED_REVERSALS,
           new SearchTable(
               SearchHit.Kind.IDEMPOTENCY_KEY,
               "idempotency_record",

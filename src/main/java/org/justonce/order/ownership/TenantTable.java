@@ -31,7 +31,7 @@ public enum TenantTable {
   MONEY_BACK;
 
   /** SQL for a tenant's payments {@code its} in the receipt of a divided {@code money_back} row. */
-  public static final String OWN_PARTS =
+  private static final String OWN_PARTS =
       "payment its WHERE (its.id = money_back.payment_id OR its.receipt_id = money_back.payment_id) AND %s = ?"
           .formatted(tenantOfPayment("its"));
 
@@ -131,6 +131,24 @@ public enum TenantTable {
   /** Returns an SQL expression for the owner of the payment with this table alias. */
   public static String tenantOfPayment(String alias) {
     return "COALESCE(%s, %s.tenant)".formatted(tenantOfOrder(orderOfPayment(alias)), alias);
+  }
+
+  /** Returns SQL for a receipt's owner: the tenant of all its parts, or else of its first row. */
+  public static String tenantOfReceipt(String id) {
+    return """
+        COALESCE((SELECT MAX(%2$s) FROM payment its LEFT JOIN customer_order own ON own.id = %3$s
+            WHERE (its.id = %1$s OR its.receipt_id = %1$s) AND its.status <> 'DISMISSED' HAVING MAX(%2$s) = MIN(COALESCE(%2$s, ''))),
+          (SELECT %4$s FROM payment its WHERE its.id = %1$s))"""
+        .formatted(
+            id, "COALESCE(own.tenant, its.tenant)", orderOfPayment("its"), tenantOfPayment("its"));
+  }
+
+  /**
+   * Returns SQL for the id of a payment through which the scope sees the receipt of a divided
+   * {@code money_back} row. Its one parameter is the tenant, unless the scope is all tenants.
+   */
+  public static String visiblePaymentOfReversal(TenantScope tenant) {
+    return tenant.isAll() ? "payment_id" : "(SELECT MIN(its.id) FROM " + OWN_PARTS + ")";
   }
 
   private static String ownsOrder(String id) {

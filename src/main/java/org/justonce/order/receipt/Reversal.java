@@ -43,7 +43,7 @@ public record Reversal(
     return takesMoney() ? amountMinor - assignedMinor() : 0;
   }
 
-  long assignedMinor() {
+  public long assignedMinor() {
     return Receipt.sum(shares.values(), Long::longValue);
   }
 

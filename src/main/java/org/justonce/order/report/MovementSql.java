@@ -19,33 +19,32 @@ public final class MovementSql {
         SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at)"""
           .formatted(isOfOtherApplication("p"));
 
-  /** The payment p is the earliest payment that was rebooked as s. */
+  /**
+   * The payment p was rebooked as s, and counts in place of the row that holds the money. From that
+   * row, up to two steps lead back to the earliest payment that it replaces. So exactly one payment
+   * counts, however many were merged.
+   */
   private static final String IS_REBOOKED =
       """
-      p.status = 'DISMISSED' AND p.recorded_at <= s.recorded_at
-      AND NOT EXISTS (
-        SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at)
-      AND NOT EXISTS (
-        SELECT 1 FROM payment e WHERE e.settled_as = p.settled_as
-          AND (e.recorded_at < p.recorded_at OR (e.recorded_at = p.recorded_at AND e.id < p.id)))""";
+      p.status = 'DISMISSED' AND p.recorded_at <= s.recorded_at AND %s AND %s
+      AND (s.settled_as IS NOT NULL OR NOT EXISTS (
+        SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at))"""
+          .formatted(isEarliestRebooked("p"), isEarliestRebooked("s"));
 
   /**
    * All movements from ?1 until before ?2. The parts of the union are: ordinary payments; rebooked
    * payments, with the state and amount of their replacement; refunds and disputes; refunds that
-   * only an operator has recorded. A payment can be rebooked twice. If two payments were rebooked
-   * as the same payment, only the earlier counts. A merged claim has its receipt's provider and
-   * reference. The remaining placeholder is the amount of a divided refund or dispute b.
+   * only an operator has recorded. A merged payment has its receipt's provider and reference. The
+   * remaining placeholder is the amount of a divided refund or dispute b.
    */
   private static final String IN_PERIOD =
       """
-      (SELECT p.id, p.recorded_at, p.status,
-        COALESCE((SELECT r.provider FROM payment r WHERE r.id = p.receipt_id AND p.shared_ref IS NULL), p.provider),
-        COALESCE((SELECT r.provider_ref FROM payment r WHERE r.id = p.receipt_id AND p.shared_ref IS NULL), p.provider_ref),
+      (SELECT p.id, p.recorded_at, p.status, %8$s, %9$s,
         CAST(NULL AS VARCHAR(255)), p.order_id, p.amount_minor, p.currency, FALSE
       FROM payment p
       WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND %4$s
       UNION ALL
-      SELECT p.id, p.recorded_at, m.status, p.provider, COALESCE(p.provider_ref, s.provider_ref),
+      SELECT p.id, p.recorded_at, m.status, %8$s, COALESCE(%9$s, s.provider_ref),
         CAST(NULL AS VARCHAR(255)), m.order_id, m.amount_minor, m.currency, FALSE
       FROM payment p
       JOIN payment s ON s.id = p.settled_as
@@ -78,7 +77,9 @@ public final class MovementSql {
               IS_ORDINARY,
               IS_REBOOKED,
               reversedOfPart("'DONE'"),
-              LegacyLinks.joins("p", "b"));
+              LegacyLinks.joins("p", "b"),
+              ofReceipt("provider"),
+              ofReceipt("provider_ref"));
 
   /**
    * The movements, at any time, of the orders placed from ?1 until before ?2. Payments rebooked
@@ -117,6 +118,22 @@ public final class MovementSql {
 
   private MovementSql() {}
 
+  /**
+   * Returns SQL that is true unless an earlier payment was rebooked as the same row as this one.
+   */
+  private static String isEarliestRebooked(String payment) {
+    return """
+        NOT EXISTS (SELECT 1 FROM payment e WHERE e.settled_as = %1$s.settled_as
+          AND (e.recorded_at < %1$s.recorded_at OR (e.recorded_at = %1$s.recorded_at AND e.id < %1$s.id)))"""
+        .formatted(payment);
+  }
+
+  /** Returns SQL for a column of the payment p or, if p was merged, of its receipt's first row. */
+  private static String ofReceipt(String column) {
+    return "COALESCE((SELECT r.%1$s FROM payment r WHERE r.id = p.receipt_id AND p.shared_ref IS NULL), p.%1$s)"
+        .formatted(column);
+  }
+
   /** Returns SQL for the sum of a reversal's matching shares s in payments p; NULL for none. */
   public static String sumOfShares(String reversal, String condition) {
     return "(SELECT SUM(s.amount_minor) FROM reversal_share s, payment p WHERE s.reversal_id = %s.id AND p.id = s.payment_id AND %s)"
@@ -145,15 +162,22 @@ public final class MovementSql {
   }
 
   /**
-   * Returns the SQL after FROM for the movements of the tenant ?6. Of a divided reversal, a tenant
-   * has its shares, and the owner of the receipt has the unassigned rest.
+   * Returns SQL for a tenant's amount of a reversal. Of a divided one, a tenant has its shares, and
+   * the owner of the receipt has the unassigned rest. The tenant's parameter occurs twice.
    */
+  public static String amountOfTenant(String reversal, String parameter) {
+    return """
+        CASE WHEN %1$s.unassigned_minor IS NULL THEN %1$s.amount_minor
+          ELSE COALESCE(%2$s, 0) + CASE WHEN %3$s THEN %1$s.unassigned_minor ELSE 0 END END"""
+        .formatted(
+            reversal,
+            sumOfShares(reversal, TenantTable.tenantOfPayment("p") + " = " + parameter),
+            TenantTable.tenantOfReceipt(reversal + ".payment_id") + " = " + parameter);
+  }
+
+  /** Returns the SQL after FROM for the movements of the tenant ?6. */
   static String inPeriod(TenantScope tenant) {
-    String ownAmount =
-        "COALESCE(%s, 0) + CASE WHEN %s = ?6 THEN b.unassigned_minor ELSE 0 END"
-            .formatted(
-                sumOfShares("b", TenantTable.tenantOfPayment("p") + " = ?6"),
-                TenantTable.tenantOfMovement("b"));
+    String ownAmount = amountOfTenant("b", "?6");
     return tenant.isAll()
         ? IN_PERIOD.formatted("b.amount_minor") + " WHERE 1 = 1"
         : "%s WHERE (m.is_divided AND m.amount_minor > 0 OR NOT m.is_divided AND %s = ?6)"

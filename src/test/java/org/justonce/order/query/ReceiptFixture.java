@@ -64,18 +64,26 @@ abstract class ReceiptFixture {
 
   /** Delivers the provider's webhook about the transfer {@code tx}. */
   void deliver(String type, String orderId, long amountMinor) {
+    deliver("tx", type, orderId, amountMinor);
+  }
+
+  void deliver(String providerRef, String type, String orderId, long amountMinor) {
     String id = Identifiers.next();
     String body =
         """
-        {'type':'payment.%s','data':{'providerRef':'tx','refundRef':'%s','disputeRef':'dp','orderId':'%s',
+        {'type':'payment.%s','data':{'providerRef':'%s','refundRef':'%s','disputeRef':'dp','orderId':'%s',
         'amountMinor':%d,'currency':'EUR','payer':'Erika'}}"""
-            .formatted(type, id, orderId, amountMinor);
+            .formatted(type, providerRef, id, orderId, amountMinor);
     shop.deliver("plain", new GenericAccount.Event(id, TestedOrders.json(body)));
   }
 
   /** Receives the transfer, and splits it between the invoices. Any excess stays unapplied. */
   void splitTransferOf(long amountMinor) {
-    deliver("settled", "unknown", amountMinor);
+    splitTransferOf(amountMinor, "unknown");
+  }
+
+  void splitTransferOf(long amountMinor, String namedOrder) {
+    deliver("settled", namedOrder, amountMinor);
     services.ungated.split(
         paymentWith("provider_ref", "tx"),
         List.of(

@@ -1,10 +1,14 @@
 package org.justonce.order.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Paging;
@@ -18,6 +22,7 @@ import org.justonce.order.TestedOrders;
 import org.justonce.order.plan.Correction;
 import org.justonce.order.report.MoneyMovement;
 import org.justonce.order.search.MetadataIndex;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.OrderFilter;
 
 /** Tests how lists, the daily report and erasure treat a receipt with several parts. */
@@ -121,6 +126,64 @@ class ReceiptListsTest extends ReceiptFixture {
         .containsExactly("plain tx");
     assertThat(ordersWith("tx", false)).containsExactly(acmeOrder);
     assertSumsAgree();
+  }
+
+  /** The reports a to d arrive in that sequence, and "ab" merges a into b. */
+  @ParameterizedTest
+  @ValueSource(strings = {"ab bc cd", "ad bc cd", "bd ac cd", "ab cd db", "ad bd cd", "dc cb ba"})
+  void moneyThatWasMergedThreeTimesCountsOnce(String merges) {
+    List.of("a", "b", "c", "d").forEach(reference -> deliver(reference, "settled", "unknown", 100));
+    for (String merge : merges.split(" ", -1)) {
+      services.ungated.correct(
+          new Correction.Merge(
+              paymentWith("provider_ref", merge.substring(0, 1)),
+              paymentWith("provider_ref", merge.substring(1))),
+          DECISION);
+    }
+    String kept = paymentWith("status", "UNAPPLIED");
+    asOperator(
+        () ->
+            services
+                .resolutions
+                .planApplying(kept, acmeOrder, null, AmountRule.MUST_FIT, DECISION)
+                .execute());
+
+    assertThat(movements(TenantScope.ALL, "payment"))
+        .extracting(MoneyMovement::providerRef, MoneyMovement::amountMinor)
+        .containsExactly(
+            tuple(services.paymentQueries.receiptOf(kept).orElseThrow().providerRef(), 100L));
+    assertSumsAgree();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"acme, 30", "globex, 0"})
+  void onlyTheOwnerOfASharedReceiptSeesItsUnassignedAmount(String tenant, long amountMinor) {
+    splitTransferOf(150, acmeOrder);
+    deliver("disputed", "unknown", 30);
+
+    assertSeesDisputeOf(TenantScope.of(tenant), amountMinor);
+  }
+
+  @Test
+  void aTenantThatHasAllPartsOfAReceiptSeesItsUnassignedAmount() {
+    asOperator(() -> database.execute("UPDATE customer_order SET tenant = 'globex'"));
+    splitTransferOf(150);
+    deliver("disputed", "unknown", 30);
+
+    assertSeesDisputeOf(GLOBEX, 30);
+  }
+
+  private void assertSeesDisputeOf(TenantScope tenant, long amountMinor) {
+    assertThat(movements(tenant, "dispute").stream().mapToLong(MoneyMovement::amountMinor).sum())
+        .isEqualTo(amountMinor);
+    assertThat(asOperator(() -> new Backlogs(database).unassignedReversals(tenant, PAGE)))
+        .map(UnassignedReversal::amountMinor)
+        .containsExactly(amountMinor);
+    assertThat(
+            asOperator(
+                () -> new DisputeList(database).page(tenant, null, TimeRange.UNBOUNDED, PAGE)))
+        .map(DisputeList.Row::amountMinor)
+        .containsExactly(amountMinor);
   }
 
   @Test
