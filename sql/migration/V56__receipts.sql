@@ -28,4 +28,9 @@ ALTER TABLE customer_order ADD COLUMN lost_minor BIGINT DEFAULT 0 NOT NULL;
 ALTER TABLE customer_order ADD COLUMN written_off_minor BIGINT;
 
 -- The effects on orders that the approver is shown, as JSON.
-ALTER TABLE approval ADD COLUMN plan ${text};
+-- A new column of approval would invalidate the prepared "SELECT *" of running nodes of 1.1.0.
+CREATE TABLE approval_plan (
+  approval_id VARCHAR(36) NOT NULL,
+  plan ${text} NOT NULL,
+  CONSTRAINT approval_plan_pk PRIMARY KEY (approval_id)
+);

@@ -48,6 +48,7 @@ class PersonTest {
             null,
             null,
             List.of(),
+            false,
             "another name",
             requester,
             Instant.EPOCH,

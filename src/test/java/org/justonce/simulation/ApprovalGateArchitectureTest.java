@@ -69,6 +69,9 @@ class ApprovalGateArchitectureTest {
                     .matches(".*\\.(MoneyAction\\.planner|Plan\\.execut\\w+)\\(\\)"))
         .extracting(call -> call.getOriginOwner().getSimpleName())
         .containsOnly("ApprovalGate");
+    assertThat(operatorCodeAccesses(productClasses))
+        .filteredOn(call -> call.getTarget().getFullName().endsWith(".Plan.execute()"))
+        .hasSize(1);
   }
 
   @Test

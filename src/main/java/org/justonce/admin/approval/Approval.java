@@ -17,7 +17,8 @@ import org.justonce.security.ApiClient;
 /**
  * An operator's request for a second person's approval, and the decision on it.
  *
- * @param effects what the approver is shown; empty if no order changes, or release 1.1.0 stored it
+ * @param effects what the approver is shown; empty if no order changes
+ * @param hasPlan false if release 1.1.0 stored the request, without its effects
  * @param requesterId the person behind the login or API key name {@code requestedBy}; see {@link
  *     ApiClient#person}
  * @param decidedBy null while the request is waiting, as is {@code decidedAt}
@@ -28,6 +29,7 @@ public record Approval(
     MoneyRequest request,
     Stake stake,
     List<OrderEffect> effects,
+    boolean hasPlan,
     String requestedBy,
     String requesterId,
     Instant requestedAt,
@@ -67,8 +69,12 @@ public record Approval(
             || (request.reason().equals(other.reason()) && caller.isSamePersonAs(requesterId)));
   }
 
-  /** Why the request does not cover the command's current plan; empty if it does. */
-  Optional<String> whyOutdated(Plan<?> plan) {
+  /**
+   * Why the request does not cover the command's current plan; empty if it does.
+   *
+   * @param ofOrder the requests of the same order; approving one does not outdate the others
+   */
+  Optional<String> whyOutdated(Plan<?> plan, List<Approval> ofOrder) {
     MoneyAtRisk risk = plan.risk().orElse(null);
     if (risk == null) {
       return plan.rejection().map(Refusal::detail);
@@ -76,10 +82,20 @@ public record Approval(
     if (risk.atRiskMinor() > stake.amountMinor()) {
       return Optional.of("More money is at stake than when it was requested.");
     }
+    List<OrderEffect> approvedSince =
+        ofOrder.stream()
+            .filter(
+                other -> other.status == Status.APPROVED && !other.decidedAt.isBefore(requestedAt))
+            .flatMap(other -> other.effects.stream())
+            .toList();
     boolean isAsShown =
-        effects.isEmpty()
-            ? risk.isOutflow() || risk.atRiskMinor() == stake.amountMinor()
-            : effects.equals(risk.effects());
+        hasPlan
+            ? effects.equals(risk.effects())
+                || effects.stream()
+                    .map(effect -> effect.after(approvedSince))
+                    .toList()
+                    .equals(risk.effects())
+            : risk.isOutflow() || risk.atRiskMinor() == stake.amountMinor();
     return isAsShown
         ? Optional.empty()
         : Optional.of("The order's balance has changed since it was requested.");

@@ -3,6 +3,7 @@ package org.justonce.admin.approval;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.justonce.admin.AuditLog;
@@ -75,7 +76,7 @@ class ApprovalGate {
       return ResultOrApproval.waitingFor(
           approvals.findWaiting(action.request().targetId()).stream()
               .filter(earlier -> earlier.isRepeatedBy(action.request(), caller))
-              .filter(earlier -> earlier.whyOutdated(plan).isEmpty())
+              .filter(earlier -> whyOutdated(earlier, plan).isEmpty())
               .findFirst()
               .orElseGet(() -> requestApproval(action.request(), risk.get(), caller)));
     }
@@ -126,7 +127,7 @@ class ApprovalGate {
   <T> Optional<String> executeApproved(Approval approval, MoneyAction<T> action) {
     Plan<T> plan = action.planner().get();
     Optional<String> failure =
-        approval.whyOutdated(plan).or(() -> failureOf(execute(action, plan)));
+        whyOutdated(approval, plan).or(() -> failureOf(execute(action, plan)));
     auditApproval(
         approval,
         AuditAction.APPROVAL_GRANTED,
@@ -149,10 +150,15 @@ class ApprovalGate {
                         OrderProblem.PAYMENT_STATE_CONFLICT, OrderProblem.REFUND_TOO_HIGH)
                     ::contains)
             .isPresent();
-    Optional<String> reason = mayPass ? Optional.empty() : approval.whyOutdated(plan);
+    Optional<String> reason = mayPass ? Optional.empty() : whyOutdated(approval, plan);
     reason.ifPresent(
         why -> auditApproval(approval, AuditAction.APPROVAL_REJECTED, why, Outcome.FAILED));
     return reason;
+  }
+
+  private Optional<String> whyOutdated(Approval approval, Plan<?> plan) {
+    String orderId = approval.stake().orderId();
+    return approval.whyOutdated(plan, orderId == null ? List.of() : approvals.findByOrder(orderId));
   }
 
   /** Writes the audit entry for the current operator's rejection of a request. */

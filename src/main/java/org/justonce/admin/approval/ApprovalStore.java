@@ -30,7 +30,10 @@ import org.justonce.security.ApiClient;
 @ApplicationScoped
 @Transactional
 public class ApprovalStore {
-  private static final String SELECT = "SELECT * FROM approval WHERE ";
+  private static final String SELECT =
+      """
+      SELECT id, kind, subject, order_id, tenant, amount_minor, currency, command, reason, requested_by, requester, requested_at,
+        status, decided_by, decided_at, note, plan FROM approval LEFT JOIN approval_plan ON approval_id = id""";
 
   private Database database;
 
@@ -47,8 +50,7 @@ public class ApprovalStore {
     String id = Identifiers.next();
     database.execute(
         """
-        INSERT INTO approval (id, kind, subject, order_id, tenant, amount_minor, currency, command, reason, requested_by, requester, requested_at, plan, status)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'WAITING')""",
+        INSERT INTO approval (id, kind, subject, order_id, tenant, amount_minor, currency, command, reason, requested_by, requester, requested_at, status) VALUES ( ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'WAITING')""",
         id,
         request.kind().name(),
         request.targetId(),
@@ -60,7 +62,10 @@ public class ApprovalStore {
         request.reason(),
         operator.name(),
         operator.person(),
-        Timestamp.from(StoredInstant.now()),
+        Timestamp.from(StoredInstant.now()));
+    database.execute(
+        "INSERT INTO approval_plan (approval_id, plan) VALUES (?, ?)",
+        id,
         JSON.createObjectBuilder()
             .add("effects", OrderEffect.json(amountAtRisk.effects()))
             .build()
@@ -95,12 +100,10 @@ public class ApprovalStore {
 
   /** Locks the request until the transaction ends, waiting for any concurrent lock holder. */
   Optional<Approval> lock(String id) {
-    return find(id)
-        .map(
-            known ->
-                database
-                    .lock(new SqlQuery<>(SELECT + "id = ?", ApprovalStore::approval), id)
-                    .get(0));
+    SqlQuery<Boolean> row = new SqlQuery<>("SELECT status FROM approval WHERE id = ?", any -> true);
+    return Identifiers.isWellFormed(id) && !database.lock(row, id).isEmpty()
+        ? find(id)
+        : Optional.empty();
   }
 
   Approval recordDecision(String id, Approval.Status status, String actor, String note) {
@@ -118,16 +121,15 @@ public class ApprovalStore {
   public List<Approval> page(
       TenantScope tenant, Approval.Status status, TimeSlice slice, int limit) {
     ListQuery query =
-        new ListQuery("SELECT * FROM approval")
-            .and("tenant = ?", tenant.singleTenant())
-            .and("status = ?", status);
+        new ListQuery(SELECT).and("tenant = ?", tenant.singleTenant()).and("status = ?", status);
     return slice
         .applyTo(query, "requested_at", "id")
         .rows(database, ApprovalStore::approval, limit);
   }
 
   private List<Approval> read(String condition, Object... values) {
-    return database.readWithoutWaiting(SELECT + condition, ApprovalStore::approval, values);
+    return database.readWithoutWaiting(
+        SELECT + " WHERE " + condition, ApprovalStore::approval, values);
   }
 
   private static Approval approval(ResultSet row) throws SQLException {
@@ -147,6 +149,7 @@ public class ApprovalStore {
         plan == null
             ? List.of()
             : StoredJson.parseObject(plan).getJsonArray("effects").getValuesAs(OrderEffect::read),
+        plan != null,
         row.getString("requested_by"),
         row.getString("requester"),
         row.getTimestamp("requested_at").toInstant(),

@@ -132,11 +132,8 @@ public class DualControl {
    */
   @Transactional
   public ResultOrApproval<CorrectionResult> correct(Correction correction, Decision decision) {
-    return checkOwnership(correction)
-        .map(
-            refusal ->
-                ResultOrApproval.<CorrectionResult>done(new CorrectionResult.Refused(refusal)))
-        .orElseGet(() -> gate.submit(actions.forCorrection(correction, decision)));
+    return gate.submit(
+        actions.forCorrection(correction, decision, () -> checkOwnership(correction)));
   }
 
   private Optional<Refusal> checkOwnership(Correction correction) {

@@ -41,7 +41,7 @@ record EarlierDecisions(Database database) {
   private static final String CORRECTIONS =
       """
       SELECT SUM(ABS(amount_minor)) FROM order_note WHERE order_id = ? AND door = 'OPERATOR'
-        AND type IN ('allocation-reversed', 'payments-merged', 'payment-corrected', 'written-off', 'reversal-assigned')""";
+        AND type IN ('allocation-reversed', 'payments-merged', 'payment-corrected', 'difference-accepted', 'written-off', 'reversal-assigned')""";
 
   /**
    * The earlier decisions in the same direction, for the order or else the payment. Of several

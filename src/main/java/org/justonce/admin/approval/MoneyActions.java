@@ -4,6 +4,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonValue;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.application.TenantScope;
@@ -144,11 +146,25 @@ class MoneyActions {
             });
   }
 
-  MoneyAction<CorrectionResult> forCorrection(Correction correction, Decision decision) {
+  private MoneyAction<CorrectionResult> forCorrection(Correction correction, Decision decision) {
+    return forCorrection(correction, decision, Optional::empty);
+  }
+
+  /** The ownership is checked under the plan's locks, because a move can change the tenant. */
+  MoneyAction<CorrectionResult> forCorrection(
+      Correction correction, Decision decision, Supplier<Optional<Refusal>> ownershipCheck) {
     return new MoneyAction<>(
         MoneyRequest.of(correction, decision),
         decision.operator(),
-        () -> corrections.plan(correction, decision));
+        () -> {
+          Plan<CorrectionResult> plan = corrections.plan(correction, decision);
+          return ownershipCheck
+              .get()
+              .map(
+                  refusal ->
+                      Plan.<CorrectionResult>rejected(refusal, CorrectionResult.Refused::new))
+              .orElse(plan);
+        });
   }
 
   /**

@@ -83,7 +83,23 @@ public class CorrectionService {
     this.providerTenants = providerTenants;
   }
 
+  /** A correction that concerns no order is filed under the tenant of all its payments. */
   public Plan<CorrectionResult> plan(Correction correction, Decision decision) {
+    Plan<CorrectionResult> plan = planByKind(correction, decision);
+    return plan.risk()
+        .filter(risk -> risk.effects().isEmpty())
+        .map(risk -> Plan.of(risk.withTenant(tenantOf(correction)), plan.execution()))
+        .orElse(plan);
+  }
+
+  private String tenantOf(Correction correction) {
+    String otherId =
+        correction instanceof Correction.Merge merge ? merge.paymentId() : correction.targetId();
+    Optional<String> tenant = payments.find(correction.targetId()).map(Payment::tenant);
+    return tenant.equals(payments.find(otherId).map(Payment::tenant)) ? tenant.orElse(null) : null;
+  }
+
+  private Plan<CorrectionResult> planByKind(Correction correction, Decision decision) {
     if (correction instanceof Correction.Move move) {
       return planMove(move, decision);
     }

@@ -165,7 +165,8 @@ public class PaymentResolutionService {
     boolean isVerified =
         order.id().equals(payment.namedOrderId())
             && payment.door() != Door.OPERATOR
-            && !payment.isShare();
+            && !payment.isShare()
+            && !Payment.ALLOCATION_REVERSED.equals(payment.reason());
     long verifiedMinor = isVerified ? receipt.refundableMinor(part) : 0;
     long differenceMinor =
         Math.abs(

@@ -62,6 +62,11 @@ public record MoneyAtRisk(
         isOutflow, null, tenant, paymentId, amountMinor, atRiskMinor, currency, effects);
   }
 
+  public MoneyAtRisk withTenant(String newTenant) {
+    return new MoneyAtRisk(
+        isOutflow, orderId, newTenant, paymentId, amountMinor, atRiskMinor, currency, effects);
+  }
+
   public boolean isAmountKnown() {
     return !currency.equals(UNKNOWN_CURRENCY);
   }

@@ -42,4 +42,17 @@ public record OrderEffect(
         fields.int64("amountMinor"),
         fields.int64("writeOffMinor"));
   }
+
+  /** This effect once the earlier ones have taken place; unchanged if it would then overpay. */
+  public OrderEffect after(List<OrderEffect> earlier) {
+    long restMinor =
+        outstandingMinor
+            - earlier.stream()
+                .filter(other -> other.orderId.equals(orderId))
+                .mapToLong(OrderEffect::amountMinor)
+                .sum();
+    return amountMinor > restMinor
+        ? this
+        : new OrderEffect(orderId, tenant, restMinor, amountMinor, writeOffMinor);
+  }
 }

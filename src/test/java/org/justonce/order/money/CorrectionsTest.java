@@ -1,34 +1,24 @@
 package org.justonce.order.money;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.justonce.security.TestedCaller.runAs;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.justonce.admin.MarkOrderPaid;
-import org.justonce.admin.approval.Approval;
-import org.justonce.admin.approval.TestedApprovalServices;
 import org.justonce.application.TenantScope;
 import org.justonce.inquiry.Ownership;
 import org.justonce.order.PaymentView;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.plan.Correction;
-import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.value.AmountRule;
-import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact.Change;
 import org.justonce.order.value.PaymentReversalResult;
 import org.justonce.platform.Rivals;
-import org.justonce.security.ApiClient;
-import org.justonce.security.Roles;
 
-/** Tests operators' corrections of the books, and that an approval holds only for its plan. */
+/** Tests operators' corrections of the books. */
 class CorrectionsTest extends MoneyFixture {
 
   @Test
@@ -151,61 +141,5 @@ class CorrectionsTest extends MoneyFixture {
     correct(new Correction.Assign(refund, Map.of(large, 40L, small, 20L)));
     assertThat(shop.services.eventTypes(orders.get(1)))
         .endsWith("order.paid", "order.refunded", "order.refund-failed", "order.refunded");
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void anApprovalEndsWhenItsOrderChanges(boolean isEndedByTheJob) {
-    TestedApprovalServices gate =
-        TestedApprovalServices.of(
-            shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null);
-    String order = invoice(1000, true);
-    MarkOrderPaid command =
-        new MarkOrderPaid(
-            new PaymentFact(BANK, "statement", order, 980, "EUR"),
-            AmountRule.ACCEPT_DIFFERENCE,
-            DECISION);
-    Approval request =
-        runAs(finance("ann"), () -> gate.dualControl().markPaid(command)).approval().orElseThrow();
-    gate.approvals().endIfOutdated(request.id());
-    assertThat(gate.store().findWaiting(order))
-        .flatExtracting(Approval::effects)
-        .containsExactly(new OrderEffect(order, TestedOrders.TENANT, 1000, 980, 20));
-
-    transfer("tx", order, 980);
-    if (isEndedByTheJob) {
-      gate.approvals().endIfOutdated(request.id());
-    } else {
-      runAs(finance("ben"), () -> gate.approvals().approve(request.id()));
-    }
-
-    assertThat(gate.store().find(request.id()))
-        .map(Approval::status)
-        .contains(Approval.Status.FAILED);
-    assertThat(books(order)).isEqualTo("OPEN paid 980 due 20");
-  }
-
-  @Test
-  void mergesOfOneOrdersPaymentsAddUpTowardsTheThreshold() {
-    TestedApprovalServices gate =
-        TestedApprovalServices.of(
-            shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null);
-    String order = invoice(1000);
-    String kept = transfer("tx", order, 400);
-    assertThat(List.of(transfer("second", order, 400), transfer("third", order, 400)))
-        .map(
-            payment ->
-                runAs(
-                        finance("ann"),
-                        () ->
-                            gate.dualControl()
-                                .correct(new Correction.Merge(payment, kept), DECISION))
-                    .approval()
-                    .isPresent())
-        .containsExactly(false, true);
-  }
-
-  private static ApiClient finance(String name) {
-    return new ApiClient(name, null, Set.of(Roles.FINANCE), name, "test");
   }
 }

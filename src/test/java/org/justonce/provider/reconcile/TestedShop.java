@@ -81,6 +81,7 @@ public final class TestedShop implements AutoCloseable {
           "provider_account",
           "work_item",
           "approval",
+          "approval_plan",
           "audit_entry",
           "daily_stake");
 
