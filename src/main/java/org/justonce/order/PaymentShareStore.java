@@ -4,12 +4,16 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import org.justonce.order.receipt.Claim;
 import org.justonce.order.receipt.Receipt;
+import org.justonce.order.receipt.ReceiptPart;
 import org.justonce.order.value.Arrival;
+import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.StoredInstant;
 
 /**
  * Adds rows to a receipt. Each gets a reference of its own, such as {@code tx-1#share-2}, which the
@@ -92,6 +96,33 @@ public record PaymentShareStore(PaymentStore payments, Database database) {
                         && row.door() != Door.OPERATOR
                         && row.reportedRef().equals(fact.providerRef())
                         && row.isRepeatedBy(fact));
+  }
+
+  /**
+   * Dismisses the further reports that only repeat the first. A node of 1.1.0 records them when it
+   * takes the order that a payment has left for the one that its sender named.
+   */
+  public void dismissRepeats(Receipt receipt) {
+    Payment first = payments.find(receipt.id()).orElseThrow();
+    for (ReceiptPart part : receipt.parts()) {
+      if (first.formerOrderId() != null
+          && part.use() == ReceiptPart.Use.POSSIBLE_DUPLICATE
+          && first.isRepeatedBy(
+              new PaymentFact(
+                  receipt.provider(),
+                  receipt.providerRef(),
+                  part.claimedOrderId(),
+                  part.amountMinor(),
+                  part.currency()))) {
+        payments
+            .find(part.id())
+            .orElseThrow()
+            .end(
+                ResolutionAction.DISMISS,
+                Decision.byProvider(receipt.provider(), "It repeats the first report."),
+                StoredInstant.now());
+      }
+    }
   }
 
   /** Whether another provider has booked this Stripe payment. Stripe's ids are globally unique. */

@@ -160,8 +160,7 @@ public class ReceiptBookkeeper {
   private boolean tryRetract(Order order, Receipt receipt, Reversal reversal, boolean hasChanged) {
     Long bookedMinor = reversal.bookedOnOrders().get(order.id());
     Long shareMinor = receipt.sharesByOrder(reversal).get(order.id());
-    Optional<ReceiptPart> allocation =
-        receipt.parts().stream().filter(part -> order.id().equals(part.orderId())).findFirst();
+    Optional<ReceiptPart> allocation = receipt.allocationOf(order.id());
     // Unapplied money may yet pay an unpaid order, whose order.paid has the true totals either way.
     boolean isUndecided =
         allocation.isEmpty()

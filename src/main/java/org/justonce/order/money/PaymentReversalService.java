@@ -112,7 +112,8 @@ public class PaymentReversalService {
         orders.lock(TenantScope.ALL, receipt.flatMap(Receipt::onlyOrderId).orElse(money.orderId()));
     PaymentReversalResult result =
         !fact.change().isBooked()
-            ? recordPending(fact, relatedOrder, arrival)
+            ? recordPending(
+                receipt.map(known -> onItsPart(fact, known)).orElse(fact), relatedOrder, arrival)
             : receipt
                 .map(known -> bookOnReceipt(fact, known, relatedOrder, arrival))
                 .orElseGet(() -> bookWithoutPayment(fact, relatedOrder, arrival));
@@ -129,6 +130,18 @@ public class PaymentReversalService {
     return fact.refundId() != null
         && receipt.request(fact.refundId()).isEmpty()
         && refunds.find(fact.refundId()).isPresent();
+  }
+
+  /** Gives a report the reference of the part that we refund, or else of the named order's part. */
+  private static PaymentReversalFact onItsPart(PaymentReversalFact fact, Receipt receipt) {
+    PaymentFact money = fact.payment();
+    return receipt
+        .request(fact.refundId())
+        .flatMap(request -> receipt.part(request.partId()))
+        .or(() -> receipt.allocationOf(money.orderId()))
+        .filter(part -> receipt.provider().equals(money.provider()))
+        .map(part -> fact.withPayment(money.provider(), part.bookedRef(), money.amountMinor()))
+        .orElse(fact);
   }
 
   /** Records a pending refund or a bank's pre-dispute inquiry, neither of which has moved money. */
@@ -195,6 +208,9 @@ public class PaymentReversalService {
     List<Reversal> manualRefunds =
         before.reversals().stream()
             .filter(refund -> before.request(refund.reference()).isPresent())
+            .filter(
+                refund ->
+                    !before.namesOtherAllocation(fact.payment().orderId(), refund.reference()))
             .toList();
     Optional<PaymentReversal> known =
         store.find(fact).or(() -> linkManualRefund(fact, manualRefunds));

@@ -23,6 +23,7 @@ import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
 import org.justonce.order.receipt.Receipt;
+import org.justonce.order.receipt.ReversalAssignment;
 import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
@@ -149,7 +150,9 @@ public class PaymentSplitService {
               remainderMinor,
               Payment.REMAINDER);
     }
-    bookkeeper.rebook(receipt);
+    bookkeeper.book(
+        ReversalAssignment.assignAfterSplit(receipt, payments.receipts().of(receipt.id())),
+        Optional.empty());
     return new ResolutionResult.Resolved(PaymentView.of(original), false);
   }
 

@@ -8,6 +8,7 @@ import org.justonce.order.PaymentStore;
 import org.justonce.order.ReceiptBookkeeper;
 import org.justonce.order.ReceiptLocks;
 import org.justonce.order.receipt.LegacyLinks;
+import org.justonce.order.receipt.Receipt;
 import org.justonce.platform.Database;
 
 /**
@@ -41,9 +42,9 @@ public class ReceiptLinker {
   /** Links the payment's receipt. A refund or dispute that is unclear is left to an operator. */
   public void link(String paymentId) {
     locks.lock(paymentId, null);
-    payments
-        .receipts()
-        .link(paymentId, payments.receipts().membersOf(paymentId).paymentIds().get(0));
-    bookkeeper.book(paymentId);
+    Receipt receipt = payments.receipts().of(paymentId);
+    payments.receipts().link(paymentId, receipt.id());
+    payments.shared().dismissRepeats(receipt);
+    bookkeeper.rebook(receipt);
   }
 }

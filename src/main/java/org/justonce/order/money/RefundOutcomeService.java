@@ -6,6 +6,7 @@ import jakarta.transaction.Transactional;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.Order;
@@ -133,6 +134,13 @@ public class RefundOutcomeService {
                 other.isRefund()
                     && other.amountMinor() == refund.amountMinor()
                     && !receipt.isRequested(other.reference()))
+        .filter(
+            other ->
+                other.refundId() != null
+                    || Stream.concat(
+                            Stream.of(other.namedOrderId()),
+                            other.bookedOnOrders().keySet().stream())
+                        .noneMatch(orderId -> receipt.namesOtherAllocation(orderId, refund.id())))
         .filter(
             other -> other.refundId() != null || !other.reportedAt().isBefore(refund.requestedAt()))
         .findFirst()

@@ -43,6 +43,15 @@ public final class LegacyLinks {
         : first.storedRef();
   }
 
+  /** The reference of a divided reversal. Release 1.1.0 deducts it from that row first. */
+  static String dividedRef(Receipt receipt, Reversal reversal) {
+    return receipt.parts().stream()
+        .filter(part -> part.orderId() == null && reversal.shareOf(part) > 0)
+        .map(ReceiptPart::bookedRef)
+        .findFirst()
+        .orElse(receipt.providerRef());
+  }
+
   /** The id of the payment row that an unlinked refund names. */
   public static Optional<String> paymentIdOf(Database database, String provider, String bookedRef) {
     return byReference(database, "provider_ref", provider, bookedRef).stream()

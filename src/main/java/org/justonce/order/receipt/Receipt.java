@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +34,10 @@ public record Receipt(
     List<ReceiptPart> parts,
     List<Reversal> reversals,
     List<RequestedRefund> requests,
-    List<ReportedRefund> pendingAtProvider) {
+    List<PendingRefund> pendingAtProvider) {
+
+  /** A refund that is pending at the provider, and the part that its report points to. */
+  public record PendingRefund(ReportedRefund report, String partId) {}
 
   public Optional<ReceiptPart> part(String partId) {
     return parts.stream().filter(part -> part.id().equals(partId)).findFirst();
@@ -94,7 +98,8 @@ public record Receipt(
 
   /** Why an operator cannot decide about a part now: what is left of it is not certain. */
   public Optional<Refusal> refusalToUse(String partId) {
-    if (part(partId).map(this::requestedMinor).orElse(0L) + unrequestedPendingMinor() > 0) {
+    if (part(partId).map(this::requestedMinor).orElse(0L) + unrequestedPendingMinor(all -> true)
+        > 0) {
       return Optional.of(Refusal.paymentConflict("A refund of the payment is pending."));
     }
     return refusalWhileUnassigned();
@@ -120,7 +125,8 @@ public record Receipt(
     long ownMinor =
         keptMinor(part)
             - requestedMinor(part)
-            - (part.orderId() == null ? unrequestedPendingMinor() : 0);
+            - unrequestedPendingMinor(
+                pending -> part.orderId() == null || part.id().equals(pending.partId()));
     return part.claim() == Claim.HELD
         ? 0
         : Math.max(0, Math.min(ownMinor, remainingMinor(part.currency())));
@@ -141,7 +147,9 @@ public record Receipt(
     long requestedMinor = sum(requests, request -> request.isPending() ? request.amountMinor() : 0);
     return isFrozen()
         ? 0
-        : Math.max(0, keptMinor - unassignedMinor() - requestedMinor - unrequestedPendingMinor());
+        : Math.max(
+            0,
+            keptMinor - unassignedMinor() - requestedMinor - unrequestedPendingMinor(all -> true));
   }
 
   /** The part less its reversals; negative if more was reversed than it had. */
@@ -157,9 +165,27 @@ public record Receipt(
             request.isPending() && part.id().equals(request.partId()) ? request.amountMinor() : 0);
   }
 
-  private long unrequestedPendingMinor() {
+  private long unrequestedPendingMinor(Predicate<PendingRefund> isCounted) {
     return sum(
-        pendingAtProvider, refund -> isRequested(refund.refundRef()) ? 0 : refund.amountMinor());
+        pendingAtProvider.stream().filter(isCounted).map(PendingRefund::report).distinct().toList(),
+        refund -> isRequested(refund.refundRef()) ? 0 : refund.amountMinor());
+  }
+
+  /** Whether a report names the order of another allocation than the one that a request refunds. */
+  public boolean namesOtherAllocation(String namedOrderId, String refundId) {
+    return request(refundId)
+            .flatMap(request -> part(request.partId()))
+            .map(ReceiptPart::orderId)
+            .filter(own -> !own.equals(namedOrderId))
+            .isPresent()
+        && allocationOf(namedOrderId).isPresent();
+  }
+
+  /** The first part that pays this order; empty for null. */
+  public Optional<ReceiptPart> allocationOf(String orderId) {
+    return parts.stream()
+        .filter(part -> orderId != null && orderId.equals(part.orderId()))
+        .findFirst();
   }
 
   /** Whether the provider's refund with this id is known to be one that we requested. */
@@ -188,7 +214,8 @@ public record Receipt(
                         refund.refundId(),
                         refund.amountMinor(),
                         refund.takesMoney() ? RefundStatus.DONE : RefundStatus.FAILED));
-    return Stream.concat(ended, pendingAtProvider.stream()).toList();
+    return Stream.concat(ended, pendingAtProvider.stream().map(PendingRefund::report).distinct())
+        .toList();
   }
 
   /** The reversal's shares in allocations, summed by order id. */
@@ -212,6 +239,11 @@ public record Receipt(
         pendingAtProvider);
   }
 
+  Receipt withParts(List<ReceiptPart> newParts) {
+    return new Receipt(
+        id, provider, providerRef, currency, newParts, reversals, requests, pendingAtProvider);
+  }
+
   /** Returns a copy without this refund request, to check whether the refund still fits. */
   public Receipt withoutRequest(String refundId) {
     return new Receipt(
@@ -226,6 +258,6 @@ public record Receipt(
   }
 
   static <T> long sum(Collection<T> items, ToLongFunction<T> amount) {
-    return items.stream().mapToLong(amount).sum();
+    return items.stream().mapToLong(amount).reduce(0, Math::addExact);
   }
 }

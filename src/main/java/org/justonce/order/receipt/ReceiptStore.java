@@ -79,7 +79,7 @@ public record ReceiptStore(Database database) {
         parts,
         reader.reversals(parts),
         reader.requests(),
-        reader.pendingAtProvider().stream().distinct().toList());
+        reader.pendingAtProvider());
   }
 
   /**
@@ -145,7 +145,13 @@ public record ReceiptStore(Database database) {
         receipt.parts().stream()
             .filter(part -> reversal.shareOf(part) == reversal.amountMinor())
             .findFirst();
-    boolean isDivided = onlyPart.isEmpty() && !receipt.partsIn(reversal.currency()).isEmpty();
+    // The first row of a split is no part, so it can keep a reversal that concerns none.
+    boolean concernsNoPart =
+        !reversal.takesMoney()
+            && reversal.shares().isEmpty()
+            && receipt.part(receipt.id()).isEmpty();
+    boolean isDivided =
+        onlyPart.isEmpty() && !concernsNoPart && !receipt.partsIn(reversal.currency()).isEmpty();
     database.execute(
         """
         UPDATE money_back SET payment_id = ?, order_id = ?, unassigned_minor = ?,
@@ -154,7 +160,9 @@ public record ReceiptStore(Database database) {
         onlyPart.map(ReceiptPart::orderId).orElse(null),
         isDivided ? reversal.unassignedMinor() : null,
         receipt.provider(),
-        onlyPart.map(ReceiptPart::bookedRef).orElse(receipt.providerRef()),
+        onlyPart
+            .map(ReceiptPart::bookedRef)
+            .orElseGet(() -> LegacyLinks.dividedRef(receipt, reversal)),
         reversal.id());
     database.execute(
         "UPDATE money_back SET linked_as = " + LegacyLinks.LINKED_AS + " WHERE id = ?",

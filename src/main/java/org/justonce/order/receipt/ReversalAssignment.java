@@ -95,6 +95,13 @@ public final class ReversalAssignment {
     return assign(result, none -> false);
   }
 
+  /** Assigns the reversals of a part that was split to the parts that have replaced it. */
+  public static Receipt assignAfterSplit(Receipt before, Receipt after) {
+    List<ReceiptPart> added =
+        after.parts().stream().filter(part -> before.part(part.id()).isEmpty()).toList();
+    return assign(after.withParts(added), Reversal::takesMoney).withParts(after.parts());
+  }
+
   /** Why an operator cannot give a reversal these shares; empty if they are possible. */
   public static Optional<Refusal> check(Receipt receipt, Reversal assigned) {
     if (!assigned.takesMoney() || requestedFrom(receipt, assigned).isPresent()) {

@@ -44,15 +44,17 @@ record ReversalReader(Database database, List<PaymentRow> rows, Map<String, Stri
                 Nfc.normalize(row.getString("back_ref"))));
   }
 
-  List<ReportedRefund> pendingAtProvider() {
+  List<Receipt.PendingRefund> pendingAtProvider() {
     return database.readWithoutWaiting(
         """
-            SELECT back_ref, refund_id, amount_minor FROM pending_refund p WHERE provider = ? AND provider_ref IN (%s)
+            SELECT back_ref, refund_id, amount_minor, provider_ref FROM pending_refund p WHERE provider = ? AND provider_ref IN (%s)
               AND NOT EXISTS (SELECT 1 FROM money_back b WHERE b.provider = p.provider AND b.kind = 'REFUND' AND b.back_ref = p.back_ref)"""
             .formatted(placeholders(legacyIds.size())),
         row ->
-            new ReportedRefund(
-                row.getString(1), row.getString(2), row.getLong(3), RefundStatus.PENDING),
+            new Receipt.PendingRefund(
+                new ReportedRefund(
+                    row.getString(1), row.getString(2), row.getLong(3), RefundStatus.PENDING),
+                legacyIds.get(row.getString(4))),
         Stream.concat(Stream.of(rows.get(0).provider()), legacyIds.keySet().stream()).toArray());
   }
 

@@ -179,6 +179,11 @@ class AdminApiIT {
     String other = site.acme().newOrder();
     assertThat(operator.markPaid(payment.withOrder(other)).send().summary())
         .isEqualTo("409 payment-reference-used");
+    String waiting = kept.lost();
+    operator
+        .markPaid(payment.withOrder(other).withReference(read(waiting).getString("providerRef")))
+        .send();
+    assertThat(read(waiting).getString("orderId")).isEqualTo(other);
     site.acme().cancel(other).send();
     assertThat(operator.markPaid(Settlement.of(other)).send().summary())
         .isEqualTo("409 order-state-conflict");

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
 import org.justonce.order.receipt.Receipt;
@@ -110,5 +111,50 @@ class LegacyReceiptsTest extends MoneyFixture {
     assertThat(orders)
         .map(shop.services::eventTypes)
         .containsOnly(List.of("order.placed", "order.paid", "order.disputed", "order.dispute-won"));
+  }
+
+  @Test
+  void aDividedRefundIsStoredWhereAnOlderNodeDeductsItFromTheRemainder() {
+    splitTransfer(120, 100);
+
+    report(Change.REFUNDED, "re", null, 30);
+
+    assertThat(shop.services.queryStrings("SELECT provider_ref FROM money_back"))
+        .containsExactly("tx#share-3");
+    assertThat(refundableAmounts()).containsExactly(90L, 0L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DONE, PAID paid 100 refunded 30", "FAILED, PAID paid 100"})
+  void anOlderRefundOfATransferWithOneShareNeedsNoOperator(String state, String books) {
+    String order = splitTransfer(100, 100).get(0);
+    report(Change.REFUNDED, "re", null, 30);
+    removeIds();
+    shop.clock.database.execute("UPDATE customer_order SET refunded_minor = 0");
+    shop.clock.database.execute(
+        "UPDATE money_back SET order_id = NULL, provider_ref = 'tx', state = '" + state + "'");
+
+    link();
+
+    assertThat(books(order)).isEqualTo(books);
+    assertThat(
+            shop.services.queryStrings(
+                "SELECT id FROM money_back WHERE unassigned_minor IS NOT NULL"))
+        .isEmpty();
+  }
+
+  @Test
+  void aRepeatThatAnOlderNodeHasTakenForAFurtherPaymentIsDismissed() {
+    String order = invoice(100, true);
+    tryApply(transfer("tx", "INV", 40), order, AmountRule.MUST_FIT);
+    shop.cancel(order);
+    transfer("tx", "INV", 7);
+    transfer("tx", "INV", 41);
+    shop.clock.database.execute("UPDATE payment SET amount_minor = 40 WHERE amount_minor = 41");
+    removeIds();
+
+    link();
+
+    assertThat(waitingAmounts()).containsExactlyInAnyOrder("40", "7");
   }
 }

@@ -1,6 +1,7 @@
 package org.justonce.order.money;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Queue;
@@ -9,10 +10,12 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.order.plan.Correction;
 import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.PaymentReversalFact.Change;
 import org.justonce.order.value.PaymentReversalResult;
+import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Rivals;
 
@@ -190,5 +193,66 @@ class ReceiptReversalsTest extends MoneyFixture {
         .endsWith("order.disputed", "order.dispute-won", "order.disputed");
     assertThat(shop.services.eventTypes(orders.get(1)))
         .endsWith("order.disputed", "order.dispute-won");
+  }
+
+  @Test
+  void aRefundThatIsPendingAtTheProviderHoldsTheShareOfTheOrderThatItNames() {
+    List<String> orders = splitTransfer(150, 100, 50);
+
+    report(Change.REFUND_PENDING, "re", orders.get(1), 50);
+    report(Change.REFUND_PENDING, "re", null, 50);
+
+    assertThat(tryRefund(orders.get(1), 1)).isFalse();
+    assertThat(tryRefund(orders.get(0), 100)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRefundThatAnOperatorConfirmsIsNotAnotherOrdersOfTheSameAmount(boolean isReportFirst) {
+    List<String> orders = splitTransfer(150, 100, 50);
+    String id =
+        ((RefundResult.Accepted) shop.refund(orders.get(0), 20, null, null)).parts().get(0).id();
+    shop.services.refundOutcomes.leaveToOperator(id);
+    if (isReportFirst) {
+      report(Change.REFUNDED, "re", orders.get(1), 20);
+    }
+
+    shop.services.ungated.resolveRefund(id, true, null, DECISION);
+    report(Change.REFUNDED, "re", orders.get(1), 20);
+
+    assertThat(orders)
+        .map(this::books)
+        .containsExactly("PAID paid 100 refunded 20", "PAID paid 50 refunded 20");
+  }
+
+  @Test
+  void aSplitLeavesARefundWithTheMoneyThatBoreIt() {
+    String cancelled = invoice(200, true);
+    shop.services.ungated.split(
+        transfer("tx", "INV", 150),
+        List.of(new PaymentShare(cancelled, 100, AmountRule.MUST_FIT)),
+        DECISION);
+    shop.cancel(cancelled);
+    report(Change.REFUNDED, "re", cancelled, 40);
+    String order = invoice(100);
+
+    shop.services.ungated.split(
+        paymentId("tx#share-2"),
+        List.of(new PaymentShare(order, 100, AmountRule.PART_PAYMENT)),
+        DECISION);
+
+    assertThat(books(order)).isEqualTo("PAID paid 100 refunded 40");
+    assertThat(receipt().unallocatedMinor()).isEqualTo(50);
+  }
+
+  @Test
+  void refundsWhoseSumOverflowsMakeNothingRefundable() {
+    String order = invoice(100);
+    transfer("tx", order, 100);
+    report(Change.REFUNDED, "first", null, Long.MAX_VALUE);
+
+    assertThatThrownBy(() -> report(Change.REFUNDED, "second", null, Long.MAX_VALUE))
+        .isInstanceOf(ArithmeticException.class);
+    assertThat(tryRefund(order, 1)).isFalse();
   }
 }
