@@ -1,6 +1,7 @@
 package org.justonce.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import jakarta.json.JsonObject;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
+import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
@@ -152,8 +154,7 @@ class CorrectionsIT {
     String shares =
         "'shares':[{'paymentId':'%s','amountMinor':1000},{'paymentId':'%s','amountMinor':2000}]"
             .formatted(ownPart, otherPart);
-    String key = UUID.randomUUID().toString();
-    ApiKeys.add(app.rows(), key, "acme", "finance");
+    String key = newFinanceKeyOfAcme();
 
     assertThat(post(app.as(key), path, shares).send().summary())
         .isEqualTo("404 reversal-not-found");
@@ -165,6 +166,70 @@ class CorrectionsIT {
     assertThat(ConsolePages.of(app, key).open("payment.xhtml?id=" + ownPart).text())
         .contains("€10.00")
         .doesNotContain(otherOrder, otherPart, "€20.00", "€30.00", "€330.00", "assignment:do");
+  }
+
+  private String newFinanceKeyOfAcme() {
+    String key = UUID.randomUUID().toString();
+    ApiKeys.add(app.rows(), key, "acme", "finance");
+    return key;
+  }
+
+  @Test
+  void aTenantsOperatorLearnsThatASharedRefundIsUnassignedButNotItsAmount() {
+    splitAndRefund(fixtures.placeOrder(app.globex(), "B-" + reference, 5000));
+    String key = newFinanceKeyOfAcme();
+    String ownPart = firstPaymentOf(invoice);
+
+    assertThat(readReceipt(app.as(key), ownPart).toString())
+        .contains("re-" + reference)
+        .doesNotContain(":3000");
+    assertThat(ConsolePages.of(app, key).read("payment.xhtml?id=" + ownPart))
+        .contains("must assign it")
+        .doesNotContain("€30.00");
+  }
+
+  @Test
+  void theSearchForADividedRefundOpensAPaymentThatTheOperatorMaySee() {
+    String transfer = splitAndRefund(fixtures.placeOrder(app.globex(), "B-" + reference, 5000));
+    String search = "search.xhtml?q=re-" + reference;
+
+    assertThat(console.open(search).assertStatus(302).header("Location"))
+        .asString()
+        .contains("payment.xhtml?id=" + transfer);
+    assertThat(ConsolePages.of(app, newFinanceKeyOfAcme()).open(search).header("Location"))
+        .asString()
+        .contains("payment.xhtml?id=" + firstPaymentOf(invoice));
+  }
+
+  @Test
+  void theMetricCountsAnUnassignedRefund() {
+    splitAndRefund(fixtures.placeOrder("B-" + reference, 5000));
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(Metrics.of(app).value("justonce_reversals_unassigned"))
+                    .isPositive()
+                    .isEqualTo(
+                        (double)
+                            app.rows()
+                                .count(
+                                    "SELECT COUNT(*) FROM money_back WHERE unassigned_minor > 0")));
+  }
+
+  @Test
+  void shopsAndOperatorsListOwedOrders() {
+    String payment = markPaid(28_000);
+    String query = "?owed=true&reference=A-" + reference;
+    List<Call> lists =
+        List.of(app.acme().get(Api.ORDERS + query), operator.get(Api.ADMIN_ORDERS + query));
+    assertThat(lists).noneMatch(list -> list.send().assertStatus(200).text().contains(invoice));
+
+    post(operator, "/payments/" + payment + "/move", "").send().assertStatus(200);
+
+    assertThat(lists).allMatch(list -> list.send().text().contains(invoice));
+    assertThat(app.globex().get(Api.ORDERS + query).send().text()).doesNotContain(invoice);
+    app.acme().get(Api.ORDERS + "?owed=perhaps").send().assertStatus(400);
   }
 
   @Test

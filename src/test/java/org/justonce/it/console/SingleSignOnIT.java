@@ -3,13 +3,16 @@ package org.justonce.it.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
+import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.Metrics;
@@ -158,6 +161,35 @@ class SingleSignOnIT {
     browser.awaitText("Effects on orders");
     assertThat(browser.text()).containsSubsequence("Move a payment", "-€9,000.00", "€9,000.00");
     browser.assertAccessibleAndResponsive("effects");
+  }
+
+  private Api newFinanceClient() {
+    String key = UUID.randomUUID().toString();
+    ApiKeys.add(app.rows(), key, key, "acme", "finance");
+    return app.as(key);
+  }
+
+  @Test
+  void aLargeCorrectionByApiWaitsForASecondPerson() {
+    String order = invoiceRequest(shop).send().orderId();
+    shop.pay(Settlement.of(order).withAmount(900_000).withReference(order)).send();
+    Call readOrder = shop.get(Api.ORDERS + "/" + order);
+    String payment = readOrder.send().json().getJsonObject("payment").getString("id");
+    Api requester = newFinanceClient();
+    Call move =
+        requester.post(Api.ADMIN + "/payments/" + payment + "/move", "{\"reason\":\"misplaced\"}");
+
+    JsonObject request = move.send().assertStatus(202).json();
+    assertThat(request.getString("kind")).isEqualTo("MOVE_PAYMENT");
+    assertThat(request.getJsonArray("effects").getJsonObject(0).getInt("amountMinor"))
+        .isEqualTo(-900_000);
+    String approval = Api.ADMIN + "/approvals/" + request.getString("id") + "/approval";
+    requester.post(approval, "{}").send().assertStatus(403);
+    assertThat(readOrder.send().json().getInt("owedMinor")).isZero();
+
+    newFinanceClient().post(approval, "{}").send().assertStatus(200);
+    assertThat(readOrder.send().json().getInt("owedMinor")).isEqualTo(900_000);
+    assertThat(move.send().assertStatus(200).json().getBoolean("alreadyCorrected")).isTrue();
   }
 
   @Test

@@ -111,6 +111,27 @@ class CaptureIT {
   }
 
   @Test
+  void theHoldThatAShopHasClaimedAsAPaymentIsCapturedInTheConsole() {
+    String order = orders.place("\"capture\":\"manual\"");
+    String claim =
+        "{\"provider\":\"test-pay\",\"providerRef\":\"%s\",\"amountMinor\":10000,\"currency\":\"EUR\"}";
+    post(shop, order, "payments", claim.formatted(order)).assertStatus(201);
+    assertThat(orders.read(orders.authorize(order)).getString("status")).isEqualTo("PAID");
+    ConsolePages console = ConsolePages.of(app, Api.OPERATOR);
+    String page = "order.xhtml?id=" + order;
+    assertThat(console.read(page)).contains("Amount to capture");
+
+    console.submit(
+        page, "capture", "do", Map.of("capture:captureAmount", "90", "capture:reason", "shipped"));
+
+    orders.awaitAuthorization(order, "CAPTURED");
+    assertThat(console.read(page))
+        .contains("Paid €90.00 Written off €10.00")
+        .doesNotContain("Amount to capture");
+    assertThat(provider.requestCount(order)).isOne();
+  }
+
+  @Test
   void operatorsCaptureCancelAndAcceptAnUnderpaymentByApi() {
     String authorizedOrder = orders.placeAuthorizedOrder();
     String voidedInvoice = orders.placeOverdueInvoice();

@@ -24,7 +24,11 @@ public record PayLaterOrders(Site site, Api shop) {
 
   /** Returns the id of a new order authorized for an hour. The id is also its providerRef. */
   public String placeAuthorizedOrder() {
-    String order = place("\"capture\":\"manual\"");
+    return authorize(place("\"capture\":\"manual\""));
+  }
+
+  /** Reports a hold of an hour whose providerRef is the order's id, and returns that id. */
+  public String authorize(String order) {
     String event =
         """
         {"type":"payment.authorized","data":{"orderId":"%1$s","providerRef":"%1$s","amountMinor":10000,"currency":"EUR","captureBefore":"%2$s"}}"""
