@@ -1,5 +1,7 @@
 package org.justonce.platform;
 
+import static org.justonce.platform.ClockParameters.sqlLiteral;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -54,7 +56,7 @@ public final class SeededEnvironment {
     Map<Connection, Instant> transactionStarts = new HashMap<>();
     return VirtualClock.rewritingProxy(
         DataSource.class,
-        postgres,
+        ClockParameters.wrap(postgres),
         (connection, sql) -> {
           Instant now = now();
           if (isIdle(connection)) {
@@ -69,10 +71,6 @@ public final class SeededEnvironment {
 
   private static boolean isIdle(Connection connection) throws SQLException {
     return connection.unwrap(BaseConnection.class).getTransactionState() == TransactionState.IDLE;
-  }
-
-  private static String sqlLiteral(Instant instant) {
-    return "CAST('" + instant + "' AS timestamptz)";
   }
 
   /** Sorts an unsorted query, whose row order would depend on the plan and on vacuum. */
