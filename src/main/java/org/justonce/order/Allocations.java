@@ -114,7 +114,7 @@ public class Allocations {
           now);
     }
     boolean isSettled = order.markPaid(fact, rule);
-    if (hasReversals) {
+    if (isSettled && hasReversals) {
       bookkeeper.updateBalance(order);
     }
     return isSettled

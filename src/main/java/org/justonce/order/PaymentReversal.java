@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.justonce.order.money.Refund;
 import org.justonce.order.value.PaymentFact;
@@ -66,7 +68,10 @@ public class PaymentReversal {
 
   private String reason;
 
-  /** The earlier states and amounts, such as {@code OPEN:500 WON:500}; null for none. */
+  /**
+   * The earlier states and amounts, such as {@code OPEN:500 WON:500}, and the deferred retractions;
+   * null for none.
+   */
   @Column(name = "former_states")
   private String formerStates;
 
@@ -161,8 +166,28 @@ public class PaymentReversal {
 
   /** Adds the current state to the earlier ones, so that its next event has another id. */
   void rememberState() {
-    String history =
-        formerStates == null ? stateAndAmount() : formerStates + " " + stateAndAmount();
+    remember(stateAndAmount());
+  }
+
+  /** Notes a share that has left an order without an event for its shop. */
+  void deferRetraction(String formerOrderId, long shareMinor) {
+    remember(formerOrderId + ":" + shareMinor);
+  }
+
+  /** Returns the share that {@link #deferRetraction} has noted for the order, or 0. */
+  long removeDeferredRetraction(String formerOrderId) {
+    Matcher entry =
+        Pattern.compile(formerOrderId + ":(\\d+)").matcher(String.valueOf(formerStates));
+    if (!entry.find()) {
+      return 0;
+    }
+    long shareMinor = Long.parseLong(entry.group(1));
+    formerStates = entry.replaceAll("RETURNED"); // Event ids depend on the number of entries.
+    return shareMinor;
+  }
+
+  private void remember(String entry) {
+    String history = formerStates == null ? entry : formerStates + " " + entry;
     formerStates = history.substring(Math.max(0, history.length() - MAX_HISTORY_LENGTH));
   }
 

@@ -14,6 +14,7 @@ import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.authorization.PaymentAuthorization;
+import org.justonce.order.receipt.OrderBalance;
 import org.justonce.order.receipt.Receipt;
 import org.justonce.order.receipt.ReceiptPart;
 import org.justonce.order.receipt.RequestedRefund;
@@ -94,8 +95,12 @@ public class ReceiptBookkeeper {
     Set<String> reassignedIds = new HashSet<>();
     for (String orderId : orderIds) {
       Order order = orders.lock(TenantScope.ALL, orderId).orElseThrow();
+      OrderBalance before = order.amounts();
       updateBalance(order, receipt);
       for (Reversal reversal : changed) {
+        if (receipt.sharesByOrder(reversal).containsKey(orderId)) {
+          endDeferredRetraction(order, receipt, reversal, !before.equals(order.amounts()));
+        }
         Optional<Report> news = report.filter(any -> any.reversalId().equals(reversal.id()));
         if (tryRetract(order, receipt, reversal, news.isPresent() || reversal.hasNewState())) {
           reassignedIds.add(reversal.id());
@@ -160,25 +165,50 @@ public class ReceiptBookkeeper {
   private boolean tryRetract(Order order, Receipt receipt, Reversal reversal, boolean hasChanged) {
     Long bookedMinor = reversal.bookedOnOrders().get(order.id());
     Long shareMinor = receipt.sharesByOrder(reversal).get(order.id());
-    Optional<ReceiptPart> allocation = receipt.allocationOf(order.id());
-    // Unapplied money may yet pay an unpaid order, whose order.paid has the true totals either way.
-    boolean isUndecided =
-        allocation.isEmpty()
-            && order.status() != OrderStatus.PAID
-            && receipt.sharesByOrder(reversal).isEmpty();
     if (bookedMinor == null
-        || isUndecided
         || (hasChanged
             ? shareMinor != null
             : bookedMinor.equals(shareMinor) || !reversal.takesMoney())) {
       return false;
     }
+    // Unapplied money may yet pay an unpaid order, and then the shop's event is still right.
+    if (receipt.allocationOf(order.id()).isEmpty()
+        && order.status() != OrderStatus.PAID
+        && receipt.sharesByOrder(reversal).isEmpty()) {
+      reversals.get(reversal.id()).deferRetraction(order.id(), bookedMinor);
+      return false;
+    }
+    retract(order, receipt, reversal, bookedMinor);
+    return true;
+  }
+
+  /**
+   * A reversal that returns to an order needs no new event, unless {@code order.paid} was sent
+   * without it. Then the earlier event is taken back, so that the next one has a new id.
+   */
+  private void endDeferredRetraction(
+      Order order, Receipt receipt, Reversal reversal, boolean hasNewTotals) {
+    PaymentReversal stored = reversals.get(reversal.id());
+    long announcedMinor = stored.removeDeferredRetraction(order.id());
+    if (announcedMinor > 0
+        && hasNewTotals
+        && order.status() == OrderStatus.PAID
+        && reversal.takesMoney()) {
+      retract(order, receipt, reversal, announcedMinor);
+      stored.rememberState();
+    }
+  }
+
+  private void retract(Order order, Receipt receipt, Reversal reversal, long bookedMinor) {
     PaymentReversalFact retraction =
         new PaymentReversalFact(
             reversal.isRefund() ? Change.REFUND_FAILED : Change.DISPUTE_WON,
             new PaymentFact(
                 receipt.provider(),
-                allocation.map(ReceiptPart::bookedRef).orElse(receipt.providerRef()),
+                receipt
+                    .allocationOf(order.id())
+                    .map(ReceiptPart::bookedRef)
+                    .orElse(receipt.providerRef()),
                 order.id(),
                 bookedMinor,
                 order.currency()),
@@ -189,7 +219,6 @@ public class ReceiptBookkeeper {
     int occurrence = -1 - reversals.get(reversal.id()).earlierChanges();
     orders.appendEventOnce(
         order, OrderEvent.ofReversal(order, retraction, occurrence, StoredInstant.now()));
-    return true;
   }
 
   /** Tells an order's shop of its share, if the share or the reversal's state is new. */

@@ -181,6 +181,21 @@ class ReceiptReversalsTest extends MoneyFixture {
   }
 
   @Test
+  void anEarlyRefundIsPublishedAgainIfItsOrderWasPaidWithoutIt() {
+    String order = invoice(100);
+    report(Change.REFUNDED, "re", order, 20);
+    String payment = transfer("tx", "INV", 100);
+    claim("imagined", order, 100);
+    correct(new Correction.Move(paymentId("imagined"), null, AmountRule.MUST_FIT));
+
+    tryApply(payment, order, AmountRule.PART_PAYMENT);
+
+    assertThat(books(order)).isEqualTo("PAID paid 100 refunded 20");
+    assertThat(shop.services.eventTypes(order))
+        .endsWith("order.refunded", "order.paid", "order.refund-failed", "order.refunded");
+  }
+
+  @Test
   void aShopHearsThatADisputeHasLeftItsOrderAndHasComeBack() {
     List<String> orders = List.of(invoice(100), invoice(100));
     String payment = transfer("tx", orders.get(0), 100);
