@@ -94,6 +94,7 @@ final class Bookkeeper {
   }
 
   private void mergeDuplicates(TruePayment payment) {
+    assignments.assignWaiting(payment);
     List<PaymentView> parts = books.partsOf(payment);
     if (Books.amountMinor(parts) > payment.amountMinor()) {
       parts.stream()

@@ -146,6 +146,9 @@ final class Books {
                   order.disputedMinor(),
                   outstandingMinor(order),
                   order.writtenOffMinor()));
+      events(purpose).stream()
+          .filter(event -> event.getString("type").matches("order\\.(paid|refund|dispute).*"))
+          .forEach(event -> state.log("  event " + event.get("type") + " " + event.get("data")));
     }
     payments(TenantScope.ALL)
         .forEach(

@@ -95,6 +95,8 @@ final class History {
     if (closing.settleDebts()) {
       oracle.checkBooks("after settling debts");
     }
+    // The events of the closing refunds would cover up wrong totals in earlier events.
+    oracle.checkEvents();
     appealChargeback();
     closing.refundEverything();
     state.log("an hour passes, in which the provider is polled");

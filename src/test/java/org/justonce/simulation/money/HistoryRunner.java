@@ -1,5 +1,6 @@
 package org.justonce.simulation.money;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -18,6 +19,8 @@ import org.justonce.simulation.money.Dimensions.Approving;
 final class HistoryRunner {
   /** How many histories may be spent on simplifying the failures of one run. */
   private static final int MAX_SHRINK_RUNS = Integer.getInteger("money.shortening", 150);
+
+  private static final int PROGRESS_INTERVAL = 100; // histories
 
   private record Failure(Scenario scenario, Throwable cause, String log) {
     /** The rule that is broken, or the type of an unexpected exception. */
@@ -57,12 +60,23 @@ final class HistoryRunner {
         : Stream.of(names.split("/", -1)).map(Scenario::parse).toList();
   }
 
-  /** Plays all scenarios, and only then fails if any has failed. */
+  /** Prints each failure as it occurs, but throws only when all scenarios have been played. */
   void playAll(List<Scenario> scenarios) {
-    Map<String, List<Failure>> failuresByKind =
-        scenarios.stream()
-            .flatMap(scenario -> play(scenario).stream())
-            .collect(Collectors.groupingBy(Failure::kind, TreeMap::new, Collectors.toList()));
+    Map<String, List<Failure>> failuresByKind = new TreeMap<>();
+    int playedCount = 0;
+    for (Scenario scenario : scenarios) {
+      play(scenario)
+          .ifPresent(
+              failure -> {
+                System.out.printf("History %s fails:%n%s%n", scenario.names(), failure.log());
+                failuresByKind
+                    .computeIfAbsent(failure.kind(), any -> new ArrayList<>())
+                    .add(failure);
+              });
+      if (++playedCount % PROGRESS_INTERVAL == 0) {
+        System.out.printf("Played %d of %d histories%n", playedCount, scenarios.size());
+      }
+    }
     if (failuresByKind.isEmpty()) {
       return;
     }

@@ -144,7 +144,7 @@ final class Oracle {
       List<String> announcedRefs =
           events.stream()
               .map(event -> event.getJsonObject("data"))
-              .map(Oracle::reversalRefOf)
+              .map(EventFollower::reversalRefOf)
               .toList();
       List<String> trueRefs =
           truth.payments.stream()
@@ -153,6 +153,22 @@ final class Oracle {
               .map(reversal -> reversal.ref)
               .toList();
       assertThat(trueRefs).as("a shop hears of each refund and dispute").isSubsetOf(announcedRefs);
+      if (!truth.isCancelled(order)) {
+        checkWhatShopKnows(order, new EventFollower(events, trueRefs));
+      }
+    }
+  }
+
+  private void checkWhatShopKnows(Purpose order, EventFollower shop) {
+    EventFollower.Totals trueTotals =
+        new EventFollower.Totals(truth.refundedMinor(order), truth.disputedMinor(order));
+    assertThat(shop.sumOfReversals())
+        .as("an order's events add up to its refunds and disputes")
+        .isEqualTo(trueTotals);
+    if (books.isPaid(order)) {
+      assertThat(shop.latestTotals())
+          .as("a paid order's latest event has its refunded and disputed amounts")
+          .isEqualTo(trueTotals);
     }
   }
 
@@ -164,7 +180,7 @@ final class Oracle {
           Optional<Long> latestAmount =
               books.events(order).stream()
                   .map(event -> event.getJsonObject("data"))
-                  .filter(data -> reversalRefOf(data).equals(reversal.ref))
+                  .filter(data -> EventFollower.reversalRefOf(data).equals(reversal.ref))
                   .map(data -> data.getJsonNumber("amountMinor").longValue())
                   .reduce((earlier, later) -> later);
           assertThat(latestAmount)
@@ -173,10 +189,6 @@ final class Oracle {
         }
       }
     }
-  }
-
-  private static String reversalRefOf(JsonObject eventData) {
-    return eventData.getString("refundRef", eventData.getString("disputeRef", ""));
   }
 
   void checkTenants() {

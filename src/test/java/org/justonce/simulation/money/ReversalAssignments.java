@@ -22,6 +22,14 @@ final class ReversalAssignments {
     this.commands = commands;
   }
 
+  /** Assigns a reversal that waits for an operator, and so keeps payments from being merged. */
+  void assignWaiting(TruePayment payment) {
+    List<PaymentView> parts = payment.reversals.isEmpty() ? List.of() : books.partsOf(payment);
+    if (!parts.isEmpty() && books.receiptOf(parts.get(0)).unassignedMinor() > 0) {
+      correctOne(payment, parts);
+    }
+  }
+
   /** Assigns one reversal that is unassigned or misplaced. Returns false if there is none. */
   boolean correctOne(TruePayment payment, List<PaymentView> parts) {
     if (parts.isEmpty() || payment.reversalsInEffect().isEmpty()) {
