@@ -4,6 +4,8 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.TenantScope;
+import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.receipt.Receipt;
 import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Arrival;
@@ -99,7 +101,7 @@ public class Allocations {
       boolean hasReversals,
       Arrival arrival,
       Instant now) {
-    long differenceMinor = fact.amountMinor() - order.amounts().outstandingMinor();
+    long differenceMinor = order.amounts().excessOf(fact.amountMinor());
     if (rule == AmountRule.ACCEPT_DIFFERENCE && differenceMinor != 0) {
       history.noted(
           order.id(),
@@ -120,6 +122,29 @@ public class Allocations {
     return isSettled
         ? orders.eventInserts(order, OrderEvent.of(order, "order.paid", now))
         : List.of();
+  }
+
+  /**
+   * Describes a planned call of {@link #unapply}. The order of an unapplied payment does not
+   * change, but the decision counts towards its limit.
+   */
+  public List<OrderEffect> effectsOfUnapplying(Payment payment) {
+    return orders.lock(TenantScope.ALL, payment.relatedOrderId()).stream()
+        .map(
+            order ->
+                payment.orderId() == null
+                    ? order.effectOf(0, 0)
+                    : order.effectOf(-payment.amountMinor(), -order.amounts().writtenOffMinor()))
+        .toList();
+  }
+
+  /** Takes a payment from its order, if it has one, on an operator's decision. */
+  public void unapply(Payment payment, Decision decision) {
+    orders
+        .lock(TenantScope.ALL, payment.orderId())
+        .ifPresent(
+            order ->
+                reverse(payment, order, Payment.ALLOCATION_REVERSED, Arrival.byOperator(decision)));
   }
 
   /** Takes a payment from its order, and with it the order's write-off, which relied on it. */

@@ -17,6 +17,7 @@ import org.justonce.it.rig.JsonText;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.money.CorrectionService;
+import org.justonce.order.money.PaymentMerges;
 import org.justonce.order.money.PaymentResolutionService;
 import org.justonce.order.money.PaymentReversalService;
 import org.justonce.order.money.PaymentSplitService;
@@ -211,11 +212,10 @@ public final class TestedOrders {
                 payments,
                 locks,
                 allocations,
-                claims,
+                new PaymentMerges(store, payments, locks, allocations, claims, tenants),
                 bookkeeper,
                 resolutions,
-                history,
-                tenants));
+                history));
     linker =
         transactions.proxyOf(
             ReceiptLinker.class, new ReceiptLinker(payments, locks, bookkeeper, database));

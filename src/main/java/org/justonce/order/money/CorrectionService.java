@@ -1,5 +1,10 @@
 package org.justonce.order.money;
 
+import static org.justonce.order.plan.CorrectionResult.conflict;
+import static org.justonce.order.plan.CorrectionResult.planned;
+import static org.justonce.order.plan.CorrectionResult.rejected;
+import static org.justonce.order.plan.CorrectionResult.repeated;
+
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
@@ -8,10 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.order.Allocations;
-import org.justonce.order.Claims;
 import org.justonce.order.Order;
 import org.justonce.order.OrderHistory;
 import org.justonce.order.OrderStore;
@@ -21,19 +24,16 @@ import org.justonce.order.ReceiptBookkeeper;
 import org.justonce.order.ReceiptLocks;
 import org.justonce.order.plan.Correction;
 import org.justonce.order.plan.CorrectionResult;
-import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
 import org.justonce.order.receipt.Claim;
 import org.justonce.order.receipt.Receipt;
-import org.justonce.order.receipt.ReceiptPart;
 import org.justonce.order.receipt.Reversal;
 import org.justonce.order.receipt.ReversalAssignment;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.HistoryNote;
 import org.justonce.order.value.OrderProblem;
-import org.justonce.order.value.ProviderTenants;
 import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.StoredInstant;
@@ -52,11 +52,10 @@ public class CorrectionService {
   private PaymentStore payments;
   private ReceiptLocks locks;
   private Allocations allocations;
-  private Claims claims;
+  private PaymentMerges merges;
   private ReceiptBookkeeper bookkeeper;
   private PaymentResolutionService resolutions;
   private OrderHistory history;
-  private ProviderTenants providerTenants;
 
   /** For the container. */
   public CorrectionService() {}
@@ -67,20 +66,18 @@ public class CorrectionService {
       PaymentStore payments,
       ReceiptLocks locks,
       Allocations allocations,
-      Claims claims,
+      PaymentMerges merges,
       ReceiptBookkeeper bookkeeper,
       PaymentResolutionService resolutions,
-      OrderHistory history,
-      ProviderTenants providerTenants) {
+      OrderHistory history) {
     this.orders = orders;
     this.payments = payments;
     this.locks = locks;
     this.allocations = allocations;
-    this.claims = claims;
+    this.merges = merges;
     this.bookkeeper = bookkeeper;
     this.resolutions = resolutions;
     this.history = history;
-    this.providerTenants = providerTenants;
   }
 
   /** A correction that concerns no order is filed under the tenant of all its payments. */
@@ -104,7 +101,7 @@ public class CorrectionService {
       return planMove(move, decision);
     }
     if (correction instanceof Correction.Merge merge) {
-      return planMerge(merge, decision);
+      return merges.plan(merge, decision);
     }
     return correction instanceof Correction.Assign assign
         ? planAssignment(assign, decision)
@@ -144,7 +141,7 @@ public class CorrectionService {
     if (rejection.isPresent()) {
       return rejected(rejection.get());
     }
-    List<OrderEffect> effects = new ArrayList<>(effectsOfUnapplying(payment));
+    List<OrderEffect> effects = new ArrayList<>(allocations.effectsOfUnapplying(payment));
     allocation.flatMap(Plan::risk).ifPresent(risk -> effects.addAll(risk.effects()));
     return planned(
         effects,
@@ -154,7 +151,7 @@ public class CorrectionService {
           if (payment.mayBeUnconfirmedClaim()) {
             payment.setClaim(Claim.OPEN);
           }
-          unapply(payment, decision);
+          allocations.unapply(payment, decision);
           allocation.ifPresentOrElse(Plan::execute, () -> bookkeeper.book(payment.id()));
         });
   }
@@ -165,108 +162,13 @@ public class CorrectionService {
     return receipt.isReturned(receipt.part(payment.id()).orElseThrow())
         ? conflict("The provider has reported that the money has gone back.")
         : planned(
-            effectsOfUnapplying(payment),
+            allocations.effectsOfUnapplying(payment),
             payment.amountMinor(),
             payment.currency(),
-            payment::reopen);
-  }
-
-  /** The claim keeps its order. Of two claims or two reports, the applied one does. */
-  private Plan<CorrectionResult> planMerge(Correction.Merge merge, Decision decision) {
-    locks.lock(List.of(merge.targetId(), merge.paymentId()), List.of());
-    Payment target = payments.lock(merge.targetId()).orElse(null);
-    Payment other = payments.lock(merge.paymentId()).orElse(null);
-    if (target == null || other == null) {
-      return rejected(
-          Refusal.paymentNotFound(target == null ? merge.targetId() : merge.paymentId()));
-    }
-    if (target.id().equals(other.id())
-        || !payments.shared().isOurs(target)
-        || !payments.shared().isOurs(other)
-        || !target.currency().equals(other.currency())) {
-      return conflict(
-          "Only two readable payments of this application, in one currency, can be the same money.");
-    }
-    boolean isOfOneKind = target.mayBeUnconfirmedClaim() == other.mayBeUnconfirmedClaim();
-    boolean keepsTarget =
-        isOfOneKind
-            ? target.orderId() != null && other.orderId() == null
-            : target.mayBeUnconfirmedClaim();
-    return keepsTarget ? planMerge(target, other, decision) : planMerge(other, target, decision);
-  }
-
-  private Plan<CorrectionResult> planMerge(Payment claim, Payment report, Decision decision) {
-    Receipt claimed = payments.receipts().of(claim.id());
-    Receipt reported = payments.receipts().of(report.id());
-    boolean isOneReceipt = claimed.id().equals(reported.id());
-    if (claimed.part(claim.id()).isEmpty() || reported.part(report.id()).isEmpty()) {
-      return isOneReceipt
-          ? repeated()
-          : conflict("A payment that was dismissed or split holds no money.");
-    }
-    boolean correctsClaim = claim.mayBeUnconfirmedClaim() && !report.mayBeUnconfirmedClaim();
-    if (!correctsClaim
-        && (!claim.amountMinor().equals(report.amountMinor())
-            || (isOneReceipt && (report.splitFrom() != null || report.claim() != null)))) {
-      return conflict("These payments differ in amount, or are parts of one transfer.");
-    }
-    if ((!isOneReceipt && claimed.parts().size() > 1)
-        || reported.part(report.id()).orElseThrow().use() == ReceiptPart.Use.MARKED_REFUNDED) {
-      return conflict("One of the payments has other parts, or is marked as refunded.");
-    }
-    Optional<Order> order = orders.lock(TenantScope.ALL, claim.orderId());
-    Optional<Refusal> rejection =
-        reported
-            .refusalToUse(report.id())
-            .or(() -> isOneReceipt ? Optional.empty() : claimed.refusalToUse(claim.id()))
-            .or(
-                () ->
-                    order.flatMap(
-                        paid -> providerTenants.rejectionFor(reported.provider(), paid.tenant())));
-    if (rejection.isPresent()) {
-      return rejected(rejection.get());
-    }
-    long keptMinor = Math.min(claim.amountMinor(), report.amountMinor());
-    List<OrderEffect> effects =
-        Stream.concat(
-                orders.lock(TenantScope.ALL, claim.relatedOrderId()).stream()
-                    .map(
-                        related ->
-                            related.effectOf(
-                                order.isEmpty() ? 0 : keptMinor - claim.amountMinor(), 0)),
-                effectsOfUnapplying(report).stream())
-            .distinct()
-            .toList();
-    return planned(
-        effects,
-        Math.max(claim.amountMinor(), report.amountMinor()),
-        claim.currency(),
-        () -> {
-          unapply(report, decision);
-          claims.merge(claim, report, keptMinor, decision, Arrival.byOperator(decision));
-        });
-  }
-
-  /**
-   * The order of an unapplied payment does not change, but the decision counts towards its limit.
-   */
-  private List<OrderEffect> effectsOfUnapplying(Payment payment) {
-    return orders.lock(TenantScope.ALL, payment.relatedOrderId()).stream()
-        .map(
-            order ->
-                payment.orderId() == null
-                    ? order.effectOf(0, 0)
-                    : order.effectOf(-payment.amountMinor(), -order.amounts().writtenOffMinor()))
-        .toList();
-  }
-
-  private void unapply(Payment payment, Decision decision) {
-    orders
-        .lock(TenantScope.ALL, payment.orderId())
-        .ifPresent(
-            order ->
-                allocations.reverse(
-                    payment, order, Payment.ALLOCATION_REVERSED, Arrival.byOperator(decision)));
+            () -> {
+              payment.reopen();
+              orders.flush();
+            });
   }
 
   private Plan<CorrectionResult> planWriteOff(String orderId, Decision decision) {
@@ -291,7 +193,10 @@ public class CorrectionService {
         List.of(order.effectOf(0, restMinor)),
         0,
         order.currency(),
-        () -> allocations.writeOff(order, restMinor, Arrival.byOperator(decision)));
+        () -> {
+          allocations.writeOff(order, restMinor, Arrival.byOperator(decision));
+          orders.flush();
+        });
   }
 
   private Plan<CorrectionResult> planAssignment(Correction.Assign assign, Decision decision) {
@@ -348,34 +253,5 @@ public class CorrectionService {
           }
           bookkeeper.book(receipt.with(assigned), Optional.empty());
         });
-  }
-
-  /** At risk are the money that the correction is about, and each change of a write-off. */
-  private Plan<CorrectionResult> planned(
-      List<OrderEffect> effects, long amountMinor, String currency, Runnable change) {
-    long atRiskMinor =
-        effects.stream()
-            .mapToLong(effect -> Math.abs(effect.writeOffMinor()))
-            .reduce(amountMinor, Math::addExact);
-    return Plan.of(
-        MoneyAtRisk.onOrders(
-            effects, amountMinor == 0 ? atRiskMinor : amountMinor, atRiskMinor, currency),
-        () -> {
-          change.run();
-          orders.flush();
-          return new CorrectionResult.Corrected(false);
-        });
-  }
-
-  private static Plan<CorrectionResult> repeated() {
-    return Plan.repeated(() -> new CorrectionResult.Corrected(true));
-  }
-
-  private static Plan<CorrectionResult> conflict(String detail) {
-    return rejected(Refusal.paymentConflict(detail));
-  }
-
-  private static Plan<CorrectionResult> rejected(Refusal refusal) {
-    return Plan.rejected(refusal, CorrectionResult.Refused::new);
   }
 }

@@ -1,5 +1,6 @@
 package org.justonce.order.plan;
 
+import java.util.List;
 import org.justonce.order.value.Refusal;
 
 /** The result of a {@link Correction}. */
@@ -10,4 +11,32 @@ public sealed interface CorrectionResult {
 
   /** The correction was rejected, and nothing was changed. */
   record Refused(Refusal refusal) implements CorrectionResult, Refusal.Result {}
+
+  /** At risk are the money that the correction is about, and each change of a write-off. */
+  static Plan<CorrectionResult> planned(
+      List<OrderEffect> effects, long amountMinor, String currency, Runnable change) {
+    long atRiskMinor =
+        effects.stream()
+            .mapToLong(effect -> Math.abs(effect.writeOffMinor()))
+            .reduce(amountMinor, Math::addExact);
+    return Plan.of(
+        MoneyAtRisk.onOrders(
+            effects, amountMinor == 0 ? atRiskMinor : amountMinor, atRiskMinor, currency),
+        () -> {
+          change.run();
+          return new Corrected(false);
+        });
+  }
+
+  static Plan<CorrectionResult> repeated() {
+    return Plan.repeated(() -> new Corrected(true));
+  }
+
+  static Plan<CorrectionResult> conflict(String detail) {
+    return rejected(Refusal.paymentConflict(detail));
+  }
+
+  static Plan<CorrectionResult> rejected(Refusal refusal) {
+    return Plan.rejected(refusal, Refused::new);
+  }
 }
