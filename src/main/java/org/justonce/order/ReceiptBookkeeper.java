@@ -2,7 +2,6 @@ package org.justonce.order;
 
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,23 +10,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.justonce.application.TenantScope;
-import org.justonce.application.json.Nfc;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.authorization.PaymentAuthorization;
 import org.justonce.order.receipt.OrderBalance;
 import org.justonce.order.receipt.Receipt;
 import org.justonce.order.receipt.ReceiptPart;
-import org.justonce.order.receipt.RequestedRefund;
 import org.justonce.order.receipt.Reversal;
 import org.justonce.order.receipt.ReversalAssignment;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
-import org.justonce.order.value.HistoryNote;
-import org.justonce.order.value.OrderStatus;
-import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentOutcome;
 import org.justonce.order.value.PaymentReversalFact;
-import org.justonce.order.value.PaymentReversalFact.Change;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Outcome;
@@ -47,7 +40,7 @@ public class ReceiptBookkeeper {
   private final OrderStore orders;
   private final PaymentStore payments;
   private final PaymentReversalStore reversals;
-  private final OrderHistory history;
+  private final ReversalEvents events;
   private final AuthorizationStore holds;
   private final AuthorizationLifecycle authorizations;
   private final Event<Outcome> outcomes;
@@ -64,7 +57,7 @@ public class ReceiptBookkeeper {
     this.orders = orders;
     this.payments = payments;
     this.reversals = reversals;
-    this.history = history;
+    this.events = new ReversalEvents(orders, reversals, history);
     this.holds = holds;
     this.authorizations = authorizations;
     this.outcomes = outcomes;
@@ -99,13 +92,14 @@ public class ReceiptBookkeeper {
       updateBalance(order, receipt);
       for (Reversal reversal : changed) {
         if (receipt.sharesByOrder(reversal).containsKey(orderId)) {
-          endDeferredRetraction(order, receipt, reversal, !before.equals(order.amounts()));
+          events.endDeferredRetraction(order, receipt, reversal, !before.equals(order.amounts()));
         }
         Optional<Report> news = report.filter(any -> any.reversalId().equals(reversal.id()));
-        if (tryRetract(order, receipt, reversal, news.isPresent() || reversal.hasNewState())) {
+        if (events.tryRetract(
+            order, receipt, reversal, news.isPresent() || reversal.hasNewState())) {
           reassignedIds.add(reversal.id());
         }
-        announce(order, receipt, reversal, news);
+        events.announce(order, receipt, reversal, news);
       }
       settleIfNothingDue(order);
     }
@@ -155,103 +149,6 @@ public class ReceiptBookkeeper {
     if (order.settleIfNothingDue()) {
       orders.appendEvent(order, OrderEvent.of(order, "order.paid", StoredInstant.now()));
       authorizations.releaseUnneeded(order);
-    }
-  }
-
-  /**
-   * Takes back a share that an order's shop was told of and that no longer holds, as a failed
-   * refund or a won dispute. A shop that adds up its events then has the right sum.
-   */
-  private boolean tryRetract(Order order, Receipt receipt, Reversal reversal, boolean hasChanged) {
-    Long bookedMinor = reversal.bookedOnOrders().get(order.id());
-    Long shareMinor = receipt.sharesByOrder(reversal).get(order.id());
-    if (bookedMinor == null
-        || (hasChanged
-            ? shareMinor != null
-            : bookedMinor.equals(shareMinor) || !reversal.takesMoney())) {
-      return false;
-    }
-    // Unapplied money may yet pay an unpaid order, and then the shop's event is still right.
-    if (receipt.allocationOf(order.id()).isEmpty()
-        && order.status() != OrderStatus.PAID
-        && receipt.sharesByOrder(reversal).isEmpty()) {
-      reversals.get(reversal.id()).deferRetraction(order.id(), bookedMinor);
-      return false;
-    }
-    retract(order, receipt, reversal, bookedMinor);
-    return true;
-  }
-
-  /**
-   * A reversal that returns to an order needs no new event, unless {@code order.paid} was sent
-   * without it. Then the earlier event is taken back, so that the next one has a new id.
-   */
-  private void endDeferredRetraction(
-      Order order, Receipt receipt, Reversal reversal, boolean hasNewTotals) {
-    PaymentReversal stored = reversals.get(reversal.id());
-    long announcedMinor = stored.removeDeferredRetraction(order.id());
-    if (announcedMinor > 0
-        && hasNewTotals
-        && order.status() == OrderStatus.PAID
-        && reversal.takesMoney()) {
-      retract(order, receipt, reversal, announcedMinor);
-      stored.rememberState();
-    }
-  }
-
-  private void retract(Order order, Receipt receipt, Reversal reversal, long bookedMinor) {
-    PaymentReversalFact retraction =
-        new PaymentReversalFact(
-            reversal.isRefund() ? Change.REFUND_FAILED : Change.DISPUTE_WON,
-            new PaymentFact(
-                receipt.provider(),
-                receipt
-                    .allocationOf(order.id())
-                    .map(ReceiptPart::bookedRef)
-                    .orElse(receipt.providerRef()),
-                order.id(),
-                bookedMinor,
-                order.currency()),
-            reversal.reference(),
-            null,
-            new PaymentReversalFact.Details(null, null, "reassigned"));
-    // A negative count keeps the event's id apart from that of a real failure or win.
-    int occurrence = -1 - reversals.get(reversal.id()).earlierChanges();
-    orders.appendEventOnce(
-        order, OrderEvent.ofReversal(order, retraction, occurrence, StoredInstant.now()));
-  }
-
-  /** Tells an order's shop of its share, if the share or the reversal's state is new. */
-  private void announce(Order order, Receipt receipt, Reversal reversal, Optional<Report> report) {
-    Long shareMinor = receipt.sharesByOrder(reversal).get(order.id());
-    if (shareMinor == null
-        || (report.isEmpty()
-            && !reversal.hasNewState()
-            && shareMinor.equals(reversal.bookedOnOrders().get(order.id())))) {
-      return;
-    }
-    PaymentReversal stored = reversals.get(reversal.id());
-    String bookedRef =
-        receipt.parts().stream()
-            .filter(
-                part ->
-                    order.id().equals(part.orderId()) && reversal.shares().containsKey(part.id()))
-            .findFirst()
-            .orElseThrow()
-            .bookedRef();
-    PaymentReversalFact whole = report.map(Report::fact).orElseGet(stored::toFact);
-    PaymentReversalFact share =
-        whole
-            .withPayment(whole.payment().provider(), Nfc.normalize(bookedRef), shareMinor)
-            .withRefundId(
-                receipt.requestOf(reversal).map(RequestedRefund::id).orElse(whole.refundId()));
-    Instant now = StoredInstant.now();
-    orders.appendEventOnce(
-        order, OrderEvent.ofReversal(order, share, stored.earlierOccurrences(), now));
-    HistoryNote note =
-        share.toHistoryNote(report.map(Report::arrival).orElseGet(Arrival::byNobody));
-    if (report.isPresent() || !history.has(order.id(), note)) {
-      history.noted(order.id(), note, now);
     }
   }
 
