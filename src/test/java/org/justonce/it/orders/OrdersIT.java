@@ -57,6 +57,8 @@ class OrdersIT {
             "dueMinor",
             "refundedMinor",
             "disputedMinor",
+            "owedMinor",
+            "writtenOffMinor",
             "payments",
             "paymentProcessing");
     assertThat(order.getString("status")).isEqualTo("INVENTORY_RESERVED");

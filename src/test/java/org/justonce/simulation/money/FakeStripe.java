@@ -91,7 +91,7 @@ final class FakeStripe implements FakeProvider {
 
   @Override
   public void injectFaults(Function<String, Fault> faultOfCall) {
-    shop.stripeApi.injectFaults(faultOfCall::apply);
+    shop.stripeApi.injectFaults(faultOfCall);
   }
 
   @Override
