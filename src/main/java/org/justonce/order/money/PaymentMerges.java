@@ -100,10 +100,19 @@ public class PaymentMerges {
       return conflict("One of the payments has other parts, or is marked as refunded.");
     }
     Optional<Order> order = orders.lock(TenantScope.ALL, claim.orderId());
+    // A pending refund of the claim keeps its key, and may need the provider's reference to end.
+    boolean keepsRefunds =
+        correctsClaim
+            && claimed.provider().equals(reported.provider())
+            && claimed.unassignedMinor() == 0;
     Optional<Refusal> rejection =
         reported
             .refusalToUse(report.id())
-            .or(() -> isOneReceipt ? Optional.empty() : claimed.refusalToUse(claim.id()))
+            .or(
+                () ->
+                    isOneReceipt || keepsRefunds
+                        ? Optional.empty()
+                        : claimed.refusalToUse(claim.id()))
             .or(
                 () ->
                     order.flatMap(

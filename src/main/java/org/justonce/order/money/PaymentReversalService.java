@@ -216,6 +216,7 @@ public class PaymentReversalService {
         store.find(fact).or(() -> linkManualRefund(fact, manualRefunds));
     Optional<Reversal> earlier = known.flatMap(reversal -> before.reversal(reversal.id()));
     if (known.isPresent() && earlier.isEmpty()) {
+      recordAcrossReceipts(fact, before, arrival);
       return PaymentReversalResult.UNMATCHED;
     }
     if (!trySave(fact, known, null, before.id())) {
@@ -234,6 +235,24 @@ public class PaymentReversalService {
           order -> history.noted(order.id(), fact.toHistoryNote(arrival), StoredInstant.now()));
     }
     return resultOf(assigned, before, after);
+  }
+
+  /**
+   * Handles a report whose refund is booked on another receipt, as when a restore has undone a
+   * merge. The refund limits both receipts, and its failure reaches the claim that we refunded.
+   */
+  private void recordAcrossReceipts(PaymentReversalFact fact, Receipt named, Arrival arrival) {
+    if (fact.change() == PaymentReversalFact.Change.REFUNDED) {
+      refunds.addPending(fact);
+    } else if (named.unallocatedMinor() > 0) {
+      requestOf(fact)
+          .map(Refund::paymentId)
+          .flatMap(id -> locks.lock(id, null))
+          .filter(Payment::mayBeUnconfirmedClaim)
+          .map(claim -> payments.receipts().of(claim.id()))
+          .filter(claimed -> claimed.reversal(store.find(fact).orElseThrow().id()).isPresent())
+          .ifPresent(claimed -> bookOnReceipt(fact, claimed, Optional.empty(), arrival));
+    }
   }
 
   private static PaymentReversalResult resultOf(Reversal reversal, Receipt before, Receipt after) {

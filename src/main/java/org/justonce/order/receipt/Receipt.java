@@ -24,7 +24,8 @@ import org.justonce.order.value.ReportedRefund;
  * @param id the id of the receipt's first payment row
  * @param providerRef the reference by which the provider knows the money
  * @param parts oldest first; empty if no money is behind the reference
- * @param pendingAtProvider the refunds that the provider has begun and not ended
+ * @param pendingAtProvider the refunds that the provider has begun and not ended, or that it has
+ *     made of this money although they are booked on another receipt
  */
 public record Receipt(
     String id,
@@ -98,7 +99,8 @@ public record Receipt(
 
   /** Why an operator cannot decide about a part now: what is left of it is not certain. */
   public Optional<Refusal> refusalToUse(String partId) {
-    if (part(partId).map(this::requestedMinor).orElse(0L) + unrequestedPendingMinor(all -> true)
+    if (part(partId).map(this::requestedMinor).orElse(0L)
+            + unrequestedPendingMinor(refund -> refund.report().status() == RefundStatus.PENDING)
         > 0) {
       return Optional.of(Refusal.paymentConflict("A refund of the payment is pending."));
     }

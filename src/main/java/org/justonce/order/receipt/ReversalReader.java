@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.value.PaymentReversalFact.State;
 import org.justonce.order.value.RefundStatus;
@@ -45,17 +44,24 @@ record ReversalReader(Database database, List<PaymentRow> rows, Map<String, Stri
   }
 
   List<Receipt.PendingRefund> pendingAtProvider() {
+    List<Object> values = new ArrayList<>(List.of(rows.get(0).provider()));
+    values.addAll(legacyIds.keySet());
+    rows.forEach(row -> values.add(row.id()));
     return database.readWithoutWaiting(
         """
-            SELECT back_ref, refund_id, amount_minor, provider_ref FROM pending_refund p WHERE provider = ? AND provider_ref IN (%s)
-              AND NOT EXISTS (SELECT 1 FROM money_back b WHERE b.provider = p.provider AND b.kind = 'REFUND' AND b.back_ref = p.back_ref)"""
-            .formatted(placeholders(legacyIds.size())),
+            SELECT p.back_ref, p.refund_id, p.amount_minor, p.provider_ref, COALESCE(b.state, 'PENDING') FROM pending_refund p
+            LEFT JOIN money_back b ON b.provider = p.provider AND b.kind = 'REFUND' AND b.back_ref = p.back_ref
+            WHERE p.provider = ? AND p.provider_ref IN (%s) AND (b.id IS NULL OR (b.state = 'DONE' AND b.payment_id NOT IN (%s)))"""
+            .formatted(placeholders(legacyIds.size()), placeholders(rows.size())),
         row ->
             new Receipt.PendingRefund(
                 new ReportedRefund(
-                    row.getString(1), row.getString(2), row.getLong(3), RefundStatus.PENDING),
+                    row.getString(1),
+                    row.getString(2),
+                    row.getLong(3),
+                    RefundStatus.valueOf(row.getString(5))),
                 legacyIds.get(row.getString(4))),
-        Stream.concat(Stream.of(rows.get(0).provider()), legacyIds.keySet().stream()).toArray());
+        values.toArray());
   }
 
   List<Reversal> reversals(List<ReceiptPart> parts) {

@@ -12,6 +12,9 @@ import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.PaymentReversalFact.Change;
+import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Identifiers;
 import org.justonce.provider.generic.GenericAccount;
 
@@ -92,6 +95,56 @@ class ClaimsTest extends MoneyFixture {
     assertThat(orders)
         .map(this::books)
         .containsExactly("PAID paid 100", "PAID paid 50 refunded 30");
+  }
+
+  @Test
+  void aRefundThatLiesOnAClaimAlsoLimitsThePaymentThatTheProviderNames() {
+    String order = invoice(100);
+    claim("statement", order, 100);
+    String payment = transfer("tx", "INV", 100);
+    PaymentReversalFact refund =
+        new PaymentReversalFact(
+            Change.REFUNDED, new PaymentFact(BANK, "statement", order, 20, "EUR"), "re", null);
+    shop.services.transactions.commit(
+        () -> shop.services.reversals.record(refund, Arrival.byNobody()));
+
+    report(Change.REFUNDED, "re", null, 20);
+
+    assertThat(receipt().refundableMinor(receipt().parts().get(0))).isEqualTo(80);
+    assertThat(correct(new Correction.Merge(payment, paymentId("statement")))).isEqualTo("done");
+    assertThat(receipt().refundableMinor(receipt().parts().get(0))).isEqualTo(80);
+  }
+
+  @Test
+  void aPendingRefundOfAClaimIsSentUnderTheProvidersReferenceAfterAMerge() {
+    String order = invoice(100);
+    claim("statement", order, 100);
+    tryRefund(order, 20);
+
+    assertThat(correct(new Correction.Merge(transfer("tx", "INV", 100), paymentId("statement"))))
+        .isEqualTo("done");
+    sendRefunds();
+
+    assertThat(bank.refunds.values())
+        .extracting(GenericAccount.Refund::paymentRef)
+        .containsExactly("tx");
+    assertThat(books(order)).isEqualTo("PAID paid 100 refunded 20");
+  }
+
+  @Test
+  void theRefundOfAClaimFailsAlthoughTheProviderNamesItsOwnPayment() {
+    String order = invoice(100);
+    claim("statement", order, 100);
+    transfer("tx", "INV", 100);
+    tryRefund(order, 20);
+    RefundOutcomeService outcomes = shop.services.refundOutcomes;
+    String refund = shop.services.queryStrings("SELECT id FROM refund").get(0);
+    outcomes.recordResponse(
+        outcomes.findPending(refund).orElseThrow(), "re", RefundStatus.DONE, null);
+
+    report(Change.REFUND_FAILED, "re", null, 20);
+
+    assertThat(books(order)).isEqualTo("PAID paid 100");
   }
 
   @Test

@@ -109,6 +109,7 @@ final class Bookkeeper {
         books.partsOf(payment).stream()
             .max(Comparator.comparing(books::purposeOf))
             .ifPresent(reported -> commands.merge(claim, reported));
+        assignments.assignWaiting(payment);
       }
     }
   }

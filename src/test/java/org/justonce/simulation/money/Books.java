@@ -112,6 +112,13 @@ final class Books {
     return services.queryStrings("SELECT id FROM provider_event").size();
   }
 
+  /** Whether the attempts to send the refund keep failing, which raises an alert. */
+  boolean isStuck(RefundView refund) {
+    return services
+        .queryStrings("SELECT subject FROM work_item WHERE failing_since IS NOT NULL")
+        .contains(refund.id());
+  }
+
   List<RefundView> pendingRefunds() {
     return refunds(RefundStatus.PENDING);
   }

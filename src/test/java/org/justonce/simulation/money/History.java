@@ -244,6 +244,7 @@ final class History {
   private void correct() {
     refunds.endPendingRefunds();
     bookkeeper.correctBooks();
+    refunds.endPendingRefunds();
     oracle.checkBooks("after corrections");
     isCorrected = true;
     correctedReversalCount = payment.reversals.size();

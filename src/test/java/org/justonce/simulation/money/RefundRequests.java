@@ -145,6 +145,10 @@ final class RefundRequests {
     state.shop.clock.advance(Duration.ofMinutes(10));
     send();
     for (RefundView refund : books.pendingRefunds()) {
+      if (!refund.needsOperator() && books.isStuck(refund) && isOfUnmergedClaim(refund)) {
+        state.log("the refund shows as stuck, and waits for its claim to be merged");
+        continue;
+      }
       assertThat(refund.needsOperator()).as("no refund stays pending unnoticed").isTrue();
       assertThat(mayBeUncertain(refund))
           .as("a refund needs an operator only if its outcome is uncertain")
@@ -165,6 +169,10 @@ final class RefundRequests {
             && scenario.has(Protocol.GENERIC_WITHOUT_LOOKUPS)
             && !scenario.get(ReversalFields.class).hasRefundId();
     return lacksLink || amountsBeforeRestore.contains(refund.amountMinor());
+  }
+
+  private boolean isOfUnmergedClaim(RefundView refund) {
+    return state.truth.find(books.referenceOf(books.paymentOf(refund).orElseThrow())).isEmpty();
   }
 
   private Optional<String> refInLedger(RefundView refund) {

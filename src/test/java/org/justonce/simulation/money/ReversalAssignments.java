@@ -22,11 +22,13 @@ final class ReversalAssignments {
     this.commands = commands;
   }
 
-  /** Assigns a reversal that waits for an operator, and so keeps payments from being merged. */
+  /** Assigns the reversals that wait for an operator, and so keep payments from being merged. */
   void assignWaiting(TruePayment payment) {
     List<PaymentView> parts = payment.reversals.isEmpty() ? List.of() : books.partsOf(payment);
-    if (!parts.isEmpty() && books.receiptOf(parts.get(0)).unassignedMinor() > 0) {
-      correctOne(payment, parts);
+    for (int i = 0; i < payment.reversals.size() && !parts.isEmpty(); i++) {
+      if (books.receiptOf(parts.get(0)).unassignedMinor() > 0) {
+        correctOne(payment, parts);
+      }
     }
   }
 
