@@ -164,7 +164,10 @@ public final class ReversalAssignment {
             reversal.isRefund() && part.amountMinor() - receipt.reversedMinor(part) == restMinor
                 ? restMinor
                 : 0);
-    if (restMinor >= Receipt.sum(parts, this::availableMinor)) {
+    long leftMinor = Receipt.sum(parts, this::availableMinor);
+    // A refund of more than is left may repeat one order's refund, whose failure is not known yet.
+    boolean mayBeRepeat = reversal.isRefund() && !allocations.equals(ofOnlyOrder);
+    if (restMinor == leftMinor || (restMinor > leftMinor && !mayBeRepeat)) {
       take(parts, this::availableMinor);
       take(ofOnlyOrder, part -> restMinor);
     } else if (Identifiers.isWellFormed(reversal.refundId())) {

@@ -196,6 +196,17 @@ class ReceiptReversalsTest extends MoneyFixture {
   }
 
   @Test
+  void aRefundThatIsRepeatedBeforeItsFailureIsReportedTakesNothingFromAnotherOrder() {
+    List<String> orders = splitTransfer(150, 100, 50);
+    report(Change.REFUNDED, "first", orders.get(0), 100);
+
+    report(Change.REFUNDED, "second", orders.get(0), 100);
+
+    assertThat(books(orders.get(1))).isEqualTo("PAID paid 50");
+    assertThat(receipt().unassignedMinor()).isEqualTo(100);
+  }
+
+  @Test
   void aShopHearsThatADisputeHasLeftItsOrderAndHasComeBack() {
     List<String> orders = List.of(invoice(100), invoice(100));
     String payment = transfer("tx", orders.get(0), 100);
