@@ -39,6 +39,19 @@ public final class OrderHistoryGenerator {
     paidOrders = orders;
   }
 
+  /** Links refunds and disputes by id, which the server would take minutes for. Needs schema 56. */
+  public void linkReversals() {
+    String link =
+        "UPDATE %s b SET payment_id = (SELECT p.id FROM payment p WHERE p.provider = b.provider AND p.provider_ref = b.provider_ref) %s WHERE payment_id IS NULL";
+    superuser.run(link.formatted("refund", ""));
+    superuser.run(
+        link.formatted(
+            "money_back", ", linked_as = state || COALESCE(order_id, '') || amount_minor"));
+    superuser.run(
+        "UPDATE customer_order SET lost_minor = disputed_minor WHERE id IN (SELECT order_id FROM money_back WHERE state = 'LOST')");
+    superuser.run("VACUUM ANALYZE refund, money_back, customer_order");
+  }
+
   private static String script() {
     try (InputStream file = OrderHistoryGenerator.class.getResourceAsStream("/grown-shop.sql")) {
       return new String(file.readAllBytes(), StandardCharsets.UTF_8);
