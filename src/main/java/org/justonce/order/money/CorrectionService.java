@@ -30,6 +30,7 @@ import org.justonce.order.receipt.Claim;
 import org.justonce.order.receipt.Receipt;
 import org.justonce.order.receipt.Reversal;
 import org.justonce.order.receipt.ReversalAssignment;
+import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.HistoryNote;
@@ -123,7 +124,11 @@ public class CorrectionService {
     if (target
         .map(payment::isAppliedTo)
         .orElse(payment.refusalTo(ResolutionAction.APPLY).isEmpty())) {
-      return repeated();
+      return move.rule() == AmountRule.ACCEPT_DIFFERENCE
+              && target.filter(order -> order.dueMinor() > 0).isPresent()
+          ? conflict(
+              "The payment is a part payment of this order already. Write off the rest instead.")
+          : repeated();
     }
     if (payment.orderId() == null
         || (payment.claim() == Claim.HELD

@@ -142,4 +142,15 @@ class CorrectionsTest extends MoneyFixture {
     assertThat(shop.services.eventTypes(orders.get(1)))
         .endsWith("order.paid", "order.refunded", "order.refund-failed", "order.refunded");
   }
+
+  @Test
+  void aMoveAsFullPaymentIsNoRepeatOfAMoveAsPartPayment() {
+    String payment = transfer("tx", invoice(100), 100);
+    String order = invoice(200);
+
+    assertThat(
+            List.of(AmountRule.PART_PAYMENT, AmountRule.ACCEPT_DIFFERENCE, AmountRule.PART_PAYMENT))
+        .map(rule -> correct(new Correction.Move(payment, order, rule)))
+        .containsExactly("done", "payment-state-conflict", "repeated");
+  }
 }
