@@ -4,11 +4,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
+import java.util.Optional;
 import org.justonce.order.PaymentStore;
 import org.justonce.order.ReceiptBookkeeper;
 import org.justonce.order.ReceiptLocks;
 import org.justonce.order.receipt.LegacyLinks;
 import org.justonce.order.receipt.Receipt;
+import org.justonce.order.receipt.ReversalAssignment;
 import org.justonce.platform.Database;
 
 /**
@@ -45,6 +47,7 @@ public class ReceiptLinker {
     Receipt receipt = payments.receipts().of(paymentId);
     payments.receipts().link(paymentId, receipt.id());
     payments.shared().dismissRepeats(receipt);
-    bookkeeper.rebook(receipt);
+    bookkeeper.book(
+        ReversalAssignment.assignUnlinked(payments.receipts().of(paymentId)), Optional.empty());
   }
 }

@@ -102,6 +102,29 @@ public final class ReversalAssignment {
     return assign(after.withParts(added), Reversal::takesMoney).withParts(after.parts());
   }
 
+  /**
+   * Divides the reversals that release 1.1.0 has left on no part, or on unallocated money that
+   * cannot cover them. Those that it has booked on an order stay there.
+   */
+  public static Receipt assignUnlinked(Receipt receipt) {
+    List<String> overdrawnIds =
+        withUse(Use.UNALLOCATED, receipt.parts()).stream()
+            .filter(part -> receipt.keptMinor(part) < 0)
+            .map(ReceiptPart::id)
+            .toList();
+    Receipt cleared = receipt;
+    for (Reversal reversal : receipt.reversals()) {
+      if (!reversal.isSaved()
+          && reversal.takesMoney()
+          && overdrawnIds.containsAll(reversal.shares().keySet())) {
+        cleared = cleared.with(reversal.withShares(Map.of()));
+      }
+    }
+    return assign(
+        cleared,
+        reversal -> !reversal.isSaved() && reversal.takesMoney() && reversal.shares().isEmpty());
+  }
+
   /** Why an operator cannot give a reversal these shares; empty if they are possible. */
   public static Optional<Refusal> check(Receipt receipt, Reversal assigned) {
     if (!assigned.takesMoney() || requestedFrom(receipt, assigned).isPresent()) {

@@ -157,4 +157,24 @@ class LegacyReceiptsTest extends MoneyFixture {
 
     assertThat(waitingAmounts()).containsExactlyInAnyOrder("40", "7");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "170, tx#share-4, 170, 0, PAID paid 50 disputed 50 owed 50",
+    "150, tx, 150, 0, PAID paid 50 disputed 50 owed 50",
+    "170, tx#share-4, 30, 10, PAID paid 50"
+  })
+  void anOlderChargebackThatExceedsTheRemainderIsDividedLikeANewOne(
+      long transfer, String bookedRef, long lost, long unassigned, String books) {
+    String order = splitTransfer(transfer, 100, 50).get(1);
+    report(Change.DISPUTE_LOST, "dp", null, 1);
+    removeIds();
+    shop.clock.database.execute(
+        "UPDATE money_back SET provider_ref = '%s', amount_minor = %d".formatted(bookedRef, lost));
+
+    link();
+
+    assertThat(books(order)).isEqualTo(books);
+    assertThat(receipt().unassignedMinor()).isEqualTo(unassigned);
+  }
 }
