@@ -87,12 +87,15 @@ class PostgresDialect extends SqlDialect {
     return true;
   }
 
-  /** They are planned each time, too: the plan for a large tenant does not suit a small one. */
+  /**
+   * They are planned each time, too: the plan for a large tenant does not suit a small one. JIT is
+   * off, because compiling a report can take longer than running it.
+   */
   @Override
   void limitStatements(Connection connection, Duration limit) throws SQLException {
     String sql =
         """
-        SELECT set_config('plan_cache_mode', 'force_custom_plan', true),
+        SELECT set_config('plan_cache_mode', 'force_custom_plan', true), set_config('jit', 'off', true),
           CASE WHEN current_setting('statement_timeout')::interval NOT BETWEEN '1ms' AND ?::interval
             THEN set_config('statement_timeout', ?, true) END""";
     try (var statement = connection.prepareStatement(sql)) {

@@ -118,7 +118,8 @@ public final class LegacyLinks {
     return Stream.of(
             "SELECT id FROM payment WHERE shared_ref IS NOT NULL AND receipt_id IS NULL",
             "SELECT e.settled_as FROM payment e WHERE e.settled_as IS NOT NULL AND e.provider_ref IS NOT NULL AND (SELECT s.receipt_id FROM payment s WHERE s.id = e.settled_as) IS NULL",
-            paymentsOfRows.formatted(PAYMENT_OF_ROW, "money_back", IS_UNLINKED),
+            // Without the sort order, PostgreSQL scans the table instead of the partial index.
+            paymentsOfRows.formatted(PAYMENT_OF_ROW, "money_back", IS_UNLINKED) + " ORDER BY b.id",
             paymentsOfRows.formatted(
                 PAYMENT_OF_ROW, "refund", "payment_id IS NULL AND amount_minor > 0"))
         .flatMap(

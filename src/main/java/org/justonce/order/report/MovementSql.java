@@ -27,8 +27,8 @@ public final class MovementSql {
   private static final String IS_REBOOKED =
       """
       p.status = 'DISMISSED' AND p.recorded_at <= s.recorded_at AND %s AND %s
-      AND (s.settled_as IS NOT NULL OR NOT EXISTS (
-        SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at))"""
+      AND NOT EXISTS (
+        SELECT 1 FROM payment e WHERE e.settled_as = p.id AND e.recorded_at <= p.recorded_at AND s.settled_as IS NULL)"""
           .formatted(isEarliestRebooked("p"), isEarliestRebooked("s"));
 
   /**
