@@ -1,7 +1,5 @@
 package org.justonce.platform;
 
-import static org.justonce.platform.ClockParameters.sqlLiteral;
-
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -56,7 +54,7 @@ public final class SeededEnvironment {
     Map<Connection, Instant> transactionStarts = new HashMap<>();
     return VirtualClock.rewritingProxy(
         DataSource.class,
-        ClockParameters.wrap(postgres),
+        postgres,
         (connection, sql) -> {
           Instant now = now();
           if (isIdle(connection)) {
@@ -71,6 +69,10 @@ public final class SeededEnvironment {
 
   private static boolean isIdle(Connection connection) throws SQLException {
     return connection.unwrap(BaseConnection.class).getTransactionState() == TransactionState.IDLE;
+  }
+
+  private static String sqlLiteral(Instant instant) {
+    return "CAST('" + instant + "' AS timestamptz)";
   }
 
   /** Sorts an unsorted query, whose row order would depend on the plan and on vacuum. */
