@@ -100,7 +100,9 @@ public class ApprovalStore {
 
   /** Locks the request until the transaction ends, waiting for any concurrent lock holder. */
   Optional<Approval> lock(String id) {
-    SqlQuery<Boolean> row = new SqlQuery<>("SELECT status FROM approval WHERE id = ?", any -> true);
+    // For an indexed column, Derby scans the index of the status, and misses a row that moves in
+    // it.
+    SqlQuery<Boolean> row = new SqlQuery<>("SELECT reason FROM approval WHERE id = ?", any -> true);
     return Identifiers.isWellFormed(id) && !database.lock(row, id).isEmpty()
         ? find(id)
         : Optional.empty();
