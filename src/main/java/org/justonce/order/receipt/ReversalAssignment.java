@@ -103,20 +103,16 @@ public final class ReversalAssignment {
   }
 
   /**
-   * Divides the reversals that release 1.1.0 has left on no part, or on unallocated money that
-   * cannot cover them. Those that it has booked on an order stay there.
+   * Divides the reversals that release 1.1.0 has left on no part, and those of the whole receipt
+   * that it has booked on no order. The others stay, and the money check lists any excess.
    */
   public static Receipt assignUnlinked(Receipt receipt) {
-    List<String> overdrawnIds =
-        withUse(Use.UNALLOCATED, receipt.parts()).stream()
-            .filter(part -> receipt.keptMinor(part) < 0)
-            .map(ReceiptPart::id)
-            .toList();
     Receipt cleared = receipt;
     for (Reversal reversal : receipt.reversals()) {
       if (!reversal.isSaved()
           && reversal.takesMoney()
-          && overdrawnIds.containsAll(reversal.shares().keySet())) {
+          && receipt.sharesByOrder(reversal).isEmpty()
+          && reversal.amountMinor() >= receipt.amountMinor()) {
         cleared = cleared.with(reversal.withShares(Map.of()));
       }
     }

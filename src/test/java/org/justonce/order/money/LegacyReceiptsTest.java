@@ -162,9 +162,10 @@ class LegacyReceiptsTest extends MoneyFixture {
   @CsvSource({
     "170, tx#share-4, 170, 0, PAID paid 50 disputed 50 owed 50",
     "150, tx, 150, 0, PAID paid 50 disputed 50 owed 50",
-    "170, tx#share-4, 30, 10, PAID paid 50"
+    "170, tx#share-4, 30, 0, PAID paid 50",
+    "150, tx, 30, 30, PAID paid 50"
   })
-  void anOlderChargebackThatExceedsTheRemainderIsDividedLikeANewOne(
+  void anOlderChargebackReachesSeveralOrdersOnlyIfItCoversTheirTransfer(
       long transfer, String bookedRef, long lost, long unassigned, String books) {
     String order = splitTransfer(transfer, 100, 50).get(1);
     report(Change.DISPUTE_LOST, "dp", null, 1);
