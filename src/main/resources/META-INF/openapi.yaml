@@ -2810,7 +2810,7 @@ components:
     ApprovalStatus:
       type: string
       enum: [WAITING, APPROVED, REJECTED, FAILED]
-      description: "`FAILED` means that the action is no longer possible, or would no longer have the effects that were shown"
+      description: "`FAILED` means that the action is no longer possible, or would now book another amount, overpay an order or put more at stake"
     Approval:
       type: object
       properties:
@@ -2827,7 +2827,7 @@ components:
           $ref: "#/components/schemas/ApprovalDetails"
         effects:
           type: array
-          description: what the action does to each order; the approval holds only for these effects
+          description: what the action does to each order, as planned when it was requested
           items:
             $ref: "#/components/schemas/OrderEffect"
         reason: {type: string}

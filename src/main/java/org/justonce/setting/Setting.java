@@ -77,6 +77,7 @@ public enum Setting {
   OIDC_SESSION("justonce.oidc.session", "PT1H", duration("PT1M", "P1D")),
   APPROVAL_THRESHOLDS("justonce.approval.thresholds", null, TEXT),
   APPROVAL_DAILY_LIMITS("justonce.approval.daily-limits", null, TEXT),
+  APPROVAL_STRICT("justonce.approval.strict", "false", BOOLEAN),
   SECRETS_KEYS("justonce.secrets.keys", null, TEXT),
 
   // database

@@ -6,6 +6,7 @@ import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.order.plan.MoneyAtRisk;
@@ -72,9 +73,9 @@ public record Approval(
   /**
    * Why the request does not cover the command's current plan; empty if it does.
    *
-   * @param ofOrder the requests of the same order; approving one does not outdate the others
+   * @param isStrict whether any change of an order's balance outdates the request
    */
-  Optional<String> whyOutdated(Plan<?> plan, List<Approval> ofOrder) {
+  Optional<String> whyOutdated(Plan<?> plan, boolean isStrict) {
     MoneyAtRisk risk = plan.risk().orElse(null);
     if (risk == null) {
       return plan.rejection().map(Refusal::detail);
@@ -82,23 +83,21 @@ public record Approval(
     if (risk.atRiskMinor() > stake.amountMinor()) {
       return Optional.of("More money is at stake than when it was requested.");
     }
-    List<OrderEffect> approvedSince =
-        ofOrder.stream()
-            .filter(
-                other -> other.status == Status.APPROVED && !other.decidedAt.isBefore(requestedAt))
-            .flatMap(other -> other.effects.stream())
-            .toList();
-    boolean isAsShown =
+    boolean isUnchanged =
         hasPlan
             ? effects.equals(risk.effects())
-                || effects.stream()
-                    .map(effect -> effect.after(approvedSince))
-                    .toList()
-                    .equals(risk.effects())
             : risk.isOutflow() || risk.atRiskMinor() == stake.amountMinor();
-    return isAsShown
+    return isUnchanged || (!isStrict && covers(risk.effects()))
         ? Optional.empty()
         : Optional.of("The order's balance has changed since it was requested.");
+  }
+
+  private boolean covers(List<OrderEffect> current) {
+    if (!hasPlan || request.kind() == MoneyRequest.Kind.CANCEL_ORDER) {
+      return current.stream().allMatch(effect -> effect.overpaymentMinor() == 0);
+    }
+    return effects.size() == current.size()
+        && IntStream.range(0, effects.size()).allMatch(i -> effects.get(i).covers(current.get(i)));
   }
 
   public ListCursor cursor() {

@@ -3,9 +3,9 @@ package org.justonce.admin.approval;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.admin.AuditLog;
 import org.justonce.order.ChangeResult;
 import org.justonce.order.PaymentResult;
@@ -41,6 +41,7 @@ class ApprovalGate {
   private ApprovalStore approvals;
   private AuditLog audit;
   private EarlierDecisions earlierDecisions;
+  private boolean isStrict;
 
   /** For the container. */
   ApprovalGate() {}
@@ -51,7 +52,9 @@ class ApprovalGate {
       DailyLimitStore dailyTotals,
       ApprovalStore approvals,
       AuditLog audit,
-      Database database) {
+      Database database,
+      @ConfigProperty(name = "justonce.approval.strict", defaultValue = "false") boolean isStrict) {
+    this.isStrict = isStrict;
     this.earlierDecisions = new EarlierDecisions(database);
     this.thresholds = thresholds;
     this.dailyTotals = dailyTotals;
@@ -76,7 +79,7 @@ class ApprovalGate {
       return ResultOrApproval.waitingFor(
           approvals.findWaiting(action.request().targetId()).stream()
               .filter(earlier -> earlier.isRepeatedBy(action.request(), caller))
-              .filter(earlier -> whyOutdated(earlier, plan).isEmpty())
+              .filter(earlier -> earlier.whyOutdated(plan, isStrict).isEmpty())
               .findFirst()
               .orElseGet(() -> requestApproval(action.request(), risk.get(), caller)));
     }
@@ -127,7 +130,7 @@ class ApprovalGate {
   <T> Optional<String> executeApproved(Approval approval, MoneyAction<T> action) {
     Plan<T> plan = action.planner().get();
     Optional<String> failure =
-        whyOutdated(approval, plan).or(() -> failureOf(execute(action, plan)));
+        approval.whyOutdated(plan, isStrict).or(() -> failureOf(execute(action, plan)));
     auditApproval(
         approval,
         AuditAction.APPROVAL_GRANTED,
@@ -150,15 +153,10 @@ class ApprovalGate {
                         OrderProblem.PAYMENT_STATE_CONFLICT, OrderProblem.REFUND_TOO_HIGH)
                     ::contains)
             .isPresent();
-    Optional<String> reason = mayPass ? Optional.empty() : whyOutdated(approval, plan);
+    Optional<String> reason = mayPass ? Optional.empty() : approval.whyOutdated(plan, isStrict);
     reason.ifPresent(
         why -> auditApproval(approval, AuditAction.APPROVAL_REJECTED, why, Outcome.FAILED));
     return reason;
-  }
-
-  private Optional<String> whyOutdated(Approval approval, Plan<?> plan) {
-    String orderId = approval.stake().orderId();
-    return approval.whyOutdated(plan, orderId == null ? List.of() : approvals.findByOrder(orderId));
   }
 
   /** Writes the audit entry for the current operator's rejection of a request. */

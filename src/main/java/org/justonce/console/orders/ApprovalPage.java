@@ -68,6 +68,22 @@ public class ApprovalPage extends ReasonForm {
     return order;
   }
 
+  /** Whether the waiting request pays an order that lacks less now than when it was made. */
+  public boolean isPaidSinceRequest() {
+    return isWaiting()
+        && approval.effects().stream()
+            .filter(effect -> effect.amountMinor() > 0)
+            .anyMatch(
+                effect ->
+                    orders
+                        .find(TenantScope.ALL, effect.orderId())
+                        .filter(
+                            current ->
+                                current.dueMinor() + current.owedMinor()
+                                    < effect.outstandingMinor())
+                        .isPresent());
+  }
+
   /** Returns the approval request, or null if it does not exist. */
   public Approval getApproval() {
     return approval;

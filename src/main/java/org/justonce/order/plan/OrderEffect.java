@@ -43,16 +43,23 @@ public record OrderEffect(
         fields.int64("writeOffMinor"));
   }
 
-  /** This effect once the earlier ones have taken place; unchanged if it would then overpay. */
-  public OrderEffect after(List<OrderEffect> earlier) {
-    long restMinor =
-        outstandingMinor
-            - earlier.stream()
-                .filter(other -> other.orderId.equals(orderId))
-                .mapToLong(OrderEffect::amountMinor)
-                .sum();
-    return amountMinor > restMinor
-        ? this
-        : new OrderEffect(orderId, tenant, restMinor, amountMinor, writeOffMinor);
+  /** The amount by which the order gets more than it lacks. */
+  public long overpaymentMinor() {
+    return Math.max(0, amountMinor - outstandingMinor);
+  }
+
+  /**
+   * Whether an approval of this effect covers the current one, although the order's balance may
+   * have changed. A payment that settles an order is not covered once just that amount has arrived.
+   */
+  public boolean covers(OrderEffect current) {
+    boolean settlesWithSmallerWriteOff =
+        amountMinor > 0
+            && current.writeOffMinor < writeOffMinor
+            && outstandingMinor - current.outstandingMinor != amountMinor;
+    return orderId.equals(current.orderId)
+        && amountMinor == current.amountMinor
+        && current.overpaymentMinor() <= overpaymentMinor()
+        && (writeOffMinor == current.writeOffMinor || settlesWithSmallerWriteOff);
   }
 }

@@ -20,6 +20,17 @@ public record TestedApprovalServices(
       OnDemandLookups providerLookups,
       String threshold,
       String dailyLimit) {
+    return of(orderServices, providers, providerLookups, threshold, dailyLimit, false);
+  }
+
+  /** Wires the services with a value for {@code justonce.approval.strict}. */
+  public static TestedApprovalServices of(
+      TestedOrders orderServices,
+      PaymentProviders providers,
+      OnDemandLookups providerLookups,
+      String threshold,
+      String dailyLimit,
+      boolean isStrict) {
     Transactions transactions = orderServices.transactions;
     ApprovalStore store =
         transactions.proxyOf(ApprovalStore.class, new ApprovalStore(transactions.database));
@@ -32,7 +43,8 @@ public record TestedApprovalServices(
                 new DailyLimitStore(transactions.database),
                 store,
                 TestedAudit.on(transactions),
-                transactions.database));
+                transactions.database,
+                isStrict));
     MoneyActions actions =
         new MoneyActions(
             orderServices.corrections,

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.approval.Approval;
@@ -39,7 +40,7 @@ class ApprovedPlansTest extends MoneyFixture {
   @Test
   void anApprovalEndsWithItsOrder() {
     String order = invoice(1000);
-    Approval request = requestPayment(order, "statement", 1000);
+    Approval request = requestPayment(order, "statement", 1000, AmountRule.MUST_FIT);
     shop.cancel(order);
 
     gate.approvals().endIfOutdated(request.id());
@@ -52,13 +53,68 @@ class ApprovedPlansTest extends MoneyFixture {
     String order = invoice(2000, true);
     List<Approval> requests =
         Stream.of("first", "second", "third")
-            .map(reference -> requestPayment(order, reference, 600))
+            .map(reference -> requestPayment(order, reference, 600, AmountRule.MUST_FIT))
             .toList();
 
-    assertThat(requests.subList(0, 2)).map(this::approve).containsOnly(Approval.Status.APPROVED);
+    assertThat(requests).map(this::approve).containsOnly(Approval.Status.APPROVED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, MUST_FIT,          600,  100,  APPROVED, 700",
+    "false, MUST_FIT,          600,  600,  APPROVED, 1200",
+    "false, MUST_FIT,          600,  1400, APPROVED, 2000",
+    "false, MUST_FIT,          600,  1401, FAILED,   1401",
+    "false, ACCEPT_DIFFERENCE, 600,  100,  APPROVED, 700",
+    "false, ACCEPT_DIFFERENCE, 600,  600,  FAILED,   600",
+    "false, ACCEPT_DIFFERENCE, 600,  1401, FAILED,   1401",
+    "false, ACCEPT_DIFFERENCE, 2100, 100,  FAILED,   100",
+    "true,  MUST_FIT,          600,  100,  FAILED,   100",
+    "true,  ACCEPT_DIFFERENCE, 600,  100,  FAILED,   100"
+  })
+  void aRequestOutlastsAnInstalmentOnlyIfItStillFits(
+      boolean isStrict,
+      AmountRule rule,
+      long requestedMinor,
+      long arrivedMinor,
+      Approval.Status expected,
+      long paidMinor) {
+    gate =
+        TestedApprovalServices.of(
+            shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null, isStrict);
+    String order = invoice(2000, true);
+    Approval request = requestPayment(order, "statement", requestedMinor, rule);
+
+    transfer("tx", order, arrivedMinor);
+
+    assertThat(approve(request)).isEqualTo(expected);
+    assertThat(books(order)).containsPattern("paid " + paidMinor + "\\b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, APPROVED", "1500, FAILED"})
+  void aRequestWithoutStoredEffectsFailsIfItWouldOverpay(
+      long arrivedMinor, Approval.Status expected) {
+    String order = invoice(2000, true);
+    Approval request = requestPayment(order, "statement", 1500, AmountRule.ACCEPT_DIFFERENCE);
+    shop.clock.database.execute("DELETE FROM approval_plan");
+
+    transfer("tx", order, arrivedMinor);
+
+    assertThat(approve(request)).isEqualTo(expected);
+  }
+
+  @Test
+  void aRequestToCancelOutlastsAnInstalment() {
+    String order = invoice(2000, true);
+    Approval request =
+        runAs(finance("ann"), () -> gate.dualControl().cancel(order, DECISION))
+            .approval()
+            .orElseThrow();
+
     transfer("tx", order, 100);
 
-    assertThat(approve(requests.get(2))).isEqualTo(Approval.Status.FAILED);
+    assertThat(approve(request)).isEqualTo(Approval.Status.APPROVED);
   }
 
   @Test
@@ -170,10 +226,9 @@ class ApprovedPlansTest extends MoneyFixture {
     return runAs(finance("ann"), () -> gate.dualControl().correct(correction, DECISION)).approval();
   }
 
-  private Approval requestPayment(String order, String reference, long amount) {
+  private Approval requestPayment(String order, String reference, long amount, AmountRule rule) {
     MarkOrderPaid command =
-        new MarkOrderPaid(
-            new PaymentFact(BANK, reference, order, amount, "EUR"), AmountRule.MUST_FIT, DECISION);
+        new MarkOrderPaid(new PaymentFact(BANK, reference, order, amount, "EUR"), rule, DECISION);
     return runAs(finance("ann"), () -> gate.dualControl().markPaid(command))
         .approval()
         .orElseThrow();
