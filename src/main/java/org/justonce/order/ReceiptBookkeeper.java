@@ -127,7 +127,7 @@ public class ReceiptBookkeeper {
         Optional.empty());
   }
 
-  /** Removes a refund from a claimed order, if it was only the release of the hold's rest. */
+  /** Removes a refund from the books, if it was only the release of the hold's rest. */
   void removeRelease(PaymentAuthorization hold) {
     Receipt receipt = payments.receipts().of(payments.find(hold.asPayment()).orElseThrow().id());
     for (Reversal reversal : receipt.reversals()) {

@@ -184,6 +184,11 @@ public final class PaymentProvider {
     return lookUp(REFUNDS, provider -> provider.refunds(providerRef));
   }
 
+  public ProviderOutcome<Optional<ProviderLookups.ReleaseLookup>> lookUpRelease(
+      AuthorizationSnapshot hold) {
+    return lookUp(REFUNDS, provider -> provider.lookUpRelease(hold));
+  }
+
   public ProviderOutcome<ProviderLookups.Events> events(String cursor, Instant until) {
     return lookUp(EVENTS, provider -> provider.events(cursor, until));
   }

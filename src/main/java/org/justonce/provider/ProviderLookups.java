@@ -42,6 +42,14 @@ public interface ProviderLookups {
    */
   record Events(List<WebhookResult.Verified> events, String cursor, boolean hasMore) {}
 
+  /**
+   * The refunds that have the uncaptured amount of a partial capture.
+   *
+   * @param releaseRef the id of the one that only released that amount; null for none
+   * @param realRefunds an event for each other one
+   */
+  record ReleaseLookup(String releaseRef, List<WebhookResult.Verified> realRefunds) {}
+
   /** Looks up the checkout session (the provider's hosted payment page) with this id. */
   PaymentLookup lookUpCheckout(String orderId, String paymentId)
       throws IOException, TimeoutException, InterruptedException;
@@ -52,6 +60,12 @@ public interface ProviderLookups {
    */
   PaymentLookup lookUpHold(AuthorizationSnapshot hold)
       throws IOException, TimeoutException, InterruptedException;
+
+  /** Tells a captured hold's release from its refunds; empty if the provider does not say. */
+  default Optional<ReleaseLookup> lookUpRelease(AuthorizationSnapshot hold)
+      throws IOException, TimeoutException, InterruptedException {
+    return Optional.empty();
+  }
 
   /** Makes an open checkout session unpayable; false when the provider cannot do that. */
   boolean cancel(String paymentId) throws IOException, TimeoutException, InterruptedException;

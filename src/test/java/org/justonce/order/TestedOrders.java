@@ -63,6 +63,7 @@ public final class TestedOrders {
   public final PaymentSplitService splits;
   public final CaptureService captures;
   public final AuthorizationService authorizations;
+  public final ReleaseService releases;
   public final DeadlineService deadlines;
   private final TestDatabase testDatabase;
 
@@ -201,6 +202,10 @@ public final class TestedOrders {
             AuthorizationService.class,
             new AuthorizationService(
                 store, payments, holdStore, holds, allocations, claims, bookkeeper, tenants));
+    releases =
+        transactions.proxyOf(
+            ReleaseService.class,
+            new ReleaseService(store, payments, holdStore, locks, bookkeeper));
     deadlines =
         transactions.proxyOf(
             DeadlineService.class, new DeadlineService(store, placement, payments, history));

@@ -113,8 +113,8 @@ public final class StripeHolds {
     objects.update(
         chargeOf(intent), Map.of("captured", true, "amount_captured", amount), "charge.captured");
     if (remainder > 0 && releasesAreRefunds) {
-      // No documented field distinguishes this release from a refund made in the dashboard.
-      release(intent, remainder, Map.of("balance_transaction", "txn_" + intent));
+      // Only its transaction distinguishes this release from a refund made in the dashboard.
+      release(intent, remainder, ledger.addBalanceTransaction("partial_capture_reversal"));
     }
     if (marksSessionsPaid) {
       objects.update(ledger.sessionOf(intent), Map.of("payment_status", "paid"));

@@ -192,8 +192,18 @@ public final class StripeLedger {
   public synchronized String refund(
       String intent, int amount, String status, Map<String, String> metadata) {
     String id = addRefund(intent, amount, status, metadata);
-    objects.update(id, Map.of("balance_transaction", "txn_" + id), "refund.created");
+    objects.update(id, addBalanceTransaction("refund"), "refund.created");
     return id;
+  }
+
+  /** Returns the field that links a refund to its new transaction. /reports/reporting-categories */
+  Map<String, Object> addBalanceTransaction(String category) {
+    return Map.of(
+        "balance_transaction",
+        objects.add(
+            "txn",
+            "balance_transaction",
+            Map.of("type", "refund", "reporting_category", category)));
   }
 
   String addRefund(String intent, int amount, String status, Map<String, String> metadata) {

@@ -87,20 +87,9 @@ public class AuthorizationStore {
     if (!refund.mayBeRelease()) {
       return false;
     }
-    matchRelease(
-        hold, refund.reference(), refund.payment().amountMinor(), refund.details().occurredAt());
+    hold.matchRelease(
+        refund.reference(), refund.payment().amountMinor(), refund.details().occurredAt());
     return refund.reference().equals(hold.releaseRef());
-  }
-
-  /** Matches by amount and time. A refund above the captured amount matches at any time. */
-  private static void matchRelease(
-      PaymentAuthorization hold, String reference, long amountMinor, Instant refundedAt) {
-    boolean isUncapturedAmount = hold.releaseRef() == null && amountMinor == hold.releasedMinor();
-    if (isUncapturedAmount
-        && (amountMinor > hold.asPayment().amountMinor() - amountMinor
-            || Duration.between(refundedAt, hold.endedAt()).abs().compareTo(RELEASE_WINDOW) <= 0)) {
-      hold.setReleaseRef(reference);
-    }
   }
 
   /** Deletes a stored refund that was really the hold's release, reported before the hold ended. */
@@ -121,7 +110,7 @@ public class AuthorizationStore {
             payment.providerRef())
         .forEach(
             refund ->
-                matchRelease(hold, refund.reference(), refund.amountMinor(), refund.refundedAt()));
+                hold.matchRelease(refund.reference(), refund.amountMinor(), refund.refundedAt()));
     for (String table :
         hold.releaseRef() == null ? List.<String>of() : List.of("money_back", "pending_refund")) {
       database.execute(

@@ -61,6 +61,10 @@ public class PaymentAuthorization {
   @Column(name = "release_ref")
   private String releaseRef;
 
+  /** When the provider confirmed {@code releaseRef}, which may stay null; null until then. */
+  @Column(name = "release_confirmed_at")
+  private Instant releaseConfirmedAt;
+
   @Enumerated(EnumType.STRING)
   private AuthorizationStatus status;
 
@@ -93,7 +97,10 @@ public class PaymentAuthorization {
   @Column(name = "sent_at")
   private Instant sentAt; // When the current capture or release was first sent; null if unsent.
 
-  /** When the provider is next called, to look up, capture or release the hold. */
+  /**
+   * When the provider is next called, to look up, capture or release the hold, or to confirm its
+   * release.
+   */
   @Column(name = "due_at")
   private Instant dueAt;
 
@@ -260,21 +267,43 @@ public class PaymentAuthorization {
     return captureBefore == null ? recordedAt.plus(MAX_HOLD_TIME) : captureBefore;
   }
 
-  /** The uncaptured amount that was released when the hold ended; 0 until then. */
-  long releasedMinor() {
-    return status.isActive() ? 0 : amountMinor - Objects.requireNonNullElse(captureMinor, 0L);
-  }
-
-  Instant endedAt() {
-    return endedAt;
-  }
-
   String releaseRef() {
     return releaseRef;
   }
 
-  void setReleaseRef(String reference) {
+  /**
+   * Takes a refund of the ended hold's uncaptured amount for its release. If the captured money
+   * could have paid that refund, its time decides, until the provider has been asked.
+   */
+  void matchRelease(String reference, long refundMinor, Instant refundedAt) {
+    long capturedMinor = Objects.requireNonNullElse(captureMinor, 0L);
+    if (status.isActive()
+        || releaseConfirmedAt != null
+        || refundMinor != amountMinor - capturedMinor) {
+      return;
+    }
+    boolean mayBeRealRefund = refundMinor <= capturedMinor;
+    boolean isAtCapture =
+        Duration.between(refundedAt, endedAt).abs().compareTo(AuthorizationStore.RELEASE_WINDOW)
+            <= 0;
+    if (releaseRef == null && (isAtCapture || !mayBeRealRefund)) {
+      releaseRef = reference;
+    }
+    dueAt = mayBeRealRefund ? IMMEDIATELY : null;
+  }
+
+  public boolean awaitsReleaseLookup() {
+    return is(AuthorizationStatus.CAPTURED) && dueAt != null;
+  }
+
+  /** Records which refund is the release, according to the provider; null for none. */
+  public void confirmRelease(String reference, Instant now) {
     releaseRef = reference;
+    releaseConfirmedAt = now;
+  }
+
+  public void endReleaseLookup() {
+    dueAt = null;
   }
 
   public String id() {

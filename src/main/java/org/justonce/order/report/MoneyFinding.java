@@ -59,13 +59,12 @@ public record MoneyFinding(
             """
             p.door IN ('API', 'OPERATOR') AND p.receipt_id IS NULL AND EXISTS (SELECT 1 FROM payment_authorization h WHERE h.order_id = p.order_id
               AND h.provider = p.provider AND h.provider_ref = p.provider_ref AND h.status IN ('RELEASED', 'LAPSED'))""")),
-    /**
-     * Stripe's refund object does not say whether it only releases the rest of a partial capture.
-     */
+    /** Stripe has not confirmed that a refund only released the rest of a partial capture. */
     REFUND_TAKEN_AS_RELEASE(
         """
         SELECT %1$s, h.order_id, %1$s, h.amount_minor - h.capture_minor, h.currency FROM payment_authorization h
         WHERE h.ended_at >= ?1 AND h.ended_at < ?2 AND h.release_ref IS NOT NULL AND h.amount_minor - h.capture_minor <= h.capture_minor
+        AND h.release_confirmed_at IS NULL
         AND NOT EXISTS (SELECT 1 FROM money_back b WHERE b.provider = h.provider AND b.kind = 'REFUND' AND b.back_ref = h.release_ref)"""
             .formatted(NO_ID)),
     /** Release 1.1.0 booked a refund on the order that it named, and left the remainder waiting. */

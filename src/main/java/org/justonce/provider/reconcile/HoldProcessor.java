@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.justonce.order.CaptureService;
+import org.justonce.order.ReleaseService;
 import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.platform.StoredInstant;
@@ -42,14 +43,16 @@ class HoldProcessor {
   private static final int AGE_DIVISOR = 10;
 
   private CaptureService captures;
+  private ReleaseService releases;
   private PaymentDeliveries eventReceiver;
 
   /** For the container. */
   HoldProcessor() {}
 
   @Inject
-  HoldProcessor(CaptureService captures, PaymentDeliveries eventReceiver) {
+  HoldProcessor(CaptureService captures, ReleaseService releases, PaymentDeliveries eventReceiver) {
     this.captures = captures;
+    this.releases = releases;
     this.eventReceiver = eventReceiver;
   }
 
@@ -72,7 +75,35 @@ class HoldProcessor {
               : result;
       result = outcome.resultIfDone().isPresent() ? result : outcome;
     }
+    for (AuthorizationSnapshot hold : releases.awaitingLookup(orderId, provider.name())) {
+      ProviderOutcome<?> outcome = confirmRelease(provider, hold);
+      result = outcome.resultIfDone().isPresent() ? result : outcome;
+    }
     return result;
+  }
+
+  /**
+   * Books the refunds that only looked like a release. The money check lists what stays
+   * unconfirmed.
+   */
+  private ProviderOutcome<?> confirmRelease(PaymentProvider provider, AuthorizationSnapshot hold) {
+    ProviderOutcome<Optional<ProviderLookups.ReleaseLookup>> lookup = provider.lookUpRelease(hold);
+    if (lookup instanceof ProviderOutcome.Unknown) {
+      return lookup;
+    }
+    lookup
+        .resultIfDone()
+        .flatMap(answer -> answer)
+        .ifPresent(
+            answer -> {
+              releases.confirm(hold, answer.releaseRef());
+              answer
+                  .realRefunds()
+                  .forEach(
+                      event -> eventReceiver.receivePolledEvent(provider.name(), event, false));
+            });
+    releases.endLookup(hold);
+    return ProviderOutcome.success();
   }
 
   /** Looks up an order's holds and books their state; returns the first failure, or success. */

@@ -145,7 +145,7 @@ final class StripeLookups implements ProviderLookups {
   private Optional<String> timeOfCapture(JsonObject intent)
       throws IOException, TimeoutException, InterruptedException {
     long received = intent.getJsonNumber("amount_received").longValue();
-    long uncaptured = intent.getJsonNumber("amount").longValue() - received;
+    long uncaptured = uncapturedAmount(intent);
     List<JsonObject> refunds =
         uncaptured == 0 || uncaptured > received ? List.of() : refundsOf(intent.getString("id"));
     if (refunds.isEmpty() || refunds.get(0).getJsonNumber("amount").longValue() != uncaptured) {
@@ -218,6 +218,46 @@ final class StripeLookups implements ProviderLookups {
         .filter(refund -> !StripeFields.isExpiredHoldRelease(refund))
         .map(refund -> StripeEvent.ofLookup("refund.updated", refund))
         .toList();
+  }
+
+  @Override
+  public Optional<ReleaseLookup> lookUpRelease(AuthorizationSnapshot hold)
+      throws IOException, TimeoutException, InterruptedException {
+    long uncaptured = uncapturedAmount(fetchIntent(hold.providerRef()));
+    String releaseRef = null;
+    List<WebhookResult.Verified> realRefunds = new ArrayList<>();
+    for (JsonObject refund : refundsOf(hold.providerRef())) {
+      if (refund.getJsonNumber("amount").longValue() == uncaptured) {
+        Optional<String> category = ifPermitted(() -> reportingCategory(refund));
+        if (category.isEmpty()) {
+          return Optional.empty();
+        } else if (category.get().equals("partial_capture_reversal")) {
+          releaseRef = refund.getString("id");
+        } else {
+          // The field makes the event new to the inbox, which may have taken it for the release.
+          realRefunds.add(
+              StripeEvent.ofLookup(
+                  "refund.updated", refund, Map.of("reportingCategory", category.get())));
+        }
+      }
+    }
+    return Optional.of(new ReleaseLookup(releaseRef, realRefunds));
+  }
+
+  /** Only its balance transaction tells a release from a refund. A pending refund may have none. */
+  private Optional<String> reportingCategory(JsonObject refund)
+      throws IOException, TimeoutException, InterruptedException {
+    return refund.get("balance_transaction") instanceof JsonString id
+        ? Optional.of(
+            stripe
+                .get("/v1/balance_transactions/" + ProviderHttp.urlEncode(id.getString()))
+                .getString("reporting_category"))
+        : Optional.empty();
+  }
+
+  private static long uncapturedAmount(JsonObject intent) {
+    return intent.getJsonNumber("amount").longValue()
+        - intent.getJsonNumber("amount_received").longValue();
   }
 
   private List<JsonObject> refundsOf(String intentId)

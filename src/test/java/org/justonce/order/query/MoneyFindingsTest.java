@@ -136,6 +136,9 @@ class MoneyFindingsTest extends ReceiptFixture {
           failed_captures, key_number, announced, recorded_at, ended_at, capture_minor, release_ref)
         SELECT id, order_id, provider, 'tx', 'tx', 'CAPTURED', 130, 'EUR', 0, 0, 0, recorded_at, recorded_at, 100, 're' FROM payment""");
     assertThat(findings()).containsExactly("REFUND_TAKEN_AS_RELEASE 30");
+    execute("UPDATE payment_authorization SET release_confirmed_at = ended_at");
+    assertThat(findings()).isEmpty();
+    execute("UPDATE payment_authorization SET release_confirmed_at = NULL");
 
     deliver("refunded", acmeOrder, 30);
     execute("UPDATE payment_authorization SET release_ref = (SELECT back_ref FROM money_back)");

@@ -142,7 +142,8 @@ public final class TestedShop implements AutoCloseable {
                 new AuthorizationEvents(services.authorizations, checkoutStore, providers),
                 new ProviderEventStore(container.entityManager, container.database, noOpCounts)));
     PaymentReconciler paymentReconciler = new PaymentReconciler(deliveries, checkoutStore);
-    HoldProcessor holdProcessor = new HoldProcessor(services.captures, deliveries);
+    HoldProcessor holdProcessor =
+        new HoldProcessor(services.captures, services.releases, deliveries);
     paymentRequestService = new PaymentRequestService(paymentRequests, accounts);
     workItems = container.proxyOf(WorkItemStore.class, new WorkItemStore(container.database));
     reconciliation =

@@ -122,9 +122,6 @@ final class Checkout {
         capture(payment);
       }
       network.runJobs();
-      // At Stripe, a refund of the uncaptured amount within a minute counts as its release
-      // (capture.md).
-      state.shop.clock.advance(Duration.ofMinutes(2));
       state.noteEffectOf(Funds.class);
     }
     assertThat(provider.hasHold()).as("each hold ends").isFalse();

@@ -1,0 +1,80 @@
+package org.justonce.order;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.transaction.Transactional;
+import java.util.List;
+import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
+import org.justonce.order.authorization.AuthorizationStore;
+import org.justonce.order.authorization.PaymentAuthorization;
+import org.justonce.order.value.AuthorizationSnapshot;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * Records a provider's answer to which of its refunds, if any, only released the uncaptured rest of
+ * a hold. Transaction: a new one for each call.
+ */
+@ApplicationScoped
+@Transactional(Transactional.TxType.REQUIRES_NEW)
+public class ReleaseService {
+  private OrderStore orders;
+  private PaymentStore payments;
+  private AuthorizationStore holds;
+  private ReceiptLocks locks;
+  private ReceiptBookkeeper bookkeeper;
+
+  /** For the container. */
+  public ReleaseService() {}
+
+  @Inject
+  ReleaseService(
+      OrderStore orders,
+      PaymentStore payments,
+      AuthorizationStore holds,
+      ReceiptLocks locks,
+      ReceiptBookkeeper bookkeeper) {
+    this.orders = orders;
+    this.payments = payments;
+    this.holds = holds;
+    this.locks = locks;
+    this.bookkeeper = bookkeeper;
+  }
+
+  /** The captured holds of an order about whose release the provider must be asked. */
+  public List<AuthorizationSnapshot> awaitingLookup(String orderId, String provider) {
+    return lockHolds(orderId)
+        .filter(hold -> hold.awaitsReleaseLookup() && hold.asPayment().provider().equals(provider))
+        .map(PaymentAuthorization::snapshot)
+        .toList();
+  }
+
+  /**
+   * Stores the id of the release, or null for none, and takes it back if it was booked as a refund.
+   */
+  public void confirm(AuthorizationSnapshot snapshot, String releaseRef) {
+    PaymentAuthorization hold = lock(snapshot);
+    hold.confirmRelease(releaseRef, StoredInstant.now());
+    payments
+        .find(hold.asPayment())
+        .flatMap(payment -> locks.lock(payment.id(), null))
+        .ifPresent(payment -> bookkeeper.removeRelease(hold));
+    holds.deleteReleaseRefund(hold);
+  }
+
+  public void endLookup(AuthorizationSnapshot snapshot) {
+    lock(snapshot).endReleaseLookup();
+  }
+
+  private PaymentAuthorization lock(AuthorizationSnapshot snapshot) {
+    return lockHolds(snapshot.orderId())
+        .filter(hold -> hold.id().equals(snapshot.id()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private Stream<PaymentAuthorization> lockHolds(String orderId) {
+    orders.lock(TenantScope.ALL, orderId);
+    return holds.ofOrder(orderId).stream();
+  }
+}
