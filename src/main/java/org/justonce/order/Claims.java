@@ -184,7 +184,8 @@ public class Claims {
 
   /**
    * An operator may renew a dismissed claim of the same tenant. A claim takes a provider's payment
-   * that names no known order, and a message takes a webhook's payment that names a lost order.
+   * that names no known order, and a message takes a webhook's payment that names a lost order. A
+   * discarded message's payment may be reported again, and its provider may correct the amount.
    */
   private boolean canTakeOver(Payment row, Order order, PaymentFact fact, Door channel) {
     if (row.isDismissedClaim()) {
@@ -192,6 +193,11 @@ public class Claims {
           && fact.currency().equals(row.currency())
           && orders.find(TenantScope.of(order.tenant()), row.claimedOrderId()).isPresent()
           && payments.receipts().of(row.id()).parts().isEmpty();
+    }
+    if (row.awaitsResending()) {
+      return (row.isFor(order.id()) || orders.find(TenantScope.ALL, row.claimedOrderId()).isEmpty())
+          && fact.currency().equals(row.currency())
+          && (row.hasAmountOf(fact) || (channel.keepsRefused() && row.isFor(order.id())));
     }
     return row.status() == Payment.Status.UNAPPLIED
         && OrderProblem.ORDER_NOT_FOUND.code().equals(row.reason())

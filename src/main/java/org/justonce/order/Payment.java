@@ -59,6 +59,9 @@ public class Payment {
   /** The reason of a payment that an operator has taken from its order. */
   public static final String ALLOCATION_REVERSED = "allocation-reversed";
 
+  /** The reason of a payment whose dead letter an operator has discarded. */
+  public static final String MESSAGE_DISCARDED = "message-discarded";
+
   @Id private String id;
 
   private String provider;
@@ -199,6 +202,13 @@ public class Payment {
   /** Whether only a shop or an operator is known to have reported the money. */
   boolean isUnconfirmedClaim() {
     return claim == Claim.OPEN || claim == Claim.HELD;
+  }
+
+  /**
+   * Whether the payment waits only because its message was discarded, and may be reported again.
+   */
+  public boolean awaitsResending() {
+    return status == Status.UNAPPLIED && MESSAGE_DISCARDED.equals(reason);
   }
 
   boolean isDismissedClaim() {

@@ -97,7 +97,7 @@ public class UnappliedPayments {
             .flatMap(order -> providerTenants.rejectionFor(fact.provider(), order.tenant()))
             .map(rejection -> fact.withoutOrder())
             .orElse(fact);
-    payments.recordUnapplied(toStore, arrival, StoredInstant.now(), "message-discarded");
+    payments.recordUnapplied(toStore, arrival, StoredInstant.now(), Payment.MESSAGE_DISCARDED);
     Payment first = locks.lock(payments.find(fact).orElseThrow().id(), null).orElseThrow();
     if (!payments.shared().isRecorded(first, fact)) {
       Receipt receipt = payments.receipts().of(first.id());
@@ -108,13 +108,14 @@ public class UnappliedPayments {
 
   /**
    * Whether a provider's report of a payment is recorded already, applied or not. If a claim has
-   * recorded it, the claim is confirmed. The capture of a held claim is news. Transaction:
-   * required.
+   * recorded it, the claim is confirmed. The capture of a held claim is news, and so is a discarded
+   * message's payment. Transaction: required.
    */
   public boolean confirmIfRecorded(PaymentFact fact) {
     return payments
         .find(fact)
-        .filter(first -> first.claim() != Claim.HELD && claims.confirmIfRecorded(first, fact))
+        .filter(first -> first.claim() != Claim.HELD && !first.awaitsResending())
+        .filter(first -> claims.confirmIfRecorded(first, fact))
         .isPresent();
   }
 

@@ -8,9 +8,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.TenantScope;
+import org.justonce.order.TestedOrders;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.provider.generic.GenericAccount;
 
 /** Tests what is kept when an operator discards a dead letter of the payment queue. */
 class DiscardedPaymentsTest extends ShopFixture {
@@ -36,7 +38,7 @@ class DiscardedPaymentsTest extends ShopFixture {
   }
 
   @Test
-  void aPaymentIsKeptOnceAndPaysItsOrderOnlyWhenAnOperatorAppliesIt() {
+  void aPaymentIsKeptOnceAndPaysItsOrderWhenAnOperatorAppliesIt() {
     shop.discard("first", message("payment.settled", 1300));
 
     assertThat(shop.discard("copy", message("payment.settled", 1300)))
@@ -48,6 +50,44 @@ class DiscardedPaymentsTest extends ShopFixture {
     shop.services.ungated.apply(
         unapplied("id").get(0), order, null, false, new Decision("ann", "It arrived."));
     assertThat(shop.services.orderJson(order).getString("status")).isEqualTo("PAID");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1300, true", "1300, false", "13, true"})
+  void aPaymentThatIsReportedAgainPaysItsOrderOnce(long discardedMinor, boolean namesOrder) {
+    shop.discard(
+        "first",
+        message("payment.settled", discardedMinor).replace(order, namesOrder ? order : "INV-1"));
+
+    for (String id : List.of("second", "third")) {
+      shop.deliver(
+          "plain",
+          new GenericAccount.Event(id, TestedOrders.json(message("payment.settled", 1300))));
+    }
+
+    assertThat(shop.services.orderJson(order).getString("status")).isEqualTo("PAID");
+    assertThat(shop.services.queryStrings("SELECT amount_minor FROM payment"))
+        .containsExactly("1300");
+  }
+
+  @Test
+  void aLookupDoesNotSkipADiscardedPayment() {
+    PaymentFact payment = shop.discard("id", message("payment.settled", 1300)).orElseThrow();
+
+    assertThat(shop.services.unappliedPayments.confirmIfRecorded(payment)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1300, true, 1300", "900, true, 0", "1300, false, 0"})
+  void aClaimTakesADiscardedPaymentOnlyOfItsOrderAndAmount(
+      long discardedMinor, boolean isSameOrder, int paidMinor) {
+    shop.discard("id", message("payment.settled", discardedMinor));
+    String claimed = isSameOrder ? order : shop.placeOrder();
+
+    shop.services.orders.markPaid(
+        TenantScope.ALL, new PaymentFact("plain", "tx", claimed, 1300, "EUR"), Arrival.byApi());
+
+    assertThat(shop.services.orderJson(claimed).getInt("paidMinor")).isEqualTo(paidMinor);
   }
 
   @Test
