@@ -27,7 +27,6 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PaymentReversalFact.State;
 import org.justonce.order.value.PaymentReversalResult;
-import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 
@@ -46,6 +45,7 @@ public class PaymentReversalService {
   private RefundStore refunds;
   private OrderHistory history;
   private Database database;
+  private RefundMatcher matcher;
 
   /** For the container. */
   public PaymentReversalService() {}
@@ -68,6 +68,7 @@ public class PaymentReversalService {
     this.refunds = refunds;
     this.history = history;
     this.database = database;
+    this.matcher = new RefundMatcher(refunds, store);
   }
 
   /**
@@ -93,7 +94,7 @@ public class PaymentReversalService {
     payment = payment.flatMap(found -> locks.lock(found.id(), money.orderId()));
     Optional<Receipt> receipt = payment.map(found -> payments.receipts().of(found.id()));
     PaymentReversalFact fact =
-        receipt.filter(known -> namesRefundOfOtherReceipt(reported, known)).isPresent()
+        receipt.filter(known -> matcher.namesRefundOfOtherReceipt(reported, known)).isPresent()
             ? reported.withRefundId(null)
             : reported;
     if (!fact.change().isDispute()
@@ -105,7 +106,7 @@ public class PaymentReversalService {
             .isPresent()) {
       return PaymentReversalResult.UNMATCHED;
     }
-    if (hasAmountMismatch(fact)) {
+    if (matcher.hasAmountMismatch(fact)) {
       return PaymentReversalResult.AMOUNT_MISMATCH;
     }
     Optional<Order> relatedOrder =
@@ -113,35 +114,23 @@ public class PaymentReversalService {
     PaymentReversalResult result =
         !fact.change().isBooked()
             ? recordPending(
-                receipt.map(known -> onItsPart(fact, known)).orElse(fact), relatedOrder, arrival)
+                receipt.map(known -> RefundMatcher.onItsPart(fact, known)).orElse(fact),
+                relatedOrder,
+                arrival)
             : receipt
                 .map(known -> bookOnReceipt(fact, known, relatedOrder, arrival))
                 .orElseGet(() -> bookWithoutPayment(fact, relatedOrder, arrival));
-    if (receipt.filter(known -> isDuplicateRefund(fact, known.id())).isPresent()) {
+    if (receipt
+        .filter(
+            known ->
+                fact.refundId() != null
+                    && matcher.isDuplicateRefund(fact, payments.receipts().of(known.id())))
+        .isPresent()) {
       return PaymentReversalResult.DUPLICATE_REFUND;
     }
     return payment.filter(Payment::isOfOtherApplication).isPresent()
         ? PaymentReversalResult.RECORDED
         : result;
-  }
-
-  /** After a database restore, a retried refund has its old id but may use another payment. */
-  private boolean namesRefundOfOtherReceipt(PaymentReversalFact fact, Receipt receipt) {
-    return fact.refundId() != null
-        && receipt.request(fact.refundId()).isEmpty()
-        && refunds.find(fact.refundId()).isPresent();
-  }
-
-  /** Gives a report the reference of the part that we refund, or else of the named order's part. */
-  private static PaymentReversalFact onItsPart(PaymentReversalFact fact, Receipt receipt) {
-    PaymentFact money = fact.payment();
-    return receipt
-        .request(fact.refundId())
-        .flatMap(request -> receipt.part(request.partId()))
-        .or(() -> receipt.allocationOf(money.orderId()))
-        .filter(part -> receipt.provider().equals(money.provider()))
-        .map(part -> fact.withPayment(money.provider(), part.bookedRef(), money.amountMinor()))
-        .orElse(fact);
   }
 
   /** Records a pending refund or a bank's pre-dispute inquiry, neither of which has moved money. */
@@ -163,23 +152,12 @@ public class PaymentReversalService {
     return recordedIf(!isInquiry || relatedOrder.isPresent());
   }
 
-  private boolean isDuplicateRefund(PaymentReversalFact fact, String receiptId) {
-    if (fact.refundId() == null) {
-      return false;
-    }
-    String known = refunds.findFor(fact).map(Refund::refundRef).orElse(null);
-    return payments.receipts().of(receiptId).reportedRefunds().stream()
-            .filter(it -> fact.refundId().equals(it.refundId()) || it.refundRef().equals(known))
-            .filter(it -> it.status() != RefundStatus.FAILED)
-            .count()
-        > 1;
-  }
-
   private PaymentReversalResult bookWithoutPayment(
       PaymentReversalFact fact, Optional<Order> namedOrder, Arrival arrival) {
     Order order =
         namedOrder.filter(named -> named.currency().equals(fact.payment().currency())).orElse(null);
-    Optional<PaymentReversal> known = store.find(fact).or(() -> linkManualRefund(fact, List.of()));
+    Optional<PaymentReversal> known =
+        store.find(fact).or(() -> matcher.linkManualRefund(fact, List.of()));
     if (known
         .filter(reversal -> !reversal.isBookedOn(order == null ? null : order.id()))
         .isPresent()) {
@@ -193,7 +171,7 @@ public class PaymentReversalService {
             order,
             OrderEvent.ofReversal(
                 order,
-                requestOf(fact).map(refund -> fact.withRefundId(refund.id())).orElse(fact),
+                matcher.requestOf(fact).map(refund -> fact.withRefundId(refund.id())).orElse(fact),
                 known.map(PaymentReversal::earlierOccurrences).orElse(0),
                 now));
       }
@@ -213,7 +191,7 @@ public class PaymentReversalService {
                     !before.namesOtherAllocation(fact.payment().orderId(), refund.reference()))
             .toList();
     Optional<PaymentReversal> known =
-        store.find(fact).or(() -> linkManualRefund(fact, manualRefunds));
+        store.find(fact).or(() -> matcher.linkManualRefund(fact, manualRefunds));
     Optional<Reversal> earlier = known.flatMap(reversal -> before.reversal(reversal.id()));
     if (known.isPresent() && earlier.isEmpty()) {
       recordAcrossReceipts(fact, before, arrival);
@@ -245,7 +223,8 @@ public class PaymentReversalService {
     if (fact.change() == PaymentReversalFact.Change.REFUNDED) {
       refunds.addPending(fact);
     } else if (named.unallocatedMinor() > 0) {
-      requestOf(fact)
+      matcher
+          .requestOf(fact)
           .map(Refund::paymentId)
           .flatMap(id -> locks.lock(id, null))
           .filter(Payment::mayBeUnconfirmedClaim)
@@ -288,19 +267,6 @@ public class PaymentReversalService {
     return isRecorded ? PaymentReversalResult.RECORDED : PaymentReversalResult.UNMATCHED;
   }
 
-  /** Whether the report's amount contradicts the known amount of the refund. */
-  private boolean hasAmountMismatch(PaymentReversalFact fact) {
-    if (fact.change().kind() != PaymentReversalFact.Kind.REFUND) {
-      return false;
-    }
-    long reportedMinor = fact.payment().amountMinor();
-    return store.find(fact).filter(known -> known.amountMinor() != reportedMinor).isPresent()
-        || refunds
-            .findFor(fact)
-            .filter(requested -> requested.amountMinor() != reportedMinor)
-            .isPresent();
-  }
-
   /** Stores the report, and ends our request. False if it is no news, or is stored concurrently. */
   private boolean trySave(
       PaymentReversalFact fact, Optional<PaymentReversal> known, Order order, String receiptId) {
@@ -308,41 +274,8 @@ public class PaymentReversalService {
     boolean isNews =
         known.isPresent() ? known.get().update(fact) : store.tryAdd(fact, order, receiptId, now);
     if (isNews) {
-      requestOf(fact).ifPresent(refund -> refund.applyResult(fact, now));
+      matcher.requestOf(fact).ifPresent(refund -> refund.applyResult(fact, now));
     }
     return isNews;
-  }
-
-  private Optional<Refund> requestOf(PaymentReversalFact fact) {
-    return fact.change().isDispute() ? Optional.empty() : refunds.findFor(fact);
-  }
-
-  /** Gives the provider's id to a refund that an operator recorded without one. */
-  private Optional<PaymentReversal> linkManualRefund(
-      PaymentReversalFact fact, List<Reversal> candidates) {
-    Optional<PaymentReversal> manualRefund = findManualRefund(fact, candidates);
-    manualRefund.ifPresent(
-        found -> {
-          refunds
-              .find(found.reference())
-              .ifPresent(refund -> refund.recordRefundRef(fact.reference()));
-          found.setReference(fact.reference());
-        });
-    return manualRefund;
-  }
-
-  /** Finds an operator's refund by our id or, if the report has none, by payment and amount. */
-  private Optional<PaymentReversal> findManualRefund(
-      PaymentReversalFact fact, List<Reversal> candidates) {
-    if (fact.refundId() != null) {
-      return store.find(fact.payment().provider(), fact.refundId());
-    }
-    boolean isUnrequestedRefund =
-        fact.change() == PaymentReversalFact.Change.REFUNDED && refunds.findFor(fact).isEmpty();
-    return candidates.stream()
-        .filter(
-            manual -> isUnrequestedRefund && manual.amountMinor() == fact.payment().amountMinor())
-        .findFirst()
-        .map(manual -> store.get(manual.id()));
   }
 }

@@ -100,7 +100,9 @@ public record Receipt(
   /** Why an operator cannot decide about a part now: what is left of it is not certain. */
   public Optional<Refusal> refusalToUse(String partId) {
     if (part(partId).map(this::requestedMinor).orElse(0L)
-            + unrequestedPendingMinor(refund -> refund.report().status() == RefundStatus.PENDING)
+            + unrequestedPendingMinor(
+                refund ->
+                    refund.report().status() == RefundStatus.PENDING && !spares(refund, partId))
         > 0) {
       return Optional.of(Refusal.paymentConflict("A refund of the payment is pending."));
     }
@@ -128,7 +130,9 @@ public record Receipt(
         keptMinor(part)
             - requestedMinor(part)
             - unrequestedPendingMinor(
-                pending -> part.orderId() == null || part.id().equals(pending.partId()));
+                pending ->
+                    (part.orderId() == null && !spares(pending, part.id()))
+                        || part.id().equals(pending.partId()));
     return part.claim() == Claim.HELD
         ? 0
         : Math.max(0, Math.min(ownMinor, remainingMinor(part.currency())));
@@ -158,6 +162,19 @@ public record Receipt(
   long keptMinor(ReceiptPart part) {
     long keptMinor = part.amountMinor() - reversedMinor(part);
     return part.use() == ReceiptPart.Use.MARKED_REFUNDED ? Math.min(0, keptMinor) : keptMinor;
+  }
+
+  /**
+   * Whether the part is a further report, and the pending refund fits the allocation that it points
+   * to.
+   */
+  private boolean spares(PendingRefund pending, String partId) {
+    return part(partId).filter(part -> part.use() == ReceiptPart.Use.POSSIBLE_DUPLICATE).isPresent()
+        && part(pending.partId())
+            .filter(
+                source ->
+                    source.orderId() != null && keptMinor(source) >= pending.report().amountMinor())
+            .isPresent();
   }
 
   private long requestedMinor(ReceiptPart part) {

@@ -18,6 +18,8 @@ import org.justonce.platform.Identifiers;
  * <ol>
  *   <li>A refund that we requested belongs to the part that it was requested from.
  *   <li>A reversal that covers the whole receipt belongs to all parts.
+ *   <li>One that exceeds the unallocated money, and equals the named order's share, belongs to that
+ *       share.
  *   <li>Any other takes unallocated money first, and then the named or the only order's.
  * </ol>
  *
@@ -195,6 +197,11 @@ public final class ReversalAssignment {
     } else if (!named.isEmpty() && withUse(Use.POSSIBLE_DUPLICATE, named).equals(named)) {
       take(named, this::availableMinor);
     } else {
+      if (Receipt.sum(withUse(Use.UNALLOCATED, parts), this::availableMinor) < restMinor) {
+        take(
+            withUse(Use.ALLOCATED, named),
+            part -> availableMinor(part) == restMinor ? restMinor : 0);
+      }
       take(withUse(Use.UNALLOCATED, named), this::availableMinor);
       take(withUse(Use.UNALLOCATED, parts), this::availableMinor);
       take(named, this::availableMinor);
