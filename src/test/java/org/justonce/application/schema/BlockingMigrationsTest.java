@@ -49,7 +49,8 @@ class BlockingMigrationsTest {
   /** Statements that may read a whole table, but do not lock it against writers. */
   private static final Pattern TABLE_SCAN =
       Pattern.compile(
-          "(?i)(INSERT|UPDATE|DELETE|ANALYZE) .*|ALTER TABLE \\w+ VALIDATE CONSTRAINT \\w+");
+          "(?i)(INSERT|UPDATE|DELETE|ANALYZE) .*|ALTER TABLE \\w+ VALIDATE CONSTRAINT \\w+"
+              + "|DO 'BEGIN IF EXISTS \\(SELECT FROM \\w+\\) THEN ANALYZE [\\w, ]+; END IF; END'");
 
   private static final Pattern NEW_TABLE =
       Pattern.compile("(?i)CREATE TABLE (\\w+) \\((?!.*\\bSELECT\\b).*");
@@ -90,6 +91,7 @@ class BlockingMigrationsTest {
         "ALTER TABLE t ADD COLUMN a INTEGER; UPDATE t SET a = 1",
         "ALTER TABLE t ADD CONSTRAINT c CHECK (a > 0) NOT VALID; ALTER TABLE t VALIDATE CONSTRAINT c",
         "CREATE TABLE n (a INTEGER REFERENCES t (id)); INSERT INTO n SELECT id FROM t",
+        "DO 'BEGIN IF EXISTS (SELECT FROM t) THEN ANALYZE t; LOCK t; END IF; END'",
         "CLUSTER t USING i"
       })
   void aBlockingMigrationIsDetected(String migration) throws SQLException {

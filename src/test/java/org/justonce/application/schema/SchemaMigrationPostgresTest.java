@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.justonce.it.rig.JdbcRows;
+import org.justonce.it.rig.Rows;
 import org.justonce.platform.OnPostgres;
 import org.justonce.platform.Rivals;
 import org.justonce.platform.TestDatabase;
@@ -42,6 +44,30 @@ class SchemaMigrationPostgresTest extends SchemaMigrationContract {
             SchemaUpgrade.configure(dataSource, "classpath:sql/migration", "any")
                 .getLockRetryCount())
         .isEqualTo(-1);
+  }
+
+  /** Without statistics, PostgreSQL expects a lookup by a new column to find 0.5 % of the table. */
+  @Test
+  void anUpgradeCollectsStatisticsOfNewColumns(DataSource dataSource) {
+    SchemaUpgrade.configure(dataSource, "classpath:sql/migration", "schema_history")
+        .target("55")
+        .load()
+        .migrate();
+    Rows rows = new JdbcRows(dataSource);
+    rows.run(
+        "INSERT INTO payment (id, provider, provider_ref, status, amount_minor, currency, reason, door, recorded_at)"
+            + " VALUES ('p', 'bank', 'tx', 'UNAPPLIED', 1, 'EUR', 'order-not-found', 'QUEUE', now())");
+    rows.run("ANALYZE payment");
+
+    SchemaMigration.migrate(dataSource, false);
+
+    assertThat(
+            rows.run(
+                "SELECT attname FROM pg_stats WHERE schemaname = current_schema() AND tablename = 'payment'"))
+        .contains("receipt_id")
+        .containsAll(
+            rows.run(
+                "SELECT column_name FROM information_schema.columns WHERE table_schema = current_schema() AND table_name = 'payment'"));
   }
 
   /** The lock stands for a long transaction on a node that is not upgraded yet. */
