@@ -194,7 +194,8 @@ public class Claims {
           && orders.find(TenantScope.of(order.tenant()), row.claimedOrderId()).isPresent()
           && payments.receipts().of(row.id()).parts().isEmpty();
     }
-    if (row.awaitsResending()) {
+    if (row.awaitsResending()
+        && (row.isRepeatedBy(fact) || !payments.shared().isRecorded(row, fact))) {
       return (row.isFor(order.id()) || orders.find(TenantScope.ALL, row.claimedOrderId()).isEmpty())
           && fact.currency().equals(row.currency())
           && (row.hasAmountOf(fact) || (channel.keepsRefused() && row.isFor(order.id())));

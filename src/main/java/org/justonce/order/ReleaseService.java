@@ -62,8 +62,9 @@ public class ReleaseService {
     holds.deleteReleaseRefund(hold);
   }
 
-  public void endLookup(AuthorizationSnapshot snapshot) {
-    lock(snapshot).endReleaseLookup();
+  /** Returns false if the provider must be asked again. */
+  public boolean tryEndLookup(AuthorizationSnapshot snapshot, boolean isAnswered) {
+    return lock(snapshot).tryEndReleaseLookup(isAnswered);
   }
 
   private PaymentAuthorization lock(AuthorizationSnapshot snapshot) {

@@ -27,6 +27,7 @@ final class MoneyMethods {
           "AuthorizationService.hasActiveHold",
           "AuthorizationService.acceptsHolds",
           "CaptureService.activeHolds",
+          "ReleaseService.awaitingLookup",
           "DualControl.limitsFor",
           "OrderService.lockDue",
           "OrderStore.find",

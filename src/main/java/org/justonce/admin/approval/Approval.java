@@ -87,14 +87,21 @@ public record Approval(
         hasPlan
             ? effects.equals(risk.effects())
             : risk.isOutflow() || risk.atRiskMinor() == stake.amountMinor();
-    return isUnchanged || (!isStrict && covers(risk.effects()))
+    return isUnchanged || (!isStrict && covers(risk))
         ? Optional.empty()
         : Optional.of("The order's balance has changed since it was requested.");
   }
 
-  private boolean covers(List<OrderEffect> current) {
-    if (!hasPlan || request.kind() == MoneyRequest.Kind.CANCEL_ORDER) {
-      return current.stream().allMatch(effect -> effect.overpaymentMinor() == 0);
+  private boolean covers(MoneyAtRisk risk) {
+    if (request.kind() == MoneyRequest.Kind.CANCEL_ORDER) {
+      return true;
+    }
+    List<OrderEffect> current = risk.effects();
+    if (!hasPlan) {
+      long arrivedMinor = stake.amountMinor() - risk.atRiskMinor();
+      return current.stream()
+          .allMatch(
+              effect -> effect.overpaymentMinor() == 0 && effect.amountMinor() != arrivedMinor);
     }
     return effects.size() == current.size()
         && IntStream.range(0, effects.size()).allMatch(i -> effects.get(i).covers(current.get(i)));

@@ -61,7 +61,7 @@ public class PaymentAuthorization {
   @Column(name = "release_ref")
   private String releaseRef;
 
-  /** When the provider confirmed {@code releaseRef}, which may stay null; null until then. */
+  /** When the provider confirmed {@code releaseRef}; null until then. */
   @Column(name = "release_confirmed_at")
   private Instant releaseConfirmedAt;
 
@@ -298,12 +298,17 @@ public class PaymentAuthorization {
 
   /** Records which refund is the release, according to the provider; null for none. */
   public void confirmRelease(String reference, Instant now) {
-    releaseRef = reference;
+    // Unlike null, the empty id also keeps a node of 1.1.0 from taking a refund for the release.
+    releaseRef = Objects.requireNonNullElse(reference, "");
     releaseConfirmedAt = now;
   }
 
-  public void endReleaseLookup() {
-    dueAt = null;
+  /** A confirmed release needs an answer again, because its real refunds may not be booked yet. */
+  public boolean tryEndReleaseLookup(boolean isAnswered) {
+    if (isAnswered || releaseConfirmedAt == null) {
+      dueAt = null;
+    }
+    return dueAt == null;
   }
 
   public String id() {

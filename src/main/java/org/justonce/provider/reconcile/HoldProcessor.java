@@ -91,19 +91,17 @@ class HoldProcessor {
     if (lookup instanceof ProviderOutcome.Unknown) {
       return lookup;
     }
-    lookup
-        .resultIfDone()
-        .flatMap(answer -> answer)
-        .ifPresent(
-            answer -> {
-              releases.confirm(hold, answer.releaseRef());
-              answer
-                  .realRefunds()
-                  .forEach(
-                      event -> eventReceiver.receivePolledEvent(provider.name(), event, false));
-            });
-    releases.endLookup(hold);
-    return ProviderOutcome.success();
+    ProviderLookups.ReleaseLookup answer =
+        lookup.resultIfDone().flatMap(found -> found).orElse(null);
+    if (answer != null) {
+      releases.confirm(hold, answer.releaseRef());
+      for (WebhookResult.Verified refund : answer.realRefunds()) {
+        eventReceiver.receivePolledEvent(provider.name(), refund, false);
+      }
+    }
+    return releases.tryEndLookup(hold, answer != null)
+        ? ProviderOutcome.success()
+        : unknownOutcome("no longer tells the hold's release from its refunds");
   }
 
   /** Looks up an order's holds and books their state; returns the first failure, or success. */

@@ -155,11 +155,28 @@ class SingleSignOnIT {
     shop.pay(Settlement.of(paid).withAmount(900_000).withReference("misplaced")).send();
     browser.open("order.xhtml?id=" + paid);
     browser.follow("misplaced");
-    browser.type("Move to order", invoiceRequest(shop).send().orderId());
+    String target =
+        shop.post(
+                Api.ORDERS,
+                """
+ {"currency":"EUR","partialPayments":true,"lines":[{"name":"Consulting","quantity":2,"unitPriceMinor":900000}]}""")
+            .send()
+            .orderId();
+    browser.type("Move to order", target);
     browser.type("Reason for moving", "it is for the other invoice");
     browser.pressAndConfirm("Move payment");
     browser.awaitText("Effects on orders");
     assertThat(browser.text()).containsSubsequence("Move a payment", "-€9,000.00", "€9,000.00");
+    assertThat(browser.text()).doesNotContain("Money has been booked");
+    shop.pay(Settlement.of(target).withAmount(100).withReference("instalment")).send();
+    browser.open(
+        "approval.xhtml?id="
+            + app.rows()
+                .run(
+                    "SELECT id FROM approval WHERE order_id IN ('%s', '%s')"
+                        .formatted(paid, target))
+                .get(0));
+    browser.awaitText("Money has been booked on an order since this was requested");
     browser.assertAccessibleAndResponsive("effects");
   }
 

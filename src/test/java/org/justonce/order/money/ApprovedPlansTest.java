@@ -92,11 +92,11 @@ class ApprovedPlansTest extends MoneyFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"100, APPROVED", "1500, FAILED"})
-  void aRequestWithoutStoredEffectsFailsIfItWouldOverpay(
+  @CsvSource({"100, APPROVED", "600, FAILED", "1500, FAILED"})
+  void aRequestWithoutStoredEffectsFollowsTheSameRules(
       long arrivedMinor, Approval.Status expected) {
     String order = invoice(2000, true);
-    Approval request = requestPayment(order, "statement", 1500, AmountRule.ACCEPT_DIFFERENCE);
+    Approval request = requestPayment(order, "statement", 600, AmountRule.ACCEPT_DIFFERENCE);
     shop.clock.database.execute("DELETE FROM approval_plan");
 
     transfer("tx", order, arrivedMinor);

@@ -71,6 +71,19 @@ class DiscardedPaymentsTest extends ShopFixture {
   }
 
   @Test
+  void aResentPaymentDoesNotReplaceAnotherAmountIfItIsKeptItself() {
+    shop.discard("first", message("payment.settled", 13));
+    shop.discard("second", message("payment.settled", 1300));
+
+    shop.deliver(
+        "plain",
+        new GenericAccount.Event("third", TestedOrders.json(message("payment.settled", 1300))));
+
+    assertThat(shop.services.queryStrings("SELECT amount_minor FROM payment"))
+        .containsExactlyInAnyOrder("13", "1300");
+  }
+
+  @Test
   void aLookupDoesNotSkipADiscardedPayment() {
     PaymentFact payment = shop.discard("id", message("payment.settled", 1300)).orElseThrow();
 

@@ -66,6 +66,20 @@ class ReleaseOrRefundTest extends HeldOrderFixture {
         .containsExactly(refund);
   }
 
+  @Test
+  void aLookupThatWasInterruptedAfterItsAnswerIsNeverGivenUp() {
+    captureAndRefund(false);
+    shop.deliverWebhooks();
+    shop.services.releases.confirm(
+        shop.services.releases.awaitingLookup(order, provider).get(0), null);
+    failLookups(Fault.FORBIDDEN);
+
+    shop.stripeApi.injectFaults(call -> Fault.NONE);
+    shop.advanceMinutes(2);
+
+    assertThat(refundedMinor()).isEqualTo(400);
+  }
+
   /** Captures 900 of 1,300 and refunds 400 at once. Returns the id of the refund. */
   private String captureAndRefund(boolean isReleaseReported) {
     placeAuthorizedOrder("stripe");
