@@ -127,8 +127,9 @@ class ConsoleProvidersIT {
   @Test
   void aSecondReportOfAReferenceIsDismissedAndTheAuditLogHasItsAmount() {
     Settlement first = Settlement.of(app.acme().newOrder());
-    app.acme().pay(first).send();
     try (PaymentQueue queue = app.queue()) {
+      queue.send("first-" + first.orderId(), first.asEvent());
+      await().until(() -> app.rows().payments(first.orderId()) == 1);
       queue.send(first.orderId(), first.withOrder(app.acme().newOrder()).withAmount(50).asEvent());
     }
     awaitAndOpenPayment("SELECT id FROM payment WHERE shared_ref IS NOT NULL");
