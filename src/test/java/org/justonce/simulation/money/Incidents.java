@@ -13,6 +13,7 @@ import org.justonce.order.OrderView;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
 import org.justonce.simulation.money.Dimensions.Extent;
+import org.justonce.simulation.money.Dimensions.Funds;
 import org.justonce.simulation.money.Dimensions.Incident;
 import org.justonce.simulation.money.Dimensions.Protocol;
 import org.justonce.simulation.money.Dimensions.ReversalFields;
@@ -93,6 +94,10 @@ final class Incidents {
     }
     made.forEach(reversal -> conclude(incident, reversal));
     network.deliverWebhooks();
+    if (state.scenario.has(Funds.HOLD_PARTLY_CAPTURED) && state.scenario.has(Protocol.STRIPE)) {
+      // Stripe's webhook does not tell a refund from the release of the rest, so a job asks.
+      network.runJobs();
+    }
     state.occurred.add(extent);
     state.noteEffectOf(ReversalFields.class);
     if (incident == Incident.REFUND_THERE_REPEATED || incident == Incident.DISPUTE_PARTLY_LOST) {
