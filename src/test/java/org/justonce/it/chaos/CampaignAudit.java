@@ -1,7 +1,6 @@
 package org.justonce.it.chaos;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,15 +141,7 @@ final class CampaignAudit {
     stored.keySet().stream()
         .filter(name -> !books.facts.containsKey(name))
         .forEach(name -> breaches.add(name + " was told by nobody"));
-    Set<String> unstored = new HashSet<>(books.reports);
-    rows
-        .run(
-            """
-            SELECT provider || ' ' || COALESCE(shared_ref, provider_ref) || ' ' || claimed_order_id || ' '
-              || TRIM(CAST(amount_minor AS CHAR(20))) FROM payment""")
-        .stream()
-        .filter(row -> !unstored.remove(row))
-        .forEach(row -> breaches.add(row + " is recorded twice, or was never reported so"));
+    breaches.addAll(books.reports.breaches(rows));
     check("each settled payment is kept once", books.facts.size(), breaches);
     check(
         "money is left unapplied for a reason",

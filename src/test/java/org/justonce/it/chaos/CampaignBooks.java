@@ -61,8 +61,7 @@ final class CampaignBooks {
   final Map<String, Decided> decided = new ConcurrentHashMap<>();
   final Map<String, Placed> orders = new ConcurrentHashMap<>();
 
-  /** Each provider and reference, with each order and amount for which it was reported. */
-  final Set<String> reports = ConcurrentHashMap.newKeySet();
+  final ReportAudit reports = new ReportAudit();
 
   /** The orders that an answer has called paid. */
   final Set<String> paid = ConcurrentHashMap.newKeySet();
@@ -143,13 +142,6 @@ final class CampaignBooks {
   }
 
   Fact fact(Settlement money) {
-    reports.add(
-        String.join(
-            " ",
-            money.provider(),
-            money.providerRef(),
-            money.orderId(),
-            String.valueOf(money.amountMinor())));
     return facts.computeIfAbsent(
         money.provider() + " " + money.providerRef(), any -> new Fact(money));
   }

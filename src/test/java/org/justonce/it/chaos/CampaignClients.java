@@ -220,7 +220,7 @@ final class CampaignClients implements AutoCloseable {
     /** What happens to an order. */
     private void begin(String order, long amount) {
       Settlement money = settlement(order, amount);
-      switch (random.nextInt(14)) {
+      switch (random.nextInt(15)) {
         case 0 -> {
           cancel(order);
           pay(money);
@@ -243,8 +243,20 @@ final class CampaignClients implements AutoCloseable {
         case 7 -> {
           // it stays reserved
         }
+        case 14 -> claimTooLittle(money);
         default -> pay(money);
       }
+    }
+
+    /** The shop claims the money first, and then the provider reports a larger amount. */
+    private void claimTooLittle(Settlement claimed) {
+      CampaignBooks.Request request = paymentRequest(claimed);
+      add(
+          random,
+          by -> {
+            by.payByRequest(request, claimed);
+            by.pay(claimed.withAmount(claimed.amountMinor() + 1));
+          });
     }
 
     private Settlement settlement(String order, long amount) {
@@ -407,6 +419,7 @@ final class CampaignClients implements AutoCloseable {
       CampaignBooks.Fact fact = books.fact(money);
       switch (answer.status()) {
         case 201 -> {
+          books.reports.addClaim(money);
           fact.applied = true;
           books.paid.add(money.orderId());
           if (books.firstPayers.add(request.key())) {
@@ -448,6 +461,7 @@ final class CampaignClients implements AutoCloseable {
         return;
       }
       books.deliveries.add(id);
+      books.reports.addProviderReport(money);
       CampaignBooks.Fact fact = books.fact(money);
       fact.kept = true;
       if (answer.text().contains("\"APPLIED\"")) {
@@ -464,6 +478,7 @@ final class CampaignClients implements AutoCloseable {
     private void send(String id, Settlement money, String body) throws InterruptedException {
       sendUntilConfirmed(id, body);
       books.deliveries.add(id);
+      books.reports.addProviderReport(money);
       books.fact(money).kept = true;
       if (random.nextInt(20) == 0 && books.forgedAfter.size() < MOST_FORGED_LETTERS) {
         books.forgedAfter.put(id, money.withAmount(money.amountMinor() + 7).asEvent());

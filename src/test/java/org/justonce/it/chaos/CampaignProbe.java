@@ -69,6 +69,7 @@ final class CampaignProbe {
           String path = Api.ORDERS + "/" + payment.orderId() + "/payments";
           int status = post(node, key, path, payment.asRequest()).status();
           if (status == 201) {
+            auditRecords.reports.addClaim(payment);
             paymentRecord.applied = true;
             auditRecords.paid.add(payment.orderId());
           }
@@ -88,6 +89,7 @@ final class CampaignProbe {
       queue.send(id, payment.asEvent());
     }
     auditRecords.deliveries.add(id);
+    auditRecords.reports.addProviderReport(payment);
     auditRecords.fact(payment).kept = true; // The audit now expects the payment to be stored.
     return id;
   }
