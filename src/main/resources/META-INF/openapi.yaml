@@ -1047,7 +1047,7 @@ paths:
       summary: Record that two payments are the same money
       description: >-
         The one that a shop or an operator recorded keeps its order, and the provider's reference and amount count. Two of one kind
-        must have the same amount. Either may be in the path. Role `finance` or above.
+        must have the same amount. Of two providers' reports, the applied one stays, or else the one in `paymentId`. Role `finance` or above.
       x-problems: [malformed-request, validation-failed, payment-not-found, payment-state-conflict, provider-not-allowed]
       requestBody:
         required: true
@@ -2841,7 +2841,8 @@ components:
       properties:
         orderId: {type: string, format: uuid}
         tenant: {type: string}
-        outstandingMinor: {type: integer, format: int64, description: what is due or owed before the action; 0 for a refund}
+        outstandingMinor: {type: integer, format: int64, description: what is due or owed before the action}
+        reversedMinor: {type: integer, format: int64, description: what is refunded or disputed before the action}
         amountMinor: {type: integer, format: int64, description: the money that the order gains; below 0 if it loses money}
         writeOffMinor: {type: integer, format: int64, description: the debt that is given up; below 0 if a write-off is reversed}
     ApprovalDetails:

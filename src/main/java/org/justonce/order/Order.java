@@ -316,7 +316,10 @@ public class Order {
 
   /** Describes a planned call of {@link #add}. */
   public OrderEffect effectOf(long paymentMinor, long writeOffMinor) {
-    return new OrderEffect(id, tenant, amounts().outstandingMinor(), paymentMinor, writeOffMinor);
+    OrderBalance before = amounts();
+    long reversedMinor = before.refundedMinor() + before.disputedMinor();
+    return new OrderEffect(
+        id, tenant, before.outstandingMinor(), reversedMinor, paymentMinor, writeOffMinor);
   }
 
   /** Describes a planned call of {@link #markPaid}. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
@@ -20,6 +21,7 @@ import org.justonce.console.page.ReasonForm;
 import org.justonce.order.OrderView;
 import org.justonce.order.money.Refund;
 import org.justonce.order.money.RefundService;
+import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.receipt.Receipt;
@@ -70,17 +72,27 @@ public class ApprovalPage extends ReasonForm {
 
   /** Whether the waiting request pays an order that lacks less now than when it was made. */
   public boolean isPaidSinceRequest() {
+    return hasChangedOrder(
+        (effect, current) ->
+            effect.amountMinor() > 0
+                && current.dueMinor() + current.owedMinor() < effect.outstandingMinor());
+  }
+
+  /** Whether more of an order is refunded or disputed now than when the request was made. */
+  public boolean isReversedSinceRequest() {
+    return hasChangedOrder(
+        (effect, current) ->
+            current.refundedMinor() + current.disputedMinor() > effect.reversedMinor());
+  }
+
+  private boolean hasChangedOrder(BiPredicate<OrderEffect, OrderView> hasChanged) {
     return isWaiting()
         && approval.effects().stream()
-            .filter(effect -> effect.amountMinor() > 0)
             .anyMatch(
                 effect ->
                     orders
                         .find(TenantScope.ALL, effect.orderId())
-                        .filter(
-                            current ->
-                                current.dueMinor() + current.owedMinor()
-                                    < effect.outstandingMinor())
+                        .filter(current -> hasChanged.test(effect, current))
                         .isPresent());
   }
 

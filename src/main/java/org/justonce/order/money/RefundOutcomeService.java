@@ -319,8 +319,7 @@ public class RefundOutcomeService {
         .lock(TenantScope.ALL, refund.orderId())
         .map(
             order ->
-                MoneyAtRisk.ofRefund(
-                    order.id(), order.tenant(), refund.amountMinor(), refund.currency()))
+                MoneyAtRisk.ofRefund(order.effectOf(-refund.amountMinor(), 0), refund.currency()))
         .orElseGet(
             () ->
                 UnappliedPayments.outflowRisk(

@@ -156,7 +156,7 @@ public class RefundService {
                     new Refund(id, part, order.id(), order.currency(), command, arrival.actor()))
             .toList();
     return Plan.of(
-        MoneyAtRisk.ofRefund(order.id(), order.tenant(), command.amountMinor(), order.currency()),
+        MoneyAtRisk.ofRefund(order.effectOf(-command.amountMinor(), 0), order.currency()),
         () -> {
           planned.forEach(refund -> record(order, refund, arrival));
           return new RefundResult.Accepted(planned);

@@ -42,18 +42,18 @@ public record MoneyAtRisk(
         effects);
   }
 
-  /** The risk of refunding an order. */
-  public static MoneyAtRisk ofRefund(
-      String orderId, String tenant, long amountMinor, String currency) {
+  /** The risk of a refund, which has this effect on its order. */
+  public static MoneyAtRisk ofRefund(OrderEffect effect, String currency) {
+    long amountMinor = -effect.amountMinor();
     return new MoneyAtRisk(
         true,
-        orderId,
-        tenant,
+        effect.orderId(),
+        effect.tenant(),
         null,
         amountMinor,
         amountMinor,
         currency,
-        List.of(new OrderEffect(orderId, tenant, 0, -amountMinor, 0)));
+        List.of(effect));
   }
 
   /** Returns a copy that is filed under no order. */

@@ -11,12 +11,18 @@ import org.justonce.application.json.RequestDocument;
 /**
  * What an operator's command does to one order, in minor units.
  *
- * @param outstandingMinor what is due or owed before the command; 0 for a refund
+ * @param outstandingMinor what is due or owed before the command
+ * @param reversedMinor what is refunded or disputed before the command
  * @param amountMinor the money that the order gains; negative if it loses money
  * @param writeOffMinor the debt that is given up; negative if a write-off is taken back
  */
 public record OrderEffect(
-    String orderId, String tenant, long outstandingMinor, long amountMinor, long writeOffMinor) {
+    String orderId,
+    String tenant,
+    long outstandingMinor,
+    long reversedMinor,
+    long amountMinor,
+    long writeOffMinor) {
 
   public static JsonArray json(List<OrderEffect> effects) {
     JsonArrayBuilder array = JSON.createArrayBuilder();
@@ -26,6 +32,7 @@ public record OrderEffect(
               .add("orderId", effect.orderId)
               .add("tenant", effect.tenant)
               .add("outstandingMinor", effect.outstandingMinor)
+              .add("reversedMinor", effect.reversedMinor)
               .add("amountMinor", effect.amountMinor)
               .add("writeOffMinor", effect.writeOffMinor));
     }
@@ -39,6 +46,7 @@ public record OrderEffect(
         fields.text("orderId"),
         fields.text("tenant"),
         fields.int64("outstandingMinor"),
+        fields.int64("reversedMinor"),
         fields.int64("amountMinor"),
         fields.int64("writeOffMinor"));
   }

@@ -78,11 +78,11 @@ public class OrderQueries {
                         order.dueMinor(),
                         order.currency())
                     : MoneyAtRisk.ofRefund(
-                        order.id(),
-                        order.tenant(),
-                        payments.receipts().ofOrder(order.id()).refundables().stream()
-                            .mapToLong(Refundable::refundableMinor)
-                            .sum(),
+                        order.effectOf(
+                            -payments.receipts().ofOrder(order.id()).refundables().stream()
+                                .mapToLong(Refundable::refundableMinor)
+                                .sum(),
+                            0),
                         order.currency()));
   }
 

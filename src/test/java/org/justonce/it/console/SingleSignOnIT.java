@@ -169,14 +169,22 @@ class SingleSignOnIT {
     assertThat(browser.text()).containsSubsequence("Move a payment", "-€9,000.00", "€9,000.00");
     assertThat(browser.text()).doesNotContain("Money has been booked");
     shop.pay(Settlement.of(target).withAmount(100).withReference("instalment")).send();
-    browser.open(
+    String approvalPage =
         "approval.xhtml?id="
             + app.rows()
                 .run(
                     "SELECT id FROM approval WHERE order_id IN ('%s', '%s')"
                         .formatted(paid, target))
-                .get(0));
+                .get(0);
+    browser.open(approvalPage);
     browser.awaitText("Money has been booked on an order since this was requested");
+    assertThat(browser.text()).doesNotContain("refunded or disputed since");
+    String refund =
+        """
+        {"type":"payment.refunded","data":{"providerRef":"instalment","refundRef":"by-staff","amountMinor":50,"currency":"EUR"}}""";
+    app.webhooks().deliver("by-staff", refund).send().assertStatus(200);
+    browser.open(approvalPage);
+    browser.awaitText("Money of an order has been refunded or disputed since this was requested");
     browser.assertAccessibleAndResponsive("effects");
   }
 

@@ -22,6 +22,7 @@ import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact.Change;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.security.ApiClient;
 import org.justonce.security.Roles;
 
@@ -100,6 +101,26 @@ class ApprovedPlansTest extends MoneyFixture {
     shop.clock.database.execute("DELETE FROM approval_plan");
 
     transfer("tx", order, arrivedMinor);
+
+    assertThat(approve(request)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, APPROVED", "true, FAILED"})
+  void aRequestToRefundOutlastsARefundAtTheProviderUnlessApprovalsAreStrict(
+      boolean isStrict, Approval.Status expected) {
+    gate =
+        TestedApprovalServices.of(
+            shop.services, shop.providers, shop.onDemandLookups, "5 EUR", null, isStrict);
+    String order = invoice(2000);
+    transfer("tx", order, 2000);
+    RefundOrder refund = new RefundOrder(600, "goodwill", null, List.of());
+    Approval request =
+        runAs(finance("ann"), () -> gate.dualControl().refund(order, refund))
+            .approval()
+            .orElseThrow();
+
+    report(Change.REFUNDED, "re", order, 600);
 
     assertThat(approve(request)).isEqualTo(expected);
   }
@@ -186,7 +207,7 @@ class ApprovedPlansTest extends MoneyFixture {
     gate.approvals().endIfOutdated(request.id());
     assertThat(gate.store().findWaiting(order))
         .flatExtracting(Approval::effects)
-        .containsExactly(new OrderEffect(order, TestedOrders.TENANT, 1000, 980, 20));
+        .containsExactly(new OrderEffect(order, TestedOrders.TENANT, 1000, 0, 980, 20));
 
     transfer("tx", order, 980);
     if (isEndedByTheJob) {
