@@ -1,12 +1,15 @@
 package org.justonce.order;
 
 import jakarta.inject.Inject;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.order.receipt.Claim;
 import org.justonce.order.receipt.Receipt;
+import org.justonce.order.receipt.Reversal;
+import org.justonce.order.receipt.ReversalAssignment;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
@@ -102,7 +105,10 @@ public class Claims {
     return payments.shared().isRecorded(first, report);
   }
 
-  /** Replaces a claim's amount by its provider's. The named order takes more only if all fits. */
+  /**
+   * Replaces a claim's amount by its provider's. The named order takes more only if all fits.
+   * Otherwise the claim's refunds and disputes are divided anew, since they may be of the excess.
+   */
   void correct(Payment claim, Payment report, Order namedOrder, Arrival arrival) {
     long excessMinor = report.amountMinor() - claim.amountMinor();
     boolean fits =
@@ -116,6 +122,18 @@ public class Claims {
         fits ? report.amountMinor() : claim.amountMinor(),
         Decision.byProvider(report.provider(), "It is the money that was reported before."),
         arrival);
+    if (!fits) {
+      Receipt receipt = payments.receipts().of(claim.id());
+      List<String> claimedIds =
+          receipt.reversals().stream()
+              .filter(
+                  reversal -> reversal.takesMoney() && reversal.shares().containsKey(claim.id()))
+              .map(Reversal::id)
+              .toList();
+      bookkeeper.book(
+          ReversalAssignment.assignAnew(receipt, reversal -> claimedIds.contains(reversal.id())),
+          Optional.empty());
+    }
   }
 
   /**

@@ -138,6 +138,12 @@ public class ReceiptBookkeeper {
     }
   }
 
+  /** Removes a refund or dispute from a payment's receipt, because it is booked elsewhere too. */
+  public void removeCopy(String paymentId, Reversal copy) {
+    book(payments.receipts().of(paymentId).with(copy.withShares(Map.of())), Optional.empty());
+    payments.receipts().delete(copy);
+  }
+
   /** Recomputes the order's refunded, disputed and lost amounts. */
   public void updateBalance(Order order, Receipt... loaded) {
     order.setAmounts(

@@ -217,7 +217,7 @@ public final class TestedOrders {
                 payments,
                 locks,
                 allocations,
-                new PaymentMerges(store, payments, locks, allocations, claims, tenants),
+                new PaymentMerges(store, payments, locks, allocations, claims, bookkeeper, tenants),
                 bookkeeper,
                 resolutions,
                 history));

@@ -16,6 +16,7 @@ import org.justonce.order.Order;
 import org.justonce.order.OrderStore;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentStore;
+import org.justonce.order.ReceiptBookkeeper;
 import org.justonce.order.ReceiptLocks;
 import org.justonce.order.plan.Correction;
 import org.justonce.order.plan.CorrectionResult;
@@ -23,6 +24,7 @@ import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
 import org.justonce.order.receipt.Receipt;
 import org.justonce.order.receipt.ReceiptPart;
+import org.justonce.order.receipt.Reversal;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.ProviderTenants;
@@ -38,6 +40,7 @@ public class PaymentMerges {
   private final ReceiptLocks locks;
   private final Allocations allocations;
   private final Claims claims;
+  private final ReceiptBookkeeper bookkeeper;
   private final ProviderTenants providerTenants;
 
   @Inject
@@ -47,12 +50,14 @@ public class PaymentMerges {
       ReceiptLocks locks,
       Allocations allocations,
       Claims claims,
+      ReceiptBookkeeper bookkeeper,
       ProviderTenants providerTenants) {
     this.orders = orders;
     this.payments = payments;
     this.locks = locks;
     this.allocations = allocations;
     this.claims = claims;
+    this.bookkeeper = bookkeeper;
     this.providerTenants = providerTenants;
   }
 
@@ -99,6 +104,14 @@ public class PaymentMerges {
         || reported.part(report.id()).orElseThrow().use() == ReceiptPart.Use.MARKED_REFUNDED) {
       return conflict("One of the payments has other parts, or is marked as refunded.");
     }
+    List<Reversal> copies = isOneReceipt ? List.of() : copiesOf(claimed, reported);
+    if (!isOneReceipt && hasUnclearCopy(claimed, reported, copies)) {
+      return conflict(
+          "Both providers have reported a refund or dispute that may be the same, but its id, state or amount differs.");
+    }
+    // Of two providers' reports, the one that stays keeps its provider, who makes the refunds.
+    boolean keepsProvider =
+        !claim.mayBeUnconfirmedClaim() && !isOneReceipt && reported.parts().size() == 1;
     Optional<Order> order = orders.lock(TenantScope.ALL, claim.orderId());
     // A pending refund of the claim keeps its key, and may need the provider's reference to end.
     boolean keepsRefunds =
@@ -136,8 +149,27 @@ public class PaymentMerges {
         Math.max(claim.amountMinor(), report.amountMinor()),
         claim.currency(),
         () -> {
+          copies.forEach(copy -> bookkeeper.removeCopy(report.id(), copy));
           allocations.unapply(report, decision);
+          if (keepsProvider) {
+            bookkeeper.book(report.id());
+            payments.receipts().link(report.id(), claimed.id());
+          }
           claims.merge(claim, report, keptMinor, decision, Arrival.byOperator(decision));
         });
+  }
+
+  /** The reversals of the second receipt that the first one has too, from another provider. */
+  private static List<Reversal> copiesOf(Receipt first, Receipt second) {
+    return second.reversals().stream()
+        .filter(copy -> second.requestOf(copy).isEmpty())
+        .filter(copy -> first.reversals().stream().anyMatch(copy::isCopyOf))
+        .toList();
+  }
+
+  private static boolean hasUnclearCopy(Receipt first, Receipt second, List<Reversal> copies) {
+    return second.reversals().stream()
+        .filter(reversal -> !copies.contains(reversal))
+        .anyMatch(reversal -> first.reversals().stream().anyMatch(reversal::mayBeCopyOf));
   }
 }

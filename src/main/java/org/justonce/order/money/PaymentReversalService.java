@@ -94,9 +94,7 @@ public class PaymentReversalService {
     payment = payment.flatMap(found -> locks.lock(found.id(), money.orderId()));
     Optional<Receipt> receipt = payment.map(found -> payments.receipts().of(found.id()));
     PaymentReversalFact fact =
-        receipt.filter(known -> matcher.namesRefundOfOtherReceipt(reported, known)).isPresent()
-            ? reported.withRefundId(null)
-            : reported;
+        receipt.map(known -> matcher.asKnownTo(reported, known)).orElse(reported);
     if (!fact.change().isDispute()
         && receipt
             .filter(
@@ -197,6 +195,9 @@ public class PaymentReversalService {
       recordAcrossReceipts(fact, before, arrival);
       return PaymentReversalResult.UNMATCHED;
     }
+    if (known.isEmpty() && matcher.mayRepeatOtherProvider(fact, before)) {
+      return PaymentReversalResult.UNMATCHED;
+    }
     if (!trySave(fact, known, null, before.id())) {
       return earlier
           .map(reversal -> resultOf(reversal, before, before))
@@ -222,9 +223,12 @@ public class PaymentReversalService {
   private void recordAcrossReceipts(PaymentReversalFact fact, Receipt named, Arrival arrival) {
     if (fact.change() == PaymentReversalFact.Change.REFUNDED) {
       refunds.addPending(fact);
-    } else if (named.unallocatedMinor() > 0) {
+    } else {
       matcher
           .requestOf(fact)
+          .filter(
+              refund ->
+                  named.unallocatedMinor() > 0 || named.allocationOf(refund.orderId()).isPresent())
           .map(Refund::paymentId)
           .flatMap(id -> locks.lock(id, null))
           .filter(Payment::mayBeUnconfirmedClaim)

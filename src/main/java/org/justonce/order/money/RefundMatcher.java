@@ -2,10 +2,13 @@ package org.justonce.order.money;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.justonce.order.PaymentReversal;
 import org.justonce.order.PaymentReversalStore;
 import org.justonce.order.receipt.Receipt;
 import org.justonce.order.receipt.ReceiptPart;
+import org.justonce.order.receipt.RequestedRefund;
 import org.justonce.order.receipt.Reversal;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
@@ -18,11 +21,64 @@ record RefundMatcher(RefundStore refunds, PaymentReversalStore store) {
     return fact.change().isDispute() ? Optional.empty() : refunds.findFor(fact);
   }
 
-  /** After a database restore, a retried refund has its old id but may use another payment. */
-  boolean namesRefundOfOtherReceipt(PaymentReversalFact fact, Receipt receipt) {
-    return fact.refundId() != null
-        && receipt.request(fact.refundId()).isEmpty()
-        && refunds.find(fact.refundId()).isPresent();
+  /** Returns the report with the refund id and the provider by which the receipt knows it. */
+  PaymentReversalFact asKnownTo(PaymentReversalFact fact, Receipt receipt) {
+    // After a database restore, a retried refund has its old id but may use another payment.
+    boolean namesRefundOfOtherReceipt =
+        fact.refundId() != null
+            && receipt.request(fact.refundId()).isEmpty()
+            && refunds.find(fact.refundId()).isPresent();
+    return underKnownProvider(namesRefundOfOtherReceipt ? fact.withRefundId(null) : fact, receipt);
+  }
+
+  /**
+   * Two providers may report the money of one receipt. If the other one knows the refund or dispute
+   * by the same id, this returns the report as that provider's.
+   */
+  private PaymentReversalFact underKnownProvider(PaymentReversalFact fact, Receipt receipt) {
+    Stream<String> ofReversals =
+        reversalsOfSameKind(fact, receipt)
+            .filter(reversal -> reversal.reference().equals(fact.reference()))
+            .map(Reversal::provider);
+    Stream<String> ofRequests =
+        providersOfRequests(
+            fact,
+            receipt,
+            request ->
+                request.id().equals(fact.refundId())
+                    || fact.reference().equals(request.refundRef()));
+    List<String> providers = Stream.concat(ofReversals, ofRequests).toList();
+    return providers.isEmpty() || providers.contains(fact.payment().provider())
+        ? fact
+        : fact.withPayment(providers.get(0), receipt.providerRef());
+  }
+
+  /** Whether a new report has the amount of a refund or dispute at the receipt's other provider. */
+  boolean mayRepeatOtherProvider(PaymentReversalFact fact, Receipt receipt) {
+    long amountMinor = fact.payment().amountMinor();
+    Stream<String> ofReversals =
+        reversalsOfSameKind(fact, receipt)
+            .filter(reversal -> reversal.amountMinor() == amountMinor)
+            .map(Reversal::provider);
+    Stream<String> ofRequests =
+        providersOfRequests(
+            fact, receipt, request -> request.isPending() && request.amountMinor() == amountMinor);
+    return Stream.concat(ofReversals, ofRequests)
+            .anyMatch(provider -> !provider.equals(fact.payment().provider()))
+        && requestOf(fact).isEmpty();
+  }
+
+  private static Stream<Reversal> reversalsOfSameKind(PaymentReversalFact fact, Receipt receipt) {
+    return receipt.reversals().stream()
+        .filter(reversal -> reversal.isRefund() != fact.change().isDispute());
+  }
+
+  private Stream<String> providersOfRequests(
+      PaymentReversalFact fact, Receipt receipt, Predicate<RequestedRefund> isSelected) {
+    return receipt.requests().stream()
+        .filter(request -> !fact.change().isDispute() && isSelected.test(request))
+        .flatMap(request -> refunds.find(request.id()).stream())
+        .map(Refund::provider);
   }
 
   /** Gives a report the reference of the part that we refund, or else of the named order's part. */

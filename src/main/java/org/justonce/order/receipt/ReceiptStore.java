@@ -180,6 +180,11 @@ public record ReceiptStore(Database database) {
     }
   }
 
+  /** Deletes a reversal that has no shares. */
+  public void delete(Reversal reversal) {
+    database.execute("DELETE FROM money_back WHERE id = ?", reversal.id());
+  }
+
   /** Links the rows and refund requests of a payment's receipt by id, into the given receipt. */
   public void link(String paymentId, String receiptId) {
     for (RequestedRefund request : of(paymentId).requests()) {

@@ -7,6 +7,7 @@ import org.justonce.order.value.PaymentReversalFact.State;
 /**
  * A refund or dispute of a receipt, and how it is divided among the receipt's parts.
  *
+ * @param provider who has reported it; after a merge, that may not be the receipt's provider
  * @param reference the provider's id of the refund or dispute
  * @param refundId our id of the refund, if the provider's report has it
  * @param namedOrderId the order that the provider's report names; null for none
@@ -18,6 +19,7 @@ import org.justonce.order.value.PaymentReversalFact.State;
 public record Reversal(
     String id,
     State state,
+    String provider,
     String reference,
     String refundId,
     String namedOrderId,
@@ -47,6 +49,22 @@ public record Reversal(
     return Receipt.sum(shares.values(), Long::longValue);
   }
 
+  /** Whether another provider has reported this very refund or dispute. */
+  public boolean isCopyOf(Reversal other) {
+    return mayBeCopyOf(other)
+        && reference.equals(other.reference)
+        && state == other.state
+        && amountMinor == other.amountMinor;
+  }
+
+  /** Whether another provider has reported a reversal of this kind with this id, or this amount. */
+  public boolean mayBeCopyOf(Reversal other) {
+    return !provider.equals(other.provider)
+        && isRefund() == other.isRefund()
+        && (reference.equals(other.reference)
+            || (amountMinor == other.amountMinor && takesMoney() && other.takesMoney()));
+  }
+
   long shareOf(ReceiptPart part) {
     return shares.getOrDefault(part.id(), 0L);
   }
@@ -55,6 +73,7 @@ public record Reversal(
     return new Reversal(
         id,
         state,
+        provider,
         reference,
         refundId,
         namedOrderId,

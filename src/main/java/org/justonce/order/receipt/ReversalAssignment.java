@@ -1,9 +1,12 @@
 package org.justonce.order.receipt;
 
+import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.justonce.order.receipt.ReceiptPart.Use;
@@ -74,27 +77,58 @@ public final class ReversalAssignment {
                     old.amountMinor() >= reported.amountMinor()
                         && old.unassignedMinor() >= reported.unassignedMinor())
             .isPresent();
-    if (!keepsShares) {
-      return assign(
-          receipt.with(reported.withShares(Map.of())),
-          reversal -> reversal.id().equals(reversalId));
+    Receipt result =
+        keepsShares
+            ? assign(receipt, none -> false)
+            : assignAnew(receipt, reversal -> reversal.id().equals(reversalId));
+    // A refund that we requested has held its share since before its first report.
+    Optional<Instant> heldSince =
+        earlier.isPresent()
+            ? earlier.filter(old -> old.state() != State.LOST).map(Reversal::reportedAt)
+            : receipt.requestOf(reported).map(request -> Instant.MIN);
+    Reversal assigned = result.reversal(reversalId).orElseThrow();
+    if (assigned.takesMoney() || assigned.shares().isEmpty() || heldSince.isEmpty()) {
+      return result;
     }
+    Predicate<Reversal> isDoubtful =
+        later -> later.reportedAt().isAfter(heldSince.get()) && mayReplace(result, later, assigned);
+    return assign(withoutShares(result, isDoubtful), none -> false);
+  }
+
+  /**
+   * Whether a reversal may have taken the money of one that has since failed or been won, although
+   * it lies on another order. Either it repeats a refund of unallocated money, or it got its order
+   * only because nothing else seemed to be left.
+   */
+  private static boolean mayReplace(Receipt receipt, Reversal later, Reversal undone) {
+    Set<String> orderIds = receipt.sharesByOrder(later).keySet();
+    Set<String> freedOrderIds = receipt.sharesByOrder(undone).keySet();
+    boolean repeatsRefund =
+        freedOrderIds.isEmpty()
+            && undone.isRefund()
+            && later.isRefund()
+            && later.amountMinor() == undone.amountMinor();
+    boolean tookTheRest =
+        later.amountMinor() <= undone.amountMinor()
+            && Receipt.sum(receipt.partsIn(undone.currency()), receipt::keptMinor)
+                <= undone.amountMinor()
+            && !orderIds.equals(Collections.singleton(later.namedOrderId()));
+    return later.takesMoney()
+        && !freedOrderIds.containsAll(orderIds)
+        && (repeatsRefund || tookTheRest);
+  }
+
+  /** Divides the selected reversals as if they were reported only now. */
+  public static Receipt assignAnew(Receipt receipt, Predicate<Reversal> isSelected) {
+    return assign(withoutShares(receipt, isSelected), isSelected);
+  }
+
+  private static Receipt withoutShares(Receipt receipt, Predicate<Reversal> isSelected) {
     Receipt result = receipt;
-    boolean freesUnallocated =
-        reported.state() == State.FAILED
-            && !reported.shares().isEmpty()
-            && receipt.sharesByOrder(reported).isEmpty();
-    for (Reversal later : receipt.reversals()) {
-      // A later refund of the same amount may have been the second attempt of the failed one.
-      if (freesUnallocated
-          && later.state() == State.DONE
-          && later.amountMinor() == reported.amountMinor()
-          && later.reportedAt().isAfter(reported.reportedAt())
-          && !receipt.sharesByOrder(later).isEmpty()) {
-        result = result.with(later.withShares(Map.of()));
-      }
+    for (Reversal reversal : receipt.reversals().stream().filter(isSelected).toList()) {
+      result = result.with(reversal.withShares(Map.of()));
     }
-    return assign(result, none -> false);
+    return result;
   }
 
   /** Assigns the reversals of a part that was split to the parts that have replaced it. */
@@ -109,15 +143,14 @@ public final class ReversalAssignment {
    * that it has booked on no order. The others stay, and the money check lists any excess.
    */
   public static Receipt assignUnlinked(Receipt receipt) {
-    Receipt cleared = receipt;
-    for (Reversal reversal : receipt.reversals()) {
-      if (!reversal.isSaved()
-          && reversal.takesMoney()
-          && receipt.sharesByOrder(reversal).isEmpty()
-          && reversal.amountMinor() >= receipt.amountMinor()) {
-        cleared = cleared.with(reversal.withShares(Map.of()));
-      }
-    }
+    Receipt cleared =
+        withoutShares(
+            receipt,
+            reversal ->
+                !reversal.isSaved()
+                    && reversal.takesMoney()
+                    && receipt.sharesByOrder(reversal).isEmpty()
+                    && reversal.amountMinor() >= receipt.amountMinor());
     return assign(
         cleared,
         reversal -> !reversal.isSaved() && reversal.takesMoney() && reversal.shares().isEmpty());

@@ -84,7 +84,7 @@ record ReversalReader(Database database, List<PaymentRow> rows, Map<String, Stri
     }
     return readOfRows(
         """
-        id, state, back_ref, refund_id, named_order_id, amount_minor, currency, told_at, provider_ref, payment_id, order_id,
+        id, state, provider, back_ref, refund_id, named_order_id, amount_minor, currency, told_at, provider_ref, payment_id, order_id,
           unassigned_minor, linked_as, CASE WHEN %s THEN 0 ELSE 1 END AS is_linked FROM money_back"""
             .formatted(LegacyLinks.IS_UNLINKED),
         row ->
@@ -120,6 +120,7 @@ record ReversalReader(Database database, List<PaymentRow> rows, Map<String, Stri
     return new Reversal(
         row.getString("id"),
         State.valueOf(row.getString("state")),
+        row.getString("provider"),
         Nfc.normalize(row.getString("back_ref")),
         row.getString("refund_id"),
         row.getString("named_order_id"),

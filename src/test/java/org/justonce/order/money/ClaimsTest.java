@@ -14,6 +14,7 @@ import org.justonce.order.value.Door;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.PaymentReversalFact.Change;
+import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.RefundStatus;
 import org.justonce.platform.Identifiers;
 import org.justonce.provider.generic.GenericAccount;
@@ -34,6 +35,38 @@ class ClaimsTest extends MoneyFixture {
     assertThat(receipt().unallocatedMinor()).isEqualTo(unallocated);
     assertThat(tryRefund(order, reported - unallocated + 1)).isFalse();
     assertThat(tryRefund(order, reported - unallocated)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REFUNDED,     15, PAID paid 40",
+    "REFUNDED,     20, PAID paid 40 refunded 5",
+    "DISPUTE_LOST, 55, PAID paid 55 disputed 55 owed 40"
+  })
+  void aReversalThatOvertakesTheProvidersLargerAmountLeavesNoExcessWaiting(
+      Change change, long reversedMinor, String books) {
+    String order = invoice(40);
+    claim("tx", order, 40);
+    report(change, "back", order, reversedMinor);
+    transfer("tx", order, 55);
+
+    assertThat(books(order)).isEqualTo(books);
+    assertThat(waitingAmounts()).isEmpty();
+  }
+
+  @Test
+  void aRefundThatWasRequestedOfAClaimLeavesTheExcessWaiting() {
+    String order = invoice(40);
+    claim("tx", order, 40);
+    tryRefund(order, 15);
+    String refund = shop.services.queryStrings("SELECT id FROM refund").get(0);
+    RefundOutcomeService outcomes = shop.services.refundOutcomes;
+    outcomes.recordResponse(
+        outcomes.findPending(refund).orElseThrow(), "re", RefundStatus.DONE, null);
+    transfer("tx", order, 55);
+
+    assertThat(books(order)).isEqualTo("PAID paid 40 refunded 15");
+    assertThat(waitingAmounts()).containsExactly("15");
   }
 
   @Test
@@ -131,12 +164,18 @@ class ClaimsTest extends MoneyFixture {
     assertThat(books(order)).isEqualTo("PAID paid 100 refunded 20");
   }
 
-  @Test
-  void theRefundOfAClaimFailsAlthoughTheProviderNamesItsOwnPayment() {
-    String order = invoice(100);
+  @ParameterizedTest
+  @CsvSource({"false, PAID paid 100", "true, PAID paid 200"})
+  void theRefundOfAClaimFailsAlthoughTheProviderNamesItsOwnPayment(
+      boolean paysSameOrder, String books) {
+    String order = invoice(paysSameOrder ? 200 : 100, true);
     claim("statement", order, 100);
-    transfer("tx", "INV", 100);
-    tryRefund(order, 20);
+    transfer("tx", paysSameOrder ? order : "INV", 100);
+    shop.services.refunds.request(
+        TenantScope.ALL,
+        order,
+        new RefundOrder(20, null, null, List.of(), paymentId("statement"), null),
+        Arrival.byApi());
     RefundOutcomeService outcomes = shop.services.refundOutcomes;
     String refund = shop.services.queryStrings("SELECT id FROM refund").get(0);
     outcomes.recordResponse(
@@ -144,7 +183,7 @@ class ClaimsTest extends MoneyFixture {
 
     report(Change.REFUND_FAILED, "re", null, 20);
 
-    assertThat(books(order)).isEqualTo("PAID paid 100");
+    assertThat(books(order)).isEqualTo(books);
   }
 
   @Test

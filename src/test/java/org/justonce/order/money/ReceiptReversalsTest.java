@@ -97,6 +97,49 @@ class ReceiptReversalsTest extends MoneyFixture {
         .isInstanceOf(RefundResult.Refused.class);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "REFUNDED, REFUNDED,     REFUND_FAILED, 50",
+    "REFUNDED, REFUNDED,     REFUND_FAILED, 40",
+    "REFUNDED, DISPUTE_LOST, REFUND_FAILED, 50",
+    "DISPUTED, REFUNDED,     DISPUTE_WON,   50"
+  })
+  void aReversalThatTookWhatSeemedLeftIsUnassignedWhenTheEarlierOneIsUndone(
+      Change first, Change second, Change undoing, long otherMinor) {
+    List<String> orders = splitTransfer(otherMinor + 50, otherMinor, 50);
+    report(first, "first", orders.get(1), 50);
+    report(second, "second", orders.get(1), otherMinor);
+    report(undoing, "first", orders.get(1), 50);
+
+    assertThat(receipt().unassignedMinor()).isEqualTo(otherMinor);
+    assertThat(books(orders.get(0))).isEqualTo("PAID paid " + otherMinor);
+  }
+
+  @Test
+  void aRefundThatMayReplaceOurPendingOneIsUnassignedWhenThatFails() {
+    List<String> orders = splitTransfer(100, 50, 50);
+    String id =
+        ((RefundResult.Accepted) shop.refund(orders.get(1), 50, null, null)).parts().get(0).id();
+    RefundOutcomeService outcomes = shop.services.refundOutcomes;
+    outcomes.recordResponse(
+        outcomes.findPending(id).orElseThrow(), "first", RefundStatus.PENDING, null);
+    report(Change.REFUNDED, "second", orders.get(1), 50);
+    report(Change.REFUND_FAILED, "first", orders.get(1), 50);
+
+    assertThat(receipt().unassignedMinor()).isEqualTo(50);
+    assertThat(orders).map(this::books).containsOnly("PAID paid 50");
+  }
+
+  @Test
+  void aRefundStaysWithTheOrderThatItNamesWhenAnotherOrdersRefundFails() {
+    List<String> orders = splitTransfer(100, 50, 50);
+    report(Change.REFUNDED, "first", orders.get(1), 50);
+    report(Change.REFUNDED, "second", orders.get(0), 50);
+    report(Change.REFUND_FAILED, "first", orders.get(1), 50);
+
+    assertThat(orders).map(this::books).containsExactly("PAID paid 50 refunded 50", "PAID paid 50");
+  }
+
   @Test
   void aRefundedOverpaymentDoesNotMakeUpForALostDispute() {
     String order = invoice(100);
