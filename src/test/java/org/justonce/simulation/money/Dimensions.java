@@ -28,7 +28,8 @@ final class Dimensions {
           List.of(Tenants.values()),
           List.of(Approving.values()),
           List.of(Debt.values()),
-          List.of(Appeal.values()));
+          List.of(Appeal.values()),
+          List.of(Feed.values()));
 
   private Dimensions() {}
 
@@ -43,6 +44,8 @@ final class Dimensions {
     /** An operator applies all of it to the order, and accepts the difference. */
     OVERPAYMENT_ACCEPTED(12_000, 0, 0),
     SPLIT(10_000, 5000, 0),
+    /** Equal shares, so that a refund of one is also all that is left of the transfer. */
+    SPLIT_IN_HALVES(5000, 5000, 0),
     SPLIT_WITH_REMAINDER(10_000, 5000, 2000),
     /** A second payment for an order that is already paid, which must stay unapplied. */
     PAID_TWICE(0, 0, 10_000),
@@ -267,6 +270,14 @@ final class Dimensions {
   enum Appeal {
     NO_APPEAL,
     APPEAL_WON
+  }
+
+  /**
+   * Whether a second provider, such as a bank, repeats the payment, its refunds and its disputes.
+   */
+  enum Feed {
+    NO_FEED,
+    FEED_REPEATS_REPORTS
   }
 
   /** What becomes of the amount that a customer still owes in the end. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.justonce.simulation.money.Dimensions.Approving;
 import org.justonce.simulation.money.Dimensions.Extent;
+import org.justonce.simulation.money.Dimensions.Feed;
 import org.justonce.simulation.money.Dimensions.Funds;
 import org.justonce.simulation.money.Dimensions.Incident;
 import org.justonce.simulation.money.Dimensions.Mistake;
@@ -34,6 +35,13 @@ final class Exclusions {
     }
     if (value instanceof Incident incident) {
       return incidentExcludes(incident, other);
+    }
+    if (value.equals(Feed.FEED_REPEATS_REPORTS)) {
+      // An operator can merge two reports only if the first pays one order with all of its money.
+      return (other instanceof Funds funds
+              && !funds.shares().keySet().equals(Set.of(Purpose.ORDER_A)))
+          || (other instanceof Reporters reporters && !reporters.includes(Reporters.PROVIDER))
+          || other.equals(Incident.REFUND_THERE_MARKED);
     }
     if (value.equals(Protocol.STRIPE)) {
       return variesAny(other, Set.of(PaymentFields.class, ReversalFields.class))

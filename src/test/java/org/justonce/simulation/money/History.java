@@ -10,6 +10,7 @@ import org.justonce.admin.approval.TestedApprovalServices;
 import org.justonce.simulation.money.Dimensions.Appeal;
 import org.justonce.simulation.money.Dimensions.Approving;
 import org.justonce.simulation.money.Dimensions.Extent;
+import org.justonce.simulation.money.Dimensions.Feed;
 import org.justonce.simulation.money.Dimensions.Funds;
 import org.justonce.simulation.money.Dimensions.Incident;
 import org.justonce.simulation.money.Dimensions.Mistake;
@@ -40,6 +41,7 @@ final class History {
   private final Closing closing;
   private final Oracle oracle;
   private final RefundProbe refundProbe;
+  private final SecondProvider secondProvider;
 
   private final List<Runnable> reportsSoFar = new ArrayList<>();
   private TruePayment payment;
@@ -67,6 +69,7 @@ final class History {
     closing = new Closing(state, books, commands, bookkeeper, checkout, refunds);
     oracle = new Oracle(state, books);
     refundProbe = new RefundProbe(state, books);
+    secondProvider = new SecondProvider(state, books, commands);
   }
 
   void play() {
@@ -81,6 +84,7 @@ final class History {
     }
     attemptIncident(Timing.AFTER_ALL_REPORTS);
     checkAndCorrectReports();
+    checkRepeatedReports();
     attemptIncident(Timing.AFTER_CORRECTIONS).ifPresent(this::checkAndCorrectIncident);
 
     SecondIncident second = scenario.get(SecondIncident.class);
@@ -91,6 +95,7 @@ final class History {
               state.occurred.add(second);
               checkAndCorrectIncident(evidence);
             });
+    checkRepeatedReports();
 
     if (closing.settleDebts()) {
       oracle.checkBooks("after settling debts");
@@ -106,6 +111,15 @@ final class History {
     refunds.checkStatuses();
     oracle.checkEvents();
     oracle.checkTenants();
+  }
+
+  private void checkRepeatedReports() {
+    if (secondProvider.tryRepeatReports(payment)) {
+      state.occurred.add(Feed.FEED_REPEATS_REPORTS);
+      oracle.checkBooks("after a second provider's reports");
+    } else if (state.scenario.has(Feed.NO_FEED)) {
+      state.occurred.add(Feed.NO_FEED);
+    }
   }
 
   private void appealChargeback() {
@@ -203,6 +217,9 @@ final class History {
   private void checkAndCorrectReports() {
     oracle.checkNothingIsDoubled(payment);
     refundProbe.check(payment);
+    if (scenario.has(Mistake.NO_MISTAKE)) {
+      oracle.checkWaitingMoneyExists(payment);
+    }
     boolean providerNamesOrder =
         payment.isReportedByProvider
             && scenario.has(PaymentFields.NAMES_ORDER)

@@ -52,6 +52,23 @@ final class Oracle {
     }
   }
 
+  /**
+   * Checks uncorrected books in which order A has its share: no more waits than is left of the
+   * rest.
+   */
+  void checkWaitingMoneyExists(TruePayment payment) {
+    List<PaymentView> parts = books.partsOf(payment);
+    if (parts.isEmpty()
+        || books.bookedMinor(parts, Purpose.ORDER_A) != payment.shareMinor(Purpose.ORDER_A)
+        || books.receiptOf(parts.get(0)).unassignedMinor() > 0) {
+      return;
+    }
+    assertThat(Books.unapplied(parts).stream().mapToLong(books::leftMinor).sum())
+        .as("money that waits still exists")
+        .isLessThanOrEqualTo(
+            payment.leftMinor(Purpose.ORDER_B) + payment.leftMinor(Purpose.NO_ORDER));
+  }
+
   /** Checks books that were right before a refund or dispute whose report is unclear. */
   void checkNothingIsGuessed(TruePayment payment, long unassignedMinor) {
     for (Purpose purpose : state.orderIds.keySet()) {

@@ -94,12 +94,13 @@ final class Truth {
 
     /** What is left of a share. A chargeback after a refund takes more than that, and leaves 0. */
     long leftMinor(Purpose purpose) {
-      return Math.max(
-          0,
-          shareMinor(purpose)
-              - reversalsInEffect().stream()
-                  .mapToLong(reversal -> reversal.shares.getOrDefault(purpose, 0L))
-                  .sum());
+      return Math.max(0, shareMinor(purpose) - takenMinor(purpose));
+    }
+
+    private long takenMinor(Purpose purpose) {
+      return reversalsInEffect().stream()
+          .mapToLong(reversal -> reversal.shares.getOrDefault(purpose, 0L))
+          .sum();
     }
 
     /** What counts towards the order's total. A refunded excess cannot make up for a chargeback. */
@@ -123,17 +124,25 @@ final class Truth {
       return shares.keySet().stream().mapToLong(this::refundableMinor).sum();
     }
 
-    /** Makes an amount of an order's share, with its reversals, money that pays no order. */
+    /**
+     * Makes an amount of an order's share money that pays no order. Its reversals go along, as far
+     * as they exceed the rest of the share.
+     */
     void detach(Purpose order, long amountMinor) {
       moveToNoOrder(shares, order, amountMinor);
-      reversals.forEach(reversal -> moveToNoOrder(reversal.shares, order, amountMinor));
+      long excessMinor = takenMinor(order) - shareMinor(order);
+      for (TrueReversal reversal : reversalsInEffect()) {
+        excessMinor -= moveToNoOrder(reversal.shares, order, Math.max(0, excessMinor));
+      }
     }
 
-    private static void moveToNoOrder(Map<Purpose, Long> amounts, Purpose order, long maxMinor) {
+    /** Returns the amount that was moved. */
+    private static long moveToNoOrder(Map<Purpose, Long> amounts, Purpose order, long maxMinor) {
       long moved = Math.min(maxMinor, amounts.getOrDefault(order, 0L));
       amounts.merge(order, -moved, Long::sum);
       amounts.merge(Purpose.NO_ORDER, moved, Long::sum);
       amounts.values().removeIf(amount -> amount == 0);
+      return moved;
     }
   }
 
