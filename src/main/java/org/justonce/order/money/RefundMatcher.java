@@ -58,7 +58,7 @@ record RefundMatcher(RefundStore refunds, PaymentReversalStore store) {
     long amountMinor = fact.payment().amountMinor();
     Stream<String> ofReversals =
         reversalsOfSameKind(fact, receipt)
-            .filter(reversal -> reversal.amountMinor() == amountMinor)
+            .filter(reversal -> reversal.takesMoney() && reversal.amountMinor() == amountMinor)
             .map(Reversal::provider);
     Stream<String> ofRequests =
         providersOfRequests(

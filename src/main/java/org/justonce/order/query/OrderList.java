@@ -260,7 +260,9 @@ public class OrderList {
             """
             id IN (SELECT COALESCE(p.order_id, p.claimed_order_id) FROM payment p WHERE p.provider_ref IN (?)
               UNION SELECT COALESCE(p.order_id, p.claimed_order_id) FROM payment r, payment p
-                WHERE r.provider_ref IN (?) AND p.receipt_id = r.id)""",
+                WHERE r.provider_ref IN (?) AND p.receipt_id = r.id
+              UNION SELECT COALESCE(p.order_id, p.claimed_order_id) FROM payment r, payment p
+                WHERE r.provider_ref IN (?) AND r.status = 'DISMISSED' AND p.id = r.receipt_id)""",
             filter.providerRef())
         .within(filter.period());
   }

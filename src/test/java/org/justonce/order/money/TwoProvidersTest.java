@@ -125,6 +125,9 @@ class TwoProvidersTest extends MoneyFixture {
 
     assertThat(merge()).isEqualTo("done");
     assertThat(books(order)).isEqualTo("PAID paid 100 refunded 30");
+
+    report(Change.REFUNDED, "next", order, 30);
+    assertThat(books(order)).isEqualTo("PAID paid 100 refunded 60");
   }
 
   private String merge() {

@@ -128,6 +128,26 @@ class ReceiptListsTest extends ReceiptFixture {
     assertSumsAgree();
   }
 
+  @Test
+  void twoMergedReportsCountOnceUnderTheReferenceOfTheAppliedOne() {
+    deliver("settled", acmeOrder, 100);
+    deliver("copy", "settled", "unknown", 100);
+    deliver("copy", "refunded", "unknown", 30);
+    services.ungated.correct(
+        new Correction.Merge(
+            paymentWith("provider_ref", "copy"), paymentWith("provider_ref", "tx")),
+        DECISION);
+
+    assertThat(movements(TenantScope.ALL, "payment"))
+        .map(MoneyMovement::providerRef)
+        .containsExactly("tx");
+    assertThat(movements(TenantScope.of("acme"), "refund"))
+        .map(MoneyMovement::amountMinor)
+        .containsExactly(30L);
+    assertThat(ordersWith("copy", false)).containsExactly(acmeOrder);
+    assertSumsAgree();
+  }
+
   /** The reports a to d arrive in that sequence, and "ab" merges a into b. */
   @ParameterizedTest
   @ValueSource(strings = {"ab bc cd", "ad bc cd", "bd ac cd", "ab cd db", "ad bd cd", "dc cb ba"})
