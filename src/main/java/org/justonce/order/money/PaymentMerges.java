@@ -107,7 +107,7 @@ public class PaymentMerges {
     List<Reversal> copies = isOneReceipt ? List.of() : copiesOf(claimed, reported);
     if (!isOneReceipt && hasUnclearCopy(claimed, reported, copies)) {
       return conflict(
-          "Both providers have reported a refund or dispute that may be the same, but its id, state or amount differs.");
+          "Both providers have reported a refund or dispute that may be the same, and could count twice.");
     }
     // Of two providers' reports, the one that stays keeps its provider, who makes the refunds.
     boolean keepsProvider =

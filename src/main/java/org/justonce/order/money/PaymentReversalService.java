@@ -196,6 +196,9 @@ public class PaymentReversalService {
       return PaymentReversalResult.UNMATCHED;
     }
     if (known.isEmpty() && matcher.mayRepeatOtherProvider(fact, before)) {
+      if (!fact.change().isDispute()) {
+        payments.receipts().deletePendingRefund(fact.payment().provider(), fact.reference());
+      }
       return PaymentReversalResult.UNMATCHED;
     }
     if (!trySave(fact, known, null, before.id())) {

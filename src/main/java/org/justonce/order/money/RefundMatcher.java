@@ -47,7 +47,15 @@ record RefundMatcher(RefundStore refunds, PaymentReversalStore store) {
             request ->
                 request.id().equals(fact.refundId())
                     || fact.reference().equals(request.refundRef()));
-    List<String> providers = Stream.concat(ofReversals, ofRequests).toList();
+    Stream<String> ofPendingRefunds =
+        receipt.pendingAtProvider().stream()
+            .filter(
+                pending ->
+                    !fact.change().isDispute()
+                        && pending.report().refundRef().equals(fact.reference()))
+            .map(pending -> receipt.provider());
+    List<String> providers =
+        Stream.concat(Stream.concat(ofReversals, ofRequests), ofPendingRefunds).toList();
     return providers.isEmpty() || providers.contains(fact.payment().provider())
         ? fact
         : fact.withPayment(providers.get(0), receipt.providerRef());

@@ -183,6 +183,15 @@ public record ReceiptStore(Database database) {
   /** Deletes a reversal that has no shares. */
   public void delete(Reversal reversal) {
     database.execute("DELETE FROM money_back WHERE id = ?", reversal.id());
+    if (reversal.isRefund()) {
+      deletePendingRefund(reversal.provider(), reversal.reference());
+    }
+  }
+
+  /** Forgets that a refund is pending, if its result will not be booked under this provider. */
+  public void deletePendingRefund(String provider, String refundRef) {
+    database.execute(
+        "DELETE FROM pending_refund WHERE provider = ? AND back_ref = ?", provider, refundRef);
   }
 
   /** Links the rows and refund requests of a payment's receipt by id, into the given receipt. */

@@ -1,5 +1,7 @@
 package org.justonce.order.receipt;
 
+import java.time.Instant;
+
 /**
  * A refund that a shop or an operator has requested from one part of a receipt.
  *
@@ -9,6 +11,7 @@ public record RequestedRefund(
     String id,
     String partId,
     long amountMinor,
+    Instant requestedAt,
     boolean isPending,
     boolean wasSent,
     String refundRef) {

@@ -49,12 +49,14 @@ public record Reversal(
     return Receipt.sum(shares.values(), Long::longValue);
   }
 
-  /** Whether another provider has reported this very refund or dispute. */
+  /**
+   * Whether this repeats another provider's refund or dispute, or was a report of it with a wrong
+   * amount that has been taken back.
+   */
   public boolean isCopyOf(Reversal other) {
     return mayBeCopyOf(other)
         && reference.equals(other.reference)
-        && state == other.state
-        && amountMinor == other.amountMinor;
+        && (amountMinor == other.amountMinor ? state == other.state : !takesMoney());
   }
 
   /** Whether another provider has reported a reversal of this kind with this id, or this amount. */

@@ -85,7 +85,7 @@ public final class ReversalAssignment {
     Optional<Instant> heldSince =
         earlier.isPresent()
             ? earlier.filter(old -> old.state() != State.LOST).map(Reversal::reportedAt)
-            : receipt.requestOf(reported).map(request -> Instant.MIN);
+            : receipt.requestOf(reported).map(RequestedRefund::requestedAt);
     Reversal assigned = result.reversal(reversalId).orElseThrow();
     if (assigned.takesMoney() || assigned.shares().isEmpty() || heldSince.isEmpty()) {
       return result;

@@ -32,12 +32,13 @@ record ReversalReader(Database database, List<PaymentRow> rows, Map<String, Stri
 
   List<RequestedRefund> requests() {
     return readOfRows(
-        "id, provider_ref, payment_id, amount_minor, status, first_tried_at, back_ref FROM refund",
+        "id, provider_ref, payment_id, amount_minor, asked_at, status, first_tried_at, back_ref FROM refund",
         row ->
             new RequestedRefund(
                 row.getString("id"),
                 paymentIdOf(row),
                 row.getLong("amount_minor"),
+                row.getTimestamp("asked_at").toInstant(),
                 row.getString("status").equals("PENDING"),
                 row.getTimestamp("first_tried_at") != null,
                 Nfc.normalize(row.getString("back_ref"))));

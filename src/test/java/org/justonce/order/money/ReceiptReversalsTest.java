@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
@@ -128,6 +129,22 @@ class ReceiptReversalsTest extends MoneyFixture {
 
     assertThat(receipt().unassignedMinor()).isEqualTo(50);
     assertThat(orders).map(this::books).containsOnly("PAID paid 50");
+  }
+
+  @Test
+  void anAssignedRefundStaysWhenALaterRequestFails() {
+    List<String> orders = splitTransfer(100, 50, 50);
+    report(Change.REFUNDED, "earlier", null, 50);
+    correct(
+        new Correction.Assign(
+            receipt().reversals().get(0).id(), Map.of(receipt().parts().get(0).id(), 50L)));
+    String id =
+        ((RefundResult.Accepted) shop.refund(orders.get(1), 50, null, null)).parts().get(0).id();
+    RefundOutcomeService outcomes = shop.services.refundOutcomes;
+    outcomes.recordResponse(
+        outcomes.findPending(id).orElseThrow(), "later", RefundStatus.FAILED, null);
+
+    assertThat(orders).map(this::books).containsExactly("PAID paid 50 refunded 50", "PAID paid 50");
   }
 
   @Test

@@ -130,6 +130,49 @@ class TwoProvidersTest extends MoneyFixture {
     assertThat(books(order)).isEqualTo("PAID paid 100 refunded 60");
   }
 
+  @ParameterizedTest
+  @CsvSource({"re, true", "other, true", "re, false", "other, false"})
+  void aRefundThatWasPendingCountsOnceIfTheFeedReportsItsResultFirst(
+      String feedRef, boolean isPendingFirst) {
+    merge();
+    if (isPendingFirst) {
+      report(Change.REFUND_PENDING, "re", order, 30);
+    }
+    reportByFeed(Change.REFUNDED, feedRef, 30);
+    report(Change.REFUND_PENDING, "re", order, 30);
+    report(Change.REFUNDED, "re", order, 30);
+
+    assertThat(books(order)).isEqualTo("PAID paid 100 refunded 30");
+    assertThat(tryRefund(order, 70)).isTrue();
+  }
+
+  @Test
+  void aCopyThatWasOncePendingDoesNotLimitAClaimAfterAMerge() {
+    String claimed = invoice(100);
+    PaymentFact claim = new PaymentFact(FEED, "claim", claimed, 100, "EUR");
+    shop.services.orders.markPaid(TenantScope.ALL, claim, Arrival.byApi());
+    record(Change.REFUNDED, new PaymentFact(FEED, "claim", claimed, 30, "EUR"), "re");
+    String payment = transfer("card", "INV", 100);
+    PaymentFact refund = new PaymentFact(BANK, "card", null, 30, "EUR");
+    record(Change.REFUND_PENDING, refund, "re");
+    record(Change.REFUNDED, refund, "re");
+
+    assertThat(correct(new Correction.Merge(payment, paymentId("claim")))).isEqualTo("done");
+    assertThat(tryRefund(claimed, 70)).isTrue();
+  }
+
+  @Test
+  void aCopyWithAnotherAmountPreventsAMergeUntilItIsTakenBack() {
+    report(Change.REFUNDED, "re", order, 30);
+    reportByFeed(Change.REFUNDED, "re", 29);
+    assertThat(merge()).isEqualTo("payment-state-conflict");
+
+    reportByFeed(Change.REFUND_FAILED, "re", 29);
+
+    assertThat(merge()).isEqualTo("done");
+    assertThat(books(order)).isEqualTo("PAID paid 100 refunded 30");
+  }
+
   private String merge() {
     return correct(new Correction.Merge(paymentId("line"), paymentId("tx")));
   }
@@ -142,9 +185,11 @@ class TwoProvidersTest extends MoneyFixture {
   }
 
   private PaymentReversalResult reportByFeed(Change change, String reference, long amountMinor) {
-    PaymentReversalFact fact =
-        new PaymentReversalFact(
-            change, new PaymentFact(FEED, "line", order, amountMinor, "EUR"), reference, null);
+    return record(change, new PaymentFact(FEED, "line", order, amountMinor, "EUR"), reference);
+  }
+
+  private PaymentReversalResult record(Change change, PaymentFact money, String reference) {
+    PaymentReversalFact fact = new PaymentReversalFact(change, money, reference, null);
     return shop.services.transactions.commit(
         () -> shop.services.reversals.record(fact, Arrival.byNobody()));
   }
