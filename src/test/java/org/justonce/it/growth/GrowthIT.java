@@ -123,8 +123,7 @@ class GrowthIT {
 
   /** Also fills the metadata index, because the server does not index orders inserted by SQL. */
   private void growTo(int orders) {
-    orderGenerator.growTo(orders);
-    orderGenerator.linkReversals();
+    orderGenerator.growLinkedTo(orders);
     rows.run(
         """
         INSERT INTO order_metadata_index

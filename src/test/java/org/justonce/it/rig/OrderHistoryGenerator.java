@@ -29,27 +29,37 @@ public final class OrderHistoryGenerator {
 
   /** Adds older orders until this many are paid, then vacuums and analyzes. */
   public void growTo(int orders) {
-    superuser.run(
-        script()
-            .replace(":first", String.valueOf(paidOrders + 1))
-            .replace(":last", String.valueOf(orders))
-            .replace(":per_day", String.valueOf(ordersPerDay))
-            .replace(":newest", "timestamptz '" + newestOrderTime + "'"));
-    superuser.run("VACUUM ANALYZE");
-    paidOrders = orders;
+    growTo(orders, "");
   }
 
-  /** Links refunds and disputes by id, which the server would take minutes for. Needs schema 56. */
-  public void linkReversals() {
-    String link =
-        "UPDATE %s b SET payment_id = (SELECT p.id FROM payment p WHERE p.provider = b.provider AND p.provider_ref = b.provider_ref) %s WHERE payment_id IS NULL";
-    superuser.run(link.formatted("refund", ""));
+  /**
+   * As {@link #growTo}, with refunds and disputes that are linked by id, which the server would
+   * take minutes for. The links commit with the rows, so the server's job never begins. Needs
+   * schema 56.
+   */
+  public void growLinkedTo(int orders) {
+    growTo(
+        orders,
+        """
+        ; UPDATE refund b SET payment_id = %1$s WHERE payment_id IS NULL;
+        UPDATE money_back b SET payment_id = %1$s, linked_as = state || COALESCE(order_id, '') || amount_minor
+          WHERE payment_id IS NULL;
+        UPDATE customer_order SET lost_minor = disputed_minor
+          WHERE id = ANY (ARRAY(SELECT order_id FROM money_back WHERE state = 'LOST'))"""
+            .formatted(
+                "(SELECT p.id FROM payment p WHERE p.provider = b.provider AND p.provider_ref = b.provider_ref)"));
+  }
+
+  private void growTo(int orders, String lastStatements) {
     superuser.run(
-        link.formatted(
-            "money_back", ", linked_as = state || COALESCE(order_id, '') || amount_minor"));
-    superuser.run(
-        "UPDATE customer_order SET lost_minor = disputed_minor WHERE id IN (SELECT order_id FROM money_back WHERE state = 'LOST')");
-    superuser.run("VACUUM ANALYZE refund, money_back, customer_order");
+        script()
+                .replace(":first", String.valueOf(paidOrders + 1))
+                .replace(":last", String.valueOf(orders))
+                .replace(":per_day", String.valueOf(ordersPerDay))
+                .replace(":newest", "timestamptz '" + newestOrderTime + "'")
+            + lastStatements);
+    superuser.run("VACUUM ANALYZE");
+    paidOrders = orders;
   }
 
   private static String script() {
