@@ -51,6 +51,9 @@ class SingleSignOnIT {
                         "justonce.oidc.groups",
                         "helpdesk=support@acme,accounting=finance,shops=orders@acme,shops=payments-in@acme,partners=orders@initech")
                     .with("justonce.login.keys", "false")
+                    .with(
+                        "justonce.payment.providers.acme-pay.webhook-secrets",
+                        ServerSetup.WEBHOOK_SECRET)
                     .with("justonce.approval.thresholds", "500 EUR")
                     .with("justonce.time-zone", "Europe/Berlin")),
             database.rows());
