@@ -1047,7 +1047,7 @@ paths:
       summary: Record that two payments are the same money
       description: >-
         The one that a shop or an operator recorded keeps its order, and the provider's reference and amount count. Two of one kind
-        must have the same amount. Of two providers' reports, the applied one stays, or else the one in `paymentId`. Role `finance` or above.
+        must have the same amount, and the applied one stays, or else the one in `paymentId`. Role `finance` or above.
       x-problems: [malformed-request, validation-failed, payment-not-found, payment-state-conflict, provider-not-allowed]
       requestBody:
         required: true

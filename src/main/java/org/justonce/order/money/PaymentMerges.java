@@ -109,9 +109,9 @@ public class PaymentMerges {
       return conflict(
           "Both providers have reported a refund or dispute that may be the same, and could count twice.");
     }
-    // Of two providers' reports, the one that stays keeps its provider, who makes the refunds.
-    boolean keepsProvider =
-        !claim.mayBeUnconfirmedClaim() && !isOneReceipt && reported.parts().size() == 1;
+    // Of two claims or two reports, the one that stays keeps its provider and reference for
+    // refunds.
+    boolean keepsProvider = !correctsClaim && !isOneReceipt && reported.parts().size() == 1;
     Optional<Order> order = orders.lock(TenantScope.ALL, claim.orderId());
     // A pending refund of the claim keeps its key, and may need the provider's reference to end.
     boolean keepsRefunds =

@@ -159,6 +159,9 @@ public class PaymentReversalService {
     if (known
         .filter(reversal -> !reversal.isBookedOn(order == null ? null : order.id()))
         .isPresent()) {
+      if (namedOrder.isEmpty() && fact.change() == PaymentReversalFact.Change.REFUND_FAILED) {
+        failRefundOfClaim(fact, arrival);
+      }
       return PaymentReversalResult.UNMATCHED;
     }
     if (trySave(fact, known, order, null)) {
@@ -226,19 +229,23 @@ public class PaymentReversalService {
   private void recordAcrossReceipts(PaymentReversalFact fact, Receipt named, Arrival arrival) {
     if (fact.change() == PaymentReversalFact.Change.REFUNDED) {
       refunds.addPending(fact);
-    } else {
-      matcher
-          .requestOf(fact)
-          .filter(
-              refund ->
-                  named.unallocatedMinor() > 0 || named.allocationOf(refund.orderId()).isPresent())
-          .map(Refund::paymentId)
-          .flatMap(id -> locks.lock(id, null))
-          .filter(Payment::mayBeUnconfirmedClaim)
-          .map(claim -> payments.receipts().of(claim.id()))
-          .filter(claimed -> claimed.reversal(store.find(fact).orElseThrow().id()).isPresent())
-          .ifPresent(claimed -> bookOnReceipt(fact, claimed, Optional.empty(), arrival));
+    } else if (named.unallocatedMinor() > 0
+        || matcher.requestOf(fact).map(Refund::orderId).flatMap(named::allocationOf).isPresent()) {
+      failRefundOfClaim(fact, arrival);
     }
+  }
+
+  /** A claim's reference may be wrong, so the failure of its refund may name another payment. */
+  private void failRefundOfClaim(PaymentReversalFact fact, Arrival arrival) {
+    matcher
+        .requestOf(fact)
+        .map(Refund::paymentId)
+        .flatMap(id -> locks.lock(id, null))
+        .filter(Payment::mayBeUnconfirmedClaim)
+        .map(claim -> payments.receipts().of(claim.id()))
+        .filter(
+            claimed -> store.find(fact).flatMap(known -> claimed.reversal(known.id())).isPresent())
+        .ifPresent(claimed -> bookOnReceipt(fact, claimed, Optional.empty(), arrival));
   }
 
   private static PaymentReversalResult resultOf(Reversal reversal, Receipt before, Receipt after) {

@@ -131,6 +131,35 @@ class ClaimsTest extends MoneyFixture {
   }
 
   @Test
+  void ofTwoClaimsTheAppliedOneKeepsItsReference() {
+    String order = invoice(150, true);
+    claim("statement", order, 50);
+    claim("tx", order, 50);
+    correct(new Correction.Move(paymentId("statement"), null, AmountRule.MUST_FIT));
+
+    correct(new Correction.Merge(paymentId("tx"), paymentId("statement")));
+
+    assertThat(receipt().providerRef()).isEqualTo("tx");
+    assertThat(books(order)).isEqualTo("OPEN paid 50 due 100");
+    assertThat(waitingAmounts()).isEmpty();
+  }
+
+  @Test
+  void theRefundOfAClaimFailsAlthoughTheProviderNamesAnUnknownPayment() {
+    String order = invoice(100);
+    claim("statement", order, 100);
+    tryRefund(order, 20);
+    RefundOutcomeService outcomes = shop.services.refundOutcomes;
+    String refund = shop.services.queryStrings("SELECT id FROM refund").get(0);
+    outcomes.recordResponse(
+        outcomes.findPending(refund).orElseThrow(), "re", RefundStatus.DONE, null);
+
+    report(Change.REFUND_FAILED, "re", null, 20);
+
+    assertThat(books(order)).isEqualTo("PAID paid 100");
+  }
+
+  @Test
   void aRefundThatLiesOnAClaimAlsoLimitsThePaymentThatTheProviderNames() {
     String order = invoice(100);
     claim("statement", order, 100);

@@ -43,20 +43,16 @@ final class Bookkeeper {
     state.truth.payments.stream()
         .filter(payment -> payment.isReportedByProvider && payment.amountMinor() > 0)
         .forEach(this::mergeDuplicates);
+    state.truth.payments.stream()
+        .filter(payment -> !payment.isReportedByProvider)
+        .forEach(this::mergeRefundedClaims);
     books.payments(TenantScope.ALL).stream().filter(this::isFalseClaim).forEach(this::dismiss);
     state.truth.payments.stream().filter(payment -> payment.amountMinor() > 0).forEach(this::book);
   }
 
   /** Books the payment, with its refunds and disputes, on the orders for which it is meant. */
   void book(TruePayment payment) {
-    if (!payment.isReportedByProvider && books.partsOf(payment).isEmpty()) {
-      payment.shares.keySet().stream()
-          .filter(state.orderIds::containsKey)
-          .forEach(
-              order ->
-                  commands.markPaid(
-                      order, payment, ruleFor(order, payment.amountMinor(), payment)));
-    }
+    enterIfMissing(payment);
     // Money cannot be moved while one of its refunds or disputes is unassigned.
     assignments.correctOne(payment, books.partsOf(payment));
     takeOffWrongOrders(payment);
@@ -66,6 +62,17 @@ final class Bookkeeper {
       if (!assignments.correctOne(payment, parts) && !allocateOne(payment, parts)) {
         return;
       }
+    }
+  }
+
+  private void enterIfMissing(TruePayment payment) {
+    if (!payment.isReportedByProvider && books.partsOf(payment).isEmpty()) {
+      payment.shares.keySet().stream()
+          .filter(state.orderIds::containsKey)
+          .forEach(
+              order ->
+                  commands.markPaid(
+                      order, payment, ruleFor(order, payment.amountMinor(), payment)));
     }
   }
 
@@ -110,6 +117,20 @@ final class Bookkeeper {
             .max(Comparator.comparing(books::purposeOf))
             .ifPresent(reported -> commands.merge(claim, reported));
         assignments.assignWaiting(payment);
+      }
+    }
+  }
+
+  /** A claim under a wrong reference is not dismissed if the payment's refund is booked on it. */
+  private void mergeRefundedClaims(TruePayment payment) {
+    for (PaymentView claim : books.payments(TenantScope.ALL)) {
+      if (payment.aliases.contains(books.referenceOf(claim))
+          && books.leftMinor(claim) < claim.amountMinor()) {
+        if (claim.status() == Payment.Status.APPLIED) {
+          commands.unapply(claim);
+        }
+        enterIfMissing(payment);
+        books.partsOf(payment).forEach(real -> commands.merge(claim, real));
       }
     }
   }
