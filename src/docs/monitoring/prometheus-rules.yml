@@ -184,6 +184,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The database was restored, or a failover may have lost commits. Work through the checklist under Recoveries in the console."
+      - alert: JustonceJournalBehind
+        expr: min(justonce_journal_delay_seconds) > 1800
+        labels: {severity: warning}
+        annotations:
+          summary: "The journal has been incomplete for half an hour. See the log."
       - alert: JustonceApprovalWaits
         expr: max(justonce_approvals_oldest_waiting_seconds) > 14400
         labels: {severity: warning}

@@ -802,12 +802,56 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ResendPage"
+  /api/v1/admin/journal:
+    get:
+      operationId: listJournal
+      tags: [admin payments]
+      summary: List the journal's entries in the order of booking
+      description: >-
+        Entries never change, and new ones always follow the `cursor`. Days are in the business time zone. A CSV file has all selected entries,
+        with decimal amounts in the form of the first language in `Accept-Language`. Role `viewer` or above.
+      x-problems: [invalid-parameter, journal-cursor-lost, journal-not-ready]
+      parameters:
+        - name: from
+          in: query
+          description: first day, at most 365 days before the last. By default 30 days before it, or unlimited with `after` or `allocated=false`
+          schema: {type: string, format: date}
+        - name: to
+          in: query
+          description: last day; today if it is left out
+          schema: {type: string, format: date}
+        - {name: tenant, in: query, description: only its entries, schema: {type: string}}
+        - {name: provider, in: query, schema: {type: string}}
+        - {name: currency, in: query, schema: {type: string}}
+        - name: kind
+          in: query
+          schema:
+            $ref: "#/components/schemas/JournalEntryKind"
+        - {name: allocated, in: query, description: "only money that belongs to an order, or only the rest", schema: {type: boolean}}
+        - $ref: "#/components/parameters/limit"
+        - {name: after, in: query, description: "the `cursor` of an earlier response", schema: {type: string}}
+      responses:
+        "200":
+          description: A page of entries, or all of them as a file.
+          headers:
+            Link:
+              $ref: "#/components/headers/Link"
+            Journal-Final:
+              description: whether all days of the CSV file are final
+              schema: {type: boolean}
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/JournalPage"
+            text/csv:
+              schema: {type: string, format: binary}
   /api/v1/admin/money:
     get:
       operationId: listMoney
       tags: [admin payments]
       summary: List the money of each day by provider and currency, last day first
       description: >-
+        Past days can change; for accounting, use `/api/v1/admin/journal`.
         Days are in the business time zone. A CSV file has decimal amounts, in the form of the first language in `Accept-Language`. Role `viewer` or above.
       x-problems: [invalid-parameter]
       parameters:
@@ -864,7 +908,7 @@ paths:
       operationId: listMoneyOfDay
       tags: [admin payments]
       summary: List each payment, refund and dispute of a day, first one first
-      description: Follow the `Link` header for the next page. A CSV file has them all. Role `viewer` or above.
+      description: Each has its present state; for accounting, use `/api/v1/admin/journal`. Follow the `Link` header for the next page. A CSV file has them all. Role `viewer` or above.
       x-problems: [invalid-parameter]
       parameters:
         - name: provider
@@ -2661,6 +2705,44 @@ components:
           $ref: "#/components/schemas/Text"
           maxLength: 64
         amountMinor: {type: integer, format: int64, description: in minor units; below 0 for a discount}
+    JournalEntryKind:
+      type: string
+      enum: [PAYMENT, REFUND, DISPUTE, WRITE_OFF, REVERSAL, ALLOCATION]
+    JournalEntry:
+      type: object
+      properties:
+        id: {type: string, format: uuid}
+        day: {type: string, format: date}
+        bookedAt: {type: string, format: date-time}
+        valueDate: {type: [string, "null"], format: date, description: "the day on which the money moved, if an operator gave one or the entry missed its day"}
+        kind:
+          $ref: "#/components/schemas/JournalEntryKind"
+        subject: {type: string, enum: [PAYMENT, REFUND, DISPUTE, WRITE_OFF], description: what a reversal or an allocation is about}
+        amountMinor: {type: integer, format: int64, description: "positive for money that the provider gains; 0 in a write-off"}
+        writtenOffMinor: {type: integer, format: int64, description: negative if a write-off is taken back}
+        currency: {type: string}
+        provider: {type: [string, "null"], description: null in a write-off}
+        providerRef: {type: [string, "null"], description: "the provider's reference of the payment"}
+        refundOrDisputeRef: {type: [string, "null"], description: "the provider's id of the refund or dispute"}
+        orderId: {type: [string, "null"], description: null for unallocated money}
+        orderReference: {type: [string, "null"]}
+        paymentId: {type: [string, "null"]}
+        tenant: {type: [string, "null"]}
+        channel: {type: [string, "null"], description: "`API`, `CALLBACK`, `QUEUE` or `OPERATOR`; null if Justonce acted by itself"}
+        decidedBy: {type: [string, "null"], description: the operator}
+    JournalPage:
+      type: object
+      properties:
+        from: {type: [string, "null"], format: date}
+        to: {type: string, format: date}
+        timeZone: {type: string}
+        final: {type: boolean, description: whether the selected days can get no further entries}
+        finalThrough: {type: [string, "null"], format: date, description: the last day that is final}
+        cursor: {type: [string, "null"], description: "the `after` that continues behind this page; null if there was no entry yet"}
+        items:
+          type: array
+          items:
+            $ref: "#/components/schemas/JournalEntry"
     MoneyFigure:
       type: string
       enum: [applied, waiting, returned, givenBack, disputed]
@@ -2789,6 +2871,8 @@ components:
         checkedAt: {type: [string, "null"], format: date-time, description: null while it is open}
         checkedBy: {type: [string, "null"], description: the operator who checked it}
         checklist: {type: array, items: {type: string}, description: "what to check, for people"}
+        journalFrom: {type: string, format: date, description: the first day of the journal that must be exported again}
+        journalTo: {type: string, format: date, description: the last such day}
     FailFast:
       type: object
       properties:
@@ -3381,6 +3465,7 @@ components:
         reason: {type: string, minLength: 1, maxLength: 1024, description: for the audit log and the order's history}
         acceptDifference: {type: boolean, default: false, description: the order is paid though another amount is due}
         partPayment: {type: boolean, default: false, description: "a smaller amount is applied, and the rest stays due; not with `acceptDifference`"}
+        valueDate: {type: [string, "null"], format: date, description: "the day on which the money arrived, for the journal; not in the future"}
     OrderMarkedPaid:
       type: object
       properties:

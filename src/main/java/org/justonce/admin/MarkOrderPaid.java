@@ -1,7 +1,11 @@
 package org.justonce.admin;
 
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import org.justonce.application.BusinessTime;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.order.value.AmountRule;
+import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentFact;
 
@@ -9,8 +13,17 @@ import org.justonce.order.value.PaymentFact;
  * The command to settle an order by a payment of which an operator knows.
  *
  * @param rule what happens if the amount is not what is due
+ * @param valueDate the day on which the money arrived, for the journal; null for none
  */
-public record MarkOrderPaid(PaymentFact fact, AmountRule rule, Decision decision) {
+public record MarkOrderPaid(
+    PaymentFact fact, AmountRule rule, Decision decision, LocalDate valueDate) {
+
+  private static final String VALUE_DATE = "valueDate";
+
+  /** A payment without a value date. */
+  public MarkOrderPaid(PaymentFact fact, AmountRule rule, Decision decision) {
+    this(fact, rule, decision, null);
+  }
 
   /**
    * Reads the command.
@@ -23,8 +36,27 @@ public record MarkOrderPaid(PaymentFact fact, AmountRule rule, Decision decision
     Reason reason = new Reason(document.text("reason"));
     document.check(reason);
     AmountRule rule = AmountRule.read(document);
+    LocalDate valueDate = readValueDate(document);
     document.refuseUnknownMembers();
     document.throwIfInvalid();
-    return new MarkOrderPaid(fact, rule, new Decision(operator, reason.reason()));
+    return new MarkOrderPaid(fact, rule, new Decision(operator, reason.reason()), valueDate);
+  }
+
+  private static LocalDate readValueDate(RequestDocument document) {
+    String text = document.optionalText(VALUE_DATE);
+    try {
+      LocalDate day = text == null ? null : LocalDate.parse(text);
+      if (day != null && (day.isBefore(LocalDate.EPOCH) || day.isAfter(BusinessTime.today()))) {
+        document.note(VALUE_DATE, "range", "must be a day from 1970 until today");
+      }
+      return day;
+    } catch (DateTimeParseException e) {
+      document.note(VALUE_DATE, "form", "must be a day such as 2026-12-31");
+      return null;
+    }
+  }
+
+  public Arrival arrival() {
+    return Arrival.byOperator(decision).withValueDate(valueDate);
   }
 }

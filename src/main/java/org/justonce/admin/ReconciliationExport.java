@@ -216,7 +216,7 @@ public class ReconciliationExport {
   }
 
   /** Converts minor units to a decimal amount. Returns null if the currency is null. */
-  private static BigDecimal amount(BigInteger minor, String currency) {
+  static BigDecimal amount(BigInteger minor, String currency) {
     return currency == null
         ? null
         : new BigDecimal(

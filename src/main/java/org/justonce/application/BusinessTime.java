@@ -21,7 +21,11 @@ public final class BusinessTime {
   }
 
   public static LocalDate today() {
-    return LocalDate.ofInstant(StoredInstant.now(), zone);
+    return dayOf(StoredInstant.now());
+  }
+
+  public static LocalDate dayOf(Instant time) {
+    return LocalDate.ofInstant(time, zone);
   }
 
   /** The first instant of the day. The next day may start 23 or 25 hours later. */

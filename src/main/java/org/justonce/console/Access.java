@@ -32,7 +32,9 @@ public class Access {
           "disputes",
           "approvals",
           "money",
-          "money-day");
+          "money-day",
+          "statement",
+          "journal");
 
   /** The pages that every operator may open if the {@code id} parameter is within their tenant. */
   private static final Map<String, TenantTable> DETAIL_PAGES =

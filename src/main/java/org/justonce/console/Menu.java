@@ -23,6 +23,8 @@ public class Menu {
                   entry("Refunds", "refunds", "refund"),
                   entry("Approvals", "approvals", "approval"),
                   entry("Disputes", "disputes"),
+                  entry("Statement", "statement"),
+                  entry("Journal", "journal"),
                   entry("Daily totals", "money", "money-day"),
                   entry("Products", "products", "product", "product-import"))),
           new Group(

@@ -10,6 +10,8 @@ import org.justonce.console.page.Concern;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
+import org.justonce.order.journal.JournalQueries;
+import org.justonce.order.report.ReportPeriod;
 import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 
@@ -21,6 +23,7 @@ public class RecoveriesPage extends ReasonForm {
   @Inject private Recoveries recoveries;
   @Inject private AuditedRecoveries auditedActions;
 
+  @Inject private JournalQueries journal;
   private List<Recovery> cachedRecoveries;
 
   /** Describes an unchecked recovery for the overview page. */
@@ -56,6 +59,10 @@ public class RecoveriesPage extends ReasonForm {
   /** Returns the newest recovery that no operator has marked as checked, or null. */
   public Recovery getOpen() {
     return getAll().stream().filter(Recovery::isUnchecked).findFirst().orElse(null);
+  }
+
+  public ReportPeriod journalDays(Recovery recovery) {
+    return journal.daysToExportAgain(recovery);
   }
 
   public List<String> getChecklist() {

@@ -173,6 +173,7 @@ public class Allocations {
           new HistoryNote("written-off", null, null, amountMinor, order.currency(), null, arrival),
           StoredInstant.now());
       bookkeeper.settleIfNothingDue(order);
+      payments.journal().recordWriteOff(order.id(), arrival);
     }
   }
 }

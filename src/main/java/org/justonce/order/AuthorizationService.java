@@ -191,7 +191,7 @@ public class AuthorizationService {
     PaymentFact capture = payment.factFor(order);
     lifecycle.markCaptured(order, hold, capture);
     // That may have deleted a refund, which was really the release of the uncaptured amount.
-    bookkeeper.book(payment.id());
+    bookkeeper.book(payment.id(), Arrival.byNobody());
     Receipt receipt = payments.receipts().of(payment.id());
     boolean isPartial =
         payment.isFor(order.id()) && AuthorizationLifecycle.isPartialCapture(order, hold, capture);
@@ -216,7 +216,7 @@ public class AuthorizationService {
           AmountRule.ACCEPT_DIFFERENCE,
           decision,
           Arrival.byOperator(decision.operator()));
-      bookkeeper.rebook(receipt);
+      bookkeeper.rebook(receipt, Arrival.byNobody());
     }
     lifecycle.releaseUnneeded(order);
   }

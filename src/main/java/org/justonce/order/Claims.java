@@ -83,7 +83,7 @@ public class Claims {
         || receipt.part(first.id()).isEmpty()
         || !first.currency().equals(report.currency())
         || (namedOrder != null && !first.isFor(namedOrder.id()))) {
-      bookkeeper.rebook(receipt);
+      bookkeeper.rebook(receipt, arrival);
       return Optional.empty();
     }
     correct(first, added, namedOrder, arrival);
@@ -132,7 +132,7 @@ public class Claims {
               .toList();
       bookkeeper.book(
           ReversalAssignment.assignAnew(receipt, reversal -> claimedIds.contains(reversal.id())),
-          Optional.empty());
+          arrival);
     }
   }
 
@@ -151,7 +151,7 @@ public class Claims {
     if (receipt.part(claim.id()).isPresent()) {
       report.settleAs(null, decision, StoredInstant.now());
     } else {
-      bookkeeper.book(claim.id());
+      bookkeeper.book(claim.id(), arrival);
       payments.receipts().link(claim.id(), receipt.id());
       report.settleAs(claim, decision, StoredInstant.now());
     }
@@ -185,7 +185,7 @@ public class Claims {
       allocations.refreshBalance(order);
       bookkeeper.settleIfNothingDue(order);
     }
-    bookkeeper.rebook(receipt);
+    bookkeeper.rebook(receipt, arrival);
   }
 
   /** Locks the row that has the reference of a new payment, if the order can take that row over. */
@@ -236,6 +236,6 @@ public class Claims {
         ResolutionAction.DISMISS,
         Decision.byProvider(claim.provider(), "Its authorization has ended without a capture."),
         StoredInstant.now());
-    bookkeeper.book(claim.id());
+    bookkeeper.book(claim.id(), arrival);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.justonce.application.TenantScope;
 import org.justonce.order.authorization.PaymentAuthorization;
+import org.justonce.order.journal.Journal;
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.plan.Plan;
@@ -158,7 +159,7 @@ class OrderSettlement {
             Objects.requireNonNullElse(arrival.actor(), order.tenant()),
             "It was reported as the payment of this order.");
     allocations.allocate(receipt, payment, order, rule, decision, arrival);
-    bookkeeper.rebook(receipt);
+    bookkeeper.rebook(receipt, arrival);
     return Optional.of(new PaymentResult.Applied(Optional.of(view(order, payment))));
   }
 
@@ -202,11 +203,16 @@ class OrderSettlement {
       Arrival arrival,
       Instant now) {
     Payment payment = recorded.payment();
+    long writtenOffMinor = order.amounts().writtenOffMinor();
     List<SqlChange> changes =
         new ArrayList<>(
             allocations.credit(order, fact, rule, recorded.hasMoneyBack(), arrival, now));
-    if (recorded.hasMoneyBack()) {
-      bookkeeper.book(payment.id());
+    if (recorded.hasMoneyBack() || order.amounts().writtenOffMinor() != writtenOffMinor) {
+      bookkeeper.book(payment.id(), arrival);
+    } else {
+      changes.add(
+          Journal.paymentEntry(
+              payment.id(), fact, order.tenant(), order.reference(), arrival, now));
     }
     changes.add(history.applying(order.id(), fact, arrival, now));
     authorizations.releaseUnneeded(order);
@@ -246,7 +252,7 @@ class OrderSettlement {
           .orElseGet(OrderSettlement::referenceConflict);
     }
     Payment recorded = payments.find(fact).orElseThrow();
-    bookkeeper.book(recorded.id());
+    bookkeeper.book(recorded.id(), arrival);
     Optional<Payment> claim = claimOfHold.filter(held -> held.currency().equals(fact.currency()));
     claim.ifPresent(held -> claims.correct(held, recorded, order, arrival));
     return claim.flatMap(this::alreadyPaidBy).orElse(result);

@@ -108,7 +108,7 @@ class OrderTermination {
     List<Payment> applied = payments.of(order);
     applied.forEach(payment -> payment.unapply(reason));
     order.add(-paidMinor, 0);
-    applied.forEach(payment -> bookkeeper.book(payment.id()));
+    applied.forEach(payment -> bookkeeper.book(payment.id(), arrival));
     history.noted(
         order.id(),
         new HistoryNote(

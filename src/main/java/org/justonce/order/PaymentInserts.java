@@ -2,6 +2,7 @@ package org.justonce.order;
 
 import java.sql.Timestamp;
 import java.time.Instant;
+import org.justonce.order.journal.SourceTable;
 import org.justonce.order.receipt.Claim;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
@@ -16,12 +17,12 @@ final class PaymentInserts {
       """
       INSERT INTO payment
         (id, provider, provider_ref, status, order_id, claimed_order_id, amount_minor, currency,
-         reason, door, raw_event, recorded_at, tenant, claim)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+         reason, door, raw_event, recorded_at, tenant, claim, journaled_as)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
 
   private PaymentInserts() {}
 
-  /** Inserts a payment that is applied to the order that it names. */
+  /** Inserts a payment that is applied to the order that it names. The caller journals it. */
   static SqlChange applied(String id, PaymentFact payment, Door channel, Instant now) {
     return SqlChange.of(
         INSERT,
@@ -38,7 +39,8 @@ final class PaymentInserts {
         null,
         Timestamp.from(now),
         null,
-        channel.keepsRefused() ? null : Claim.OPEN.name());
+        channel.keepsRefused() ? null : Claim.OPEN.name(),
+        SourceTable.appliedTo(payment.orderId()));
   }
 
   /** Inserts a payment that no order accepts. The tenant is set if the provider serves only one. */
@@ -59,6 +61,7 @@ final class PaymentInserts {
         arrival.rawEvent(),
         Timestamp.from(now),
         tenant,
+        null,
         null);
   }
 
@@ -80,6 +83,7 @@ final class PaymentInserts {
         arrival.rawEvent(),
         Timestamp.from(now),
         tenant,
+        null,
         null);
   }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.application.json.Nfc;
+import org.justonce.order.journal.Journal;
 import org.justonce.order.receipt.ReceiptStore;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
@@ -195,6 +196,12 @@ public class PaymentStore {
   public ReceiptStore receipts() {
     entityManager.flush();
     return new ReceiptStore(database);
+  }
+
+  /** Writes pending changes, and returns the journal that records them. */
+  public Journal journal() {
+    entityManager.flush();
+    return new Journal(database);
   }
 
   public PaymentShareStore shared() {

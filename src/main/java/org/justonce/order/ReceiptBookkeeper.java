@@ -28,8 +28,8 @@ import org.justonce.platform.StoredInstant;
 
 /**
  * Writes what follows from a receipt's balance: the shares of its refunds and disputes, its orders'
- * balances and events, and whether its unallocated money still waits. Every change to a receipt
- * ends here. Transaction: the caller's, which has locked the receipt.
+ * balances and events, whether its unallocated money still waits, and the journal's entries. Every
+ * change to a receipt ends here. Transaction: the caller's, which has locked the receipt.
  */
 @NodeSingleton
 public class ReceiptBookkeeper {
@@ -64,14 +64,23 @@ public class ReceiptBookkeeper {
   }
 
   /** Books the receipt of a payment that is new, or that has found or left an order. */
-  public void book(String paymentId) {
-    book(
-        ReversalAssignment.assign(payments.receipts().of(paymentId), any -> false),
-        Optional.empty());
+  public void book(String paymentId, Arrival arrival) {
+    book(ReversalAssignment.assign(payments.receipts().of(paymentId), any -> false), arrival);
   }
 
   /** Books a receipt whose reversals have the given shares. */
-  public void book(Receipt receipt, Optional<Report> report) {
+  public void book(Receipt receipt, Arrival arrival) {
+    save(receipt, Optional.empty());
+    payments.journal().recordReceipt(receipt.id(), arrival);
+  }
+
+  /** Books a receipt, and tells its orders of the report that has changed it. */
+  public void book(Receipt receipt, Report report) {
+    save(receipt, Optional.of(report));
+    payments.journal().recordReceipt(receipt.id(), report.arrival());
+  }
+
+  private void save(Receipt receipt, Optional<Report> report) {
     List<Reversal> changed =
         receipt.reversals().stream()
             .filter(
@@ -113,7 +122,7 @@ public class ReceiptBookkeeper {
   /**
    * Books a receipt whose parts have changed. Reversals of parts that are gone are assigned anew.
    */
-  public void rebook(Receipt before) {
+  public void rebook(Receipt before, Arrival arrival) {
     Receipt after = payments.receipts().of(before.id());
     Predicate<Reversal> hasLostShares =
         reversal ->
@@ -124,7 +133,7 @@ public class ReceiptBookkeeper {
     book(
         ReversalAssignment.assign(
             after, after.parts().size() == 1 ? Reversal::takesMoney : hasLostShares),
-        Optional.empty());
+        arrival);
   }
 
   /** Removes a refund from the books, if it was only the release of the hold's rest. */
@@ -132,16 +141,18 @@ public class ReceiptBookkeeper {
     Receipt receipt = payments.receipts().of(payments.find(hold.asPayment()).orElseThrow().id());
     for (Reversal reversal : receipt.reversals()) {
       if (holds.tryMatchRelease(hold, reversals.get(reversal.id()).toFact())) {
-        book(receipt.with(reversal.withShares(Map.of())), Optional.empty());
+        save(receipt.with(reversal.withShares(Map.of())), Optional.empty());
         holds.deleteReleaseRefund(hold);
+        payments.journal().recordReceipt(receipt.id(), Arrival.byNobody());
       }
     }
   }
 
   /** Removes a refund or dispute from a payment's receipt, because it is booked elsewhere too. */
-  public void removeCopy(String paymentId, Reversal copy) {
-    book(payments.receipts().of(paymentId).with(copy.withShares(Map.of())), Optional.empty());
+  public void removeCopy(String paymentId, Reversal copy, Arrival arrival) {
+    save(payments.receipts().of(paymentId).with(copy.withShares(Map.of())), Optional.empty());
     payments.receipts().delete(copy);
+    payments.journal().recordReversal(copy.id(), arrival);
   }
 
   /** Recomputes the order's refunded, disputed and lost amounts. */

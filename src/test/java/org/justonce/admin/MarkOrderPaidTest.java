@@ -45,6 +45,10 @@ class MarkOrderPaidTest {
         "FACT,'reason':''             | reason",
         "FACT,'reason':' r'           | reason",
         "FACT,'reason':7              | reason",
+        "FACT,'reason':'r','valueDate':'2026-02-30' | valueDate",
+        "FACT,'reason':'r','valueDate':'9999-01-01' | valueDate",
+        "FACT,'reason':'r','valueDate':'0026-01-01' | valueDate",
+        "FACT,'reason':'r','valueDate':20260101 | valueDate",
         "FACT,'reason':'r','note':'n' | note",
         "FACT,'reason':'r','orderId':'o' | orderId"
       })

@@ -16,7 +16,11 @@ import org.justonce.endpoint.TestWebhookQueues;
 import org.justonce.it.rig.JsonText;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.authorization.AuthorizationStore;
+import org.justonce.order.job.JournalJobs;
+import org.justonce.order.journal.JournalPosting;
+import org.justonce.order.journal.JournalQueries;
 import org.justonce.order.money.CorrectionService;
+import org.justonce.order.money.JournalCatchUp;
 import org.justonce.order.money.PaymentMerges;
 import org.justonce.order.money.PaymentResolutionService;
 import org.justonce.order.money.PaymentReversalService;
@@ -51,6 +55,10 @@ public final class TestedOrders {
   public final OrderQueries queries;
   public final CorrectionService corrections;
   public final ReceiptLinker linker;
+  public final JournalPosting journalPosting;
+  public final JournalCatchUp journalCatchUp;
+  public final JournalJobs journalJobs;
+  public final JournalQueries journal;
   public final UngatedCommands ungated;
   public final MetadataErasure metadataErasure;
   public final PaymentQueries paymentQueries;
@@ -224,6 +232,12 @@ public final class TestedOrders {
     linker =
         transactions.proxyOf(
             ReceiptLinker.class, new ReceiptLinker(payments, locks, bookkeeper, database));
+    journalPosting = transactions.proxyOf(JournalPosting.class, new JournalPosting(database));
+    journalCatchUp =
+        transactions.proxyOf(JournalCatchUp.class, new JournalCatchUp(payments, locks, database));
+    journalJobs = new JournalJobs(journalCatchUp, journalPosting);
+    journal =
+        transactions.proxyOf(JournalQueries.class, new JournalQueries(database, journalPosting));
     ungated =
         transactions.proxyOf(
             UngatedCommands.class,

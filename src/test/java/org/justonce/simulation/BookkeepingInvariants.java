@@ -99,7 +99,7 @@ record BookkeepingInvariants(SimulationState state) {
   }
 
   /** After a restore has lost an order, its released card authorization is booked as a refund. */
-  private boolean isReleasedHoldOfLostOrder(String refund) {
+  boolean isReleasedHoldOfLostOrder(String refund) {
     StripeLedger stripe = state.shop.stripe;
     if (!stripe.holds.isRelease(refund)) {
       return false;

@@ -18,6 +18,7 @@ final class MoneyMethods {
       Set.of(
           // These only read or lock.
           "ApprovalStore",
+          "JournalQueries",
           "ReconciliationReport",
           "OrderList",
           "OrderQueries",
@@ -45,6 +46,9 @@ final class MoneyMethods {
           "RefundService.ofOrder",
           "ReceiptLinker.findUnlinked",
           // These change no amount and no payment state.
+          "JournalCatchUp",
+          "JournalJobs",
+          "JournalPosting",
           "MetadataBackfill",
           "MetadataErasure",
           "MetadataIndex",

@@ -48,6 +48,16 @@ record ProviderLedgers(TestedShop shop) {
         .toList();
   }
 
+  /** What the provider holds of the payments with this reference, after refunds and disputes. */
+  long balanceMinor(String ref) {
+    return paidMinor(ref)
+        - refunds().stream()
+            .filter(entry -> entry.paymentRef().equals(ref) && entry.status().equals("done"))
+            .mapToLong(Refund::amount)
+            .sum()
+        - (ref.startsWith("pi_") ? shop.stripe.disputedAmount(ref) : 0);
+  }
+
   /** The sum of the payments with this provider reference. */
   long paidMinor(String ref) {
     return payments().stream()

@@ -105,6 +105,7 @@ final class Simulation {
   private final UnpaidOrderActions unpaidOrders;
   private final HoldActions holds;
   private final BookkeepingInvariants bookkeeping;
+  private final JournalInvariants journal;
   private final Subscriber subscriber;
 
   /** By payment reference: how many fault-free waits remain until a lookup must have booked it. */
@@ -131,6 +132,7 @@ final class Simulation {
     unpaidOrders = new UnpaidOrderActions(state, operators);
     holds = new HoldActions(state);
     bookkeeping = new BookkeepingInvariants(state);
+    journal = new JournalInvariants(state);
     subscriber = new Subscriber(state);
   }
 
@@ -156,7 +158,11 @@ final class Simulation {
       } catch (ProviderCallInterceptor.Crash e) {
         // The crashed node's claims remain until they expire.
       }
-      webhooks.deliverSome();
+      journal.runOnSomeNode(step, webhooks::deliverSome);
+      if (step == STEPS / 2 && seed % 4 == 0) {
+        journal.upgrade();
+        factsAtBackup = null;
+      }
       checkInvariants();
       subscriber.consumeEvents();
     }
@@ -176,11 +182,13 @@ final class Simulation {
     bookkeeping.checkAtTheEnd();
     holds.checkAtTheEnd();
     subscriber.checkAtTheEnd();
+    journal.checkAtTheEnd();
   }
 
   /** Also checks that a failing background task or provider does not delay other payments. */
   private void checkInvariants() {
     holds.check();
+    journal.check();
     bookkeeping.check().forEach(booked -> remainingWaits.remove(booked.ref()));
     remainingWaits.forEach(
         (ref, waits) -> assertThat(waits).as("delay: %s is still not booked", ref).isPositive());

@@ -6,6 +6,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -20,9 +21,12 @@ import org.justonce.admin.AuditedRecoveries;
 import org.justonce.admin.Reason;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.idempotency.Idempotent;
+import org.justonce.order.journal.JournalQueries;
+import org.justonce.order.report.ReportPeriod;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Problem;
 import org.justonce.recovery.Recoveries;
+import org.justonce.recovery.Recovery;
 import org.justonce.security.Roles;
 
 /** Lists and closes recoveries: database restores and failovers that may have lost commits. */
@@ -33,13 +37,14 @@ import org.justonce.security.Roles;
 public class AdminRecoveryResource {
   @Inject private Recoveries recoveries;
   @Inject private AuditedRecoveries auditedRecoveries;
+  @Inject private JournalQueries journal;
   @Context private HttpServletRequest request;
 
   /** Responds 200 with the unchecked recoveries first, followed by the newest checked ones. */
   @GET
   public Response list() {
     JsonArrayBuilder items = JSON.createArrayBuilder();
-    recoveries.list().forEach(recovery -> items.add(recovery.json()));
+    recoveries.list().forEach(recovery -> items.add(json(recovery)));
     return Response.ok(JSON.createObjectBuilder().add("items", items).build()).build();
   }
 
@@ -51,8 +56,16 @@ public class AdminRecoveryResource {
   public Response check(@PathParam("id") String id, RequestDocument body) {
     return auditedRecoveries
         .markChecked(id, Reason.read(body), request.getUserPrincipal().getName())
-        .map(recovery -> Response.ok(recovery.json()).build())
+        .map(recovery -> Response.ok(json(recovery)).build())
         .orElseGet(
             () -> Problem.of(CommonProblem.NOT_FOUND, "No recovery has this id.").toResponse());
+  }
+
+  private JsonObject json(Recovery recovery) {
+    ReportPeriod days = journal.daysToExportAgain(recovery);
+    return JSON.createObjectBuilder(recovery.json())
+        .add("journalFrom", days.from().toString())
+        .add("journalTo", days.to().toString())
+        .build();
   }
 }

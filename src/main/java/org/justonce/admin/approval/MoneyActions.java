@@ -113,9 +113,7 @@ class MoneyActions {
     return new MoneyAction<>(
         MoneyRequest.of(command),
         command.decision().operator(),
-        () ->
-            orders.planPayment(
-                command.fact(), command.rule(), Arrival.byOperator(command.decision())));
+        () -> orders.planPayment(command.fact(), command.rule(), command.arrival()));
   }
 
   /** Refunds an unapplied payment, which is one that is credited to no order. */

@@ -100,6 +100,9 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
     if (command.rule() != AmountRule.MUST_FIT) {
       details.addAll(command.rule().json());
     }
+    if (command.valueDate() != null) {
+      details.add("valueDate", command.valueDate().toString());
+    }
     return new MoneyRequest(
         Kind.MANUAL_PAYMENT, payment.orderId(), details.build(), command.decision().note());
   }

@@ -27,11 +27,24 @@ public record Chart(
 
   public record Figure(String label, String value) {}
 
-  /** One line of a chart, in which {@code NaN} marks a missing value. */
-  public record Line(String name, List<Double> values) {
+  /**
+   * One line of a chart, in which {@code NaN} marks a missing value.
+   *
+   * @param decimals how many the table shows; 0 for at most one
+   */
+  public record Line(String name, List<Double> values, int decimals) {
+
+    public Line(String name, List<Double> values) {
+      this(name, values, 0);
+    }
 
     private String textAt(int index) {
-      return index < values.size() ? formatNumber(values.get(index)) : "–";
+      if (index >= values.size()) {
+        return "–";
+      }
+      return decimals == 0
+          ? formatNumber(values.get(index))
+          : String.format(Locale.ENGLISH, "%,." + decimals + "f", values.get(index));
     }
 
     private String sumOfFirst(int count) {

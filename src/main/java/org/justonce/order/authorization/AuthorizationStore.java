@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.justonce.order.journal.Journal;
+import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AuthorizationFact;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
@@ -111,14 +113,17 @@ public class AuthorizationStore {
         .forEach(
             refund ->
                 hold.matchRelease(refund.reference(), refund.amountMinor(), refund.refundedAt()));
-    for (String table :
-        hold.releaseRef() == null ? List.<String>of() : List.of("money_back", "pending_refund")) {
-      database.execute(
-          "DELETE FROM " + table + " WHERE provider = ? AND provider_ref = ? AND back_ref = ?",
-          payment.provider(),
-          payment.providerRef(),
-          hold.releaseRef());
+    if (hold.releaseRef() == null) {
+      return;
     }
+    String isRelease = " WHERE provider = ? AND provider_ref = ? AND back_ref = ?";
+    Object[] values = {payment.provider(), payment.providerRef(), hold.releaseRef()};
+    List<String> refundIds =
+        database.readWithoutWaiting(
+            "SELECT id FROM money_back" + isRelease, row -> row.getString(1), values);
+    database.execute("DELETE FROM money_back" + isRelease, values);
+    database.execute("DELETE FROM pending_refund" + isRelease, values);
+    refundIds.forEach(id -> new Journal(database).recordReversal(id, Arrival.byNobody()));
   }
 
   private record EarlyRefund(String reference, long amountMinor, Instant refundedAt) {}

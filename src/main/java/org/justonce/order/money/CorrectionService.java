@@ -119,7 +119,7 @@ public class CorrectionService {
               : Refusal.orderNotFound(move.orderId()));
     }
     if (target.isEmpty() && payment.isReadable() && payment.isResolvedBy(ResolutionAction.REFUND)) {
-      return planReopening(payment);
+      return planReopening(payment, decision);
     }
     if (target
         .map(payment::isAppliedTo)
@@ -157,12 +157,13 @@ public class CorrectionService {
             payment.setClaim(Claim.OPEN);
           }
           allocations.unapply(payment, decision);
-          allocation.ifPresentOrElse(Plan::execute, () -> bookkeeper.book(payment.id()));
+          allocation.ifPresentOrElse(
+              Plan::execute, () -> bookkeeper.book(payment.id(), Arrival.byOperator(decision)));
         });
   }
 
   /** Takes back an operator's note of a refund, so that the money waits again. */
-  private Plan<CorrectionResult> planReopening(Payment payment) {
+  private Plan<CorrectionResult> planReopening(Payment payment, Decision decision) {
     Receipt receipt = payments.receipts().of(payment.id());
     return receipt.isReturned(receipt.part(payment.id()).orElseThrow())
         ? conflict("The provider has reported that the money has gone back.")
@@ -172,7 +173,7 @@ public class CorrectionService {
             payment.currency(),
             () -> {
               payment.reopen();
-              orders.flush();
+              payments.journal().recordReceipt(payment.id(), Arrival.byOperator(decision));
             });
   }
 
@@ -256,7 +257,7 @@ public class CorrectionService {
                     Arrival.byOperator(decision)),
                 StoredInstant.now());
           }
-          bookkeeper.book(receipt.with(assigned), Optional.empty());
+          bookkeeper.book(receipt.with(assigned), Arrival.byOperator(decision));
         });
   }
 }

@@ -149,13 +149,14 @@ public class PaymentMerges {
         Math.max(claim.amountMinor(), report.amountMinor()),
         claim.currency(),
         () -> {
-          copies.forEach(copy -> bookkeeper.removeCopy(report.id(), copy));
+          Arrival arrival = Arrival.byOperator(decision);
+          copies.forEach(copy -> bookkeeper.removeCopy(report.id(), copy, arrival));
           allocations.unapply(report, decision);
           if (keepsProvider) {
-            bookkeeper.book(report.id());
+            bookkeeper.book(report.id(), arrival);
             payments.receipts().link(report.id(), claimed.id());
           }
-          claims.merge(claim, report, keptMinor, decision, Arrival.byOperator(decision));
+          claims.merge(claim, report, keptMinor, decision, arrival);
         });
   }
 

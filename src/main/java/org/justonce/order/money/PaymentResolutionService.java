@@ -179,7 +179,7 @@ public class PaymentResolutionService {
         MoneyAtRisk.onOrders(List.of(effect), part.amountMinor(), atRiskMinor, order.currency()),
         () -> {
           allocations.allocate(receipt, payment, order, rule, decision, arrival);
-          bookkeeper.rebook(receipt);
+          bookkeeper.rebook(receipt, arrival);
           return resolved(payment);
         });
   }
@@ -250,7 +250,7 @@ public class PaymentResolutionService {
           payment.end(action, decision, StoredInstant.now());
           order.ifPresent(
               claimed -> history.resolved(claimed, payment, decision, StoredInstant.now()));
-          receipt.ifPresent(bookkeeper::rebook);
+          receipt.ifPresent(before -> bookkeeper.rebook(before, Arrival.byOperator(decision)));
           return resolved(payment);
         });
   }

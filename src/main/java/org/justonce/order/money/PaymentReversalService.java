@@ -178,7 +178,7 @@ public class PaymentReversalService {
       }
       namedOrder.ifPresent(named -> history.noted(named.id(), fact.toHistoryNote(arrival), now));
     }
-    orders.flush();
+    store.find(fact).ifPresent(saved -> payments.journal().recordReversal(saved.id(), arrival));
     return recordedIf(order != null);
   }
 
@@ -205,6 +205,10 @@ public class PaymentReversalService {
       return PaymentReversalResult.UNMATCHED;
     }
     if (!trySave(fact, known, null, before.id())) {
+      // The report may have given the provider's id to a refund that an operator recorded.
+      if (earlier.filter(reversal -> !reversal.reference().equals(fact.reference())).isPresent()) {
+        payments.journal().recordReceipt(before.id(), arrival);
+      }
       return earlier
           .map(reversal -> resultOf(reversal, before, before))
           .orElse(PaymentReversalResult.UNMATCHED);
@@ -213,7 +217,7 @@ public class PaymentReversalService {
 
     Receipt after =
         ReversalAssignment.assignReported(payments.receipts().of(before.id()), id, earlier);
-    bookkeeper.book(after, Optional.of(new ReceiptBookkeeper.Report(id, fact, arrival)));
+    bookkeeper.book(after, new ReceiptBookkeeper.Report(id, fact, arrival));
     Reversal assigned = after.reversal(id).orElseThrow();
     if (after.sharesByOrder(assigned).isEmpty() && after.partsIn(assigned.currency()).size() <= 1) {
       relatedOrder.ifPresent(

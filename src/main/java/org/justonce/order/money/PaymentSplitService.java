@@ -152,7 +152,7 @@ public class PaymentSplitService {
     }
     bookkeeper.book(
         ReversalAssignment.assignAfterSplit(receipt, payments.receipts().of(receipt.id())),
-        Optional.empty());
+        Arrival.byOperator(decision));
     return new ResolutionResult.Resolved(PaymentView.of(original), false);
   }
 

@@ -4,13 +4,13 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
-import java.util.Optional;
 import org.justonce.order.PaymentStore;
 import org.justonce.order.ReceiptBookkeeper;
 import org.justonce.order.ReceiptLocks;
 import org.justonce.order.receipt.LegacyLinks;
 import org.justonce.order.receipt.Receipt;
 import org.justonce.order.receipt.ReversalAssignment;
+import org.justonce.order.value.Arrival;
 import org.justonce.platform.Database;
 
 /**
@@ -48,6 +48,6 @@ public class ReceiptLinker {
     payments.receipts().link(paymentId, receipt.id());
     payments.shared().dismissRepeats(receipt);
     bookkeeper.book(
-        ReversalAssignment.assignUnlinked(payments.receipts().of(paymentId)), Optional.empty());
+        ReversalAssignment.assignUnlinked(payments.receipts().of(paymentId)), Arrival.byNobody());
   }
 }

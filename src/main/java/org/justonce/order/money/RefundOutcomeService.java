@@ -255,7 +255,7 @@ public class RefundOutcomeService {
             other.isRefund()
                 && other.unassignedMinor() == refund.amountMinor()
                 && !other.reportedAt().isBefore(refund.requestedAt());
-    bookkeeper.book(ReversalAssignment.assign(receiptOf(refund), hasWaited), Optional.empty());
+    bookkeeper.book(ReversalAssignment.assign(receiptOf(refund), hasWaited), Arrival.byNobody());
   }
 
   /**

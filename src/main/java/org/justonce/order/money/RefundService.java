@@ -230,7 +230,7 @@ public class RefundService {
     restock(order, refund);
     if (refund.refundRef() != null) {
       // The provider made this refund before a restore, and now its allocation is known.
-      bookkeeper.book(refund.paymentId());
+      bookkeeper.book(refund.paymentId(), arrival);
     }
     HistoryNote note =
         refund.amountMinor() == 0

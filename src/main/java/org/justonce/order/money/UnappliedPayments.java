@@ -84,7 +84,7 @@ public class UnappliedPayments {
       return false;
     }
     if (payments.recordUnapplied(fact, arrival, now, Payment.OTHER_APPLICATION)) {
-      bookkeeper.book(payments.find(fact).orElseThrow().id());
+      bookkeeper.book(payments.find(fact).orElseThrow().id(), arrival);
     }
     return payments.find(fact).orElseThrow().isOfOtherApplication();
   }
@@ -103,7 +103,7 @@ public class UnappliedPayments {
       Receipt receipt = payments.receipts().of(first.id());
       payments.shared().addReport(receipt, toStore, arrival, StoredInstant.now());
     }
-    bookkeeper.book(first.id());
+    bookkeeper.book(first.id(), arrival);
   }
 
   /**

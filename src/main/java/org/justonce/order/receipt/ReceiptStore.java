@@ -10,6 +10,7 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact.State;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.SqlQuery;
 
 /**
  * Loads a receipt in a fixed number of queries, however many parts it has, and stores its links.
@@ -34,6 +35,15 @@ public record ReceiptStore(Database database) {
             .map(row -> row.orderId() == null ? row.claimedOrderId() : row.orderId())
             .filter(Identifiers::isWellFormed)
             .toList());
+  }
+
+  /** Locks the first row of the payment's receipt, and returns the ids of all its rows. */
+  public List<String> lockMembersOf(String paymentId) {
+    String receiptId = rowsOf(paymentId).get(0).id();
+    database.lock(new SqlQuery<>("SELECT id FROM payment WHERE id = ?", row -> true), receiptId);
+    List<String> paymentIds = membersOf(paymentId).paymentIds();
+    // A concurrent merge may have moved the payment to another receipt.
+    return paymentIds.get(0).equals(receiptId) ? paymentIds : lockMembersOf(paymentId);
   }
 
   /** All rows of the payment's receipt, beginning with the first. */

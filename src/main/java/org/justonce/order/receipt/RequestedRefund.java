@@ -6,6 +6,7 @@ import java.time.Instant;
  * A refund that a shop or an operator has requested from one part of a receipt.
  *
  * @param refundRef the provider's id of the refund; null until it is known
+ * @param requestedBy the operator; null for a shop
  */
 public record RequestedRefund(
     String id,
@@ -14,7 +15,8 @@ public record RequestedRefund(
     Instant requestedAt,
     boolean isPending,
     boolean wasSent,
-    String refundRef) {
+    String refundRef,
+    String requestedBy) {
 
   boolean isReportedAs(Reversal reversal) {
     return reversal.isRefund()

@@ -67,7 +67,7 @@ public record Reversal(
             || (amountMinor == other.amountMinor && takesMoney() && other.takesMoney()));
   }
 
-  long shareOf(ReceiptPart part) {
+  public long shareOf(ReceiptPart part) {
     return shares.getOrDefault(part.id(), 0L);
   }
 

@@ -32,7 +32,7 @@ record ReversalReader(Database database, List<PaymentRow> rows, Map<String, Stri
 
   List<RequestedRefund> requests() {
     return readOfRows(
-        "id, provider_ref, payment_id, amount_minor, asked_at, status, first_tried_at, back_ref FROM refund",
+        "id, provider_ref, payment_id, amount_minor, asked_at, status, first_tried_at, back_ref, asked_by FROM refund",
         row ->
             new RequestedRefund(
                 row.getString("id"),
@@ -41,7 +41,8 @@ record ReversalReader(Database database, List<PaymentRow> rows, Map<String, Stri
                 row.getTimestamp("asked_at").toInstant(),
                 row.getString("status").equals("PENDING"),
                 row.getTimestamp("first_tried_at") != null,
-                Nfc.normalize(row.getString("back_ref"))));
+                Nfc.normalize(row.getString("back_ref")),
+                row.getString("asked_by")));
   }
 
   List<Receipt.PendingRefund> pendingAtProvider() {

@@ -1,5 +1,7 @@
 package org.justonce.order.value;
 
+import java.time.LocalDate;
+
 /**
  * How a payment fact came in.
  *
@@ -10,17 +12,23 @@ package org.justonce.order.value;
  * @param actor the operator who decided so; null through every other door
  * @param note why, in the operator's words; null when that stands elsewhere, and through every
  *     other door
+ * @param valueDate the day on which an operator says that the money arrived; null for none
  */
-public record Arrival(Door door, String deliveryId, String rawEvent, String actor, String note) {
+public record Arrival(
+    Door door, String deliveryId, String rawEvent, String actor, String note, LocalDate valueDate) {
 
   /** Without an operator. */
   public Arrival(Door door, String deliveryId, String rawEvent) {
-    this(door, deliveryId, rawEvent, null, null);
+    this(door, deliveryId, rawEvent, null, null, null);
   }
 
   /** The same without what the door received. */
   public Arrival withoutEvent() {
-    return new Arrival(door, deliveryId, null, actor, note);
+    return new Arrival(door, deliveryId, null, actor, note, valueDate);
+  }
+
+  public Arrival withValueDate(LocalDate day) {
+    return new Arrival(door, deliveryId, rawEvent, actor, note, day);
   }
 
   /** By time. */
@@ -35,11 +43,11 @@ public record Arrival(Door door, String deliveryId, String rawEvent, String acto
 
   /** By an operator, whose reason is noted elsewhere or nowhere. */
   public static Arrival byOperator(String operator) {
-    return new Arrival(Door.OPERATOR, null, null, operator, null);
+    return new Arrival(Door.OPERATOR, null, null, operator, null, null);
   }
 
   /** By an operator who says why. */
   public static Arrival byOperator(Decision decision) {
-    return new Arrival(Door.OPERATOR, null, null, decision.operator(), decision.note());
+    return new Arrival(Door.OPERATOR, null, null, decision.operator(), decision.note(), null);
   }
 }

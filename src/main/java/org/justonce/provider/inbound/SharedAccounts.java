@@ -5,6 +5,8 @@ import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.order.authorization.AuthorizationStore;
+import org.justonce.order.journal.Journal;
+import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Database;
@@ -148,22 +150,36 @@ public class SharedAccounts {
    * tenant, if another provider now reports it for the first time. Returns true if dismissed.
    */
   private boolean tryTakeOver(String paymentRef, String currentOwner, String provider) {
-    return database.execute(
-            """
+    boolean isDismissed =
+        database.execute(
+                """
             UPDATE payment SET status = 'DISMISSED', resolved_at = %s, resolved_by = ?, resolution_note = ?
             WHERE provider = ? AND provider_ref = ? AND status = 'UNAPPLIED' AND reason = 'provider-not-allowed'
             AND NOT EXISTS (SELECT 1 FROM payment own WHERE own.provider = ? AND own.provider_ref = ?)
             AND NOT EXISTS (SELECT 1 FROM refund r WHERE r.provider = ? AND r.provider_ref = ?)"""
-                .formatted(database.now()),
-            Decision.PROVIDER_PREFIX + currentOwner,
-            "It is booked at " + provider + ", which shares the account.",
-            currentOwner,
-            paymentRef,
-            provider,
-            paymentRef,
-            currentOwner,
-            paymentRef)
-        == 1;
+                    .formatted(database.now()),
+                Decision.PROVIDER_PREFIX + currentOwner,
+                "It is booked at " + provider + ", which shares the account.",
+                currentOwner,
+                paymentRef,
+                provider,
+                paymentRef,
+                currentOwner,
+                paymentRef)
+            == 1;
+    if (isDismissed) {
+      idsIn("payment", currentOwner, paymentRef)
+          .forEach(id -> new Journal(database).recordReceipt(id, Arrival.byNobody()));
+    }
+    return isDismissed;
+  }
+
+  private List<String> idsIn(String table, String provider, String paymentRef) {
+    return database.readWithoutWaiting(
+        "SELECT id FROM " + table + " WHERE provider = ? AND provider_ref = ?",
+        row -> row.getString(1),
+        provider,
+        paymentRef);
   }
 
   private boolean hasReversals(String provider, String paymentRef) {
@@ -194,6 +210,8 @@ public class SharedAccounts {
               owner,
               paymentRef);
         }
+        idsIn("money_back", owner, paymentRef)
+            .forEach(id -> new Journal(database).recordReversal(id, Arrival.byNobody()));
       }
     }
   }

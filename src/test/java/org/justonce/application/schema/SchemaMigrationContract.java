@@ -45,6 +45,10 @@ abstract class SchemaMigrationContract {
           "inbox",
           "indexed_metadata_key",
           "order_metadata_index",
+          "journal_day",
+          "journal_entry",
+          "journal_head",
+          "journal_total",
           "key_refusal",
           "message_failure",
           "money_back",
@@ -77,7 +81,7 @@ abstract class SchemaMigrationContract {
 
   /** Their rows belong to the schema. */
   private static final Set<String> FILLED =
-      Set.of("schema_history", "fail_fast_switch", "api_key_guard", "heartbeat");
+      Set.of("schema_history", "fail_fast_switch", "api_key_guard", "heartbeat", "journal_head");
 
   @Test
   void itCreatesTheSchemaAndNoData(DataSource dataSource) throws Exception {

@@ -111,6 +111,43 @@ abstract class ReleasedDataContract {
     }
   }
 
+  @Test
+  void theJournalAddsUpToEachProvidersDailyTotals() {
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(
+            () -> assertThat(journalBalances()).isNotEmpty().isEqualTo(reportBalances()));
+  }
+
+  private Map<String, Long> journalBalances() {
+    Map<String, Long> balances = new HashMap<>();
+    String query = "/journal?limit=200";
+    JsonObject page = operator.get(Api.ADMIN + query).send().assertStatus(200).json();
+    while (!page.getJsonArray("items").isEmpty()) {
+      for (JsonObject entry : page.getJsonArray("items").getValuesAs(JsonObject.class)) {
+        addToBalance(balances, entry, entry.getInt("amountMinor"));
+      }
+      page = operator.get(Api.ADMIN + query + "&after=" + page.getString("cursor")).send().json();
+    }
+    return balances;
+  }
+
+  private Map<String, Long> reportBalances() {
+    Map<String, Long> balances = new HashMap<>();
+    for (JsonObject day : items("/money")) {
+      addToBalance(
+          balances,
+          day,
+          day.getInt("arrivedMinor") - day.getInt("givenBackMinor") - day.getInt("disputedMinor"));
+    }
+    return balances;
+  }
+
+  private static void addToBalance(Map<String, Long> balances, JsonObject row, long amountMinor) {
+    balances.merge(row.get("provider") + " " + row.get("currency"), amountMinor, Long::sum);
+    balances.values().removeIf(balance -> balance == 0);
+  }
+
   /** Shifts all timestamps in the value by the same amount as the timestamps in the database. */
   private JsonValue withShiftedTimes(JsonValue value) {
     if (value instanceof JsonObject object) {

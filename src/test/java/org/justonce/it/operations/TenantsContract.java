@@ -136,6 +136,9 @@ abstract class TenantsContract {
                 .get(Api.ADMIN + "/money?tenant=" + ownShop.tenant())
                 .send()
                 .text());
+    assertThat(financeApi.get(Api.ADMIN + "/journal").send().items())
+        .isNotEmpty()
+        .allMatch(entry -> entry.getString("tenant").equals(ownShop.tenant()));
   }
 
   @Test

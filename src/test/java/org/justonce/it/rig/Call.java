@@ -83,4 +83,10 @@ public final class Call {
                     ? sendWhileBusyAsync(end)
                     : CompletableFuture.completedFuture(answer));
   }
+
+  /** Waits longer than usual for the response. */
+  public Call waitingUpTo(Duration longest) {
+    request.timeout(longest);
+    return this;
+  }
 }

@@ -2,6 +2,7 @@ package org.justonce.it.rig;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -64,6 +65,11 @@ public final class ConsolePages {
     Answer answer = call("GET", page, null).send();
     remember(answer);
     return answer;
+  }
+
+  /** Fetches a file that takes long to write. */
+  public byte[] download(String page, Duration longest) {
+    return call("GET", page, null).waitingUpTo(longest).send().assertStatus(200).body();
   }
 
   private Call call(String method, String page, byte[] body) {

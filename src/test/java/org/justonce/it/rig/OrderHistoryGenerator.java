@@ -38,21 +38,31 @@ public final class OrderHistoryGenerator {
    * schema 56.
    */
   public void growLinkedTo(int orders) {
+    // A later update of each payment would double the size of its table.
+    superuser.run(
+        """
+        CREATE OR REPLACE FUNCTION mark_journaled() RETURNS trigger LANGUAGE plpgsql AS
+          'BEGIN NEW.journaled_as = NEW.status || COALESCE(NEW.order_id, ''''); RETURN NEW; END';
+        CREATE TRIGGER marks BEFORE INSERT ON payment FOR EACH ROW EXECUTE FUNCTION mark_journaled()""");
     growTo(
         orders,
         """
         ; UPDATE refund b SET payment_id = %1$s WHERE payment_id IS NULL;
-        UPDATE money_back b SET payment_id = %1$s, linked_as = state || COALESCE(order_id, '') || amount_minor
+        UPDATE money_back b SET payment_id = %1$s, linked_as = state || COALESCE(order_id, '') || amount_minor,
+          journaled_as = state || COALESCE(order_id, '') || provider || back_ref || amount_minor
           WHERE payment_id IS NULL;
         UPDATE customer_order SET lost_minor = disputed_minor
-          WHERE id = ANY (ARRAY(SELECT order_id FROM money_back WHERE state = 'LOST'))"""
+          WHERE id = ANY (ARRAY(SELECT order_id FROM money_back WHERE state = 'LOST'));
+        %2$s"""
             .formatted(
-                "(SELECT p.id FROM payment p WHERE p.provider = b.provider AND p.provider_ref = b.provider_ref)"));
+                "(SELECT p.id FROM payment p WHERE p.provider = b.provider AND p.provider_ref = b.provider_ref)",
+                script("/grown-journal.sql")));
+    superuser.run("DROP TRIGGER marks ON payment");
   }
 
   private void growTo(int orders, String lastStatements) {
     superuser.run(
-        script()
+        script("/grown-shop.sql")
                 .replace(":first", String.valueOf(paidOrders + 1))
                 .replace(":last", String.valueOf(orders))
                 .replace(":per_day", String.valueOf(ordersPerDay))
@@ -62,8 +72,8 @@ public final class OrderHistoryGenerator {
     paidOrders = orders;
   }
 
-  private static String script() {
-    try (InputStream file = OrderHistoryGenerator.class.getResourceAsStream("/grown-shop.sql")) {
+  private static String script(String name) {
+    try (InputStream file = OrderHistoryGenerator.class.getResourceAsStream(name)) {
       return new String(file.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -8,11 +8,13 @@ import jakarta.json.JsonObject;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.justonce.application.LoopbackListeners;
 import org.justonce.application.TenantScope;
@@ -26,6 +28,7 @@ import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.RefundOrder;
 import org.justonce.outbound.OutboundRequest;
+import org.justonce.platform.Database;
 import org.justonce.platform.StoredInstant;
 import org.justonce.platform.Transactions;
 import org.justonce.platform.VirtualClock;
@@ -48,6 +51,7 @@ import org.justonce.provider.inbound.AuthorizationEvents;
 import org.justonce.provider.inbound.PaymentDeliveries;
 import org.justonce.provider.inbound.SharedAccounts;
 import org.justonce.provider.stripe.StripeProtocol;
+import org.justonce.recovery.Recovery;
 import org.justonce.stripe.StripeApi;
 import org.justonce.stripe.StripeLedger;
 
@@ -65,6 +69,7 @@ public final class TestedShop implements AutoCloseable {
       List.of(
           "customer_order",
           "order_line",
+          "order_reference",
           "order_history",
           "order_note",
           "payment",
@@ -83,7 +88,11 @@ public final class TestedShop implements AutoCloseable {
           "approval",
           "approval_plan",
           "audit_entry",
-          "daily_stake");
+          "daily_stake",
+          "journal_entry",
+          "journal_head",
+          "journal_day",
+          "journal_total");
 
   public final VirtualClock clock;
   public final TestedOrders services;
@@ -98,6 +107,10 @@ public final class TestedShop implements AutoCloseable {
   /** The fake providers that use Justonce's own (generic) HTTP protocol, by provider name. */
   public final Map<String, GenericAccount> genericAccounts = new TreeMap<>();
 
+  /** The restores since the last reset, as the nodes would record them. */
+  public final List<Recovery> recoveries = new ArrayList<>();
+
+  private Instant backedUpAt;
   private BiConsumer<OutboundRequest, StripeApi.Response> callListener;
 
   private final PaymentRequestService paymentRequestService;
@@ -170,6 +183,7 @@ public final class TestedShop implements AutoCloseable {
         table ->
             clock.database.execute(
                 "CREATE TABLE dump_%1$s AS SELECT * FROM %1$s WITH NO DATA".formatted(table)));
+    clock.database.execute("CREATE TABLE dump_marks (id VARCHAR(36), journaled_as VARCHAR(400))");
   }
 
   /** Empties the database, and creates a new Stripe account. */
@@ -189,6 +203,8 @@ public final class TestedShop implements AutoCloseable {
   void reset(List<String> providerNames, Map<String, String> extraSettings) {
     clock.reset();
     deleteAllRows();
+    clock.database.execute("INSERT INTO journal_head VALUES (0, 1)");
+    recoveries.clear();
     stripe = new StripeLedger(StoredInstant::now);
     stripeApi = new StripeApi(stripe);
     genericAccounts.clear();
@@ -248,13 +264,57 @@ public final class TestedShop implements AutoCloseable {
   }
 
   public void backUpDatabase() {
+    backedUpAt = databaseTime();
     for (String table : TABLES) {
       clock.database.execute("DELETE FROM dump_" + table);
       clock.database.execute("INSERT INTO dump_%1$s SELECT * FROM %1$s".formatted(table));
     }
   }
 
+  private Instant databaseTime() {
+    Database database = services.transactions.database;
+    return services.transactions.commit(
+        () ->
+            database
+                .read("VALUES (" + database.now() + ")", row -> row.getTimestamp(1).toInstant())
+                .get(0));
+  }
+
+  /** Removes the journal, as if release 1.1.0 had written all money and was upgraded just now. */
+  public void upgradeFromReleaseWithoutJournal() {
+    Stream.of(
+            "DELETE FROM journal_entry",
+            "DELETE FROM journal_day",
+            "DELETE FROM journal_total",
+            "UPDATE journal_head SET last_number = 0, is_backfilled = 0",
+            "UPDATE payment SET journaled_as = NULL",
+            "UPDATE money_back SET journaled_as = NULL")
+        .forEach(clock.database::execute);
+  }
+
+  /** Does the work as a node of release 1.1.0, which writes neither entries nor marks. */
+  public void runWithoutJournal(Runnable work) {
+    services.journalJobs.post();
+    backUpMarks();
+    work.run();
+    clock.database.execute("DELETE FROM journal_entry WHERE entry_number IS NULL");
+    for (String table : List.of("payment", "money_back")) {
+      clock.database.execute(
+          "UPDATE %1$s SET journaled_as = (SELECT m.journaled_as FROM dump_marks m WHERE m.id = %1$s.id)"
+              .formatted(table));
+    }
+  }
+
+  private void backUpMarks() {
+    clock.database.execute("DELETE FROM dump_marks");
+    clock.database.execute(
+        "INSERT INTO dump_marks SELECT id, journaled_as FROM payment UNION ALL SELECT id, journaled_as FROM money_back");
+  }
+
   public void restoreDatabase() {
+    Instant now = databaseTime();
+    recoveries.add(
+        new Recovery("restore", Recovery.Cause.RESTORE, backedUpAt, now, now, null, null));
     deleteAllRows();
     TABLES.forEach(
         table ->

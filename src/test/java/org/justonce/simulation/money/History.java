@@ -111,6 +111,7 @@ final class History {
     refunds.checkStatuses();
     oracle.checkEvents();
     oracle.checkTenants();
+    oracle.checkClosedJournal();
   }
 
   private void checkRepeatedReports() {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.journal.Accountant;
 import org.justonce.provider.reconcile.TestedShop;
 import org.justonce.simulation.money.Dimensions.Protocol;
 import org.justonce.simulation.money.Dimensions.Tenants;
@@ -18,6 +19,7 @@ final class HistoryState {
   final Scenario scenario;
   final TestedShop shop;
   final Truth truth = new Truth();
+  final Accountant accountant;
 
   /** The ids of the orders that the shop has placed. */
   final Map<Purpose, String> orderIds = new EnumMap<>(Purpose.class);
@@ -30,6 +32,7 @@ final class HistoryState {
   HistoryState(Scenario scenario, TestedShop shop) {
     this.scenario = scenario;
     this.shop = shop;
+    accountant = new Accountant(shop);
   }
 
   /** Notes that the scenario's value of this dimension has had an effect. */

@@ -6,6 +6,7 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.justonce.application.TenantScope;
 import org.justonce.order.OrderView;
@@ -97,6 +98,17 @@ final class Oracle {
         .allMatch(ref -> truth.find(ref).isPresent());
     truth.payments.forEach(
         payment -> checkPayment(stage, payment, partsByRef.getOrDefault(payment.ref, List.of())));
+    new JournalOracle(state, books).check(stage, state.accountant.follow(), partsByRef.keySet());
+  }
+
+  /** Lets the day end, and checks the days as they were exported. */
+  void checkClosedJournal() {
+    Set<String> bookedRefs =
+        books.payments(TenantScope.ALL).stream()
+            .map(books::referenceOf)
+            .collect(Collectors.toSet());
+    JournalOracle journal = new JournalOracle(state, books);
+    journal.check("in the exported days", state.accountant.closeBooks(), bookedRefs);
   }
 
   private void checkOrder(String stage, Purpose purpose) {

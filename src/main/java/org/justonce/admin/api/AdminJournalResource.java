@@ -1,0 +1,99 @@
+package org.justonce.admin.api;
+
+import static org.justonce.platform.SharedJson.JSON;
+
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.justonce.admin.JournalExport;
+import org.justonce.application.BusinessTime;
+import org.justonce.application.http.FileResponse;
+import org.justonce.application.http.PreferredLanguage;
+import org.justonce.application.json.NullableText;
+import org.justonce.application.paging.PageResponse;
+import org.justonce.application.paging.QueryParameter;
+import org.justonce.order.journal.JournalCursor;
+import org.justonce.order.journal.JournalEntry;
+import org.justonce.order.journal.JournalQueries;
+import org.justonce.order.journal.JournalRange;
+import org.justonce.order.journal.JournalSelection;
+import org.justonce.platform.PageLimit;
+import org.justonce.security.CurrentCaller;
+import org.justonce.security.Roles;
+import org.justonce.spreadsheet.TableFormat;
+
+/** Serves the journal to accounting systems. Errors: 400, 409 for a lost cursor, 503. */
+@Path("/v1/admin/journal")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+@RolesAllowed({Roles.VIEWER, Roles.SUPPORT, Roles.FINANCE, Roles.OPS})
+public class AdminJournalResource {
+
+  @Inject private JournalQueries journal;
+  @Inject private JournalExport exporter;
+  @Context private UriInfo uri;
+
+  /** Responds 200 with a page of entries, and with the cursor that continues behind it. */
+  @GET
+  public Response list(@QueryParam("limit") String limit) {
+    int size = PageLimit.read(limit);
+    JournalRange range = selectedRange();
+    List<JournalEntry> entries = journal.page(range, size + 1);
+    JournalCursor cursor =
+        entries.isEmpty()
+            ? range.selection().after()
+            : entries.get(Math.min(size, entries.size()) - 1).cursor();
+    Response page =
+        PageResponse.of(uri, entries, size, JournalEntry::json, last -> last.cursor().encode());
+    JsonObject body =
+        JSON.createObjectBuilder()
+            .add("from", NullableText.of(Objects.toString(range.selection().from(), null)))
+            .add("to", range.selection().to().toString())
+            .add("timeZone", BusinessTime.zone().getId())
+            .add("final", range.isFinal())
+            .add("finalThrough", NullableText.of(Objects.toString(range.finalThrough(), null)))
+            .add("cursor", NullableText.of(cursor == null ? null : cursor.encode()))
+            .addAll(JSON.createObjectBuilder((JsonObject) page.getEntity()))
+            .build();
+    return Response.fromResponse(page).entity(body).build();
+  }
+
+  /** Responds 200 with all selected entries. JSON stays the default for any media type. */
+  @GET
+  @Produces("text/csv;qs=0.5")
+  public Response listAsFile(@HeaderParam("Accept-Language") String languages) throws IOException {
+    JournalRange range = selectedRange();
+    Response file =
+        FileResponse.of(
+            exporter.write(range, TableFormat.CSV, PreferredLanguage.of(languages)),
+            TableFormat.CSV.mediaType(),
+            TableFormat.CSV.fileName(JournalExport.fileNameOf(range)));
+    return Response.fromResponse(file).header("Journal-Final", range.isFinal()).build();
+  }
+
+  private JournalRange selectedRange() {
+    JournalSelection selection =
+        JournalSelection.read(
+            this::parameter,
+            CurrentCaller.tenantFilter(QueryParameter.text("tenant", parameter("tenant"))));
+    journal.postWaiting();
+    return journal.range(selection);
+  }
+
+  private String parameter(String name) {
+    return uri.getQueryParameters().getFirst(name);
+  }
+}

@@ -1,0 +1,142 @@
+package org.justonce.console.orders;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.justonce.application.BusinessTime;
+import org.justonce.console.page.Amounts;
+import org.justonce.console.page.Chart;
+import org.justonce.console.page.ConsolePage;
+import org.justonce.console.page.PageParameters;
+import org.justonce.console.page.PageUrls;
+import org.justonce.order.journal.JournalQueries;
+import org.justonce.order.journal.JournalRange;
+import org.justonce.order.journal.JournalSelection;
+import org.justonce.order.journal.Statement;
+import org.justonce.order.journal.StatementFigure;
+import org.justonce.order.report.ReportPeriod;
+
+/** The console's statement of a period: the journal's sums by currency and provider. */
+@Named("statement")
+@RequestScoped
+public class StatementPage {
+
+  private static final int CHART_DAYS = 30;
+
+  private static final List<StatementFigure> CHART_FIGURES =
+      List.of(StatementFigure.RECEIVED, StatementFigure.REFUNDED, StatementFigure.DISPUTED);
+
+  @Inject private JournalQueries journal;
+
+  private JournalRange range;
+  private List<Statement> statements = List.of();
+  private List<Chart> charts = List.of();
+
+  public void load() {
+    journal.postWaiting();
+    range = ConsolePage.searchOrShowError(() -> journal.range(JournalSelection.of(period())), null);
+    if (range != null) {
+      ReportPeriod period = period();
+      statements = Statement.byCurrency(journal.totals(period));
+      LocalDate today = BusinessTime.today();
+      LocalDate last = period.to().isAfter(today) ? today : period.to();
+      ReportPeriod recent = new ReportPeriod(last.minusDays(CHART_DAYS - 1), last, period.tenant());
+      charts =
+          Statement.byCurrency(journal.totals(recent)).stream()
+              .filter(statement -> !statement.days().isEmpty())
+              .map(statement -> chartOf(statement, recent))
+              .toList();
+    }
+  }
+
+  /** Without a first day, the period begins with the month of its last day. */
+  private static ReportPeriod period() {
+    String from = PageParameters.text("from");
+    ReportPeriod days = ReportPeriod.read(from, PageParameters.text("to"), PageParameters.tenant());
+    return from == null
+        ? new ReportPeriod(days.to().withDayOfMonth(1), days.to(), days.tenant())
+        : days;
+  }
+
+  private static Chart chartOf(Statement statement, ReportPeriod period) {
+    String currency = statement.currency();
+    List<LocalDate> days = period.from().datesUntil(period.to().plusDays(1)).toList();
+    return new Chart(
+        currency,
+        CHART_FIGURES.stream()
+            .map(
+                figure ->
+                    new Chart.Figure(
+                        figure.title(), Amounts.format(statement.total(figure).abs(), currency)))
+            .toList(),
+        BusinessTime.withZoneName("Day"),
+        days.stream().map(LocalDate::toString).toList(),
+        CHART_FIGURES.stream()
+            .map(
+                figure ->
+                    new Chart.Line(
+                        figure.title(),
+                        days.stream()
+                            .map(
+                                day ->
+                                    Amounts.decimal(statement.sumOfDay(figure, day).abs(), currency)
+                                        .doubleValue())
+                            .toList(),
+                        Amounts.decimal(0, currency).scale()))
+            .toList());
+  }
+
+  /** Returns null if the URL's parameters were rejected, or if the journal is not ready. */
+  public JournalRange getRange() {
+    return range;
+  }
+
+  public List<Statement> getStatements() {
+    return statements;
+  }
+
+  public List<Chart> getCharts() {
+    return charts;
+  }
+
+  /** The URL of all of the period's entries. */
+  public String getJournalUrl() {
+    return journalUrl(periodParameters());
+  }
+
+  /** The URL of the entries that add up to a figure. An empty provider stands for all. */
+  public String urlOf(StatementFigure figure, String currency, String provider) {
+    Map<String, Object> parameters = periodParameters();
+    if (figure.isBalance()) {
+      parameters.remove("from");
+    }
+    if (figure == StatementFigure.UNALLOCATED_AT_START) {
+      parameters.put("to", range.selection().from().minusDays(1));
+    }
+    parameters.put("currency", currency);
+    parameters.put("provider", provider.isEmpty() ? null : provider);
+    parameters.put("kind", figure.kind());
+    parameters.put("allocated", figure.isAllocated());
+    return journalUrl(parameters);
+  }
+
+  private Map<String, Object> periodParameters() {
+    Map<String, Object> parameters = new LinkedHashMap<>();
+    parameters.put("from", range.selection().from());
+    parameters.put("to", range.selection().to());
+    parameters.put("tenant", PageParameters.text("tenant"));
+    return parameters;
+  }
+
+  private static String journalUrl(Map<String, Object> parameters) {
+    return parameters.entrySet().stream()
+        .filter(parameter -> parameter.getValue() != null)
+        .map(parameter -> PageUrls.parameter(parameter.getKey(), parameter.getValue()))
+        .collect(Collectors.joining("&", "journal.xhtml?", ""));
+  }
+}

@@ -1,0 +1,49 @@
+package org.justonce.order.journal;
+
+import java.sql.Date;
+import java.time.Instant;
+import java.time.LocalDate;
+import org.justonce.platform.Database;
+import org.justonce.platform.StoredInstant;
+
+/**
+ * How far the journal is posted.
+ *
+ * @param openDay the day that takes new entries; null before the first posting
+ * @param isBackfilled whether the money from before the journal has its entries
+ * @param now the time by the database's clock
+ */
+record JournalHead(long lastNumber, LocalDate openDay, boolean isBackfilled, Instant now) {
+
+  /** Reads committed rows. On Derby, this waits for a posting that is under way. */
+  static JournalHead read(Database database) {
+    return database
+        .read(
+            "SELECT last_number, (SELECT MAX(booking_day) FROM journal_day), is_backfilled, %s FROM journal_head"
+                .formatted(database.now()),
+            row ->
+                new JournalHead(
+                    row.getLong(1),
+                    dayOf(row.getDate(2)),
+                    row.getInt(3) == 1,
+                    StoredInstant.of(row.getTimestamp(4))))
+        .get(0);
+  }
+
+  static LocalDate dayOf(Date column) {
+    return column == null ? null : column.toLocalDate();
+  }
+
+  /** Whether the day is open or final. */
+  boolean hasOpened(LocalDate day) {
+    return openDay != null && !day.isAfter(openDay);
+  }
+
+  JournalHead withOpenDay(LocalDate day) {
+    return new JournalHead(lastNumber, day, isBackfilled, now);
+  }
+
+  JournalHead withNextNumber() {
+    return new JournalHead(lastNumber + 1, openDay, isBackfilled, now);
+  }
+}

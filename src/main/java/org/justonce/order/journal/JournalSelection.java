@@ -1,0 +1,52 @@
+package org.justonce.order.journal;
+
+import java.time.LocalDate;
+import java.util.function.UnaryOperator;
+import org.justonce.application.TenantScope;
+import org.justonce.application.paging.QueryParameter;
+import org.justonce.order.report.ReportPeriod;
+
+/**
+ * Selects journal entries. Except for {@code to}, a null field selects all.
+ *
+ * @param isAllocated whether the entries belong to an order
+ */
+public record JournalSelection(
+    LocalDate from,
+    LocalDate to,
+    TenantScope tenant,
+    String provider,
+    String currency,
+    EntryKind kind,
+    Boolean isAllocated,
+    JournalCursor after) {
+
+  public static JournalSelection of(ReportPeriod days) {
+    return new JournalSelection(
+        days.from(), days.to(), days.tenant(), null, null, null, null, null);
+  }
+
+  /**
+   * Reads the query parameters of a list. The days are those of {@link ReportPeriod#read}, but a
+   * cursor needs no first day, and neither do the few unallocated entries.
+   *
+   * @param parameters returns the value for a name, or null
+   * @throws org.justonce.platform.ProblemException 400 {@code invalid-parameter}
+   */
+  public static JournalSelection read(UnaryOperator<String> parameters, TenantScope tenant) {
+    ReportPeriod days = ReportPeriod.read(parameters.apply("from"), parameters.apply("to"), tenant);
+    JournalCursor after = QueryParameter.cursor(parameters.apply("after"), JournalCursor::decode);
+    Boolean isAllocated = QueryParameter.truth("allocated", parameters.apply("allocated"));
+    return new JournalSelection(
+        after != null || Boolean.FALSE.equals(isAllocated)
+            ? QueryParameter.day("from", parameters.apply("from"))
+            : days.from(),
+        days.to(),
+        tenant,
+        QueryParameter.text("provider", parameters.apply("provider")),
+        QueryParameter.text("currency", parameters.apply("currency")),
+        QueryParameter.name("kind", parameters.apply("kind"), EntryKind.class),
+        isAllocated,
+        after);
+  }
+}

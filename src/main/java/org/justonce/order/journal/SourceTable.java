@@ -1,0 +1,54 @@
+package org.justonce.order.journal;
+
+import java.util.List;
+import java.util.Locale;
+import org.justonce.platform.Database;
+import org.justonce.platform.ListQuery;
+
+/**
+ * The tables that hold money. Each row remembers the state in which the journal last saw it. That
+ * reveals the rows from before the journal, and those that a node of release 1.1.0 has written.
+ */
+public enum SourceTable {
+  PAYMENT("status || COALESCE(order_id, '')"),
+  MONEY_BACK(
+      "state || COALESCE(order_id, '') || provider || back_ref || CAST(amount_minor AS CHAR(20))");
+
+  private final String state;
+
+  SourceTable(String state) {
+    this.state = state;
+  }
+
+  /** The {@code journaled_as} of a payment row that is applied to this order. */
+  public static String appliedTo(String orderId) {
+    return "APPLIED" + orderId;
+  }
+
+  /** Selects the rows that the journal has not seen as they are. It matches a partial index. */
+  String isUnjournaled() {
+    return "amount_minor IS NOT NULL AND NULLIF(" + state + ", journaled_as) IS NOT NULL";
+  }
+
+  List<String> findUnjournaled(Database database, String afterId, int limit) {
+    return new ListQuery("SELECT id FROM " + table())
+        .and(isUnjournaled())
+        .orderBy("id")
+        .after(afterId)
+        .rows(database, row -> row.getString(1), limit);
+  }
+
+  /** Marks those of the rows that meet the condition as seen, and thereby locks them. */
+  int[] mark(Database database, List<String> ids, String condition) {
+    return ids.isEmpty()
+        ? new int[0]
+        : database.executeBatch(
+            "UPDATE %s SET journaled_as = %s WHERE id = ? AND %s"
+                .formatted(table(), state, condition),
+            ids.stream().map(id -> new Object[] {id}).toList());
+  }
+
+  private String table() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

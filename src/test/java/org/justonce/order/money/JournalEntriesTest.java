@@ -1,0 +1,240 @@
+package org.justonce.order.money;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.justonce.order.value.PaymentReversalFact.Change.DISPUTED;
+import static org.justonce.order.value.PaymentReversalFact.Change.DISPUTE_LOST;
+import static org.justonce.order.value.PaymentReversalFact.Change.DISPUTE_WON;
+import static org.justonce.order.value.PaymentReversalFact.Change.REFUNDED;
+import static org.justonce.order.value.PaymentReversalFact.Change.REFUND_FAILED;
+
+import java.math.BigInteger;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.justonce.admin.MarkOrderPaid;
+import org.justonce.application.TenantScope;
+import org.justonce.order.TestedOrders;
+import org.justonce.order.journal.JournalEntry;
+import org.justonce.order.journal.JournalSelection;
+import org.justonce.order.journal.Position;
+import org.justonce.order.journal.Statement;
+import org.justonce.order.journal.StatementFigure;
+import org.justonce.order.plan.Correction;
+import org.justonce.order.value.AmountRule;
+import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentShare;
+import org.justonce.order.value.ResolutionAction;
+
+/** Which entries each change of money writes, and that it leaves earlier days alone. */
+class JournalEntriesTest extends JournalFixture {
+
+  @Test
+  void aPlainPaymentIsOneEntryThatNamesItsOrder() {
+    String order = invoiceOf(TestedOrders.TENANT, "INV-1", 100);
+    String payment = transfer("tx", order, 100);
+    transfer("tx", order, 100);
+
+    assertThat(entries(0))
+        .singleElement()
+        .satisfies(
+            entry -> {
+              assertThat(entry.position())
+                  .extracting(
+                      Position::provider,
+                      Position::providerRef,
+                      Position::paymentId,
+                      Position::tenant,
+                      Position::orderId,
+                      Position::orderReference)
+                  .containsExactly(BANK, "tx", payment, "acme", order, "INV-1");
+              assertThat(entry.amountMinor()).isEqualTo(100);
+              assertThat(entry.channel()).isEqualTo("CALLBACK");
+            });
+  }
+
+  @Test
+  void aWonDisputeAndAFailedRefundAreReversedOnTheirOwnDay() {
+    transfer("tx", invoice(100), 100);
+    report(REFUNDED, "re-1", null, 20);
+    report(DISPUTED, "dp-1", null, 80);
+    List<JournalEntry> exported = entries(0);
+    nextDay();
+    report(DISPUTE_WON, "dp-1", null, 80);
+    report(REFUND_FAILED, "re-1", null, 20);
+
+    assertThat(entries(0)).hasSize(3).isEqualTo(exported);
+    assertThat(journal(1))
+        .containsExactly("REVERSAL 80 tx dp-1 order", "REVERSAL 20 tx re-1 order");
+  }
+
+  @Test
+  void aLostDisputeTakesItsMoneyOnce() {
+    transfer("tx", invoice(100), 100);
+    report(DISPUTED, "dp-1", null, 100);
+    report(DISPUTE_LOST, "dp-1", null, 100);
+
+    assertThat(journal(0)).containsExactly("PAYMENT 100 tx order", "DISPUTE -100 tx dp-1 order");
+  }
+
+  @Test
+  void aDismissedDuplicateIsReversedByItsOperator() {
+    transfer("tx", invoice(100), 100);
+    transfer("tx", invoice(70), 50);
+    nextDay();
+    close("tx#share-2", ResolutionAction.DISMISS);
+
+    assertThat(journal(0)).containsExactly("PAYMENT 100 tx order", "PAYMENT 50 tx");
+    assertThat(journal(1)).containsExactly("REVERSAL -50 tx");
+    assertThat(entries(1).get(0).decidedBy()).isEqualTo("ann");
+  }
+
+  @Test
+  void aSplitAllocatesTheTransferAndWritesOffTheAcceptedDifference() {
+    String transfer = transfer("tx", "INV", 800);
+    nextDay();
+    shop.services.ungated.split(
+        transfer,
+        List.of(
+            new PaymentShare(invoice(700), 700, AmountRule.MUST_FIT),
+            new PaymentShare(invoice(900), 100, AmountRule.ACCEPT_DIFFERENCE)),
+        DECISION);
+
+    assertThat(journal(0)).containsExactly("PAYMENT 800 tx");
+    assertThat(journal(1))
+        .containsExactly(
+            "ALLOCATION -800 tx",
+            "ALLOCATION 700 tx order",
+            "ALLOCATION 100 tx order",
+            "WRITE_OFF 800 order");
+    assertThat(entries(1).stream().mapToLong(JournalEntry::amountMinor).sum()).isZero();
+  }
+
+  @Test
+  void aRefundThatWasMarkedByHandAndThenReportedIsRefundedOnce() {
+    transfer("tx", "INV", 100);
+    close("tx", ResolutionAction.REFUND);
+    nextDay();
+    report(REFUNDED, "re-1", null, 100);
+
+    assertThat(journal(0)).containsExactly("PAYMENT 100 tx", "REFUND -100 tx");
+    assertThat(journal(1)).containsExactly("ALLOCATION 100 tx", "ALLOCATION -100 tx re-1");
+  }
+
+  @Test
+  void aReopenedPaymentReversesTheNoteOfItsRefund() {
+    String payment = transfer("tx", "INV", 100);
+    close("tx", ResolutionAction.REFUND);
+    nextDay();
+    correct(new Correction.Move(payment, null, AmountRule.MUST_FIT));
+
+    assertThat(journal(1)).containsExactly("REVERSAL 100 tx");
+  }
+
+  @Test
+  void aRefundThatOvertakesItsPaymentIsRefundedOnce() {
+    String order = invoice(100);
+    report(REFUNDED, "re-1", null, 20);
+    nextDay();
+    transfer("tx", order, 100);
+
+    assertThat(journal(0)).containsExactly("REFUND -20 tx re-1");
+    assertThat(journal(1))
+        .containsExactlyInAnyOrder(
+            "PAYMENT 100 tx order", "ALLOCATION 20 tx re-1", "ALLOCATION -20 tx re-1 order");
+  }
+
+  @Test
+  void laterMoneyTakesBackAWriteOff() {
+    String order = invoice(100, true);
+    transfer("first", order, 60);
+    correct(new Correction.WriteOff(order));
+    nextDay();
+    tryApply(transfer("rest", order, 40), order, AmountRule.MUST_FIT);
+
+    assertThat(journal(0)).containsExactly("PAYMENT 60 first order", "WRITE_OFF 40 order");
+    assertThat(journal(1)).contains("WRITE_OFF -40 order");
+  }
+
+  @Test
+  void aPaymentThatIsEnteredByHandKeepsItsValueDate() {
+    PaymentFact payment = new PaymentFact(BANK, "tx", invoice(300), 30, "EUR");
+    MarkOrderPaid command =
+        new MarkOrderPaid(payment, AmountRule.ACCEPT_DIFFERENCE, DECISION, firstDay.minusDays(9));
+    shop.services.transactions.commit(
+        () ->
+            shop.services.orders.planPayment(payment, command.rule(), command.arrival()).execute());
+
+    assertThat(journal(0)).containsExactly("PAYMENT 30 tx order", "WRITE_OFF 270 order");
+    assertThat(entries(0))
+        .allMatch(entry -> entry.valueDate().equals(firstDay.minusDays(9)))
+        .allMatch(entry -> entry.decidedBy().equals("ann"));
+  }
+
+  @Test
+  void aTenantSeesOnlyItsShareOfATransfer() {
+    String own = invoiceOf("acme", "A-1", 100);
+    shop.services.ungated.split(
+        transfer("tx", "INV", 150),
+        List.of(
+            new PaymentShare(own, 100, AmountRule.MUST_FIT),
+            new PaymentShare(invoiceOf("globex", "G-1", 50), 50, AmountRule.MUST_FIT)),
+        DECISION);
+    report(DISPUTED, "dp-1", null, 150);
+    shop.services.journal.postWaiting();
+
+    JournalSelection ofAcme = JournalSelection.of(days(0, 0, TenantScope.of("acme")));
+    assertThat(shop.services.journal.page(shop.services.journal.range(ofAcme), 100))
+        .allMatch(entry -> own.equals(entry.position().orderId()))
+        .map(JournalFixture::describe)
+        .containsExactly("ALLOCATION 100 tx order", "DISPUTE -100 tx dp-1 order");
+    Statement statement = statement(0, TenantScope.of("acme"));
+    assertThat(statement.figures()).contains(StatementFigure.REALLOCATED);
+    assertThat(statement.total(StatementFigure.REALLOCATED)).isEqualTo(100);
+  }
+
+  @Test
+  void aStatementCarriesUnallocatedMoneyFromItsStartToItsEnd() {
+    String early = transfer("early", "INV", 500);
+    transfer("other", "INV", 7);
+    nextDay();
+    tryApply(early, invoice(530), AmountRule.ACCEPT_DIFFERENCE);
+    transfer("tx", invoice(100), 100);
+    transfer("late", "INV", 40);
+    report(REFUNDED, "re-1", null, 20);
+    report(DISPUTED, "dp-1", null, 60);
+    report(DISPUTE_WON, "dp-1", null, 60);
+    shop.services.journal.postWaiting();
+
+    Statement statement = statement(1, TenantScope.ALL);
+    assertThat(statement.providers()).containsExactly(BANK);
+    assertThat(statement.figures())
+        .map(figure -> figure.title() + " " + statement.total(figure))
+        .containsExactly(
+            "Received 140",
+            "Refunded -20",
+            "Disputed -60",
+            "Reversed 60",
+            "Net change 120",
+            "Unallocated at the start 507",
+            "Net applied to orders 580",
+            "Unallocated at the end 47",
+            "Written off 30");
+    assertThat(statement.sum(StatementFigure.NET, BANK)).isEqualTo(BigInteger.valueOf(120));
+  }
+
+  private Statement statement(int day, TenantScope tenant) {
+    return Statement.byCurrency(shop.services.journal.totals(days(day, day, tenant))).get(0);
+  }
+
+  private String invoiceOf(String tenant, String reference, long total) {
+    return shop.services.placeOrder(
+        tenant,
+        "{'currency':'EUR','reference':'%s','lines':[{'name':'Advice','quantity':1,'unitPriceMinor':%d}]}"
+            .formatted(reference, total));
+  }
+
+  private void close(String reference, ResolutionAction action) {
+    String payment = paymentId(reference);
+    shop.services.transactions.commit(
+        () -> shop.services.resolutions.planClosing(payment, action, DECISION).execute());
+  }
+}

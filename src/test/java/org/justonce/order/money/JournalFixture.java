@@ -1,0 +1,65 @@
+package org.justonce.order.money;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.justonce.application.BusinessTime;
+import org.justonce.application.TenantScope;
+import org.justonce.order.journal.JournalEntry;
+import org.justonce.order.journal.JournalRange;
+import org.justonce.order.journal.JournalSelection;
+import org.justonce.order.report.ReportPeriod;
+import org.justonce.platform.StoredInstant;
+
+/** The base of tests that read the journal. Each begins at noon, so that no day ends by chance. */
+abstract class JournalFixture extends MoneyFixture {
+
+  LocalDate firstDay;
+
+  @BeforeEach
+  void beginAtNoon() {
+    firstDay = BusinessTime.today().plusDays(1);
+    shop.clock.advance(
+        Duration.between(
+            StoredInstant.now(),
+            firstDay.atTime(LocalTime.NOON).atZone(BusinessTime.zone()).toInstant()));
+  }
+
+  void nextDay() {
+    shop.clock.advance(Duration.ofDays(1));
+  }
+
+  /** The days are counted from 0. */
+  ReportPeriod days(int first, int last, TenantScope tenant) {
+    return new ReportPeriod(firstDay.plusDays(first), firstDay.plusDays(last), tenant);
+  }
+
+  JournalRange range(int day) {
+    shop.services.journal.postWaiting();
+    return shop.services.journal.range(JournalSelection.of(days(day, day, TenantScope.ALL)));
+  }
+
+  List<JournalEntry> entries(int day) {
+    return shop.services.journal.page(range(day), 100);
+  }
+
+  /** A day's entries, such as "REFUND -20 tx re-1 order". */
+  List<String> journal(int day) {
+    return entries(day).stream().map(JournalFixture::describe).toList();
+  }
+
+  static String describe(JournalEntry entry) {
+    return String.join(
+            " ",
+            entry.kind().name(),
+            String.valueOf(entry.amountMinor() + entry.writtenOffMinor()),
+            Objects.toString(entry.position().providerRef(), ""),
+            Objects.toString(entry.position().reversalRef(), ""),
+            entry.position().orderId() == null ? "" : "order")
+        .replaceAll(" +", " ")
+        .strip();
+  }
+}
