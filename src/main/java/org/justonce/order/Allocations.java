@@ -152,6 +152,7 @@ public class Allocations {
     payment.unapply(reason);
     order.add(-payment.amountMinor(), -order.amounts().writtenOffMinor());
     history.noted(order, Payment.ALLOCATION_REVERSED, payment, payment.amountMinor(), arrival);
+    payments.journal().recordWriteOff(order.id(), arrival);
   }
 
   /** Writes off what a partial capture leaves owed of an order that a claim had paid in full. */

@@ -152,7 +152,7 @@ public class ReceiptBookkeeper {
   public void removeCopy(String paymentId, Reversal copy, Arrival arrival) {
     save(payments.receipts().of(paymentId).with(copy.withShares(Map.of())), Optional.empty());
     payments.receipts().delete(copy);
-    payments.journal().recordReversal(copy.id(), arrival);
+    payments.journal().recordDeletedReversal(copy.id(), arrival);
   }
 
   /** Recomputes the order's refunded, disputed and lost amounts. */

@@ -39,8 +39,7 @@ public record Recovery(
               + " provider pays twice. When you end a refund by hand again, give the same reference"
               + " of the provider as before.",
           "Repeat the other changes of this period: API keys that were revoked or created,"
-              + " cancellations, erasures, stock movements, products and webhook endpoints.",
-          "Journal: tell your accounting to discard the days that this recovery names, and to book them again when they are final.");
+              + " cancellations, erasures, stock movements, products and webhook endpoints.");
 
   public enum Cause {
     /** The database was restored from a backup. */

@@ -6,6 +6,7 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObject;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
@@ -24,14 +25,12 @@ import org.justonce.application.http.FileResponse;
 import org.justonce.application.http.PreferredLanguage;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.PageResponse;
-import org.justonce.application.paging.QueryParameter;
 import org.justonce.order.journal.JournalCursor;
 import org.justonce.order.journal.JournalEntry;
 import org.justonce.order.journal.JournalQueries;
 import org.justonce.order.journal.JournalRange;
 import org.justonce.order.journal.JournalSelection;
 import org.justonce.platform.PageLimit;
-import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
 import org.justonce.spreadsheet.TableFormat;
 
@@ -48,9 +47,9 @@ public class AdminJournalResource {
 
   /** Responds 200 with a page of entries, and with the cursor that continues behind it. */
   @GET
-  public Response list(@QueryParam("limit") String limit) {
+  public Response list(@BeanParam JournalSearch search, @QueryParam("limit") String limit) {
     int size = PageLimit.read(limit);
-    JournalRange range = selectedRange();
+    JournalRange range = rangeOf(search.selection());
     List<JournalEntry> entries = journal.page(range, size + 1);
     JournalCursor cursor =
         entries.isEmpty()
@@ -74,8 +73,10 @@ public class AdminJournalResource {
   /** Responds 200 with all selected entries. JSON stays the default for any media type. */
   @GET
   @Produces("text/csv;qs=0.5")
-  public Response listAsFile(@HeaderParam("Accept-Language") String languages) throws IOException {
-    JournalRange range = selectedRange();
+  public Response listAsFile(
+      @BeanParam JournalSearch search, @HeaderParam("Accept-Language") String languages)
+      throws IOException {
+    JournalRange range = rangeOf(search.selection());
     Response file =
         FileResponse.of(
             exporter.write(range, TableFormat.CSV, PreferredLanguage.of(languages)),
@@ -84,16 +85,8 @@ public class AdminJournalResource {
     return Response.fromResponse(file).header("Journal-Final", range.isFinal()).build();
   }
 
-  private JournalRange selectedRange() {
-    JournalSelection selection =
-        JournalSelection.read(
-            this::parameter,
-            CurrentCaller.tenantFilter(QueryParameter.text("tenant", parameter("tenant"))));
+  private JournalRange rangeOf(JournalSelection selection) {
     journal.postWaiting();
     return journal.range(selection);
-  }
-
-  private String parameter(String name) {
-    return uri.getQueryParameters().getFirst(name);
   }
 }

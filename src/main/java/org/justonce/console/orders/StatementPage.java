@@ -100,6 +100,11 @@ public class StatementPage {
     return statements;
   }
 
+  /** The only provider needs no column beside the total. */
+  public List<String> providerColumns(Statement statement) {
+    return statement.providers().size() == 1 ? List.of() : statement.providers();
+  }
+
   public List<Chart> getCharts() {
     return charts;
   }

@@ -123,7 +123,7 @@ public class AuthorizationStore {
             "SELECT id FROM money_back" + isRelease, row -> row.getString(1), values);
     database.execute("DELETE FROM money_back" + isRelease, values);
     database.execute("DELETE FROM pending_refund" + isRelease, values);
-    refundIds.forEach(id -> new Journal(database).recordReversal(id, Arrival.byNobody()));
+    refundIds.forEach(id -> new Journal(database).recordDeletedReversal(id, Arrival.byNobody()));
   }
 
   private record EarlyRefund(String reference, long amountMinor, Instant refundedAt) {}

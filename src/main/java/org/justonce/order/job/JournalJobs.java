@@ -70,7 +70,7 @@ public class JournalJobs {
         ids = catchUp.find(table, ids.get(ids.size() - 1), BATCH_SIZE);
       }
     }
-    run.forEach(catchUp.findDeletedRefunds(), catchUp::recordReversal);
+    run.forEach(catchUp.findDeletedRefunds(), catchUp::recordDeletedRefund);
 
     // A row that failed by chance gets its day in the next run. One that keeps failing does not
     // hold up the others.

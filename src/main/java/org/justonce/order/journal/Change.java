@@ -16,6 +16,7 @@ record Change(EntryKind kind, Position position, long amountMinor) {
     Map<Position, Long> differences = new LinkedHashMap<>();
     before.forEach((position, minor) -> differences.put(position, -minor));
     after.forEach((position, minor) -> differences.merge(position, minor, Math::addExact));
+    differences.values().removeIf(minor -> minor == 0);
 
     Map<Position, Long> unmatched = new LinkedHashMap<>(differences);
     for (Position from : differences.keySet()) {

@@ -1,8 +1,6 @@
 package org.justonce.order.journal;
 
 import java.sql.Date;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,9 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.justonce.order.receipt.OrderBalance;
 import org.justonce.order.receipt.Receipt;
 import org.justonce.order.receipt.ReceiptPart;
 import org.justonce.order.receipt.ReceiptStore;
@@ -23,7 +19,6 @@ import org.justonce.order.value.PaymentFact;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.SqlChange;
-import org.justonce.platform.SqlQuery;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -38,14 +33,6 @@ public record Journal(Database database) {
   private static final String INSERT =
       "INSERT INTO journal_entry (id, booked_at, value_date, kind, amount_minor, channel, decided_by, %s) VALUES (%s)"
           .formatted(Position.COLUMNS, placeholders(17));
-
-  private static final String WRITE_OFF =
-      """
-      SELECT o.*, (SELECT SUM(e.amount_minor) FROM journal_entry e WHERE e.source_id = o.id) AS journaled_minor
-      FROM (SELECT id, tenant, reference, currency, status, total_minor, paid_minor, lost_minor, written_off_minor
-      FROM customer_order WHERE id = ?) o""";
-
-  private record WriteOff(Change change, boolean isFirst) {}
 
   /**
    * The entry of a new payment that pays one order, and has changed nothing else. The caller runs
@@ -80,139 +67,79 @@ public record Journal(Database database) {
     List<String> reversalIds =
         receipts.of(paymentId).reversals().stream().map(Reversal::id).toList();
     // A row that changes after it was marked is recorded again later, so the marks come first.
-    SourceTable.PAYMENT.mark(database, paymentIds, SourceTable.PAYMENT.isUnjournaled());
-    lockAndMark(reversalIds);
+    List<String> changedIds =
+        SourceTable.PAYMENT.mark(database, paymentIds, SourceTable.PAYMENT.isUnjournaled());
+    SourceTable.MONEY_BACK.mark(database, reversalIds, "1 = 1");
 
     Receipt receipt = receipts.of(paymentId);
-    ReceiptHoldings holdings = ReceiptHoldings.load(database, receipt, paymentIds, arrival);
+    if (!receipt.parts().stream().allMatch(part -> paymentIds.contains(part.id()))) {
+      // A node of release 1.1.0 adds a further report without locking the receipt.
+      recordReceipt(paymentId, arrival);
+      return;
+    }
     List<String> sourceIds = Stream.concat(paymentIds.stream(), reversalIds.stream()).toList();
-    Map<Position, Long> before = record(sourceIds, holdings.all(), arrival);
-    Stream.concat(
-            before.keySet().stream().map(Position::orderId),
-            receipt.parts().stream().map(ReceiptPart::orderId))
-        .filter(Objects::nonNull)
-        .distinct()
-        .sorted()
-        .forEach(
-            orderId ->
-                recordWriteOff(
-                    orderId,
-                    arrival,
-                    arrival.door() == null ? holdings.appliedAt(orderId) : StoredInstant.now()));
-  }
-
-  /** Records a refund or dispute, also one whose payment is unknown, or that has been deleted. */
-  public void recordReversal(String reversalId, Arrival arrival) {
-    ReceiptStore receipts = new ReceiptStore(database);
-    Optional<String> paymentId = receipts.paymentOfReversal(reversalId);
-    if (paymentId.isEmpty()) {
-      lockAndMark(List.of(reversalId));
-      // The payment may have arrived and taken the reversal while this waited for the row.
-      paymentId = receipts.paymentOfReversal(reversalId);
-    }
-    if (paymentId.filter(id -> receipts.of(id).reversal(reversalId).isPresent()).isPresent()) {
-      recordReceipt(paymentId.get(), arrival);
-      return;
-    }
-    lockAndMark(List.of(reversalId));
-    String sql =
-        """
-        SELECT b.id, b.kind, b.currency, b.provider, b.provider_ref, b.back_ref, b.order_id, b.amount_minor, b.told_at,
-        o.tenant, o.reference FROM money_back b LEFT JOIN customer_order o ON o.id = b.order_id
-        WHERE b.id = ? AND b.state NOT IN ('FAILED', 'WON')""";
+    Map<Position, Long> before = balanceOf(sourceIds);
+    ReceiptHoldings holdings = ReceiptHoldings.load(database, receipt, paymentIds, arrival);
+    List<Holding> after =
+        holdings.all(id -> changedIds.contains(id) ? Long.MAX_VALUE : notedRefundMinor(before, id));
     record(
-        List.of(reversalId),
-        database.readWithoutWaiting(sql, row -> withoutReceipt(row, arrival), reversalId),
+        before,
+        after.stream().filter(each -> sourceIds.contains(each.position().sourceId())).toList(),
         arrival);
-  }
-
-  /** Records a change of the amount that an order has written off. */
-  public void recordWriteOff(String orderId, Arrival arrival) {
-    recordWriteOff(orderId, arrival, StoredInstant.now());
-  }
-
-  private void recordWriteOff(String orderId, Arrival arrival, Instant since) {
-    if (readWriteOff(orderId).change().amountMinor() == 0) {
-      return;
-    }
-    // The caller has locked the orders that it changes, but another's write-off may be unrecorded.
-    database.lock(
-        new SqlQuery<>("SELECT id FROM customer_order WHERE id = ?", row -> true), orderId);
-    WriteOff writeOff = readWriteOff(orderId);
-    if (writeOff.change().amountMinor() != 0) {
-      Instant at = writeOff.isFirst() ? since : StoredInstant.now();
+    List<String> orderIds =
+        Stream.concat(
+                before.keySet().stream().map(Position::orderId),
+                receipt.parts().stream().map(ReceiptPart::orderId))
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList();
+    for (WriteOffDifference writeOff : WriteOffDifference.lockAndRead(database, orderIds)) {
+      boolean mayBeOlder = writeOff.isFirst() && arrival.door() == null;
+      Instant at = mayBeOlder ? holdings.appliedAt(writeOff.orderId()) : StoredInstant.now();
       append(List.of(entry(writeOff.change(), at, arrival)));
     }
   }
 
-  private WriteOff readWriteOff(String orderId) {
-    return database.readWithoutWaiting(WRITE_OFF, Journal::writeOffOf, orderId).get(0);
+  private static long notedRefundMinor(Map<Position, Long> balance, String paymentId) {
+    return balance.entrySet().stream()
+        .filter(each -> each.getKey().subject() == EntryKind.REFUND)
+        .filter(each -> each.getKey().sourceId().equals(paymentId))
+        .mapToLong(each -> -each.getValue())
+        .sum();
   }
 
-  private static WriteOff writeOffOf(ResultSet row) throws SQLException {
-    OrderBalance balance =
-        OrderBalance.ofColumns(
-            row.getString("status").equals("PAID"),
-            row.getLong("total_minor"),
-            row.getObject("paid_minor", Long.class),
-            0,
-            0,
-            row.getLong("lost_minor"),
-            row.getObject("written_off_minor", Long.class));
-    String orderId = row.getString("id");
-    Position position =
-        new Position(
-            EntryKind.WRITE_OFF,
-            orderId,
-            row.getString("currency"),
-            null,
-            null,
-            null,
-            null,
-            row.getString("tenant"),
-            orderId,
-            row.getString("reference"));
-    long differenceMinor = balance.writtenOffMinor() - row.getLong("journaled_minor");
-    return new WriteOff(
-        new Change(EntryKind.WRITE_OFF, position, differenceMinor),
-        row.getObject("journaled_minor") == null);
+  /**
+   * Records a refund or dispute that is linked to no payment, and does nothing for any other. It
+   * locks no payment, so it cannot deadlock with the payment's first report.
+   */
+  public void recordUnlinkedReversal(String reversalId, Arrival arrival) {
+    List<String> ids = List.of(reversalId);
+    if (!SourceTable.MONEY_BACK.mark(database, ids, "payment_id IS NULL").isEmpty()) {
+      record(balanceOf(ids), new ReversalRows(database).holdingOf(reversalId, arrival), arrival);
+    }
   }
 
-  private static Holding withoutReceipt(ResultSet row, Arrival arrival) throws SQLException {
-    return new Holding(
-        new Position(
-            EntryKind.valueOf(row.getString("kind")),
-            row.getString("id"),
-            row.getString("currency"),
-            row.getString("provider"),
-            row.getString("provider_ref"),
-            row.getString("back_ref"),
-            null,
-            row.getString("tenant"),
-            row.getString("order_id"),
-            row.getString("reference")),
-        -row.getLong("amount_minor"),
-        StoredInstant.of(row.getTimestamp("told_at")),
-        arrival);
+  /** Reverses the entries of a refund or dispute that the caller has deleted. */
+  public void recordDeletedReversal(String reversalId, Arrival arrival) {
+    record(balanceOf(List.of(reversalId)), List.of(), arrival);
   }
 
-  private void lockAndMark(List<String> reversalIds) {
-    SourceTable.MONEY_BACK.mark(database, reversalIds, "1 = 1");
+  /** Records a change of the amount that an order has written off. */
+  public void recordWriteOff(String orderId, Arrival arrival) {
+    for (WriteOffDifference writeOff : WriteOffDifference.lockAndRead(database, List.of(orderId))) {
+      append(List.of(entry(writeOff.change(), StoredInstant.now(), arrival)));
+    }
   }
 
-  /** Appends what the sources' entries lack of their holdings, and returns the former balance. */
-  private Map<Position, Long> record(
-      List<String> sourceIds, List<Holding> holdings, Arrival arrival) {
-    Map<Position, Long> before = balanceOf(sourceIds);
+  /** Appends what the journal's balance lacks of the holdings. */
+  private void record(Map<Position, Long> before, List<Holding> holdings, Arrival arrival) {
     Map<Position, Long> after = new LinkedHashMap<>();
     Map<Position, Holding> newSources = new LinkedHashMap<>();
     for (Holding holding : holdings) {
       Position position = holding.position();
-      if (sourceIds.contains(position.sourceId())) {
-        after.put(position, holding.amountMinor());
-        if (before.keySet().stream().noneMatch(position::hasSourceOf)) {
-          newSources.put(position, holding);
-        }
+      after.put(position, holding.amountMinor());
+      if (before.keySet().stream().noneMatch(position::hasSourceOf)) {
+        newSources.put(position, holding);
       }
     }
     Instant now = StoredInstant.now();
@@ -225,7 +152,6 @@ public record Journal(Database database) {
               : entry(change, first.since(), first.origin()));
     }
     append(entries);
-    return before;
   }
 
   private Map<Position, Long> balanceOf(List<String> sourceIds) {

@@ -5,8 +5,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.justonce.application.BusinessTime;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Door;
@@ -52,6 +50,15 @@ public record JournalBacklog(Database database) {
         DELETED_REFUNDS, row -> row.getString(1), Date.valueOf(BusinessTime.today().minusDays(1)));
   }
 
+  /** No row is left that would keep two nodes from both reversing it, so this locks the head. */
+  public void recordDeletedRefund(String refundId) {
+    JournalHead.lock(database);
+    // On Derby, the deletion may not have been committed when it was found.
+    if (database.read("SELECT 1 FROM money_back WHERE id = ?", row -> true, refundId).isEmpty()) {
+      new Journal(database).recordDeletedReversal(refundId, Arrival.byNobody());
+    }
+  }
+
   /**
    * Records those of the payments that are plain and new to the journal, and returns the others.
    * This takes three statements, where loading each receipt would take hours in a large shop.
@@ -63,16 +70,16 @@ public record JournalBacklog(Database database) {
             JournalBacklog::plainPayment,
             paymentIds.toArray());
     // Release 1.1.0 cannot change a paid order's payment, and this release would have marked it.
-    int[] changedRows =
-        SourceTable.PAYMENT.mark(
-            database, plain.stream().map(PlainPayment::id).toList(), "journaled_as IS NULL");
-    List<PlainPayment> marked =
-        IntStream.range(0, plain.size())
-            .filter(i -> changedRows[i] == 1)
-            .mapToObj(plain::get)
-            .toList();
-    new Journal(database).append(marked.stream().map(PlainPayment::entry).toList());
-    Set<String> markedIds = marked.stream().map(PlainPayment::id).collect(Collectors.toSet());
+    Set<String> markedIds =
+        Set.copyOf(
+            SourceTable.PAYMENT.mark(
+                database, plain.stream().map(PlainPayment::id).toList(), "journaled_as IS NULL"));
+    new Journal(database)
+        .append(
+            plain.stream()
+                .filter(each -> markedIds.contains(each.id()))
+                .map(PlainPayment::entry)
+                .toList());
     return paymentIds.stream().filter(id -> !markedIds.contains(id)).toList();
   }
 

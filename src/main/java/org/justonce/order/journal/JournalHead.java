@@ -30,6 +30,11 @@ record JournalHead(long lastNumber, LocalDate openDay, boolean isBackfilled, Ins
         .get(0);
   }
 
+  /** Only an UPDATE also keeps readers out on Derby, with whom a posting could deadlock. */
+  static void lock(Database database) {
+    database.execute("UPDATE journal_head SET last_number = last_number");
+  }
+
   static LocalDate dayOf(Date column) {
     return column == null ? null : column.toLocalDate();
   }

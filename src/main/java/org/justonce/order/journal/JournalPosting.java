@@ -83,8 +83,7 @@ public class JournalPosting {
     if (!head.isBackfilled() || (head.hasOpened(dayOf(head.now())) && waiting(1).isEmpty())) {
       return false;
     }
-    // Only an UPDATE also keeps readers out on Derby, with whom this could otherwise deadlock.
-    database.execute("UPDATE journal_head SET last_number = last_number");
+    JournalHead.lock(database);
     head = JournalHead.read(database);
 
     List<Waiting> entries = waiting(BATCH_SIZE);

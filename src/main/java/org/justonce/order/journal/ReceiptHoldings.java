@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.receipt.Receipt;
@@ -26,7 +27,8 @@ import org.justonce.platform.StoredInstant;
  * @param details by payment id
  * @param arrival the cause of the change that is being recorded
  */
-record ReceiptHoldings(Receipt receipt, Map<String, Details> details, Arrival arrival) {
+record ReceiptHoldings(
+    Receipt receipt, Map<String, Details> details, ReversalRows rows, Arrival arrival) {
 
   /** What the journal needs of a payment row beside its amounts. */
   record Details(
@@ -57,7 +59,8 @@ record ReceiptHoldings(Receipt receipt, Map<String, Details> details, Arrival ar
       Database database, Receipt receipt, List<String> paymentIds, Arrival arrival) {
     String sql =
         """
-        SELECT p.id, p.status, p.reason, p.door, p.recorded_at, p.resolved_at, p.resolved_by, %s AS owner,
+        SELECT p.id, p.status, p.reason, p.recorded_at, p.resolved_at, p.resolved_by, %s AS owner,
+        COALESCE((SELECT t.door FROM payment t WHERE t.id = p.split_id), p.door) AS door,
         (SELECT o.reference FROM customer_order o WHERE o.id = p.order_id) AS order_reference
         FROM payment p WHERE p.id IN (%s)"""
             .formatted(
@@ -67,22 +70,29 @@ record ReceiptHoldings(Receipt receipt, Map<String, Details> details, Arrival ar
         receipt,
         database.readWithoutWaiting(sql, Details::read, paymentIds.toArray()).stream()
             .collect(Collectors.toMap(Details::id, Function.identity())),
+        new ReversalRows(database),
         arrival);
   }
 
-  List<Holding> all() {
+  /**
+   * Returns all holdings.
+   *
+   * @param standingNoteMinor gives for a payment's id the refund that the journal holds on an
+   *     operator's note, or no limit if the payment has changed since it was recorded
+   */
+  List<Holding> all(ToLongFunction<String> standingNoteMinor) {
     List<Holding> holdings = new ArrayList<>();
     for (ReceiptPart part : receipt.parts()) {
       if (isOurs(part)) {
         holdings.add(ofPayment(part));
         if (part.use() == ReceiptPart.Use.MARKED_REFUNDED) {
-          holdings.add(ofNotedRefund(part));
+          holdings.add(ofNotedRefund(part, standingNoteMinor.applyAsLong(part.id())));
         }
       }
     }
     if (receipt.part(receipt.id()).map(this::isOurs).orElse(true)) {
       for (Reversal reversal : receipt.reversals()) {
-        if (reversal.takesMoney()) {
+        if (reversal.takesMoney() && !(receipt.parts().isEmpty() && rows.isCopy(reversal.id()))) {
           receipt.parts().forEach(part -> holdings.add(ofShare(reversal, part)));
           holdings.add(ofUnassigned(reversal));
         }
@@ -114,20 +124,25 @@ record ReceiptHoldings(Receipt receipt, Map<String, Details> details, Arrival ar
   }
 
   /**
-   * An operator's note stands for what was left of the part. Reported refunds replace it, but a
-   * later dispute takes the money a second time.
+   * An operator's note stands for what was left of the part. A refund that is reported later
+   * replaces it, also if that refund fails. A later dispute takes the money a second time, and
+   * undoing an earlier refund or dispute does not add to the note.
    */
-  private Holding ofNotedRefund(ReceiptPart part) {
+  private Holding ofNotedRefund(ReceiptPart part, long standingMinor) {
     Details row = details.get(part.id());
-    long reportedMinor =
-        receipt.reversals().stream()
-            .filter(Reversal::takesMoney)
-            .filter(each -> each.isRefund() || !each.reportedAt().isAfter(row.resolvedAt()))
-            .mapToLong(each -> each.shareOf(part))
-            .reduce(0, Math::addExact);
+    long notedMinor = part.amountMinor();
+    long limitMinor = Long.MAX_VALUE;
+    for (Reversal reversal : receipt.reversals()) {
+      boolean isLater = reversal.reportedAt().isAfter(row.resolvedAt());
+      if (isLater ? reversal.isRefund() : reversal.takesMoney()) {
+        notedMinor -= reversal.shareOf(part);
+      } else if (!isLater && reversal.shareOf(part) > 0) {
+        limitMinor = standingMinor;
+      }
+    }
     return new Holding(
         positionOf(part, EntryKind.REFUND, part.id(), null),
-        Math.min(0, reportedMinor - part.amountMinor()),
+        -Math.max(0, Math.min(notedMinor, limitMinor)),
         row.resolvedAt(),
         Arrival.byOperator(row.resolvedBy()));
   }

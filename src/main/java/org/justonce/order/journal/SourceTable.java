@@ -2,6 +2,7 @@ package org.justonce.order.journal;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import org.justonce.platform.Database;
 import org.justonce.platform.ListQuery;
 
@@ -38,14 +39,20 @@ public enum SourceTable {
         .rows(database, row -> row.getString(1), limit);
   }
 
-  /** Marks those of the rows that meet the condition as seen, and thereby locks them. */
-  int[] mark(Database database, List<String> ids, String condition) {
-    return ids.isEmpty()
-        ? new int[0]
-        : database.executeBatch(
+  /** Marks and locks those of the rows that meet the condition, and returns their ids. */
+  List<String> mark(Database database, List<String> ids, String condition) {
+    if (ids.isEmpty()) {
+      return List.of();
+    }
+    int[] changedRows =
+        database.executeBatch(
             "UPDATE %s SET journaled_as = %s WHERE id = ? AND %s"
                 .formatted(table(), state, condition),
             ids.stream().map(id -> new Object[] {id}).toList());
+    return IntStream.range(0, ids.size())
+        .filter(i -> changedRows[i] != 0)
+        .mapToObj(ids::get)
+        .toList();
   }
 
   private String table() {

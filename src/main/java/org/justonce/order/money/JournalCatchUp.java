@@ -4,10 +4,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
+import java.util.Optional;
 import org.justonce.order.PaymentStore;
 import org.justonce.order.ReceiptLocks;
 import org.justonce.order.journal.JournalBacklog;
 import org.justonce.order.journal.SourceTable;
+import org.justonce.order.receipt.ReceiptStore;
 import org.justonce.order.value.Arrival;
 import org.justonce.platform.Database;
 
@@ -54,7 +56,18 @@ public class JournalCatchUp {
   }
 
   public void recordReversal(String reversalId) {
-    locks.lock(payments.receipts().paymentOfReversal(reversalId).stream().toList(), List.of());
-    payments.journal().recordReversal(reversalId, Arrival.byNobody());
+    ReceiptStore receipts = payments.receipts();
+    Optional<String> paymentId =
+        receipts
+            .paymentOfReversal(reversalId)
+            .filter(id -> receipts.of(id).reversal(reversalId).isPresent());
+    locks.lock(paymentId.stream().toList(), List.of());
+    paymentId.ifPresentOrElse(
+        id -> payments.journal().recordReceipt(id, Arrival.byNobody()),
+        () -> payments.journal().recordUnlinkedReversal(reversalId, Arrival.byNobody()));
+  }
+
+  public void recordDeletedRefund(String refundId) {
+    backlog.recordDeletedRefund(refundId);
   }
 }

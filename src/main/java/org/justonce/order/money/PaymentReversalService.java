@@ -178,7 +178,9 @@ public class PaymentReversalService {
       }
       namedOrder.ifPresent(named -> history.noted(named.id(), fact.toHistoryNote(arrival), now));
     }
-    store.find(fact).ifPresent(saved -> payments.journal().recordReversal(saved.id(), arrival));
+    store
+        .find(fact)
+        .ifPresent(saved -> payments.journal().recordUnlinkedReversal(saved.id(), arrival));
     return recordedIf(order != null);
   }
 

@@ -142,8 +142,8 @@ public record ReceiptStore(Database database) {
   /** The id of a payment row of the reversal's receipt; empty if either is unknown. */
   public Optional<String> paymentOfReversal(String reversalId) {
     String sql =
-        "SELECT COALESCE(b.payment_id, p.id) FROM money_back b, payment p WHERE b.id = ? AND "
-            + LegacyLinks.joins("p", "b");
+        "SELECT COALESCE(b.payment_id, p.id) FROM money_back b LEFT JOIN payment p ON %s WHERE b.id = ? AND COALESCE(b.payment_id, p.id) IS NOT NULL"
+            .formatted(LegacyLinks.joins("p", "b"));
     return Identifiers.isWellFormed(reversalId)
         ? database.readWithoutWaiting(sql, row -> row.getString(1), reversalId).stream().findFirst()
         : Optional.empty();

@@ -196,6 +196,7 @@ public class SharedAccounts {
   private void moveReversals(String paymentRef, String owner, List<String> candidates) {
     for (String other : candidates) {
       if (!other.equals(owner) && hasReversals(other, paymentRef)) {
+        List<String> reversalIds = idsIn("money_back", other, paymentRef);
         for (String table : List.of("money_back", "pending_refund")) {
           database.execute(
               """
@@ -210,8 +211,8 @@ public class SharedAccounts {
               owner,
               paymentRef);
         }
-        idsIn("money_back", owner, paymentRef)
-            .forEach(id -> new Journal(database).recordReversal(id, Arrival.byNobody()));
+        reversalIds.forEach(
+            id -> new Journal(database).recordUnlinkedReversal(id, Arrival.byNobody()));
       }
     }
   }

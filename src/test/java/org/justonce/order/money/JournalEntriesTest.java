@@ -120,6 +120,42 @@ class JournalEntriesTest extends JournalFixture {
   }
 
   @Test
+  void aRefundThatWasMarkedByHandAndThenFailsIsReversed() {
+    transfer("tx", "INV", 100);
+    close("tx", ResolutionAction.REFUND);
+    nextDay();
+    report(REFUNDED, "re-1", null, 100);
+    nextDay();
+    report(REFUND_FAILED, "re-1", null, 100);
+
+    assertThat(journal(2)).containsExactly("REVERSAL 100 tx re-1");
+  }
+
+  @Test
+  void aDisputeThatIsWonAfterTheRestWasMarkedAsRefundedAddsNoRefund() {
+    transfer("tx", "INV", 100);
+    report(DISPUTED, "dp-1", null, 30);
+    nextDay();
+    close("tx", ResolutionAction.REFUND);
+    nextDay();
+    report(DISPUTE_WON, "dp-1", null, 30);
+
+    assertThat(journal(1)).containsExactly("REFUND -70 tx");
+    assertThat(journal(2)).containsExactly("REVERSAL 30 tx dp-1");
+  }
+
+  @Test
+  void aProvidersExcessOverAClaimIsReceivedByItsChannel() {
+    String order = invoice(700);
+    claim("tx", order, 700);
+    transfer("tx", order, 800);
+
+    assertThat(entries(0))
+        .map(entry -> describe(entry) + " " + entry.channel())
+        .containsExactly("PAYMENT 700 tx order API", "PAYMENT 100 tx CALLBACK");
+  }
+
+  @Test
   void aReopenedPaymentReversesTheNoteOfItsRefund() {
     String payment = transfer("tx", "INV", 100);
     close("tx", ResolutionAction.REFUND);

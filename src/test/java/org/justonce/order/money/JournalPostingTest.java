@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
@@ -18,6 +19,7 @@ import org.justonce.order.journal.Accountant;
 import org.justonce.order.journal.JournalCursor;
 import org.justonce.order.journal.JournalEntry;
 import org.justonce.order.journal.JournalSelection;
+import org.justonce.order.plan.Correction;
 import org.justonce.order.report.ReportPeriod;
 import org.justonce.order.value.AmountRule;
 import org.justonce.platform.ProblemException;
@@ -152,10 +154,50 @@ class JournalPostingTest extends JournalFixture {
   void aRefundThatANodeOfTheFormerReleaseDeletesIsReversed() {
     report(REFUNDED, "release", null, 40);
     shop.runWithoutJournal(() -> shop.clock.database.execute("DELETE FROM money_back"));
-    shop.services.journalJobs.catchUp();
+    String deleted = shop.services.journalCatchUp.findDeletedRefunds().get(0);
+    IntStream.range(0, 8)
+        .parallel()
+        .forEach(node -> shop.services.journalCatchUp.recordDeletedRefund(deleted));
 
     assertThat(journal(0)).containsExactly("REFUND -40 tx release", "REVERSAL 40 tx release");
     assertThat(shop.services.journalCatchUp.findDeletedRefunds()).isEmpty();
+  }
+
+  @Test
+  void aWriteOffThatIsTakenBackDuringTheBackfillIsReversed() {
+    String order = invoice(100, true);
+    String first = transfer("first", order, 30);
+    String second = transfer("second", order, 30);
+    correct(new Correction.WriteOff(order));
+    shop.upgradeFromReleaseWithoutJournal();
+    shop.services.journalCatchUp.recordPayment(first);
+    correct(new Correction.Move(second, null, AmountRule.MUST_FIT));
+    shop.services.journalJobs.catchUp();
+
+    assertThat(journal(0)).contains("WRITE_OFF 40 order", "WRITE_OFF -40 order");
+  }
+
+  @Test
+  void aRefundThatTwoProvidersOfOneStripeAccountHaveRecordedEntersOnce() {
+    transfer("tx", invoice(100), 100);
+    report(REFUNDED, "re-1", null, 20);
+    shop.upgradeFromReleaseWithoutJournal();
+    Stream.of(
+            "UPDATE payment SET provider_ref = 'pi_1'",
+            "UPDATE money_back SET provider_ref = 'pi_1'",
+            """
+            INSERT INTO payment (id, provider, provider_ref, status, amount_minor, currency, reason, door, recorded_at,
+            resolved_at, resolved_by, resolution_note)
+            SELECT '00000000-0000-7000-8000-000000000001', 'copy', provider_ref, 'DISMISSED', amount_minor, currency,
+            'order-state-conflict', door, recorded_at, recorded_at, 'upgrade', 'A copy.' FROM payment""",
+            """
+            INSERT INTO money_back (id, kind, provider, back_ref, provider_ref, amount_minor, currency, state, told_at)
+            SELECT '00000000-0000-7000-8000-000000000002', kind, 'copy', back_ref, provider_ref, amount_minor, currency,
+            state, told_at FROM money_back""")
+        .forEach(shop.clock.database::execute);
+    shop.services.journalJobs.catchUp();
+
+    assertThat(journal(0)).containsExactly("PAYMENT 100 pi_1 order", "REFUND -20 pi_1 re-1 order");
   }
 
   @Test
