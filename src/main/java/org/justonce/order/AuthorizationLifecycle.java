@@ -171,9 +171,14 @@ class AuthorizationLifecycle {
   void markCaptured(Order order, PaymentAuthorization hold, PaymentFact capture) {
     if (!hold.is(AuthorizationStatus.CAPTURED)) {
       hold.markCaptured(capture.amountMinor(), StoredInstant.now());
-      store.deleteReleaseRefund(hold);
+      deleteReleaseRefund(hold);
       copyToOrder(order, hold);
     }
+  }
+
+  /** Deletes a refund that was really the hold's release, and reverses it in the journal. */
+  void deleteReleaseRefund(PaymentAuthorization hold) {
+    store.deleteReleaseRefund(hold).ifPresent(id -> payments.journal().recordDeletedReversal(id, Arrival.byNobody()));
   }
 
   void failCapture(Order order, PaymentAuthorization hold, String reason, Arrival arrival) {
@@ -203,7 +208,7 @@ class AuthorizationLifecycle {
             .filter(any -> hold.is(AuthorizationStatus.CAPTURING));
     failure.ifPresent(note -> hold.failCapture(note.reason()));
     hold.end(isCancelled, StoredInstant.now());
-    store.deleteReleaseRefund(hold);
+    deleteReleaseRefund(hold);
     copyToOrder(order, hold);
     failure.ifPresent(note -> reportCaptureFailure(order, hold, note));
     addToHistory(order, hold.toHistoryNote("authorization-ended", hold.reason(), arrival));

@@ -134,7 +134,7 @@ public class AuthorizationService {
       PaymentAuthorization endedHold = store.add(fact, StoredInstant.now());
       endedHold.end(isCancelled, StoredInstant.now());
       dismissClaim(order, endedHold, arrival);
-      store.deleteReleaseRefund(endedHold);
+      lifecycle.deleteReleaseRefund(endedHold);
     }
     for (PaymentAuthorization hold : holds) {
       if (hold.status().isActive()) {

@@ -142,7 +142,7 @@ public class ReceiptBookkeeper {
     for (Reversal reversal : receipt.reversals()) {
       if (holds.tryMatchRelease(hold, reversals.get(reversal.id()).toFact())) {
         save(receipt.with(reversal.withShares(Map.of())), Optional.empty());
-        holds.deleteReleaseRefund(hold);
+        authorizations.deleteReleaseRefund(hold);
         payments.journal().recordReceipt(receipt.id(), Arrival.byNobody());
       }
     }

@@ -21,6 +21,7 @@ public class ReleaseService {
   private OrderStore orders;
   private PaymentStore payments;
   private AuthorizationStore holds;
+  private AuthorizationLifecycle authorizations;
   private ReceiptLocks locks;
   private ReceiptBookkeeper bookkeeper;
 
@@ -32,11 +33,13 @@ public class ReleaseService {
       OrderStore orders,
       PaymentStore payments,
       AuthorizationStore holds,
+      AuthorizationLifecycle authorizations,
       ReceiptLocks locks,
       ReceiptBookkeeper bookkeeper) {
     this.orders = orders;
     this.payments = payments;
     this.holds = holds;
+    this.authorizations = authorizations;
     this.locks = locks;
     this.bookkeeper = bookkeeper;
   }
@@ -59,7 +62,7 @@ public class ReleaseService {
         .find(hold.asPayment())
         .flatMap(payment -> locks.lock(payment.id(), null))
         .ifPresent(payment -> bookkeeper.removeRelease(hold));
-    holds.deleteReleaseRefund(hold);
+    authorizations.deleteReleaseRefund(hold);
   }
 
   /** Returns false if the provider must be asked again. */

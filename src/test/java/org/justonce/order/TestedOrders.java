@@ -213,7 +213,7 @@ public final class TestedOrders {
     releases =
         transactions.proxyOf(
             ReleaseService.class,
-            new ReleaseService(store, payments, holdStore, locks, bookkeeper));
+            new ReleaseService(store, payments, holdStore, holds, locks, bookkeeper));
     deadlines =
         transactions.proxyOf(
             DeadlineService.class, new DeadlineService(store, placement, payments, history));

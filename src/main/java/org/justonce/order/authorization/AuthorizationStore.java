@@ -94,8 +94,12 @@ public class AuthorizationStore {
     return refund.reference().equals(hold.releaseRef());
   }
 
-  /** Deletes a stored refund that was really the hold's release, reported before the hold ended. */
-  public void deleteReleaseRefund(PaymentAuthorization hold) {
+  /**
+   * Deletes a stored refund that was really the hold's release, reported before the hold ended.
+   *
+   * @return the id of the deleted refund, which the caller journals
+   */
+  public Optional<String> deleteReleaseRefund(PaymentAuthorization hold) {
     PaymentFact payment = hold.asPayment();
     String earlyRefundsSql =
         """
@@ -114,8 +118,8 @@ public class AuthorizationStore {
             refund ->
                 hold.matchRelease(refund.reference(), refund.amountMinor(), refund.refundedAt()));
     if (hold.releaseRef() == null) {
-      return;
-    }
+ return Optional.empty();
+ }
     String isRelease = " WHERE provider = ? AND provider_ref = ? AND back_ref = ?";
     Object[] values = {payment.provider(), payment.providerRef(), hold.releaseRef()};
     List<String> refundIds =
@@ -123,7 +127,7 @@ public class AuthorizationStore {
             "SELECT id FROM money_back" + isRelease, row -> row.getString(1), values);
     database.execute("DELETE FROM money_back" + isRelease, values);
     database.execute("DELETE FROM pending_refund" + isRelease, values);
-    refundIds.forEach(id -> new Journal(database).recordDeletedReversal(id, Arrival.byNobody()));
+    return refundIds.stream().findFirst();
   }
 
   private record EarlyRefund(String reference, long amountMinor, Instant refundedAt) {}
