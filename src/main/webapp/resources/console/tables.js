@@ -1,4 +1,4 @@
-/* Tables and facts: what says nothing is marked, columns sort, and rows are ticked together. */
+/* Tables and facts: what says nothing is marked, columns sort and fit, and rows are ticked together. */
 (() => {
   const textOf = cell => [...cell.childNodes]
     .filter(node => !node.classList?.contains('ui-column-title'))
@@ -58,6 +58,18 @@
       sortHere(head);
     }
   }
+
+  /* a table that is too wide gets a smaller font, and if that is not enough, a card for each row */
+  const fitTables = () => {
+    for (const frame of document.querySelectorAll('main .ui-datatable')) {
+      frame.classList.remove('tight', 'stacked');
+      for (const layout of ['tight', 'stacked']) {
+        frame.classList.toggle(layout, frame.querySelector('table').offsetWidth > frame.offsetWidth);
+      }
+    }
+  };
+  fitTables();
+  addEventListener('resize', fitTables);
 
   const boxes = [...document.querySelectorAll('.tick input')];
   boxes.forEach(box => box.checked = box.dataset.checked === 'true' || boxes.length === 1);

@@ -31,6 +31,12 @@ public record ReceiptView(Receipt whole, Set<String> visiblePartIds, boolean isO
     return parts().size() == whole.parts().size();
   }
 
+  /** Whether a part pays an order that the operator may not see. */
+  public boolean isAppliedElsewhere() {
+    return whole.parts().stream()
+        .anyMatch(part -> part.orderId() != null && !visiblePartIds.contains(part.id()));
+  }
+
   /** The refunds and disputes, except those that lie wholly on other tenants' parts. */
   public List<Reversal> reversals() {
     return whole.reversals().stream()

@@ -20,7 +20,9 @@ import org.justonce.inquiry.Search;
 import org.justonce.inquiry.SearchHit;
 import org.justonce.messaging.DeadLetter;
 import org.justonce.messaging.DeadLetters;
+import org.justonce.order.Payment;
 import org.justonce.order.query.OrderList;
+import org.justonce.order.query.PaymentList;
 import org.justonce.platform.ProblemException;
 import org.justonce.security.CurrentCaller;
 import org.justonce.security.Roles;
@@ -38,6 +40,7 @@ public class SearchPage {
   @Inject private Search search;
   @Inject private DeadLetters letters;
   @Inject private OrderList orderList;
+  @Inject private PaymentList payments;
 
   private List<ResultRow> items = List.of();
   private List<OrderList.Row> orders = List.of();
@@ -72,7 +75,7 @@ public class SearchPage {
                 result.hits().stream()
                     .filter(
                         hit -> hit.kind() != SearchHit.Kind.FAILED_MESSAGE || deadLetters.isEmpty())
-                    .map(SearchPage::toResultRow))
+                    .map(this::toResultRow))
             .toList();
     // A match by order total may be a coincidence, so it is listed rather than opened.
     if (items.size() == 1 && result.total() == null) {
@@ -130,13 +133,15 @@ public class SearchPage {
     }
   }
 
-  private static ResultRow toResultRow(SearchHit hit) {
+  private ResultRow toResultRow(SearchHit hit) {
     return new ResultRow(
         new Labels().of(hit.kind()),
         hit.id(),
         hit.owner(),
         hit.name(),
-        hit.state(),
+        Payment.Status.DISMISSED.name().equals(hit.state())
+            ? payments.dismissalOf(hit.id()).name()
+            : hit.state(),
         hit.at(),
         urlOf(hit));
   }

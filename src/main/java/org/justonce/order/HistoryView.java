@@ -64,6 +64,23 @@ public record HistoryView(
     return views;
   }
 
+  public HistoryView withNote(String newNote) {
+    return new HistoryView(
+        entryId,
+        type,
+        at,
+        door,
+        outcome,
+        reason,
+        provider,
+        providerRef,
+        amountMinor,
+        currency,
+        deliveryId,
+        actor,
+        newNote);
+  }
+
   /** Returns the layer that stopped a payment attempt; null for none. */
   public String stoppedBy() {
     return outcome == null ? null : outcome.stoppedBy();

@@ -8,6 +8,7 @@ import jakarta.json.JsonValue;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.Sort;
@@ -108,6 +109,30 @@ public record PaymentView(
 
   public static PaymentView read(ResultSet row) throws SQLException {
     return of(Payment.copyOf(row));
+  }
+
+  /** Returns a copy without the raw event and the ids of these orders, and with another note. */
+  public PaymentView withholding(List<String> orderIds, String note) {
+    return new PaymentView(
+        id,
+        status,
+        provider,
+        providerRef,
+        bookedRef,
+        amountMinor,
+        currency,
+        reason,
+        claimedOrderId != null && orderIds.contains(claimedOrderId) ? null : claimedOrderId,
+        orderId,
+        formerOrderId,
+        door,
+        recordedAt,
+        resolution == null
+            ? null
+            : new Resolution(
+                resolution.action, resolution.by, resolution.at, note, resolution.settledAs),
+        splitFrom,
+        null);
   }
 
   /** Returns the reference that is unique among the provider's payments. */

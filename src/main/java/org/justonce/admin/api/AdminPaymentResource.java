@@ -92,17 +92,15 @@ public class AdminPaymentResource {
   @RolesAllowed({Roles.FINANCE, Roles.OPS})
   public Response resolve(@PathParam("id") String id, RequestDocument body) {
     ResolvePayment command = ResolvePayment.read(body, request.getUserPrincipal().getName());
-    return money
-        .resolve(id, command)
-        .map(AdminPaymentResource::answer, AdminApprovalResource::approvalPending);
+    return money.resolve(id, command).map(this::answer, AdminApprovalResource::approvalPending);
   }
 
-  private static Response answer(ResolutionResult result) {
+  private Response answer(ResolutionResult result) {
     if (result instanceof ResolutionResult.Resolved resolved) {
       return Response.ok(
               JSON.createObjectBuilder()
                   .add("alreadyResolved", resolved.alreadyResolved())
-                  .add("payment", resolved.payment().json())
+                  .add("payment", payments.asVisible(resolved.payment()).json())
                   .build())
           .build();
     }

@@ -14,6 +14,7 @@ import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
 import org.justonce.security.ApprovalThresholds;
+import org.justonce.security.CurrentCaller;
 
 /**
  * The console's list of requests to move money that need a second operator's approval. A request's
@@ -76,12 +77,19 @@ public class ApprovalsPage extends ListPage<Approval> {
     return orderId == null
         ? List.of()
         : store.findByOrder(orderId).stream()
-            .filter(approval -> approval.status() == Approval.Status.WAITING)
+            .filter(approval -> approval.status() == Approval.Status.WAITING && isVisible(approval))
             .toList();
   }
 
   /** Returns the waiting requests about a payment or refund; EL passes null as an empty id. */
   public List<Approval> waitingFor(String targetId) {
-    return targetId == null || targetId.isEmpty() ? List.of() : store.findWaiting(targetId);
+    return targetId == null || targetId.isEmpty()
+        ? List.of()
+        : store.findWaiting(targetId).stream().filter(ApprovalsPage::isVisible).toList();
+  }
+
+  /** A request that concerns several tenants has their amounts, and is shown to none of them. */
+  static boolean isVisible(Approval approval) {
+    return CurrentCaller.scope().includes(approval.stake().tenant());
   }
 }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.justonce.admin.ConsumedQueues;
 import org.justonce.admin.EventOrderId;
@@ -18,6 +19,7 @@ import org.justonce.console.messages.DeadLettersPage;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.PageUrls;
 import org.justonce.inquiry.Backlogs;
+import org.justonce.inquiry.Ownership;
 import org.justonce.messaging.DeadLetters;
 import org.justonce.messaging.OutboxRelay;
 import org.justonce.order.Payment;
@@ -33,38 +35,91 @@ import org.justonce.security.Roles;
 public class MissingPaymentClues {
 
   private static final int MAX_CLUES_PER_KIND = 3;
+  private static final int MAX_PAYMENTS = 100;
 
   @EJB private OutboxRelay outboxRelay;
   @Inject private OrderPage orderPage;
   @Inject private PaymentList payments;
+  @Inject private PaymentWhereabouts whereabouts;
+  @Inject private Ownership ownership;
   @Inject private Backlogs backlogs;
   @Inject private DeadLetters deadLetterQueues;
 
   private List<Clue> clues;
 
-  /** A hint for the operator, with the text and URL of a link to the page that resolves it. */
-  public record Clue(String sentence, String link, String address) {}
+  /**
+   * A hint, with the text and URL of a link to the page that resolves it; both null for no link.
+   */
+  public record Clue(String sentence, String link, String address) {
+
+    /** Returns a hint whose page needs the role ops. Other operators are told whom to ask. */
+    static Clue forOps(String sentence, String link, String address) {
+      return CurrentCaller.get().isAtLeast(Roles.OPS)
+          ? new Clue(sentence, link, address)
+          : new Clue(sentence + " Ask somebody with the role ops.", null, null);
+    }
+  }
 
   /** Returns the hints, most certain first. The list is empty until the order is loaded. */
   public List<Clue> getClues() {
     if (clues == null && orderPage.getOrder() != null) {
-      boolean hasOpsRole = CurrentCaller.get().isAtLeast(Roles.OPS);
       Stream<Clue> otherClues =
           orderPage.isPaid() && orderPage.getOutstandingMinor() == 0
               ? Stream.empty()
               : Stream.of(
+                      strayedPayments(),
                       paymentsWithReference(),
-                      hasOpsRole
-                          ? Stream.concat(deadLetters(), ignoredProviderEvents())
-                          : Stream.<Clue>empty(),
+                      deadLetters(),
+                      ignoredProviderEvents(),
                       paymentsOfSameAmount())
                   .flatMap(found -> found);
       clues = Stream.concat(unappliedPayments(), otherClues).toList();
-      if (hasOpsRole && clues.isEmpty() && orderPage.isAwaitingPayment()) {
+      if (CurrentCaller.get().isAtLeast(Roles.OPS)
+          && clues.isEmpty()
+          && orderPage.isAwaitingPayment()) {
         clues = Stream.concat(rejectedWebhooks(), failedMessages()).toList();
       }
     }
     return clues == null ? List.of() : clues;
+  }
+
+  /** Finds the order's payments that have gone elsewhere. A split one stands for its shares. */
+  private Stream<Clue> strayedPayments() {
+    String orderId = orderPage.getOrder().id();
+    List<PaymentView> strayed = payments.strayedFrom(orderId, MAX_PAYMENTS);
+    List<String> ids = strayed.stream().map(PaymentView::id).toList();
+    Set<String> ownIds = ownership.ownPayments(CurrentCaller.scope(), ids);
+    return strayed.stream()
+        .filter(
+            payment ->
+                payment.splitFrom() == null
+                    || !ownIds.contains(payment.splitFrom())
+                    || payment.status() == Payment.Status.REFUNDED)
+        .filter(
+            payment ->
+                payment.status() != Payment.Status.UNAPPLIED || !orderId.equals(payment.order()))
+        .flatMap(
+            payment ->
+                ownIds.contains(payment.id())
+                    ? whereaboutsClue(payment, "for this order")
+                    : Stream.of(
+                        new Clue(
+                            "A payment for this order %s."
+                                .formatted(PaymentWhereabouts.elsewhere(payment.orderId() != null)),
+                            null,
+                            null)))
+        .distinct();
+  }
+
+  private Stream<Clue> whereaboutsClue(PaymentView payment, String relation) {
+    String amount =
+        payment.amountMinor() == null
+            ? "A payment"
+            : Amounts.format(payment.amountMinor(), payment.currency());
+    return whereabouts.describe(payment, orderPage.getOrder().id()).stream()
+        .map(
+            fate ->
+                paymentClue("%s arrived %s, and %s.".formatted(amount, relation, fate), payment));
   }
 
   private Stream<Clue> unappliedPayments() {
@@ -99,7 +154,7 @@ public class MissingPaymentClues {
     return Timeline.describeReason(reason);
   }
 
-  /** Finds unapplied payments that contain the order's reference instead of its id. */
+  /** Finds payments that name the order's reference instead of its id, and do not pay it. */
   private Stream<Clue> paymentsWithReference() {
     String reference = orderPage.getOrder().reference();
     if (reference == null) {
@@ -107,16 +162,13 @@ public class MissingPaymentClues {
     }
     TimeRange sincePlaced = new TimeRange(placedAt(), null);
     PaymentList.Filter filter =
-        new PaymentList.Filter(
-            Payment.Status.UNAPPLIED, null, null, reference, null, sincePlaced, false);
-    return payments.page(filter, new Paging(Sort.NEWEST, null, MAX_CLUES_PER_KIND)).stream()
-        .filter(payment -> reference.equals(payment.order()))
-        .map(
-            payment ->
-                paymentClue(
-                    "%s arrived with this order's reference instead of its id, and is unapplied."
-                        .formatted(Amounts.format(payment.amountMinor(), payment.currency())),
-                    payment));
+        new PaymentList.Filter(null, null, null, reference, null, sincePlaced, false);
+    return payments.page(filter, new Paging(Sort.NEWEST, null, MAX_PAYMENTS)).stream()
+        .filter(payment -> reference.equals(payment.claimedOrderId()))
+        .filter(payment -> !orderPage.getOrder().id().equals(payment.order()))
+        .limit(MAX_CLUES_PER_KIND)
+        .flatMap(
+            payment -> whereaboutsClue(payment, "with this order's reference instead of its id"));
   }
 
   private Clue paymentClue(String sentence, PaymentView payment) {
@@ -130,7 +182,7 @@ public class MissingPaymentClues {
 
   private Stream<Clue> deadLetters() {
     Clue brokerUnavailable =
-        new Clue(
+        Clue.forOps(
             "The broker is unavailable. A payment result may be waiting there, and is processed when it is back.",
             "See what needs attention",
             "index.xhtml");
@@ -148,7 +200,7 @@ public class MissingPaymentClues {
           .limit(MAX_CLUES_PER_KIND)
           .map(
               letter ->
-                  new Clue(
+                  Clue.forOps(
                       "A payment result for this order failed and is a dead letter.",
                       "Open the dead letter",
                       DeadLettersPage.detailUrlOf(letter)));
@@ -163,7 +215,7 @@ public class MissingPaymentClues {
         .stream()
         .map(
             id ->
-                new Clue(
+                Clue.forOps(
                     "A provider event about this order was ignored.",
                     "Read the event",
                     PageUrls.of("provider-event", "id", id)));

@@ -32,6 +32,7 @@ public class MoneyPage {
 
   private ReportPeriod period;
   private List<DailyTotals> dailyTotals = List.of();
+  private List<DailyTotals> totals = List.of();
   private List<ReconciliationCheck> comparisons;
   private List<MoneyFinding> findings = List.of();
 
@@ -53,6 +54,7 @@ public class MoneyPage {
       return;
     }
     dailyTotals = period.dailyTotals(dailyReport);
+    totals = DailyTotals.totals(dailyTotals);
     if (isCheckable() && isFlagSet("check")) {
       comparisons = period.check(dailyReport);
       findings = period.findings(dailyReport);
@@ -101,9 +103,9 @@ public class MoneyPage {
     return dailyTotals;
   }
 
-  /** Returns one total per currency. */
+  /** Returns one total per currency. That of the unreadable payments, if any, comes first. */
   public List<DailyTotals> getTotals() {
-    return DailyTotals.totals(dailyTotals);
+    return totals;
   }
 
   public ReportColumn[] getColumns() {

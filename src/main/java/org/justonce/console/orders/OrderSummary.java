@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.justonce.catalogue.Product;
 import org.justonce.catalogue.ProductQueries;
 import org.justonce.console.page.Amounts;
 import org.justonce.order.OrderView;
 import org.justonce.order.query.OrderList;
+import org.justonce.order.receipt.OrderBalance;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.Adjustment;
 
@@ -53,7 +55,11 @@ public class OrderSummary {
     return orderPage.getOrder() == null ? List.of() : sums(orderPage.getOrder());
   }
 
-  /** Builds the totals. All but the total and the amount paid appear only where they apply. */
+  /**
+   * Builds the totals. All but the total and the amount paid appear only where they apply. The
+   * lines down to "Net" add up to the money that is kept, and those after it explain why "Paid"
+   * differs from "Total".
+   */
   static List<Sum> sums(OrderView order) {
     String currency = order.currency();
 
@@ -81,12 +87,22 @@ public class OrderSummary {
     if (hasReversals) {
       sums.add(new Sum("Net", Amounts.format(order.balance().netMinor(), currency), true));
     }
-    if (order.writtenOffMinor() > 0) {
-      sums.add(new Sum("Written off", Amounts.format(order.writtenOffMinor(), currency), false));
-    }
+    OrderBalance balance = order.balance();
+    ObjLongConsumer<String> addIfPositive =
+        (label, minor) -> {
+          if (minor > 0) {
+            sums.add(new Sum(label, Amounts.format(minor, currency), false));
+          }
+        };
+    addIfPositive.accept("Due again after disputes", balance.lostMinor());
+    addIfPositive.accept(
+        "Overpaid", balance.paidMinor() - balance.lostMinor() - balance.totalMinor());
+    addIfPositive.accept("Written off", balance.writtenOffMinor());
+    addIfPositive.accept(
+        "No longer due", balance.outstandingMinor() - order.dueMinor() - order.owedMinor());
     if (order.owedMinor() > 0) {
       sums.add(new Sum("Owed", Amounts.format(order.owedMinor(), currency), true));
-    } else if (order.dueMinor() > 0 || !hasReversals) {
+    } else if (order.dueMinor() > 0 || balance.writtenOffMinor() > 0 || !hasReversals) {
       sums.add(new Sum("Due", Amounts.format(order.dueMinor(), currency), true));
     }
     return sums;

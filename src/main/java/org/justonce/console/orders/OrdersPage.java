@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.justonce.application.BusinessTime;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.Sort;
@@ -24,6 +25,8 @@ public class OrdersPage extends ListPage<OrderList.Row> {
   @Inject private OrderList orders;
   @Inject private MetadataIndex metadataIndex;
 
+  private OrderList.State status;
+
   @Override
   protected List<OrderList.Row> readRows(String after, int limit) {
     String id = PageParameters.text("id");
@@ -33,7 +36,7 @@ public class OrdersPage extends ListPage<OrderList.Row> {
     if (PageParameters.text("overdrawn") != null) {
       return orders.overRefundedOrders(PageParameters.paging(after, limit));
     }
-    OrderList.State status = PageParameters.enumValue("status", OrderList.State.class);
+    status = PageParameters.enumValue("status", OrderList.State.class);
     String metadata = PageParameters.text("metadata");
     String reference = PageParameters.text("reference");
     String providerRef = PageParameters.text("providerRef");
@@ -69,10 +72,43 @@ public class OrdersPage extends ListPage<OrderList.Row> {
         new FileColumn<>("Tenant", OrderList.Row::tenant),
         new FileColumn<>("Status", row -> new Labels().of(row.status())),
         new FileColumn<>("Currency", OrderList.Row::currency),
-        new FileColumn<>("Total", row -> Amounts.decimal(row.amountMinor(), row.currency())),
-        new FileColumn<>("Paid", row -> Amounts.decimal(row.balance().paidMinor(), row.currency())),
+        amountColumn("Total", OrderList.Row::amountMinor),
+        amountColumn("Paid", row -> row.balance().paidMinor()),
+        amountColumn("Refunded", row -> row.balance().refundedMinor()),
+        amountColumn("Disputed", row -> row.balance().disputedMinor()),
+        amountColumn("Due again after disputes", row -> row.balance().lostMinor()),
+        amountColumn("Written off", row -> row.balance().writtenOffMinor()),
+        amountColumn("Open amount", OrderList.Row::openMinor),
+        new FileColumn<>("Customer", this::customerOf),
+        new FileColumn<>(BusinessTime.withZoneName("Due date"), OrderList.Row::dueAt),
         new FileColumn<>(
-            "Refunded", row -> Amounts.decimal(row.balance().refundedMinor(), row.currency())));
+            BusinessTime.withZoneName("Capture before"),
+            row -> row.hold() == null ? null : row.hold().captureBefore()));
+  }
+
+  private static FileColumn<OrderList.Row> amountColumn(
+      String title, ToLongFunction<OrderList.Row> minor) {
+    return new FileColumn<>(title, row -> Amounts.decimal(minor.applyAsLong(row), row.currency()));
+  }
+
+  /**
+   * Returns the order's first searchable metadata value, or else its value of "customer", or null.
+   */
+  public String customerOf(OrderList.Row order) {
+    return order.metadata().get(metadataIndex.firstKeyIn(order.metadata()).orElse("customer"));
+  }
+
+  /** Whether the status filter selects orders whose money is still to be collected. */
+  public boolean isOfOpenAmounts() {
+    return status != null && (status.isUnpaid() || status == OrderList.State.OWED);
+  }
+
+  public boolean isWithDueDates() {
+    return getItems().stream().anyMatch(row -> row.dueAt() != null);
+  }
+
+  public boolean isWithHolds() {
+    return getItems().stream().anyMatch(row -> row.hold() != null);
   }
 
   public OrderList.State[] getStatuses() {

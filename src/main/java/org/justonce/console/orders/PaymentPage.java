@@ -15,6 +15,7 @@ import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.FormFields;
+import org.justonce.console.page.Labels;
 import org.justonce.console.page.PageUrls;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.console.page.Times;
@@ -41,11 +42,8 @@ import org.justonce.security.CurrentCaller;
 @RequestScoped
 public class PaymentPage extends ReasonForm {
 
-  /** The label of each resolution action, by its name in the API. */
-  private static final Map<String, String> RESOLUTION_LABELS =
-      Map.of("apply", "Applied", "refund", "Refunded", "dismiss", "Dismissed", "split", "Split");
-
   @Inject private PaymentQueries payments;
+  @Inject private PaymentsPage paymentList;
   @Inject private VisibleReceipts receipts;
   @Inject private CandidateOrders candidateFinder;
   @Inject private OrderList orderList;
@@ -133,7 +131,7 @@ public class PaymentPage extends ReasonForm {
     return resolution != null
         ? "%s by %s at %s. Reason: %s"
             .formatted(
-                RESOLUTION_LABELS.get(resolution.action().wireName()),
+                new Labels().of(paymentList.stateOf(payment)),
                 resolution.by(),
                 Times.formatExact(resolution.at()),
                 resolution.note())

@@ -82,6 +82,23 @@ public class PaymentsPage extends ListPage<PaymentView> {
         new FileColumn<>("Amount", row -> Amounts.decimal(row.amountMinor(), row.currency())));
   }
 
+  @Override
+  protected List<FileColumn<PaymentView>> appendedColumns() {
+    return List.of(new FileColumn<>("Outcome", row -> new Labels().of(stateOf(row))));
+  }
+
+  /**
+   * Returns the code of the state that the console shows, which tells more than the API's status.
+   */
+  public String stateOf(PaymentView payment) {
+    return switch (payment.status()) {
+      case DISMISSED -> payments.dismissalOf(payment.id()).name();
+      case UNAPPLIED ->
+          Payment.OTHER_APPLICATION.equals(payment.reason()) ? "NOT_OURS" : "UNAPPLIED";
+      default -> payment.status().name();
+    };
+  }
+
   public Payment.Status[] getStatuses() {
     return Payment.Status.values();
   }

@@ -11,21 +11,20 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
-import org.justonce.order.money.RefundService;
+import org.justonce.inquiry.RefundList;
 import org.justonce.order.value.RefundStatus;
-import org.justonce.order.value.RefundView;
 
 /** The console's list of refunds: oldest first for pending refunds, otherwise newest first. */
 @Named("refundList")
 @RequestScoped
-public class RefundListPage extends ListPage<RefundView> {
+public class RefundListPage extends ListPage<RefundList.Row> {
 
-  @Inject private RefundService refunds;
+  @Inject private RefundList refunds;
 
   @Override
-  protected List<RefundView> readRows(String after, int limit) {
+  protected List<RefundList.Row> readRows(String after, int limit) {
     RefundStatus status = PageParameters.enumValue("status", RefundStatus.class);
-    return refunds.list(
+    return refunds.page(
         PageParameters.tenant(),
         status,
         PageParameters.slice("requested", status != RefundStatus.PENDING, after),
@@ -33,27 +32,35 @@ public class RefundListPage extends ListPage<RefundView> {
   }
 
   @Override
-  protected String cursor(RefundView row) {
-    return row.cursor().encode();
+  protected String cursor(RefundList.Row row) {
+    return row.refund().cursor().encode();
   }
 
   @Override
-  protected Optional<Function<RefundView, String>> orderIdExtractor() {
-    return Optional.of(RefundView::orderId);
+  protected Optional<Function<RefundList.Row, String>> orderIdExtractor() {
+    return Optional.of(row -> row.refund().orderId());
   }
 
   @Override
-  protected List<FileColumn<RefundView>> exportColumns() {
+  protected List<FileColumn<RefundList.Row>> exportColumns() {
     return List.of(
-        new FileColumn<>(BusinessTime.withZoneName("Requested"), RefundView::requestedAt),
-        new FileColumn<>("Refund", RefundView::id),
-        new FileColumn<>("Order", RefundView::orderId),
-        new FileColumn<>("Provider", RefundView::provider),
-        new FileColumn<>("Provider's refund id", RefundView::refundRef),
-        new FileColumn<>("Status", row -> new Labels().of(row.status())),
-        new FileColumn<>("Currency", RefundView::currency),
-        new FileColumn<>("Amount", row -> Amounts.decimal(row.amountMinor(), row.currency())),
-        new FileColumn<>("Reason", RefundView::reason));
+        new FileColumn<>(BusinessTime.withZoneName("Requested"), row -> row.refund().requestedAt()),
+        new FileColumn<>("Refund", row -> row.refund().id()),
+        new FileColumn<>("Order", row -> row.refund().orderId()),
+        new FileColumn<>("Provider", row -> row.refund().provider()),
+        new FileColumn<>("Provider's refund id", row -> row.refund().refundRef()),
+        new FileColumn<>("Status", row -> new Labels().of(row.refund().status())),
+        new FileColumn<>("Currency", row -> row.refund().currency()),
+        new FileColumn<>(
+            "Amount", row -> Amounts.decimal(row.refund().amountMinor(), row.refund().currency())),
+        new FileColumn<>("Reason", row -> row.refund().reason()));
+  }
+
+  @Override
+  protected List<FileColumn<RefundList.Row>> appendedColumns() {
+    return List.of(
+        new FileColumn<>("Origin", row -> row.isRequested() ? "Justonce" : "Provider"),
+        new FileColumn<>("Payment reference", row -> row.refund().providerRef()));
   }
 
   public RefundStatus[] getStatuses() {

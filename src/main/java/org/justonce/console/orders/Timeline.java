@@ -117,7 +117,7 @@ public final class Timeline {
       Instant until = i + 1 < entries.size() ? entries.get(i + 1).at() : Instant.MAX;
       page.add(entries.get(i));
       approvals.stream()
-          .filter(approval -> approval.decidedAt() != null)
+          .filter(approval -> approval.decidedAt() != null && ApprovalsPage.isVisible(approval))
           .filter(approval -> !approval.decidedAt().isBefore(from))
           .filter(approval -> approval.decidedAt().isBefore(until))
           .sorted(Comparator.comparing(Approval::decidedAt))

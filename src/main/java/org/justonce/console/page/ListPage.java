@@ -37,6 +37,13 @@ public abstract class ListPage<T> extends PagedList<T> {
     return Optional.empty();
   }
 
+  /**
+   * Returns the columns after "Order reference". New ones go here, so that no released one moves.
+   */
+  protected List<FileColumn<T>> appendedColumns() {
+    return List.of();
+  }
+
   /** An export column. Its {@code cell} must return a type that {@link TableWriter} accepts. */
   public record FileColumn<T>(String title, Function<T, Object> cell) {}
 
@@ -78,6 +85,7 @@ public abstract class ListPage<T> extends PagedList<T> {
               columns.add(
                   new FileColumn<>("Order reference", row -> references.get(order.apply(row))));
             });
+    columns.addAll(appendedColumns());
     return columns;
   }
 }

@@ -2,6 +2,7 @@ package org.justonce.order.query;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonString;
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.Transactional;
 import java.math.BigDecimal;
@@ -17,12 +18,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
+import org.justonce.application.json.StoredJson;
 import org.justonce.application.paging.ListCursor;
 import org.justonce.application.paging.Paging;
 import org.justonce.application.paging.Sort;
 import org.justonce.application.paging.SortedQuery;
 import org.justonce.application.paging.TimeRange;
 import org.justonce.order.Order;
+import org.justonce.order.authorization.AuthorizationView;
+import org.justonce.order.authorization.OrderAuthorization;
 import org.justonce.order.receipt.OrderBalance;
 import org.justonce.order.receipt.Receivable;
 import org.justonce.order.search.MetadataIndex;
@@ -43,7 +47,8 @@ public class OrderList {
   static final String SELECT =
       """
       SELECT id, created_at, tenant, reference, status, currency, total_minor, paid_minor,
-        refunded_minor, disputed_minor, lost_minor, written_off_minor, partial_payments, manual_capture, authorization_status, due_at
+        refunded_minor, disputed_minor, lost_minor, written_off_minor, partial_payments, manual_capture, authorization_status, due_at,
+        authorization_json, metadata
       FROM customer_order""";
 
   private static final Duration OVER_REFUND_WINDOW = Duration.ofDays(30);
@@ -108,6 +113,8 @@ public class OrderList {
    * @param reference the shop's order number; null for none
    * @param amountMinor the order's total
    * @param badges an unpaid order's authorization status and OVERDUE, or a paid order's OWED
+   * @param dueAt null unless the order is an invoice
+   * @param hold null unless a card authorization holds the order's amount
    */
   public record Row(
       String id,
@@ -118,8 +125,18 @@ public class OrderList {
       String currency,
       Long amountMinor,
       Receivable receivable,
-      List<String> badges)
+      List<String> badges,
+      Instant dueAt,
+      AuthorizationView hold,
+      Map<String, String> metadata)
       implements Sort.Row {
+
+    /** Returns what is due of an unpaid order, or what a paid order is owed. */
+    public long openMinor() {
+      return status == OrderStatus.PAID || status == OrderStatus.INVENTORY_RESERVED
+          ? balance().outstandingMinor()
+          : 0;
+    }
 
     public OrderBalance balance() {
       return receivable.balance();
@@ -342,6 +359,11 @@ public class OrderList {
             row.getObject("written_off_minor", Long.class));
     boolean isOwed = status == OrderStatus.PAID && balance.outstandingMinor() > 0;
     List<String> owedBadge = isOwed ? List.of(State.OWED.name()) : List.of();
+    Instant dueAt = StoredInstant.of(row.getTimestamp("due_at"));
+    OrderAuthorization authorization = new OrderAuthorization(row);
+    Map<String, String> metadata = new HashMap<>();
+    StoredJson.parseObject(Objects.requireNonNullElse(row.getString("metadata"), "{}"))
+        .forEach((key, value) -> metadata.put(key, ((JsonString) value).getString()));
     return new Row(
         row.getString("id"),
         row.getTimestamp("created_at").toInstant(),
@@ -351,15 +373,14 @@ public class OrderList {
         row.getString("currency"),
         balance.totalMinor(),
         new Receivable(
-            status,
-            balance,
-            row.getInt("partial_payments") == 1,
-            row.getInt("manual_capture") == 1),
-        status == OrderStatus.INVENTORY_RESERVED ? badges(row) : owedBadge);
+            status, balance, row.getInt("partial_payments") == 1, authorization.isManual()),
+        status == OrderStatus.INVENTORY_RESERVED ? badges(row, dueAt) : owedBadge,
+        dueAt,
+        authorization.isHeldOrCapturing() ? authorization.view() : null,
+        metadata);
   }
 
-  private static List<String> badges(ResultSet row) throws SQLException {
-    Instant dueAt = StoredInstant.of(row.getTimestamp("due_at"));
+  private static List<String> badges(ResultSet row, Instant dueAt) throws SQLException {
     return Stream.of(
             row.getString("authorization_status"),
             dueAt != null && !dueAt.isAfter(StoredInstant.now()) ? State.OVERDUE.name() : null)

@@ -122,6 +122,7 @@ public class OrderQueries {
     return Stream.concat(views.stream(), notes.stream().map(note -> note.view(withNotes)))
         .sorted(Comparator.comparing(HistoryView::entryId))
         .limit(pageSize)
+        .map(TenantMask.ofCaller(database)::apply)
         .toList();
   }
 

@@ -17,6 +17,7 @@ import org.justonce.application.paging.TimeSlice;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentView;
 import org.justonce.order.ownership.TenantTable;
+import org.justonce.order.value.Decision;
 import org.justonce.platform.Database;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.ProblemException;
@@ -39,6 +40,13 @@ public class PaymentList {
   @Inject
   public PaymentList(Database database) {
     this.database = database;
+  }
+
+  /** The ways in which a payment comes to hold no money of its own. */
+  public enum Dismissal {
+    SPLIT,
+    MERGED,
+    DISMISSED
   }
 
   /**
@@ -122,9 +130,49 @@ public class PaymentList {
                 .applyTo(selectAll().query(), "recorded_at", "id")
                 .and(ownership, tenant.singleTenant())
                 .and("status = ?", status)
-                .committedRows(database, PaymentView::read, limit),
+                .committedRows(database, PaymentView::read, limit)
+                .stream()
+                .map(new TenantMask(database, tenant)::apply)
+                .toList(),
         Sort.OLDEST.comparator(),
         limit);
+  }
+
+  /**
+   * Returns the newest payments that were meant for the order or have paid it, and do not pay it
+   * now. They may belong to any tenant. Only the order's history remembers a payment that has been
+   * on two other orders since, or that never named this one. Transaction: required.
+   */
+  public List<PaymentView> strayedFrom(String orderId, int limit) {
+    return selectAll()
+        .and(
+            """
+            id IN (SELECT p.id FROM payment p WHERE p.claimed_order_id = ?
+            UNION SELECT p.id FROM order_history h, payment p WHERE h.order_id = ? AND h.outcome IN ('APPLIED', 'UNAPPLIED')
+            AND COALESCE(h.reason, '') <> 'payment-reference-used' AND p.provider = h.provider AND p.provider_ref = h.provider_ref)
+            AND COALESCE(order_id, '') <> ?""",
+            orderId)
+        .read(database, new Paging(Sort.NEWEST, null, limit), PaymentView::read);
+  }
+
+  /**
+   * Tells why a payment has the status DISMISSED. A report that is merged within its own receipt
+   * has no {@code settled_as}; its claim or its provider's decision shows the merge. Transaction:
+   * required.
+   */
+  public Dismissal dismissalOf(String paymentId) {
+    String sql =
+        """
+        SELECT CASE WHEN p.split_id = p.id THEN 'SPLIT'
+        WHEN p.settled_as IS NOT NULL OR p.reason = 'payment-reference-used' AND (r.claim = 'MERGED' OR p.resolved_by LIKE ?) THEN 'MERGED'
+        ELSE 'DISMISSED' END FROM payment p LEFT JOIN payment r ON r.id = p.receipt_id WHERE p.id = ?""";
+    return database
+        .readWithoutWaiting(
+            sql,
+            row -> Dismissal.valueOf(row.getString(1).strip()),
+            Decision.PROVIDER_PREFIX + "%",
+            paymentId)
+        .get(0);
   }
 
   private static SortedQuery selectAll() {

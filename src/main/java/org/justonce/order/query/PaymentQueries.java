@@ -41,16 +41,30 @@ public class PaymentQueries {
     return payments.receipts().paymentOfReversal(reversalId).flatMap(this::receiptOf);
   }
 
-  /** Returns the payment together with the provider's raw event. */
+  /** Returns the payment with the provider's raw event, as far as the caller may see them. */
   public Optional<PaymentView> find(String paymentId) {
     database.connect();
-    return payments.find(paymentId).map(PaymentView::withEvent);
+    return payments.find(paymentId).map(PaymentView::withEvent).map(this::asVisible);
   }
 
-  /** Returns the payments that have paid the order or were meant for it, oldest first. */
+  /** Removes from a payment of the caller's tenant what it tells about other tenants. */
+  public PaymentView asVisible(PaymentView payment) {
+    return TenantMask.ofCaller(database).apply(payment);
+  }
+
+  /**
+   * Returns the payments that have paid the order or were meant for it, oldest first. It leaves out
+   * those that pay an order that the caller may not see.
+   */
   public List<PaymentView> ofOrder(String orderId, int limit) {
     database.connect();
-    return payments.ofOrder(orderId, limit).stream().map(PaymentView::of).toList();
+    List<Payment> all = payments.ofOrder(orderId, limit);
+    List<String> others =
+        TenantMask.ofCaller(database).otherOrdersAmong(all.stream().map(Payment::orderId));
+    return all.stream()
+        .filter(payment -> others.stream().noneMatch(id -> id.equals(payment.orderId())))
+        .map(PaymentView::of)
+        .toList();
   }
 
   public Optional<String> providerOf(String paymentId) {

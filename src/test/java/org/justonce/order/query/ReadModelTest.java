@@ -93,6 +93,7 @@ class ReadModelTest {
       strings = {
         "refunded_minor = 2, disputed_minor = 3",
         "status = 'EXPIRED'",
+        "metadata = '{\"email\":\"ann@example.org\"}'",
         "status = 'INVENTORY_RESERVED', partial_payments = 1, paid_minor = 4, due_at = created_at"
       })
   void aListedOrderAgreesWithItsEntity(String columns, TestDatabase database) {
@@ -115,7 +116,10 @@ class ReadModelTest {
                           order.balance(),
                           order.partialPayments(),
                           order.manualCapture()),
-                      order.overdue() ? List.of("OVERDUE") : List.of()));
+                      order.overdue() ? List.of("OVERDUE") : List.of(),
+                      order.dueAt(),
+                      order.authorization(),
+                      order.metadata()));
         });
   }
 

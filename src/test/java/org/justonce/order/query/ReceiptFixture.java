@@ -111,6 +111,13 @@ abstract class ReceiptFixture {
         () -> services.transactions.commit(work));
   }
 
+  /** Runs the work in a transaction, as an operator who is bound to the tenant. */
+  <T> T asOperatorOf(String tenant, Supplier<T> work) {
+    return TestedCaller.runAs(
+        new ApiClient("bob", tenant, Set.of(Roles.FINANCE), "bob", "test"),
+        () -> services.transactions.commit(work));
+  }
+
   void assertSumsAgree() {
     assertThat(asOperator(report::checkAllTime))
         .isNotEmpty()

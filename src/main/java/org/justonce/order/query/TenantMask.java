@@ -1,0 +1,75 @@
+package org.justonce.order.query;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
+import org.justonce.order.HistoryView;
+import org.justonce.order.PaymentView;
+import org.justonce.order.receipt.LegacyLinks;
+import org.justonce.order.receipt.ReceiptStore;
+import org.justonce.platform.Database;
+import org.justonce.platform.Identifiers;
+import org.justonce.platform.ListQuery;
+import org.justonce.security.ApiClient;
+import org.justonce.security.CurrentCaller;
+
+/**
+ * Withholds what a tenant's own payment tells about another tenant, after money was split, moved or
+ * merged between the two. That is the other order's id, and the provider's event and the operator's
+ * reason, which may name that order and its share. Transaction: the caller's.
+ */
+record TenantMask(Database database, TenantScope tenant) {
+
+  private static final String WITHHELD =
+      "Not shown, because the money also concerns another tenant.";
+
+  static TenantMask ofCaller(Database database) {
+    return new TenantMask(
+        database, CurrentCaller.find().map(ApiClient::scope).orElse(TenantScope.ALL));
+  }
+
+  PaymentView apply(PaymentView payment) {
+    boolean isUntouched =
+        payment.resolution() == null
+            && payment.splitFrom() == null
+            && payment.formerOrderId() == null;
+    List<String> others = tenant.isAll() || isUntouched ? List.of() : otherOrdersOf(payment.id());
+    return others.isEmpty() ? payment : payment.withholding(others, WITHHELD);
+  }
+
+  HistoryView apply(HistoryView entry) {
+    return tenant.isAll() || entry.note() == null || entry.providerRef() == null
+        ? entry
+        : LegacyLinks.paymentIdOf(database, entry.provider(), entry.providerRef())
+            .filter(id -> !otherOrdersOf(id).isEmpty())
+            .map(shared -> entry.withNote(WITHHELD))
+            .orElse(entry);
+  }
+
+  /**
+   * Returns the other tenants' orders that a row of the payment's receipt pays, has left or names.
+   */
+  private List<String> otherOrdersOf(String paymentId) {
+    List<String> rowIds = new ReceiptStore(database).membersOf(paymentId).paymentIds();
+    return otherOrdersAmong(
+        new ListQuery("SELECT order_id, claimed_order_id, named_order_id FROM payment")
+                .and("id IN (?)", rowIds)
+                .rows(
+                    database,
+                    row -> Stream.of(row.getString(1), row.getString(2), row.getString(3)),
+                    rowIds.size())
+                .stream()
+                .flatMap(ids -> ids));
+  }
+
+  /** Returns those of the ids that are orders of other tenants. An id may be null or unknown. */
+  List<String> otherOrdersAmong(Stream<String> orderIds) {
+    List<String> ids = orderIds.filter(Identifiers::isWellFormed).distinct().toList();
+    return tenant.isAll() || ids.isEmpty()
+        ? List.of()
+        : new ListQuery("SELECT id FROM customer_order")
+            .and("id IN (?)", ids)
+            .and("tenant <> ?", tenant.singleTenant())
+            .rows(database, row -> row.getString(1), ids.size());
+  }
+}

@@ -1,0 +1,79 @@
+package org.justonce.order.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.justonce.application.TenantScope;
+import org.justonce.order.HistoryView;
+import org.justonce.order.PaymentView;
+import org.justonce.order.plan.Correction;
+import org.justonce.order.value.AmountRule;
+import org.justonce.order.value.Decision;
+import org.justonce.security.CurrentCaller;
+
+/** Tests what an operator of one tenant reads about money that also concerns another. */
+class TenantMaskTest extends ReceiptFixture {
+
+  /**
+   * Returns a reader of the order's history and payments, and of all payments in list and detail.
+   */
+  private Supplier<String> allAbout(String order) {
+    return () -> {
+      List<PaymentView> listed =
+          new PaymentList(database).oldestFirst(CurrentCaller.scope(), null, null, 9);
+      List<HistoryView> history =
+          services.queries.history(TenantScope.ALL, order, null, 99).orElseThrow();
+      return List.of(
+              listed,
+              listed.stream().map(payment -> services.paymentQueries.find(payment.id())).toList(),
+              history)
+          .toString();
+    };
+  }
+
+  @Test
+  void theReasonForASplitIsWithheldFromBothTenants() {
+    splitTransferOf(170, acmeOrder);
+
+    assertThat(asOperatorOf("acme", allAbout(acmeOrder)))
+        .contains(acmeOrder)
+        .doesNotContain(globexOrder, DECISION.note());
+    assertThat(asOperatorOf("globex", allAbout(globexOrder)))
+        .contains(globexOrder)
+        .doesNotContain(acmeOrder, DECISION.note());
+    assertThat(asOperator(allAbout(acmeOrder))).contains(globexOrder, DECISION.note(), "Erika");
+  }
+
+  @Test
+  void aMovedPaymentNamesNeitherTenantsOrderToTheOther() {
+    deliver("settled", acmeOrder, 100);
+    String payment = paymentWith("provider_ref", "tx");
+    Decision decision = new Decision("ann", "from %s to %s".formatted(acmeOrder, globexOrder));
+
+    services.ungated.correct(
+        new Correction.Move(payment, globexOrder, AmountRule.ACCEPT_DIFFERENCE), decision);
+
+    assertThat(asOperatorOf("acme", allAbout(acmeOrder))).doesNotContain(globexOrder);
+    assertThat(asOperatorOf("acme", () -> services.paymentQueries.ofOrder(acmeOrder, 9))).isEmpty();
+    assertThat(asOperatorOf("globex", allAbout(globexOrder)))
+        .contains(payment)
+        .doesNotContain(acmeOrder, "Erika");
+
+    services.ungated.correct(new Correction.Move(payment, null, AmountRule.MUST_FIT), decision);
+
+    assertThat(asOperatorOf("globex", allAbout(globexOrder)))
+        .contains(payment)
+        .doesNotContain(acmeOrder, "Erika");
+  }
+
+  @Test
+  void nothingIsWithheldOfMoneyThatStaysWithOneTenant() {
+    asOperator(() -> database.execute("UPDATE customer_order SET tenant = 'acme'"));
+    splitTransferOf(170, acmeOrder);
+
+    assertThat(asOperatorOf("acme", allAbout(acmeOrder)))
+        .isEqualTo(asOperator(allAbout(acmeOrder)));
+  }
+}
