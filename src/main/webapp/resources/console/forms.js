@@ -1,7 +1,6 @@
 /* Forms that change something: their confirmation, and their entries when the session has ended. */
 (() => {
   const ticked = () => document.querySelectorAll('.tick input:checked').length;
-  const typed = id => id === 'ticked' ? ticked() : document.getElementById(id)?.value.trim() || '…';
 
   const firstBox = document.querySelector('.tick input');
   const checkTicks = () => firstBox?.setCustomValidity(ticked() ? '' : 'Select at least one.');
@@ -46,49 +45,23 @@
   }
   show(document.querySelector('.action.panel.shown'));
 
-  /* What a question says of the amount in its form, which it checks first. The server may still ask for approval,
-     but never skips one that was promised. */
-  const stakeOf = form => {
-    const stake = form.querySelector('.stake')?.dataset;
-    if (!stake) {
-      return {};
-    }
-    const field = document.getElementById(stake.amount);
-    const currency = (form.querySelector('[id$=":currency"]')?.value.trim() ?? stake.currency).toUpperCase();
-    if (currency !== stake.currency) {
-      field.setCustomValidity('');
-      form.elements.requestsApproval.value = false;
-      return {amount: `${typed(stake.amount)} ${currency}`, next: `The order is in ${stake.currency}.`};
-    }
-    const digits = stake.example.split('.')[1]?.length ?? 0;
-    const [, whole, decimals = ''] = field.value.trim().match(/^(\d{1,18})(?:[.,](\d+))?$/) ?? [];
-    const amount = Number(`${whole}.${decimals}`);
-    const format = number => number.toLocaleString('en', {style: 'currency', currency, minimumFractionDigits: digits, maximumFractionDigits: digits});
-    field.setCustomValidity(!whole || decimals.length > digits ? `Enter an amount such as ${stake.example}, without a thousands separator.`
-      : amount > Number(stake.most) ? `At most ${format(Number(stake.most))} can be refunded.` : '');
-    const needsApproval = Boolean(stake.allowance) && amount > Number(stake.allowance);
-    form.elements.requestsApproval.value = needsApproval;
-    return {
-      needsApproval,
-      amount: format(amount),
-      next: needsApproval ? 'This amount needs a second person, so this only requests their approval.' : 'This cannot be undone.'
-    };
-  };
-  document.addEventListener('input', change => change.target.closest('.stake') && stakeOf(change.target.form));
-
-  /* nothing is confirmed that lacks its reason; a question names what stands in the fields now: {form:field}, {ticked}, {amount}, {next} */
+  /* Nothing is confirmed that lacks its reason. Only a question about ticked rows, which has no user's text, has a placeholder. */
   const ask = PrimeFaces.confirm;
   PrimeFaces.confirm = question => {
     const button = typeof question.source === 'string' ? document.getElementById(question.source) : question.source;
-    const stake = stakeOf(button.form);
     if (button.form.reportValidity()) {
-      ask.call(PrimeFaces, {
-        ...question,
-        ...(stake.needsApproval && {header: 'Request approval?', yesButtonLabel: 'Request approval'}),
-        message: question.message?.replace(/\{([\w:]+)\}/g, (all, id) => stake[id] ?? typed(id))
-      });
+      ask.call(PrimeFaces, button.form.id === 'chosen' ? {...question, message: question.message?.replace('{ticked}', ticked())} : question);
     }
   };
+
+  /* A form that moves money returns from the server with its plan. */
+  const plan = document.querySelector('dialog.plan');
+  plan?.showModal();
+  plan?.addEventListener('close', () => {
+    const pressed = [...plan.querySelectorAll('input')].map(field => document.getElementById(field.name)).find(element => element?.matches('button'));
+    plan.remove();
+    pressed?.focus();
+  });
 
   /* Entries stay in this tab, and only until the next page but the login. A hidden field is never kept:
      it says what the page has shown, which may have changed. */
@@ -109,6 +82,7 @@
 
   sessionStorage.removeItem(ENTRIES);
   const shown = new Map(fields().map(field => [field, valueOf(field)]));
+  const planned = plan && document.querySelector('.action.shown');
 
   if (kept?.refused && kept.page === location.pathname + location.search) {
     const back = fields().filter(field => field.id in kept.values);
@@ -124,7 +98,7 @@
 
   addEventListener('pagehide', () => {
     const forms = new Set(fields().filter(field => valueOf(field) !== shown.get(field)).map(field => field.form));
-    const touched = fields().filter(field => forms.has(field.form));
+    const touched = fields().filter(field => forms.has(field.form) || field.form === planned);
     if (touched.length) {
       const page = new URL(touched[0].form.getAttribute('action'), location.href);
       sessionStorage.setItem(ENTRIES, JSON.stringify(

@@ -79,21 +79,6 @@ public class ApprovalThresholds {
     return amountMinor > remainingMinor(dailyLimits, earlierMinor, currency);
   }
 
-  /**
-   * The largest amount that needs no approval, in minor units; {@link Long#MAX_VALUE} if unlimited.
-   *
-   * @param orderTotalMinor the sum of operators' earlier decisions for the order
-   * @param personTotalMinor the sum of the person's decisions in the last 24 hours
-   */
-  public long maxMinorWithoutApproval(
-      long orderTotalMinor, long personTotalMinor, String currency) {
-    return Math.max(
-        0,
-        Math.min(
-            remainingMinor(thresholds, orderTotalMinor, currency),
-            remainingMinor(dailyLimits, personTotalMinor, currency)));
-  }
-
   /** Once any limit is configured, an unlisted currency has the limit 0. */
   private static long remainingMinor(Map<String, Long> limits, long earlierMinor, String currency) {
     return limits.isEmpty() ? Long.MAX_VALUE : limits.getOrDefault(currency, 0L) - earlierMinor;

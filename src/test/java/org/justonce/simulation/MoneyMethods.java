@@ -29,7 +29,7 @@ final class MoneyMethods {
           "AuthorizationService.acceptsHolds",
           "CaptureService.activeHolds",
           "ReleaseService.awaitingLookup",
-          "DualControl.limitsFor",
+          "DualControl.requiring",
           "OrderService.lockDue",
           "OrderStore.find",
           "OrderStore.findCommitted",

@@ -49,8 +49,31 @@ public record Approval(
     FAILED
   }
 
-  /** The amount at risk. Order and tenant are null for a payment that names no order. */
-  public record Stake(String orderId, String tenant, long amountMinor, String currency) {}
+  /**
+   * The request's amounts. Order and tenant are null for a payment that names no order.
+   *
+   * @param amountMinor the amount at risk, which counts towards the limits
+   * @param movedMinor the money that is moved or given up; the amount at risk if it was not stored
+   * @param remainderMinor the money that is unapplied afterwards
+   */
+  public record Stake(
+      String orderId,
+      String tenant,
+      long amountMinor,
+      String currency,
+      long movedMinor,
+      long remainderMinor) {}
+
+  /** Returns the plan as it was when the request was made. */
+  public PlanPreview preview() {
+    List<PlanPreview.Line> orders =
+        effects.stream()
+            .filter(request.kind()::showsOrder)
+            .map(effect -> new PlanPreview.Line(effect, null, 0))
+            .toList();
+    return new PlanPreview(
+        request, stake.movedMinor(), stake.currency(), orders, stake.remainderMinor(), 0, true);
+  }
 
   /** Whether the caller could be the requester, as the initial admin (bootstrap) key always can. */
   public boolean mayHaveBeenRequestedBy(ApiClient caller) {

@@ -14,6 +14,8 @@ import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.plan.CorrectionResult;
 import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.plan.Plan;
+import org.justonce.order.query.OrderQueries;
+import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.Refusal;
 import org.justonce.platform.Database;
@@ -27,8 +29,9 @@ import org.justonce.security.AuditedMoney.Outcome;
 import org.justonce.security.CurrentCaller;
 
 /**
- * The only place that executes operators' money commands. It has each command planned once, under
- * its locks, requires approval above the limits, and writes the audit entry.
+ * The only place that executes operators' money commands. It has each command planned under its
+ * locks, compares the plan with what the operator has confirmed, requires approval above the
+ * limits, and writes the audit entry.
  *
  * <p>Transaction: required; the command and its audit entry commit together.
  */
@@ -41,6 +44,7 @@ class ApprovalGate {
   private ApprovalStore approvals;
   private AuditLog audit;
   private EarlierDecisions earlierDecisions;
+  private PlanPreviews previews;
   private boolean isStrict;
 
   /** For the container. */
@@ -53,9 +57,12 @@ class ApprovalGate {
       ApprovalStore approvals,
       AuditLog audit,
       Database database,
+      OrderQueries orders,
+      PaymentQueries payments,
       @ConfigProperty(name = "justonce.approval.strict", defaultValue = "false") boolean isStrict) {
     this.isStrict = isStrict;
     this.earlierDecisions = new EarlierDecisions(database);
+    this.previews = new PlanPreviews(orders, payments);
     this.thresholds = thresholds;
     this.dailyTotals = dailyTotals;
     this.approvals = approvals;
@@ -63,19 +70,24 @@ class ApprovalGate {
   }
 
   /** Executes the current operator's action, or stores it for a second person's approval. */
-  <T> ResultOrApproval<T> submit(MoneyAction<T> action) {
-    return submit(action, false);
-  }
-
-  /** Submits an action. With {@code requestsApproval}, it awaits approval even below the limits. */
-  <T> ResultOrApproval<T> submit(MoneyAction<T> action, boolean requestsApproval) {
+  <T> ResultOrApproval<T> submit(MoneyAction<T> action, Confirmation confirmation) {
     ApiClient caller = CurrentCaller.get();
     Plan<T> plan = action.planner().get();
     Optional<MoneyAtRisk> risk = plan.risk();
-    if (risk.filter(
-            known ->
-                requestsApproval || needsSecondPerson(caller, known, action.request().targetId()))
-        .isPresent()) {
+    boolean needsApproval =
+        risk.filter(known -> needsSecondPerson(caller, known, action.request().targetId()))
+            .isPresent();
+    if (needsApproval && caller.isBootstrap()) { // The initial admin key identifies no person.
+      throw new ProblemException(
+          ApprovalProblem.SECOND_PERSON_REQUIRED,
+          "The bootstrap key has made the keys of others. Use a key of your own.");
+    }
+    Optional<Unconfirmed> unconfirmed =
+        compare(confirmation, action.request(), plan, needsApproval);
+    if (unconfirmed.isPresent()) {
+      return ResultOrApproval.stoppedAs(unconfirmed.get());
+    }
+    if (needsApproval) {
       return ResultOrApproval.waitingFor(
           approvals.findWaiting(action.request().targetId()).stream()
               .filter(earlier -> earlier.isRepeatedBy(action.request(), caller))
@@ -88,6 +100,40 @@ class ApprovalGate {
       dailyTotals.add(caller, risk.orElseThrow());
     }
     return ResultOrApproval.done(result);
+  }
+
+  /** Returns what keeps the plan from being executed; empty if it is the confirmed one. */
+  private Optional<Unconfirmed> compare(
+      Confirmation confirmation, MoneyRequest request, Plan<?> plan, boolean needsApproval) {
+    if (!confirmation.isRequired()) {
+      return Optional.empty();
+    }
+    if (plan.risk().isPresent()) {
+      PlanPreview preview = previews.of(request, plan.risk().get(), needsApproval);
+      return preview.fingerprint().equals(confirmation.fingerprint())
+          ? Optional.empty()
+          : Optional.of(preview);
+    }
+    // Executing a rejection or a repeat may note the attempt in the order's history. That is right
+    // only for a confirmation that was sent twice.
+    Refusal repeat = new Refusal(OrderProblem.ORDER_STATE_CONFLICT, "This was already done.");
+    return plan.rejection()
+        .or(() -> confirmation.fingerprint().isEmpty() ? Optional.of(repeat) : Optional.empty())
+        .map(Unconfirmed.Rejected::new);
+  }
+
+  /** Takes the locks of a requested action, and compares its plan with what the approver saw. */
+  Optional<Unconfirmed> compare(
+      Confirmation confirmation, Approval approval, MoneyAction<?> action) {
+    Plan<?> plan = action.planner().get();
+    return approval
+        .whyOutdated(plan, isStrict)
+        .map(
+            why ->
+                new Refusal(
+                    ApprovalProblem.APPROVAL_STATE_CONFLICT, "The request is outdated. " + why))
+        .<Unconfirmed>map(Unconfirmed.Rejected::new)
+        .or(() -> compare(confirmation, action.request(), plan, false));
   }
 
   /** A payment whose amount could not be parsed counts as above every threshold. */
@@ -103,21 +149,8 @@ class ApprovalGate {
                     minor, dailyTotals.lockAndSum(caller, risk.currency()), risk.currency())));
   }
 
-  /** Returns the largest amount, in minor units, that the operator can move without approval. */
-  long approvalFreeMinor(MoneyAtRisk risk) {
-    long dailyTotal =
-        thresholds.hasDailyLimits() ? dailyTotals.sum(CurrentCaller.get(), risk.currency()) : 0;
-    return thresholds.maxMinorWithoutApproval(
-        earlierDecisions.sumMinor(risk, ""), dailyTotal, risk.currency());
-  }
-
   private Approval requestApproval(MoneyRequest request, MoneyAtRisk risk, ApiClient caller) {
-    if (caller.isBootstrap()) { // The initial admin key identifies no person.
-      throw new ProblemException(
-          ApprovalProblem.SECOND_PERSON_REQUIRED,
-          "The bootstrap key has made the keys of others. Use a key of your own.");
-    }
-    Approval added = approvals.add(request, risk, caller);
+    Approval added = approvals.add(previews.of(request, risk, true), risk, caller);
     auditApproval(added, AuditAction.APPROVAL_REQUESTED, request.reason(), Outcome.WAITING);
     return added;
   }

@@ -4,6 +4,8 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
 import jakarta.transaction.Transactional;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -46,7 +48,8 @@ public class ApprovalStore {
   }
 
   /** Stores a new request with the status {@code WAITING}. */
-  Approval add(MoneyRequest request, MoneyAtRisk amountAtRisk, ApiClient operator) {
+  Approval add(PlanPreview preview, MoneyAtRisk amountAtRisk, ApiClient operator) {
+    MoneyRequest request = preview.request();
     String id = Identifiers.next();
     database.execute(
         """
@@ -68,6 +71,8 @@ public class ApprovalStore {
         id,
         JSON.createObjectBuilder()
             .add("effects", OrderEffect.json(amountAtRisk.effects()))
+            .add("movedMinor", preview.amountMinor())
+            .add("remainderMinor", preview.remainderMinor())
             .build()
             .toString());
     return find(id).orElseThrow();
@@ -135,7 +140,8 @@ public class ApprovalStore {
   }
 
   private static Approval approval(ResultSet row) throws SQLException {
-    String plan = row.getString("plan");
+    String storedPlan = row.getString("plan");
+    JsonObject plan = StoredJson.parseObject(storedPlan == null ? "{\"effects\":[]}" : storedPlan);
     return new Approval(
         row.getString("id"),
         new MoneyRequest(
@@ -147,11 +153,13 @@ public class ApprovalStore {
             row.getString("order_id"),
             row.getString("tenant"),
             row.getLong("amount_minor"),
-            row.getString("currency")),
-        plan == null
-            ? List.of()
-            : StoredJson.parseObject(plan).getJsonArray("effects").getValuesAs(OrderEffect::read),
-        plan != null,
+            row.getString("currency"),
+            plan.get("movedMinor") instanceof JsonNumber moved
+                ? moved.longValue()
+                : row.getLong("amount_minor"),
+            plan.get("remainderMinor") instanceof JsonNumber remainder ? remainder.longValue() : 0),
+        plan.getJsonArray("effects").getValuesAs(OrderEffect::read),
+        storedPlan != null,
         row.getString("requested_by"),
         row.getString("requester"),
         row.getTimestamp("requested_at").toInstant(),

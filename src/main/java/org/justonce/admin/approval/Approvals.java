@@ -37,6 +37,11 @@ public class Approvals {
    * @throws ProblemException 403 {@code second-person-required}, 404
    */
   public Approval approve(String id) {
+    return approve(id, Confirmation.NOT_REQUIRED).result().orElseThrow();
+  }
+
+  /** As {@link #approve(String)}, but any plan but the confirmed one leaves the request waiting. */
+  public ResultOrApproval<Approval> approve(String id, Confirmation confirmation) {
     ApiClient caller = CurrentCaller.get();
     Approval approval = lock(id);
     if (approval.mayHaveBeenRequestedBy(caller)) {
@@ -47,14 +52,21 @@ public class Approvals {
               : "This request is your own, or your key and the requester's have one maker.");
     }
     if (approval.status() != Approval.Status.WAITING) {
-      return approval;
+      return ResultOrApproval.done(approval);
     }
-    Optional<String> failure = gate.executeApproved(approval, actions.actionOf(approval));
-    return store.recordDecision(
-        id,
-        failure.isEmpty() ? Approval.Status.APPROVED : Approval.Status.FAILED,
-        caller.name(),
-        failure.orElse(null));
+    MoneyAction<?> action = actions.actionOf(approval);
+    Optional<Unconfirmed> unconfirmed =
+        confirmation.isRequired() ? gate.compare(confirmation, approval, action) : Optional.empty();
+    if (unconfirmed.isPresent()) {
+      return ResultOrApproval.stoppedAs(unconfirmed.get());
+    }
+    Optional<String> failure = gate.executeApproved(approval, action);
+    return ResultOrApproval.done(
+        store.recordDecision(
+            id,
+            failure.isEmpty() ? Approval.Status.APPROVED : Approval.Status.FAILED,
+            caller.name(),
+            failure.orElse(null)));
   }
 
   /**

@@ -31,7 +31,7 @@ class DailyLimitStore {
     this.database = database;
   }
 
-  /** Returns {@link #sum}, and blocks the person's other commands until the transaction ends. */
+  /** Returns the person's total, and blocks their other commands until the transaction ends. */
   long lockAndSum(ApiClient caller, String currency) {
     for (String person : caller.personIds().stream().sorted().toList()) {
       database.insertIfAbsent("INSERT INTO daily_stake (person, id) VALUES (?, ?)", person, "lock");
@@ -45,8 +45,8 @@ class DailyLimitStore {
     return sum(caller, currency);
   }
 
-  /** Returns the person's total of the last 24 hours in minor units. Takes no lock. */
-  long sum(ApiClient caller, String currency) {
+  /** Returns the person's total of the last 24 hours in minor units. */
+  private long sum(ApiClient caller, String currency) {
     String sql =
         "SELECT id, stake_minor FROM daily_stake WHERE person = ? AND currency = ? AND decided_at >= "
             + database.nowPlus(DAY.negated())

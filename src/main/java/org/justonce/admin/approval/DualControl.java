@@ -2,7 +2,6 @@ package org.justonce.admin.approval;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.transaction.Transactional;
 import java.util.Optional;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.ResolvePayment;
@@ -18,7 +17,6 @@ import org.justonce.order.money.ResolutionResult;
 import org.justonce.order.ownership.TenantTable;
 import org.justonce.order.plan.Correction;
 import org.justonce.order.plan.CorrectionResult;
-import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Decision;
@@ -36,12 +34,12 @@ import org.justonce.security.CurrentCaller;
 public class DualControl {
 
   private ApprovalGate gate;
-  private OrderQueries orders;
   private MoneyActions actions;
   private PaymentQueries payments;
   private PaymentProviders providers;
   private OnDemandLookups providerLookups;
   private Ownership tenantOwnership;
+  private Confirmation confirmation = Confirmation.NOT_REQUIRED;
 
   /** For the container. */
   public DualControl() {}
@@ -49,14 +47,12 @@ public class DualControl {
   @Inject
   DualControl(
       ApprovalGate gate,
-      OrderQueries orders,
       MoneyActions actions,
       PaymentQueries payments,
       PaymentProviders providers,
       OnDemandLookups providerLookups,
       Ownership tenantOwnership) {
     this.gate = gate;
-    this.orders = orders;
     this.actions = actions;
     this.payments = payments;
     this.providers = providers;
@@ -64,55 +60,35 @@ public class DualControl {
     this.tenantOwnership = tenantOwnership;
   }
 
-  /**
-   * The limits that a form shows before it is submitted, in minor units.
-   *
-   * @param maxMinor the refundable amount of a paid order, or the amount due of an unpaid order
-   * @param approvalFreeMinor the largest amount that needs no approval
-   */
-  public record AmountLimits(long maxMinor, long approvalFreeMinor) {}
+  /** Returns the same commands, which end as {@link Unconfirmed} unless their plan is confirmed. */
+  public DualControl requiring(Confirmation required) {
+    DualControl commands =
+        new DualControl(gate, actions, payments, providers, providerLookups, tenantOwnership);
+    commands.confirmation = required;
+    return commands;
+  }
 
-  /** Returns the current operator's limits for an order. Transaction: required; takes no lock. */
-  @Transactional
-  public Optional<AmountLimits> limitsFor(String orderId) {
-    return orders
-        .estimateMaximumRisk(orderId)
-        .map(risk -> new AmountLimits(risk.atRiskMinor(), gate.approvalFreeMinor(risk)));
+  private <T> ResultOrApproval<T> submit(MoneyAction<T> action) {
+    return gate.submit(action, confirmation);
   }
 
   /** Submits {@link RefundService#request} for an order of any tenant. Transaction: required. */
   public ResultOrApproval<RefundResult> refund(String orderId, RefundOrder command) {
-    return refund(orderId, command, false);
-  }
-
-  /**
-   * Requests a refund. With {@code requestsApproval}, the refund awaits approval even below the
-   * limits, because the form told the operator that no money would move yet.
-   */
-  public ResultOrApproval<RefundResult> refund(
-      String orderId, RefundOrder command, boolean requestsApproval) {
-    return gate.submit(
-        actions.forRefund(orderId, command, CurrentCaller.get().name()), requestsApproval);
+    return submit(actions.forRefund(orderId, command, CurrentCaller.get().name()));
   }
 
   /** Submits {@link OrderService#markPaid} for an order of any tenant. Transaction: required. */
   public ResultOrApproval<PaymentResult> markPaid(MarkOrderPaid command) {
-    return markPaid(command, false);
-  }
-
-  /** Records a payment. With {@code requestsApproval}, it awaits approval even below the limits. */
-  public ResultOrApproval<PaymentResult> markPaid(MarkOrderPaid command, boolean requestsApproval) {
     providers.checkReference(command.fact().provider(), command.fact().providerRef());
-    return gate.submit(actions.forManualPayment(command), requestsApproval);
+    return submit(actions.forManualPayment(command));
   }
 
   /** Submits the refund of a payment that is credited to no order. Transaction: required. */
   public ResultOrApproval<RefundResult> refundUnapplied(String paymentId, Decision decision) {
-    return gate.submit(actions.forUnappliedRefund(paymentId, decision));
+    return submit(actions.forUnappliedRefund(paymentId, decision));
   }
 
   /** Submits a decision on a payment that is credited to no order. Transaction: required. */
-  @Transactional
   public ResultOrApproval<ResolutionResult> resolve(String paymentId, ResolvePayment command) {
     for (String order : command.orderIds()) {
       if (checkOrder(order).isPresent()) {
@@ -124,16 +100,14 @@ public class DualControl {
           .providerOf(paymentId)
           .ifPresent(provider -> providers.checkReference(provider, command.found().providerRef()));
     }
-    return gate.submit(actions.forResolution(paymentId, command));
+    return submit(actions.forResolution(paymentId, command));
   }
 
   /**
    * Submits a correction. A tenant's operator must own all that it names. Transaction: required.
    */
-  @Transactional
   public ResultOrApproval<CorrectionResult> correct(Correction correction, Decision decision) {
-    return gate.submit(
-        actions.forCorrection(correction, decision, () -> checkOwnership(correction)));
+    return submit(actions.forCorrection(correction, decision, () -> checkOwnership(correction)));
   }
 
   private Optional<Refusal> checkOwnership(Correction correction) {
@@ -184,17 +158,17 @@ public class DualControl {
                   "The provider is still working on this refund. Cancel it there, or wait.")));
     }
     String providerRefundRef = succeeded ? refundRef : actions.providerRefundRef(refundId);
-    return gate.submit(actions.forRefundOutcome(refundId, succeeded, providerRefundRef, decision));
+    return submit(actions.forRefundOutcome(refundId, succeeded, providerRefundRef, decision));
   }
 
   /** Submits {@link OrderService#cancel} for an order of any tenant. Transaction: required. */
   public ResultOrApproval<ChangeResult> cancel(String orderId, Decision decision) {
-    return gate.submit(actions.forCancellation(orderId, decision));
+    return submit(actions.forCancellation(orderId, decision));
   }
 
   /** Submits {@link CaptureService#capture} for an order of any tenant. Transaction: required. */
   public ResultOrApproval<ChangeResult> capture(
       String orderId, CapturePayment command, Decision decision) {
-    return gate.submit(actions.forCapture(orderId, command, decision));
+    return submit(actions.forCapture(orderId, command, decision));
   }
 }

@@ -15,6 +15,7 @@ import org.justonce.admin.ResolvePayment;
 import org.justonce.application.json.NullableText;
 import org.justonce.application.json.RequestDocument;
 import org.justonce.order.plan.Correction;
+import org.justonce.order.plan.OrderEffect;
 import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Decision;
@@ -68,6 +69,19 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
     /** Whether the command marks a refund as done or failed, so that its target is a refund id. */
     public boolean endsRefund() {
       return auditAction == AuditAction.REFUND_RESOLVED;
+    }
+
+    /** Whether the command changes what is refunded or disputed, and not what an order is paid. */
+    public boolean isAboutReversal() {
+      return this == REFUND || this == ASSIGN_REVERSAL || endsRefund();
+    }
+
+    /** Whether to show the order. A plan also names orders only because their limit applies. */
+    boolean showsOrder(OrderEffect effect) {
+      return this == REFUND
+          || this == CANCEL_ORDER
+          || effect.amountMinor() != 0
+          || effect.writeOffMinor() != 0;
     }
   }
 

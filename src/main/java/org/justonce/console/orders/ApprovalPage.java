@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.Supplier;
 import org.justonce.admin.approval.Approval;
 import org.justonce.admin.approval.ApprovalStore;
 import org.justonce.admin.approval.Approvals;
@@ -39,6 +38,7 @@ public class ApprovalPage extends ReasonForm {
 
   @Inject private ApprovalStore store;
   @Inject private Approvals approvals;
+  @Inject private MoneyForms moneyForms;
   @Inject private OrderQueries orders;
   @Inject private RefundService refunds;
   @Inject private PaymentQueries payments;
@@ -146,42 +146,37 @@ public class ApprovalPage extends ReasonForm {
     return approval == null ? null : approval.request().input();
   }
 
-  /** Describes the units that the refund returns to stock, or returns a dash. */
-  public String getReturnedUnits() {
-    return getInput().returnLines().stream()
-        .map(line -> line.quantity() + " × " + line.sku())
-        .reduce((joined, item) -> joined + ", " + item)
-        .orElse("–");
-  }
-
   public String approve() {
-    return decide(
-        () -> approvals.approve(id),
-        Approval.Status.APPROVED,
-        "The request is approved and carried out.");
+    try {
+      return moneyForms.show(
+          approvals.approve(id, MoneyForms.confirmation()),
+          decided ->
+              showDecision(
+                  decided, Approval.Status.APPROVED, "The request is approved and carried out."));
+    } catch (ProblemException e) {
+      return MoneyForms.showRejection(e, Map.of());
+    }
   }
 
   public String reject() {
-    return ConsolePage.validateReason(getReason())
-        ? decide(
-            () -> approvals.reject(id, getReason()),
-            Approval.Status.REJECTED,
-            "The request is rejected. No money has moved.")
-        : null;
+    try {
+      return ConsolePage.validateReason(getReason())
+          ? showDecision(
+              approvals.reject(id, getReason()),
+              Approval.Status.REJECTED,
+              "The request is rejected. No money has moved.")
+          : null;
+    } catch (ProblemException e) {
+      return MoneyForms.showRejection(e, Map.of());
+    }
   }
 
-  private String decide(
-      Supplier<Approval> decision, Approval.Status expectedStatus, String successMessage) {
-    try {
-      if (decision.get().status() == expectedStatus) {
-        ConsolePage.showSuccess(successMessage);
-      } else {
-        ConsolePage.showError("That is no longer possible. See how the request has ended.");
-      }
-      return ConsolePage.redirectTo(PageUrls.of("approval", "id", id));
-    } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, Map.of());
-      return null;
+  private String showDecision(Approval decided, Approval.Status expected, String successMessage) {
+    if (decided.status() == expected) {
+      ConsolePage.showSuccess(successMessage);
+    } else {
+      ConsolePage.showError("That is no longer possible. See how the request has ended.");
     }
+    return ConsolePage.redirectTo(PageUrls.of("approval", "id", id));
   }
 }

@@ -13,7 +13,6 @@ import org.justonce.console.page.Amounts;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.ListPage;
 import org.justonce.console.page.PageParameters;
-import org.justonce.security.ApprovalThresholds;
 import org.justonce.security.CurrentCaller;
 
 /**
@@ -24,7 +23,6 @@ import org.justonce.security.CurrentCaller;
 @RequestScoped
 public class ApprovalsPage extends ListPage<Approval> {
   @Inject private ApprovalStore store;
-  @Inject private ApprovalThresholds thresholds;
 
   @Override
   protected List<Approval> readRows(String after, int limit) {
@@ -54,7 +52,9 @@ public class ApprovalsPage extends ListPage<Approval> {
         new FileColumn<>("Order", row -> row.stake().orderId()),
         new FileColumn<>("Currency", row -> row.stake().currency()),
         new FileColumn<>(
-            "Amount", row -> Amounts.decimal(row.stake().amountMinor(), row.stake().currency())),
+            "Amount", row -> Amounts.decimal(row.stake().movedMinor(), row.stake().currency())),
+        new FileColumn<>(
+            "At stake", row -> Amounts.decimal(row.stake().amountMinor(), row.stake().currency())),
         new FileColumn<>("Requested by", Approval::requestedBy),
         new FileColumn<>("Reason", row -> row.request().reason()),
         new FileColumn<>("Decided by", Approval::decidedBy),
@@ -63,13 +63,6 @@ public class ApprovalsPage extends ListPage<Approval> {
 
   public List<String> getStatuses() {
     return PageParameters.statusOptions(Approval.Status.values());
-  }
-
-  /** Returns the warning for a confirmation dialog that cannot tell whether approval is needed. */
-  public String getConfirmationWarning() {
-    return thresholds.isEnabled()
-        ? "Above the approval limit, this only requests a second person's approval. Otherwise it cannot be undone."
-        : "This cannot be undone.";
   }
 
   /** Returns the waiting requests for an order. The order id may be null. */

@@ -4,6 +4,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.stream.Stream;
+import org.justonce.application.TenantScope;
+import org.justonce.application.paging.Paging;
+import org.justonce.application.paging.Sort;
+import org.justonce.application.paging.TimeRange;
 import org.justonce.order.PaymentView;
 import org.justonce.order.query.OrderList;
 import org.justonce.order.value.AmountRule;
@@ -19,6 +23,8 @@ public class CandidateOrders {
 
   /** The maximum number of orders to read for one order reference. */
   static final int MAX_MATCHES = 1000;
+
+  private static final int MAX_INVOICES_PER_STATE = 50;
 
   @Inject private OrderList orders;
   @Inject private ProviderTenants providerTenants;
@@ -50,12 +56,38 @@ public class CandidateOrders {
             orders.withAmountDue(amount, currency, MAX_CANDIDATES))
         .flatMap(List::stream)
         .distinct()
-        .filter(order -> order.receivable().isOpenFor(amount))
-        .filter(order -> providerTenants.rejectionFor(payment.provider(), order.tenant()).isEmpty())
-        .filter(order -> order.currency().equals(currency))
+        .filter(order -> order.receivable().isOpenFor(amount) && mayPay(payment, order))
         .limit(MAX_CANDIDATES)
         .map(order -> candidate(order, matches.contains(order), amount))
         .toList();
+  }
+
+  /**
+   * Returns open invoices among which the payment can be split: the one that it names, the overdue
+   * ones from the oldest, and then the newest that are owed money or await payment.
+   */
+  List<OrderList.Row> findOpenInvoices(PaymentView payment) {
+    return Stream.of(
+            findByIdOrReference(payment.claimedOrderId()),
+            inState(OrderList.State.OVERDUE, Sort.OLDEST),
+            inState(OrderList.State.OWED, Sort.NEWEST),
+            inState(OrderList.State.INVENTORY_RESERVED, Sort.NEWEST))
+        .flatMap(List::stream)
+        .distinct()
+        .filter(order -> order.receivable().isOpenFor(1) && order.balance().outstandingMinor() > 0)
+        .filter(order -> mayPay(payment, order))
+        .toList();
+  }
+
+  private List<OrderList.Row> inState(OrderList.State state, Sort sort) {
+    return orders.page(
+        new OrderList.Filter(TenantScope.ALL, state, null, null, null, null, TimeRange.UNBOUNDED),
+        new Paging(sort, null, MAX_INVOICES_PER_STATE));
+  }
+
+  private boolean mayPay(PaymentView payment, OrderList.Row order) {
+    return order.currency().equals(payment.currency())
+        && providerTenants.rejectionFor(payment.provider(), order.tenant()).isEmpty();
   }
 
   private List<OrderList.Row> findByIdOrReference(String text) {

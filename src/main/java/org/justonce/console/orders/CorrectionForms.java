@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.justonce.admin.approval.DualControl;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
@@ -20,19 +19,18 @@ import org.justonce.order.plan.CorrectionResult;
 import org.justonce.order.receipt.ReceiptPart;
 import org.justonce.order.value.Decision;
 import org.justonce.platform.Identifiers;
-import org.justonce.platform.ProblemException;
 
 /** The forms of the payment and order pages that correct the books. None of them sends money. */
 @Named("corrections")
 @Dependent
 public class CorrectionForms {
 
-  private final DualControl moneyCommands;
+  private final MoneyForms moneyForms;
   private final OrderNames orderNames;
 
   @Inject
-  CorrectionForms(DualControl moneyCommands, OrderNames orderNames) {
-    this.moneyCommands = moneyCommands;
+  CorrectionForms(MoneyForms moneyForms, OrderNames orderNames) {
+    this.moneyForms = moneyForms;
     this.orderNames = orderNames;
   }
 
@@ -53,13 +51,7 @@ public class CorrectionForms {
     return submit("payment", page.getReason(), () -> new Correction.Merge(page.getId(), otherId));
   }
 
-  /** Writes off the rest of the order, unless the page showed another amount. */
   public String writeOff(OrderPage page) {
-    long restMinor = page.getOutstandingMinor();
-    if (restMinor > 0 && !String.valueOf(restMinor).equals(FormFields.submitted("shownMinor"))) {
-      ConsolePage.showErrorHere("The order has changed meanwhile. Nothing was written off.");
-      return null;
-    }
     return submit("order", page.getReason(), () -> new Correction.WriteOff(page.getId()));
   }
 
@@ -89,21 +81,14 @@ public class CorrectionForms {
     if (!ConsolePage.validateReason(reason)) {
       return null;
     }
-    try {
-      return moneyCommands
-          .correct(correction.get(), new Decision(ConsolePage.operatorName(), reason))
-          .map(result -> showResult(result, pageName), ApprovalPage::redirectTo);
-    } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, Map.of());
-      return null;
-    }
+    Decision decision = new Decision(ConsolePage.operatorName(), reason);
+    return moneyForms.submit(
+        Map.of(),
+        commands -> commands.correct(correction.get(), decision),
+        result -> showResult(result, pageName));
   }
 
   private static String showResult(CorrectionResult result, String pageName) {
-    if (result instanceof CorrectionResult.Refused rejected) {
-      ConsolePage.showErrorHere(ConsolePage.rejectionMessage(rejected.refusal()));
-      return null;
-    }
     ConsolePage.showSuccess(
         ((CorrectionResult.Corrected) result).isRepeat()
             ? "This correction was already made. Nothing was changed."

@@ -9,8 +9,6 @@ import java.util.Optional;
 import org.justonce.admin.KnownProviders;
 import org.justonce.admin.MarkOrderPaid;
 import org.justonce.admin.approval.ApprovalStore;
-import org.justonce.admin.approval.DualControl;
-import org.justonce.admin.approval.ResultOrApproval;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
@@ -24,6 +22,7 @@ import org.justonce.order.api.HistoryPageRequest;
 import org.justonce.order.query.OrderQueries;
 import org.justonce.order.query.PaymentQueries;
 import org.justonce.order.value.AmountRule;
+import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.platform.ProblemException;
 
@@ -44,7 +43,7 @@ public class OrderPage extends ReasonForm {
 
   @Inject private OrderQueries orders;
   @Inject private PaymentQueries paymentQueries;
-  @Inject private DualControl moneyCommands;
+  @Inject private MoneyForms moneyForms;
   @Inject private ApprovalStore approvals;
   @Inject private KnownProviders providers;
 
@@ -54,7 +53,6 @@ public class OrderPage extends ReasonForm {
   private List<PaymentView> payments = List.of();
   private List<HistoryView> history = List.of();
 
-  private Optional<DualControl.AmountLimits> operatorLimits = Optional.empty();
   private List<String> providerNames;
 
   private String provider;
@@ -100,28 +98,6 @@ public class OrderPage extends ReasonForm {
 
   public String getTenant() {
     return loadedOrder.map(OrderView::tenant).orElse(null);
-  }
-
-  /** Returns the largest amount that needs no second operator's approval; null if unlimited. */
-  public String getApprovalLimit() {
-    return operatorLimits()
-        .map(DualControl.AmountLimits::approvalFreeMinor)
-        .filter(minor -> minor < Long.MAX_VALUE)
-        .map(minor -> Amounts.formatNumber(minor, currencyOfOrder()))
-        .orElse(null);
-  }
-
-  /** Whether the confirmation dialog told the operator that the form only requests approval. */
-  static boolean requestsApproval() {
-    return Boolean.parseBoolean(ConsolePage.request().getParameter("requestsApproval"));
-  }
-
-  /** Returns the operator's amount limits for this order; empty until the order is loaded. */
-  Optional<DualControl.AmountLimits> operatorLimits() {
-    if (operatorLimits.isEmpty()) {
-      operatorLimits = loadedOrder.flatMap(order -> moneyCommands.limitsFor(order.id()));
-    }
-    return operatorLimits;
   }
 
   /** Returns the order's currency, or null if the order does not exist. */
@@ -185,30 +161,24 @@ public class OrderPage extends ReasonForm {
       MarkOrderPaid command =
           formFields()
               .read(document -> MarkOrderPaid.read(document, id, ConsolePage.operatorName()));
-      ResultOrApproval<PaymentResult> resultOrApproval =
-          moneyCommands.markPaid(command, requestsApproval());
-      if (resultOrApproval.approval().isPresent()) {
-        return ApprovalPage.redirectTo(resultOrApproval.approval().get());
-      }
-      PaymentResult result = resultOrApproval.result().orElseThrow();
-      if (result instanceof PaymentResult.Refused refused) {
-        ConsolePage.showErrorHere(
-            "%s. %s"
-                .formatted(
-                    refused.refusal().problem().description().title(),
-                    ConsolePage.rejectionMessage(refused.refusal())));
-        load();
-        return null;
-      }
-      ConsolePage.showSuccess(
-          result instanceof PaymentResult.Applied applied
-              ? paymentMessage(applied.order().orElseThrow())
-              : "This payment had already paid the order. Nothing was changed.");
-      return "/admin/order.xhtml?faces-redirect=true&id=" + id;
+      return moneyForms.submitOrThrow(commands -> commands.markPaid(command), this::showResult);
     } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, LABELS);
+      if (e.problem().type() != OrderProblem.AMOUNT_MISMATCH) {
+        return MoneyForms.showRejection(e, LABELS);
+      }
+      ConsolePage.showErrorHere(
+          "The payment does not match what is due. "
+              + ConsolePage.rejectionMessage(e.problem().detail()));
       return null;
     }
+  }
+
+  private String showResult(PaymentResult result) {
+    ConsolePage.showSuccess(
+        result instanceof PaymentResult.Applied applied
+            ? paymentMessage(applied.order().orElseThrow())
+            : "This payment had already paid the order. Nothing was changed.");
+    return "/admin/order.xhtml?faces-redirect=true&id=" + id;
   }
 
   static String paymentMessage(OrderView order) {

@@ -18,7 +18,6 @@ import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.Deadlines;
 import org.justonce.order.value.Decision;
-import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredInstant;
 
 /** The order page's section for expiry, card authorization, capture and cancellation. */
@@ -27,7 +26,7 @@ import org.justonce.platform.StoredInstant;
 public class OrderTerms {
 
   @Inject private OrderPage orderPage;
-  @Inject private DualControl moneyCommands;
+  @Inject private MoneyForms moneyForms;
   @Inject private PageUrls urls;
 
   private String captureAmount;
@@ -82,9 +81,9 @@ public class OrderTerms {
       return null;
     }
     return runCommand(
-        (id, decision) ->
-            moneyCommands.capture(
-                id,
+        (commands, decision) ->
+            commands.capture(
+                orderPage.getOrder().id(),
                 new FormFields()
                     .withAmount("amountMinor", captureAmount, orderPage.currencyOfOrder())
                     .read(CapturePayment::read),
@@ -95,39 +94,28 @@ public class OrderTerms {
 
   public String cancel() {
     return runCommand(
-        moneyCommands::cancel, "The order is cancelled.", "The order was already cancelled.");
+        (commands, decision) -> commands.cancel(orderPage.getOrder().id(), decision),
+        "The order is cancelled.",
+        "The order was already cancelled.");
   }
 
   private String runCommand(
-      BiFunction<String, Decision, ResultOrApproval<ChangeResult>> command,
+      BiFunction<DualControl, Decision, ResultOrApproval<ChangeResult>> command,
       String successMessage,
       String repeatMessage) {
     if (orderPage.getOrder() == null || !ConsolePage.validateReason(orderPage.getReason())) {
       return null;
     }
-    try {
-      return command
-          .apply(
-              orderPage.getOrder().id(),
-              new Decision(ConsolePage.operatorName(), orderPage.getReason()))
-          .map(
-              result -> showResult(result, successMessage, repeatMessage),
-              ApprovalPage::redirectTo);
-    } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, Map.of("amountMinor", "Amount"));
-      return null;
-    }
-  }
-
-  private String showResult(ChangeResult result, String successMessage, String repeatMessage) {
-    if (result instanceof ChangeResult.Changed changed) {
-      ConsolePage.showSuccess(
-          changed.isRepeat() ? repeatMessage + " Nothing was changed." : successMessage);
-      return ConsolePage.redirectTo(PageUrls.of("order", "id", changed.order().id()));
-    }
-    ConsolePage.showErrorHere(
-        ConsolePage.rejectionMessage(((ChangeResult.Refused) result).refusal()));
-    return null;
+    Decision decision = new Decision(ConsolePage.operatorName(), orderPage.getReason());
+    return moneyForms.submit(
+        Map.of("amountMinor", "Amount"),
+        commands -> command.apply(commands, decision),
+        result -> {
+          ChangeResult.Changed changed = (ChangeResult.Changed) result;
+          ConsolePage.showSuccess(
+              changed.isRepeat() ? repeatMessage + " Nothing was changed." : successMessage);
+          return ConsolePage.redirectTo(PageUrls.of("order", "id", changed.order().id()));
+        });
   }
 
   /** Returns the submitted amount or, by default, the full authorized amount. */

@@ -125,12 +125,11 @@ public class PaymentAttemptsSection extends ReasonForm {
   /** Ends the chosen attempt, once, however often the form is sent. */
   public String end() {
     Matcher nameParts = PROVIDER_AND_NUMBER.matcher(String.valueOf(getSelectedName()));
-    Optional<String> error =
-        nameParts.matches()
-            ? ConsolePage.reasonError(getReason())
-            : Optional.of("Choose an attempt. Nothing was changed.");
-    if (error.isPresent()) {
-      ConsolePage.showErrorHere(error.get());
+    if (!nameParts.matches()) {
+      ConsolePage.showErrorHere("Choose an attempt. Nothing was changed.");
+      return null;
+    }
+    if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
     boolean isEnded =

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.justonce.admin.ReceiptView;
 import org.justonce.admin.ResolvePayment;
 import org.justonce.admin.VisibleReceipts;
-import org.justonce.admin.approval.DualControl;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
@@ -32,7 +31,6 @@ import org.justonce.order.value.AmountRule;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
-import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 import org.justonce.provider.ProviderEventStore;
 import org.justonce.security.CurrentCaller;
@@ -48,7 +46,7 @@ public class PaymentPage extends ReasonForm {
   @Inject private CandidateOrders candidateFinder;
   @Inject private OrderList orderList;
   @Inject private OrderQueries orders;
-  @Inject private DualControl moneyCommands;
+  @Inject private MoneyForms moneyForms;
 
   private String id;
   private String orderId;
@@ -123,6 +121,11 @@ public class PaymentPage extends ReasonForm {
   /** Returns the refunded or disputed part of the payment, or null if it is zero. */
   public String getReversedAmount() {
     return reversedMinor == 0 ? null : Amounts.format(reversedMinor, payment.currency());
+  }
+
+  /** Returns what is left of an unapplied payment after refunds and disputes, in minor units. */
+  public long getLeftMinor() {
+    return payment.amountMinor() - reversedMinor;
   }
 
   /** Describes who resolved the payment, how, when and why; a dash if nobody has. */
@@ -201,10 +204,9 @@ public class PaymentPage extends ReasonForm {
             : "%s of the payment was refunded or is disputed. ".formatted(getReversedAmount()));
   }
 
-  /** Applies the payment to a suggested order, unless the page showed a different discrepancy. */
+  /** Applies the payment to a suggested order. The rule is used only if there is a discrepancy. */
   public String applyToCandidate(int index, AmountRule ruleForDiscrepancy) {
     String order = FormFields.submitted("candidate" + index);
-    String shownDiscrepancy = FormFields.submitted("accepted" + index);
     String discrepancy =
         isUnapplied() && isReadable()
             ? candidateFinder.findFor(payment, order).stream()
@@ -213,10 +215,6 @@ public class PaymentPage extends ReasonForm {
                 .findFirst()
                 .orElse("")
             : "";
-    if (!discrepancy.isEmpty() && !discrepancy.strip().equals(shownDiscrepancy)) {
-      return showError(
-          "The order or the payment has changed meanwhile. Look again. Nothing was changed.");
-    }
     return applyTo(order, discrepancy.isEmpty() ? AmountRule.MUST_FIT : ruleForDiscrepancy);
   }
 
@@ -251,29 +249,19 @@ public class PaymentPage extends ReasonForm {
 
   String resolve(
       ResolutionAction action, String targetOrderId, AmountRule rule, List<PaymentShare> shares) {
-    Optional<String> error = ConsolePage.reasonError(getReason());
-    if (error.isPresent()) {
-      return showError(error.get());
-    }
-    Decision decision = new Decision(ConsolePage.operatorName(), getReason());
-    try {
-      return moneyCommands
-          .resolve(id, new ResolvePayment(action, targetOrderId, null, rule, shares, decision))
-          .map(result -> showResult(result, targetOrderId), ApprovalPage::redirectTo);
-    } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, Map.of());
+    if (!ConsolePage.validateReason(getReason())) {
       return null;
     }
+    Decision decision = new Decision(ConsolePage.operatorName(), getReason());
+    ResolvePayment command =
+        new ResolvePayment(action, targetOrderId, null, rule, shares, decision);
+    return moneyForms.submit(
+        Map.of(),
+        commands -> commands.resolve(id, command),
+        result -> showResult((ResolutionResult.Resolved) result, targetOrderId));
   }
 
-  private String showResult(ResolutionResult result, String targetOrderId) {
-    if (result instanceof ResolutionResult.Refused rejection) {
-      return showError(ConsolePage.rejectionMessage(rejection.refusal()));
-    }
-    if (!(result instanceof ResolutionResult.Resolved resolved)) {
-      return showError(
-          "This payment's data cannot be read. Find out its reference, amount and currency, then apply it with the admin API.");
-    }
+  private String showResult(ResolutionResult.Resolved resolved, String targetOrderId) {
     ConsolePage.showSuccess(
         resolved.alreadyResolved()
             ? "The payment was already resolved this way. Nothing was changed."

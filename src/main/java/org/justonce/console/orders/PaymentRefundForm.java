@@ -4,12 +4,10 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.Map;
-import org.justonce.admin.approval.DualControl;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.PageUrls;
 import org.justonce.order.money.RefundResult;
 import org.justonce.order.value.Decision;
-import org.justonce.platform.ProblemException;
 import org.justonce.provider.PaymentProviders;
 
 /** The console form that asks the provider to refund an unapplied payment, which pays no order. */
@@ -19,7 +17,7 @@ public class PaymentRefundForm {
 
   @Inject private PaymentPage paymentPage;
   @Inject private PaymentProviders providers;
-  @Inject private DualControl moneyCommands;
+  @Inject private MoneyForms moneyForms;
 
   /** Whether the payment is ours and unapplied, with complete data and a configured provider. */
   public boolean isPossible() {
@@ -34,23 +32,14 @@ public class PaymentRefundForm {
     if (!ConsolePage.validateReason(paymentPage.getReason())) {
       return null;
     }
-    try {
-      return moneyCommands
-          .refundUnapplied(
-              paymentPage.getId(),
-              new Decision(ConsolePage.operatorName(), paymentPage.getReason()))
-          .map(this::showResult, ApprovalPage::redirectTo);
-    } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, Map.of());
-      return null;
-    }
+    Decision decision = new Decision(ConsolePage.operatorName(), paymentPage.getReason());
+    return moneyForms.submit(
+        Map.of(),
+        commands -> commands.refundUnapplied(paymentPage.getId(), decision),
+        this::showResult);
   }
 
   private String showResult(RefundResult result) {
-    if (result instanceof RefundResult.Refused rejected) {
-      ConsolePage.showErrorHere(ConsolePage.rejectionMessage(rejected.refusal()));
-      return null;
-    }
     ConsolePage.showSuccess(
         result instanceof RefundResult.Accepted
             ? "Refund requested. Follow it under Refunds."

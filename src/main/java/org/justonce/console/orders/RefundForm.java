@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.justonce.admin.approval.DualControl;
-import org.justonce.admin.approval.ResultOrApproval;
 import org.justonce.application.TenantScope;
 import org.justonce.console.page.Amounts;
 import org.justonce.console.page.ConsolePage;
@@ -21,6 +19,7 @@ import org.justonce.order.OrderView;
 import org.justonce.order.money.Refund;
 import org.justonce.order.money.RefundResult;
 import org.justonce.order.money.RefundService;
+import org.justonce.order.query.OrderQueries;
 import org.justonce.order.value.PlaceOrder;
 import org.justonce.order.value.RefundOrder;
 import org.justonce.order.value.RefundView;
@@ -34,13 +33,15 @@ public class RefundForm extends ReasonForm {
   /** The field with a product's returned quantity is named by this prefix and the SKU. */
   private static final String RETURNED_PREFIX = "returned:";
 
-  @Inject private DualControl moneyCommands;
+  @Inject private MoneyForms moneyForms;
+  @Inject private OrderQueries orders;
   @Inject private RefundService refunds;
   @Inject private OrderPage orderPage;
 
   @Inject private PageUrls urls;
 
   private List<RefundView> requestedRefunds;
+  private Long refundableMinor;
   private String amount;
 
   /** Identifies the rendered form, so that repeated submissions request only one refund. */
@@ -57,14 +58,12 @@ public class RefundForm extends ReasonForm {
     return requestedRefunds == null ? List.of() : requestedRefunds;
   }
 
-  /** Returns the refundable amount in minor units, or null until the order is loaded. */
+  /** Returns the refundable amount in minor units, or null until a paid order is loaded. */
   public Long getRefundableMinor() {
-    return orderPage.operatorLimits().map(DualControl.AmountLimits::maxMinor).orElse(null);
-  }
-
-  /** Returns the refundable amount, formatted for an input field. */
-  public String getRefundableAmount() {
-    return Amounts.formatNumber(getRefundableMinor(), orderPage.currencyOfOrder());
+    if (refundableMinor == null && orderPage.isPaid()) {
+      refundableMinor = orders.refundableMinor(orderPage.getOrder().id());
+    }
+    return refundableMinor;
   }
 
   public String requestRefund(String orderId) {
@@ -86,28 +85,22 @@ public class RefundForm extends ReasonForm {
         ConsolePage.showErrorHere("Give a reason. Nothing was changed.");
         return null;
       }
-      ResultOrApproval<RefundResult> resultOrApproval =
-          moneyCommands.refund(orderId, command, OrderPage.requestsApproval());
-      if (resultOrApproval.approval().isPresent()) {
-        return ApprovalPage.redirectTo(resultOrApproval.approval().get());
-      }
-      RefundResult result = resultOrApproval.result().orElseThrow();
-      if (result instanceof RefundResult.Refused rejection) {
-        ConsolePage.showErrorHere(ConsolePage.rejectionMessage(rejection.refusal()));
-        return null;
-      }
-      ConsolePage.showSuccess(
-          result instanceof RefundResult.Accepted
-              ? command.amountMinor() == 0
-                  ? "The items are back in stock."
-                  : "Refund of %s requested."
-                      .formatted(Amounts.format(command.amountMinor(), orderPage.currencyOfOrder()))
-              : "This refund was already requested. Nothing was changed.");
-      return "/admin/order.xhtml?faces-redirect=true&id=" + orderId;
+      return moneyForms.submitOrThrow(
+          commands -> commands.refund(orderId, command), result -> showResult(result, command));
     } catch (ProblemException e) {
-      ConsolePage.showErrorHere(e, labels(returnedSkus));
-      return null;
+      return MoneyForms.showRejection(e, labels(returnedSkus));
     }
+  }
+
+  private String showResult(RefundResult result, RefundOrder command) {
+    ConsolePage.showSuccess(
+        result instanceof RefundResult.Accepted
+            ? command.amountMinor() == 0
+                ? "The items are back in stock."
+                : "Refund of %s requested."
+                    .formatted(Amounts.format(command.amountMinor(), orderPage.currencyOfOrder()))
+            : "This refund was already requested. Nothing was changed.");
+    return "/admin/order.xhtml?faces-redirect=true&id=" + orderPage.getOrder().id();
   }
 
   /** Maps the command's field names to the form's labels, for error messages. */
@@ -139,6 +132,7 @@ public class RefundForm extends ReasonForm {
         .filter(name -> name.startsWith(RETURNED_PREFIX))
         .map(name -> name.substring(RETURNED_PREFIX.length()))
         .filter(sku -> !returnedQuantity(sku).strip().matches("0?"))
+        .sorted()
         .toList();
   }
 
@@ -150,7 +144,7 @@ public class RefundForm extends ReasonForm {
   public String getAmount() {
     return urls.isFormSubmitted("refund") || orderPage.getOrder() == null
         ? amount
-        : getRefundableAmount();
+        : Amounts.formatNumber(getRefundableMinor(), orderPage.currencyOfOrder());
   }
 
   public void setAmount(String amount) {

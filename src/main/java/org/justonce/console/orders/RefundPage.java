@@ -4,7 +4,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.Optional;
-import org.justonce.admin.approval.DualControl;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.ReasonForm;
 import org.justonce.order.money.Refund;
@@ -24,7 +23,7 @@ public class RefundPage extends ReasonForm {
   private static final int MAX_REFERENCE_LENGTH = 255;
 
   @Inject private RefundService refunds;
-  @Inject private DualControl moneyCommands;
+  @Inject private MoneyForms moneyForms;
 
   private String id;
   private String providerRefundId;
@@ -72,9 +71,8 @@ public class RefundPage extends ReasonForm {
   }
 
   private String recordResult(boolean succeeded) {
-    Optional<String> error = ConsolePage.reasonError(getReason());
-    if (error.isPresent()) {
-      return showError(error.get());
+    if (!ConsolePage.validateReason(getReason())) {
+      return null;
     }
     String reference =
         providerRefundId == null || providerRefundId.isBlank() ? null : providerRefundId.strip();
@@ -83,23 +81,19 @@ public class RefundPage extends ReasonForm {
             || !StoredText.FORM.matcher(reference).matches())) {
       return showError("The provider's refund id is not valid. Nothing was changed.");
     }
+    Decision decision = new Decision(ConsolePage.operatorName(), getReason());
     try {
-      return moneyCommands
-          .resolveRefund(
-              id, succeeded, reference, new Decision(ConsolePage.operatorName(), getReason()))
-          .map(this::showResult, ApprovalPage::redirectTo);
+      return moneyForms.submitOrThrow(
+          commands -> commands.resolveRefund(id, succeeded, reference, decision), this::showResult);
     } catch (ProblemException e) {
       return showError(
           e.problem().type().retryable()
               ? "The provider did not report the status of the refund. Try again later. Nothing was changed."
-              : e.problem().detail());
+              : ConsolePage.rejectionMessage(e.problem().detail()));
     }
   }
 
   private String showResult(RefundResult result) {
-    if (result instanceof RefundResult.Refused rejection) {
-      return showError(ConsolePage.rejectionMessage(rejection.refusal()));
-    }
     ConsolePage.showSuccess(
         result instanceof RefundResult.Accepted
             ? "The result of the refund is recorded."

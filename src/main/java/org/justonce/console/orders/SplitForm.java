@@ -22,10 +22,21 @@ import org.justonce.platform.StoredText;
 @RequestScoped
 public class SplitForm {
 
-  private static final int FORM_ROW_COUNT = 6;
+  private static final int FORM_ROW_COUNT = 20;
 
   @Inject private PaymentPage paymentPage;
   @Inject private OrderList orders;
+  @Inject private CandidateOrders candidateFinder;
+
+  private List<OrderList.Row> openInvoices;
+
+  /** Returns the orders that the form offers. The payment must be loaded and readable. */
+  public List<OrderList.Row> getOpenInvoices() {
+    if (openInvoices == null) {
+      openInvoices = candidateFinder.findOpenInvoices(paymentPage.getPayment());
+    }
+    return openInvoices;
+  }
 
   public List<Integer> getRowNumbers() {
     return IntStream.rangeClosed(1, FORM_ROW_COUNT).boxed().toList();
@@ -44,7 +55,9 @@ public class SplitForm {
     String currency = paymentPage.getPayment().currency();
     Map<String, PaymentShare> shares = new LinkedHashMap<>();
     for (int row : getRowNumbers()) {
-      String order = inputValue("shareOrder", row);
+      // An invoice that was picked has its id, because several tenants may use its reference.
+      String pickedId = inputValue("shareId", row);
+      String order = pickedId.isEmpty() ? inputValue("shareOrder", row) : pickedId;
       String amount = inputValue("shareAmount", row);
       if (order.isEmpty() && amount.isEmpty()) {
         continue;

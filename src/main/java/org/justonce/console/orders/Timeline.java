@@ -139,7 +139,7 @@ public final class Timeline {
         "%s · %s · requested by %s · decided by %s"
             .formatted(
                 new Labels().of(approval.request().kind()),
-                Amounts.format(approval.stake().amountMinor(), approval.stake().currency()),
+                Amounts.format(approval.stake().movedMinor(), approval.stake().currency()),
                 approval.requestedBy(),
                 approval.decidedBy()),
         null,

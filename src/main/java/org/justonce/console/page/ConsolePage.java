@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.justonce.order.value.Refusal;
 import org.justonce.platform.ProblemException;
 import org.justonce.platform.StoredText;
 import org.justonce.spreadsheet.TableFormat;
@@ -89,10 +88,10 @@ public final class ConsolePage {
   }
 
   /** Formats a rejection for operators, with readable amounts and statuses. */
-  public static String rejectionMessage(Refusal rejection) {
+  public static String rejectionMessage(String rejection) {
     String detail =
         TRAILING_STATUS
-            .matcher(new Amounts().formatAmountsIn(rejection.detail()))
+            .matcher(new Amounts().formatAmountsIn(rejection))
             .replaceAll(
                 state ->
                     state.group().equals("PAID")
@@ -201,11 +200,6 @@ public final class ConsolePage {
     Optional<String> error = reasonError(reason, maxLength);
     error.ifPresent(ConsolePage::showErrorHere);
     return error.isEmpty();
-  }
-
-  /** Returns the error message for an invalid reason, or empty for a valid one. */
-  public static Optional<String> reasonError(String reason) {
-    return reasonError(reason, MAX_REASON_LENGTH);
   }
 
   private static Optional<String> reasonError(String reason, int maxLength) {

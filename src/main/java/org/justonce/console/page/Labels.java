@@ -60,7 +60,7 @@ public class Labels {
           entry("ASSIGN_REVERSAL", "Assign a refund or dispute"),
           entry("REVERSAL_ASSIGNED", "Refund or dispute assigned"),
           entry("CANCEL_ORDER", "Cancel an order"),
-          entry("CAPTURE", "Give up part of an authorization"),
+          entry("CAPTURE", "Capture part of an authorization"),
           entry("PAYMENT_CAPTURED", "Capture requested"),
           entry("HELD", "Authorized"),
           entry("LAPSING", "Authorization lapses within a day"),

@@ -51,6 +51,21 @@ public record OrderEffect(
         fields.int64("writeOffMinor"));
   }
 
+  /** Adds the changes of another effect on the same order. */
+  public OrderEffect plus(OrderEffect other) {
+    return new OrderEffect(
+        orderId,
+        tenant,
+        outstandingMinor,
+        reversedMinor,
+        amountMinor + other.amountMinor,
+        writeOffMinor + other.writeOffMinor);
+  }
+
+  public OrderEffect withWriteOff(long minor) {
+    return new OrderEffect(orderId, tenant, outstandingMinor, reversedMinor, amountMinor, minor);
+  }
+
   /** The amount by which the order gets more than it lacks. */
   public long overpaymentMinor() {
     return Math.max(0, amountMinor - outstandingMinor);

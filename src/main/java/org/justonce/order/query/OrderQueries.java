@@ -20,7 +20,6 @@ import org.justonce.order.OrderStore;
 import org.justonce.order.OrderView;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentStore;
-import org.justonce.order.plan.MoneyAtRisk;
 import org.justonce.order.value.OrderFilter;
 import org.justonce.order.value.OrderStatus;
 import org.justonce.order.value.OverdueOrder;
@@ -65,25 +64,12 @@ public class OrderQueries {
     return orders.read(tenant, orderId).map(this::view);
   }
 
-  /** The risk of refunding a paid order in full, or else of paying all that is due. */
-  public Optional<MoneyAtRisk> estimateMaximumRisk(String orderId) {
-    return orders
-        .find(TenantScope.ALL, orderId)
-        .map(
-            order ->
-                order.refusalToRefund().isPresent()
-                    ? MoneyAtRisk.onOrders(
-                        List.of(order.effectOf(order.dueMinor(), 0)),
-                        order.dueMinor(),
-                        order.dueMinor(),
-                        order.currency())
-                    : MoneyAtRisk.ofRefund(
-                        order.effectOf(
-                            -payments.receipts().ofOrder(order.id()).refundables().stream()
-                                .mapToLong(Refundable::refundableMinor)
-                                .sum(),
-                            0),
-                        order.currency()));
+  /** Returns how much of an order can still be refunded, in minor units. */
+  public long refundableMinor(String orderId) {
+    database.connect();
+    return payments.receipts().ofOrder(orderId).refundables().stream()
+        .mapToLong(Refundable::refundableMinor)
+        .sum();
   }
 
   private OrderView view(Order order) {

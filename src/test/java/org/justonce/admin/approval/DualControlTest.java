@@ -130,7 +130,7 @@ class DualControlTest {
 
   @ParameterizedTest
   @CsvSource({"5 EUR,,300", ",4 EUR,200", "5 EUR,9 EUR,300", "5 USD,,0"})
-  void thePreviewNamesTheLargestRefundThatNeedsNoApproval(
+  void aRefundNeedsApprovalAboveWhatIsLeftOfTheThresholdOrTheDailyLimit(
       String threshold, String dailyLimit, long allowanceMinor) {
     receivePaymentAndGetId(2000);
     DualControl limited = servicesWith(threshold, dailyLimit).dualControl();
@@ -147,29 +147,9 @@ class DualControlTest {
                 .isPresent();
     long refundableMinor = needsApproval.test(200) ? 2000 : 1800;
 
-    assertThat(runAs(supportOperator, () -> limited.limitsFor(order)))
-        .contains(new DualControl.AmountLimits(refundableMinor, allowanceMinor));
+    assertThat(shop.queries.refundableMinor(order)).isEqualTo(refundableMinor);
     assertThat(needsApproval.test(allowanceMinor + 1)).isTrue();
     assertThat(allowanceMinor > 0 && needsApproval.test(allowanceMinor)).isFalse();
-  }
-
-  @Test
-  void anExplicitApprovalRequestWaitsEvenBelowTheThreshold() {
-    assertThat(
-            submitForApprovalId(
-                () ->
-                    dualControl.markPaid(
-                        new MarkOrderPaid(bankPayment(1), AmountRule.MUST_FIT, DECISION), true)))
-        .isPresent();
-    receivePaymentAndGetId(2000);
-
-    Optional<String> approvalId =
-        submitForApprovalId(
-            () -> dualControl.refund(order, new RefundOrder(1, "goodwill", "a", List.of()), true));
-
-    assertThat(refundAmounts()).isEmpty();
-    assertThat(approve(BEN, approvalId)).isEqualTo(Approval.Status.APPROVED);
-    assertThat(refundAmounts()).containsExactly("1");
   }
 
   @Test

@@ -44,6 +44,8 @@ public record TestedApprovalServices(
                 store,
                 TestedAudit.on(transactions),
                 transactions.database,
+                orderServices.queries,
+                orderServices.paymentQueries,
                 isStrict));
     MoneyActions actions =
         new MoneyActions(
@@ -60,12 +62,11 @@ public record TestedApprovalServices(
             DualControl.class,
             new DualControl(
                 gate,
-                orderServices.queries,
                 actions,
                 orderServices.paymentQueries,
                 providers,
                 providerLookups,
-                new Ownership(transactions.database)));
+                transactions.proxyOf(Ownership.class, new Ownership(transactions.database))));
     return new TestedApprovalServices(
         dualControl,
         transactions.proxyOf(Approvals.class, new Approvals(store, actions, gate)),

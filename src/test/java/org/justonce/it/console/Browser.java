@@ -29,6 +29,7 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.support.ui.ExpectedConditions;
+import org.openqa.selenium.support.ui.Select;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
 /** Drives the admin console in a headless Chromium, as an operator would. */
@@ -38,6 +39,10 @@ final class Browser implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final int MAX_TAB_PRESSES = 60;
+
+  /** A plan's dialog comes from the server. Other confirmations are part of the page. */
+  private static final By CONFIRM_BUTTON =
+      By.cssSelector("dialog.plan .primary, .ui-confirmdialog-yes");
 
   /**
    * Finds the control that expands a hidden element. The script returns null until the page has
@@ -130,6 +135,11 @@ final class Browser implements AutoCloseable {
     field(label).sendKeys(file.toAbsolutePath().toString());
   }
 
+  /** Picks an option of the select with this label. */
+  void choose(String label, String option) {
+    new Select(field(label)).selectByVisibleText(option);
+  }
+
   /** Clicks the checkbox whose label starts with this text. */
   void tick(String label) {
     click(field(label));
@@ -171,9 +181,14 @@ final class Browser implements AutoCloseable {
 
   /** Presses Filter and waits for the new page, because the old page may also satisfy the test. */
   void applyFilter() {
-    driver.executeScript("window.isUnfiltered = true");
-    press("Filter");
-    awaitTrue("!window.isUnfiltered && document.readyState === 'complete'");
+    pressAndAwaitPage("Filter");
+  }
+
+  private void pressAndAwaitPage(String button) {
+    WebElement element = find(button(button));
+    driver.executeScript("window.isOldPage = true");
+    click(element);
+    awaitTrue("!window.isOldPage && document.readyState === 'complete'");
   }
 
   /** Runs the action and waits until an element has matched the selector, however briefly. */
@@ -193,6 +208,14 @@ final class Browser implements AutoCloseable {
         .until(any -> (Boolean) driver.executeScript("return " + expression));
   }
 
+  /** Presses a button whose plan needs a second person, and confirms the request. */
+  void pressAndRequestApproval(String button) {
+    press(button);
+    WebElement confirmButton = awaitConfirmation();
+    assertThat(confirmButton.getText()).isEqualTo("Request approval");
+    click(confirmButton);
+  }
+
   /** Presses a button, then the button with the same label in the confirmation dialog. */
   void pressAndConfirm(String button) {
     press(button);
@@ -201,21 +224,30 @@ final class Browser implements AutoCloseable {
     click(confirmButton);
   }
 
-  /** Presses a button and returns the message of its confirmation dialog. */
+  /** Presses a button, and asserts that the next page has this error and no dialog. */
+  void pressForRejection(String button, String error) {
+    pressAndAwaitPage(button);
+    assertThat(text()).contains(error);
+    assertThat(hasElement("dialog")).isFalse();
+  }
+
+  /** Presses a button and returns the message of its confirmation dialog, in one line. */
   String openConfirmation(String button) {
     press(button);
     awaitConfirmation();
-    return driver.findElement(By.className("ui-confirm-dialog-message")).getText();
+    return find(By.cssSelector("#plan-text, .ui-confirm-dialog-message"))
+        .getText()
+        .replace('\n', ' ');
   }
 
   /** Waits until the confirmation dialog has faded out. */
   void awaitConfirmationClosed() {
-    awaitTrue("!document.querySelector('.ui-widget-overlay')");
+    awaitTrue("!document.querySelector('.ui-widget-overlay, dialog')");
   }
 
   /** Waits until the confirmation dialog has stopped moving, and returns its confirm button. */
   WebElement awaitConfirmation() {
-    WebElement confirmButton = find(By.className("ui-confirmdialog-yes"));
+    WebElement confirmButton = find(CONFIRM_BUTTON);
     AtomicReference<Rectangle> before = new AtomicReference<>();
     newWait()
         .until(any -> confirmButton.getRect().equals(before.getAndSet(confirmButton.getRect())));

@@ -119,34 +119,27 @@ abstract class ConsoleDiagnosticsContract {
 
     assertThat(operator.open(page).text())
         .contains("name=\"candidate0\" value=\"" + unpaidOrder + "\"")
-        .doesNotContain("candidate1", costlierOrder, "dismissal:dismiss");
+        .doesNotContain("candidate1", "value=\"" + costlierOrder, "dismissal:dismiss");
     assertThat(operator.read(page)).contains("It comes from the customer whose order it names.");
     assertThat(operator.read("order.xhtml?id=" + unpaidOrder)).doesNotContain("second-" + id);
-    Map<String, String> fields =
-        Map.of("candidate0", unpaidOrder, "accepted0", "", "candidates:reason", "because");
+    Map<String, String> fields = Map.of("candidate0", unpaidOrder, "candidates:reason", "because");
     assertThat(operator.submit(page, "candidates", "apply0", fields).status()).isEqualTo(302);
     assertThat(app.acme().statusOf(unpaidOrder)).isEqualTo("PAID");
   }
 
   @Test
-  void anAmountDifferenceThatThePageDidNotShowIsRejected() {
+  void anAmountDifferenceIsAcceptedOnlyAfterItsPlanWasShown() {
     String order = fixtures.placeOrder("W-" + id, amount);
     String page = "payment.xhtml?id=" + fixtures.reportPayment("tx-" + id, order, amount - 1);
 
-    Answer rejected =
-        operator.submit(
+    Answer planned =
+        operator.submitOnce(
             page,
             "candidates",
             "apply0",
-            Map.of(
-                "candidate0",
-                order,
-                "accepted0",
-                "The order counts as paid with €0.02 less than is due. ",
-                "candidates:reason",
-                "because " + id));
+            Map.of("candidate0", order, "candidates:reason", "because"));
 
-    assertThat(rejected.text()).contains("has changed meanwhile", "value=\"because " + id + "\"");
+    assertThat(planned.text()).contains("<dt>Written off</dt> <dd>€0.01</dd>");
     assertThat(app.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
     operator.submit(
         page,

@@ -394,12 +394,11 @@ class ConsoleIT {
     browser.awaitStatusBadge("Awaiting payment");
     browser.pressWithoutReason("Mark as paid");
     browser.type("Reason", "the bank has told us");
-    browser.pressAndConfirm("Mark as paid");
-    browser.awaitText("Payment reference is required");
-    pay("1.01", key);
-    browser.awaitText("The payment reference was already used");
-    pay("1.01", key + "-2");
-    browser.awaitText("The payment does not match what is due");
+    browser.pressForRejection("Mark as paid", "Payment reference is required");
+    enterPayment("1.01", key);
+    browser.pressForRejection("Mark as paid", "This reference is already recorded");
+    enterPayment("1.01", key + "-2");
+    browser.pressForRejection("Mark as paid", "The payment does not match what is due");
     browser.assertAccessible();
     browser.awaitText("Nothing was changed.");
     browser.type("Amount", "1,00");
@@ -434,8 +433,7 @@ class ConsoleIT {
     browser.pressWithoutReason("Refund");
     browser.type("Returned units of " + TestArchive.sku(0), "2");
     browser.type("Reason", "too small");
-    browser.pressAndConfirm("Refund");
-    browser.awaitText("must be at most 1.");
+    browser.pressForRejection("Refund", "must be at most 1.");
     browser.type("Returned units of " + TestArchive.sku(0), "1");
     browser.pressAndConfirm("Refund");
     browser.awaitText("Refund of €0.30 requested.");
@@ -464,13 +462,12 @@ class ConsoleIT {
     browser.awaitText("Timeline");
   }
 
-  private void pay(String amount, String reference) {
+  private void enterPayment(String amount, String reference) {
     browser.type("Provider", Settlement.PROVIDER);
     browser.type("Payment reference", reference);
     browser.type("Amount", amount);
     browser.type("Currency", "EUR");
     browser.type("Reason", "the bank has told us");
-    browser.pressAndConfirm("Mark as paid");
   }
 
   @Test

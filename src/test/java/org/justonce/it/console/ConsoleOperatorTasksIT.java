@@ -118,21 +118,20 @@ class ConsoleOperatorTasksIT {
     browser.awaitText("Payment of €25.80 received");
     assertThat(browser.fieldValue("Amount")).isEqualTo("25.80");
     browser.type("Reason", "one pack was torn");
-    for (String invalidAmount : List.of("1.000", "25.81", "ten")) {
-      browser.type("Amount", invalidAmount + Keys.ENTER);
-      assertThat(browser.hasElement("[id='refund:refundAmount']:invalid"))
-          .as(invalidAmount)
-          .isTrue();
-    }
+    int clicksBeforeMistakes = browser.takeClickCount();
+    browser.type("Amount", "1.000");
+    browser.pressForRejection("Refund", "Amount must be an amount such as 12.90.");
+    browser.type("Amount", "25.81");
+    browser.pressForRejection("Refund", "At most €25.80 can be refunded.");
+    browser.takeClickCount();
     browser.type("Amount", "12,9");
     browser.assertAccessible();
     assertThat(browser.openConfirmation("Refund"))
-        .isEqualTo(
-            "Refund €12.90 of order " + prefix + "-1 to the customer. This cannot be undone.");
+        .contains("Order " + prefix + "-1", "Refund €12.90", "at once, and cannot be undone.");
     browser.awaitConfirmation().click();
     browser.awaitText("Refund of €12.90 requested.");
 
-    assertThat(browser.takeClickCount() + 1).as("clicks").isEqualTo(5);
+    assertThat(clicksBeforeMistakes + browser.takeClickCount() + 1).as("clicks").isEqualTo(5);
     assertThat(app.rows().run("SELECT amount_minor FROM refund WHERE order_id = ?", paid))
         .containsExactly("1290");
     assertThat(browser.fieldValue("Amount")).isEqualTo("12.90");
@@ -250,7 +249,13 @@ class ConsoleOperatorTasksIT {
     browser.type("Reason", "told by telephone");
     browser.deleteCookies();
 
-    browser.pressAndConfirm("Mark as paid");
+    browser.press("Mark as paid");
+    browser.awaitText("Your session ended. Nothing was changed.");
+    logIn();
+    browser.awaitText("Your entries are back.");
+    browser.openConfirmation("Mark as paid");
+    browser.deleteCookies();
+    browser.awaitConfirmation().click();
     browser.awaitText("Your session ended. Nothing was changed.");
     logIn();
     browser.awaitText("Your entries are back.");

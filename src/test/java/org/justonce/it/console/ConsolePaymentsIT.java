@@ -103,9 +103,7 @@ class ConsolePaymentsIT {
   @Test
   void thePaymentFormSuggestsKnownProviders() {
     String html = operator.open("order.xhtml?id=" + placeOrder("")).text();
-    assertThat(html)
-        .contains("list=\"providers\"", "<option value=\"gone-pay\">")
-        .contains("under another name or reference, it counts twice");
+    assertThat(html).contains("list=\"providers\"", "<option value=\"gone-pay\">");
   }
 
   @Test

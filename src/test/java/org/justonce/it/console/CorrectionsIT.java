@@ -279,9 +279,6 @@ class CorrectionsIT {
                 "statement"))
         .assertStatus(302);
 
-    Map<String, String> outdatedForm = Map.of("shownMinor", "28000", "writeOff:reason", "lost");
-    assertThat(console.submit(orderPage, "writeOff", "do", outdatedForm).text())
-        .contains("has changed meanwhile");
     assertThat(readOrder(invoice).getInt("owedMinor")).isEqualTo(8000);
   }
 
@@ -312,7 +309,8 @@ class CorrectionsIT {
         app.rows().run("SELECT id FROM payment WHERE provider_ref = ?", reference).get(0);
     String allowed = fixtures.reportPayment("right-" + reference, "unknown", amount);
 
-    assertThat(console.read("payment.xhtml?id=" + allowed)).contains("B-" + reference);
+    assertThat(ConsolePages.field(console.open("payment.xhtml?id=" + allowed).text(), "candidate0"))
+        .isEqualTo(owed);
     assertThat(console.read("payment.xhtml?id=" + notAllowed)).doesNotContain("B-" + reference);
   }
 
@@ -341,8 +339,7 @@ class CorrectionsIT {
       browser.awaitText("Not assigned: €30.00");
       browser.type("From A-", "20");
       browser.type("Reason for assigning", "credit note");
-      browser.pressAndConfirm("Assign");
-      browser.awaitText("The shares must add up to €30.00");
+      browser.pressForRejection("Assign", "The shares must add up to €30.00");
       browser.assertAccessibleAndResponsive("receipt");
       browser.type("From B-", "10");
       browser.pressAndConfirm("Assign");
@@ -356,8 +353,7 @@ class CorrectionsIT {
       browser.awaitText("€15.00 is still due.");
       browser.type("Move to order", "A-" + reference);
       browser.type("Reason for moving", "a mistake");
-      browser.pressAndConfirm("Move payment");
-      browser.awaitText("The order is already paid.");
+      browser.pressForRejection("Move payment", "The order is already paid.");
       browser.screenshot("move");
 
       browser.open("order.xhtml?id=" + underpaid);

@@ -95,8 +95,8 @@ class SingleSignOnIT {
       browser.type("Amount", "500");
       browser.type("Reason", "never delivered");
       browser.screenshot("invoice");
-      assertThat(browser.openConfirmation("Refund")).contains("€500.00", "This cannot be undone.");
-      browser.press("Cancel");
+      assertThat(browser.openConfirmation("Refund")).contains("€500.00", "cannot be undone.");
+      browser.press("Back");
       browser.awaitConfirmationClosed();
       browser.type("Amount", "9000");
       assertThat(browser.openConfirmation("Refund"))
@@ -132,7 +132,7 @@ class SingleSignOnIT {
       browser.awaitText("of €9,000.00 is pending on this order, by sam");
       browser.follow("A refund");
       browser.type("Reason", "transferred");
-      browser.pressAndConfirm("Mark as succeeded");
+      browser.pressAndRequestApproval("Mark as succeeded");
       browser.awaitText("Approval requested: this amount needs a second person");
       browser.assertAccessibleAndResponsive("ending-a-refund");
       browser.open("order.xhtml?id=" + order);
@@ -140,6 +140,7 @@ class SingleSignOnIT {
       browser.screenshot("approved-order");
 
       assertThatAMoveShowsItsEffectsForApproval(browser);
+      assertThatTheApproverOfASplitSeesEachOrderAndWriteOff(browser);
     }
 
     assertThat(app.rows().run("SELECT amount_minor FROM refund")).containsExactly("900000");
@@ -167,9 +168,10 @@ class SingleSignOnIT {
             .orderId();
     browser.type("Move to order", target);
     browser.type("Reason for moving", "it is for the other invoice");
-    browser.pressAndConfirm("Move payment");
-    browser.awaitText("Effects on orders");
-    assertThat(browser.text()).containsSubsequence("Move a payment", "-€9,000.00", "€9,000.00");
+    browser.pressAndRequestApproval("Move payment");
+    browser.awaitText("Approval requested");
+    assertThat(browser.text())
+        .containsSubsequence("Move a payment", "Loses\n€9,000.00", "Gets\n€9,000.00");
     assertThat(browser.text()).doesNotContain("Money has been booked");
     shop.pay(Settlement.of(target).withAmount(100).withReference("instalment")).send();
     String approvalPage =
@@ -189,6 +191,39 @@ class SingleSignOnIT {
     browser.open(approvalPage);
     browser.awaitText("Money of an order has been refunded or disputed since this was requested");
     browser.assertAccessibleAndResponsive("effects");
+  }
+
+  private void assertThatTheApproverOfASplitSeesEachOrderAndWriteOff(Browser browser) {
+    String invoice =
+        """
+        {"currency":"EUR","reference":"%s","lines":[{"name":"Consulting","quantity":1,"unitPriceMinor":%d}]}""";
+    String first = shop.post(Api.ORDERS, invoice.formatted("INV-700", 70_000)).send().orderId();
+    String second = shop.post(Api.ORDERS, invoice.formatted("INV-900", 90_000)).send().orderId();
+    String split =
+        """
+        {"action":"split","note":"advice","shares":[{"orderId":"%s","amountMinor":70000},
+          {"orderId":"%s","amountMinor":10000,"acceptDifference":true}]}""";
+    String transfer = new ConsoleFixtures(app).reportPayment("transfer", first, 80_000);
+    newFinanceClient().resolve(transfer, split.formatted(first, second)).send().assertStatus(202);
+
+    browser.open("approvals.xhtml");
+    assertThat(browser.text())
+        .containsSubsequence("Split a payment", "€800.00", "INV-700", "Gets €700.00")
+        .containsSubsequence("INV-900", "Gets €100.00, Written off €800.00");
+    browser.assertAccessibleAndResponsive("approvals-with-plans");
+    browser.follow("Split a payment");
+    browser.awaitText("€1,600.00 counts towards the approval limit");
+    assertThat(browser.text())
+        .containsSubsequence("€800.00", "INV-700", "INV-900", "Written off\n€800.00");
+    browser.assertAccessibleAndResponsive("split-request");
+    assertThat(browser.openConfirmation("Approve"))
+        .containsSubsequence(
+            "INV-700", "Gets €700.00", "INV-900", "Gets €100.00 Written off €800.00")
+        .doesNotContain("1,600");
+    browser.assertAccessibleAndResponsive("split-approval");
+    browser.awaitConfirmation().click();
+    browser.awaitText("approved and carried out");
+    assertThat(shop.statusOf(second)).isEqualTo("PAID");
   }
 
   private Api newFinanceClient() {

@@ -313,19 +313,15 @@ class SecurityIT {
   void aPaymentThatTheConsoleIsSentTwiceSettlesTheOrderOnceAndIsOneDeed() {
     String order = site.globex().newOrder();
     ConsolePages operator = ConsolePages.of(site, Api.OPERATOR);
-    String page = operator.open("order.xhtml?id=" + order).text();
-    Call send =
-        operator.sending(
-            "order.xhtml",
-            "payment",
-            ConsolePages.view(page),
-            Map.of(
-                "payment:provider", "acme-pay",
-                "payment:reference", id,
-                "payment:amount", "1.00",
-                "payment:currency", "EUR",
-                "payment:reason", "the bank says so",
-                "payment:do", ""));
+    String page = "order.xhtml?id=" + order;
+    Map<String, String> fields =
+        Map.of(
+            "payment:provider", "acme-pay",
+            "payment:reference", id,
+            "payment:amount", "1.00",
+            "payment:currency", "EUR",
+            "payment:reason", "the bank says so");
+    Call send = operator.confirming(page, operator.submitOnce(page, "payment", "do", fields));
     CompletableFuture<Answer> one = send.sendAsync();
     CompletableFuture<Answer> two = send.sendAsync();
     assertThat(List.of(one.join().status(), two.join().status())).containsOnly(302);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Answer;
@@ -120,6 +121,21 @@ class CaptureIT {
     ConsolePages console = ConsolePages.of(app, Api.OPERATOR);
     String page = "order.xhtml?id=" + order;
     assertThat(console.read(page)).contains("Amount to capture");
+    Function<String, String> plan =
+        amount ->
+            console
+                .submitOnce(
+                    page,
+                    "capture",
+                    "do",
+                    Map.of("capture:captureAmount", amount, "capture:reason", "shipped"))
+                .text();
+    assertThat(plan.apply("600"))
+        .contains("At most €100.00 can be captured.")
+        .doesNotContain("<dialog");
+    assertThat(plan.apply("90"))
+        .contains("<dt>Written off</dt> <dd>€10.00</dd>")
+        .doesNotContain("Overpaid");
 
     console.submit(
         page, "capture", "do", Map.of("capture:captureAmount", "90", "capture:reason", "shipped"));

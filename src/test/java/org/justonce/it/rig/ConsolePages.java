@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,6 +17,8 @@ public final class ConsolePages {
   private static final String VIEW = "jakarta.faces.ViewState";
   private static final Pattern NONCE = Pattern.compile("csp\\.init\\('([^']+)'\\)");
   private static final Pattern COOKIE = Pattern.compile(SESSION + "=([^;]+)");
+  private static final Pattern DIALOG_FIELD =
+      Pattern.compile(" name=\"([^\"]+)\"(?: value=\"([^\"]*)\")?");
 
   private final Site site;
   private String session;
@@ -124,18 +127,55 @@ public final class ConsolePages {
     if (view != null) {
       all.put(VIEW, view);
     }
+    return posting(page, all);
+  }
+
+  private Call posting(String page, Map<String, String> fields) {
     String body =
-        all.entrySet().stream()
+        fields.entrySet().stream()
             .map(field -> encode(field.getKey()) + "=" + encode(field.getValue()))
             .collect(Collectors.joining("&"));
     return call("POST", page, body.getBytes(StandardCharsets.UTF_8))
         .header("Content-Type", "application/x-www-form-urlencoded");
   }
 
-  /** Opens the page and sends one of its forms by one of its buttons. */
+  /** As {@link #submitOnce}, and confirms the plan if the response shows one. */
   public Answer submit(String page, String form, String button, Map<String, String> fields) {
+    Answer response = submitOnce(page, form, button, fields);
+    return response.text().contains("<dialog") ? confirming(page, response).send() : response;
+  }
+
+  /** Prepares the request that confirms the plan in the response's dialog. */
+  public Call confirming(String page, Answer withPlan) {
+    String html = withPlan.text();
+    Map<String, String> fields = new LinkedHashMap<>();
+    DIALOG_FIELD
+        .matcher(html.substring(html.indexOf("<dialog"), html.indexOf("</dialog>")))
+        .results()
+        .forEach(
+            field -> fields.put(field.group(1), unescape(Objects.toString(field.group(2), ""))));
+    return posting(page, fields);
+  }
+
+  private static String unescape(String attribute) {
+    return Pattern.compile("&#([0-9]+);")
+        .matcher(attribute)
+        .replaceAll(
+            code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1)))))
+        .replace("&quot;", "\"")
+        .replace("&lt;", "<")
+        .replace("&gt;", ">")
+        .replace("&amp;", "&");
+  }
+
+  /** Opens the page and sends one of its forms by one of its buttons. */
+  public Answer submitOnce(String page, String form, String button, Map<String, String> fields) {
     String shown = open(page).text();
     Map<String, String> all = new LinkedHashMap<>(fields);
+    Pattern.compile("<input type=\"hidden\"[^>]* name=\"(" + form + ":\\w+)\" value=\"([^\"]*)\"")
+        .matcher(shown)
+        .results()
+        .forEach(hidden -> all.putIfAbsent(hidden.group(1), hidden.group(2)));
     all.put(form + ":" + button, "");
     all.put("primefaces.nonce", nonce(shown));
     return sending(page, form, view(shown), all).send();

@@ -1,0 +1,105 @@
+package org.justonce.admin.approval;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.justonce.admin.approval.MoneyRequest.Kind;
+import org.justonce.admin.approval.PlanPreview.Line;
+import org.justonce.application.TenantScope;
+import org.justonce.order.plan.MoneyAtRisk;
+import org.justonce.order.plan.OrderEffect;
+import org.justonce.order.query.OrderQueries;
+import org.justonce.order.query.PaymentQueries;
+import org.justonce.order.receipt.Claim;
+import org.justonce.order.receipt.OrderBalance;
+import org.justonce.order.receipt.Receipt;
+import org.justonce.order.receipt.ReceiptPart;
+import org.justonce.order.value.PaymentReversalFact.State;
+import org.justonce.security.CurrentCaller;
+
+/** Describes a plan for the current operator. Transaction: the one that holds the plan's locks. */
+record PlanPreviews(OrderQueries orders, PaymentQueries payments) {
+
+  PlanPreview of(MoneyRequest request, MoneyAtRisk risk, boolean needsApproval) {
+    Kind kind = request.kind();
+    Optional<Receipt> receipt =
+        kind == Kind.ASSIGN_REVERSAL
+            ? payments.receiptOfReversal(request.targetId())
+            : payments.receiptOf(request.targetId());
+    Optional<ReceiptPart> part = receipt.flatMap(whole -> whole.part(request.targetId()));
+    long reversedMinor = part.map(own -> receipt.get().reversedMinor(own)).orElse(0L);
+    // Which order lacks the money of a lost dispute is decided only when the receipt is booked.
+    boolean movesLostDispute =
+        Stream.concat(receipt.stream(), otherReceipt(request).stream())
+            .flatMap(whole -> whole.reversals().stream())
+            .anyMatch(reversal -> reversal.state() == State.LOST);
+    Map<String, OrderEffect> byOrder = new LinkedHashMap<>();
+    risk.effects().forEach(effect -> byOrder.merge(effect.orderId(), effect, OrderEffect::plus));
+    return new PlanPreview(
+        request,
+        kind == Kind.REFUND_OF_UNAPPLIED_PAYMENT
+            ? receipt.orElseThrow().refundable(part.orElseThrow()).refundableMinor()
+            : risk.amountMinor(),
+        risk.currency(),
+        byOrder.values().stream()
+            .filter(effect -> CurrentCaller.scope().includes(effect.tenant()))
+            .filter(effect -> kind.showsOrder(effect))
+            .map(effect -> lineOf(kind, effect, movesLostDispute))
+            .toList(),
+        Math.max(0, remainderMinor(request, risk, part) - reversedMinor),
+        reversedMinor,
+        needsApproval);
+  }
+
+  private Line lineOf(Kind kind, OrderEffect effect, boolean movesLostDispute) {
+    if (kind == Kind.CANCEL_ORDER || kind == Kind.CAPTURE) {
+      return new Line(effect, 0L, 0);
+    }
+    if (kind.isAboutReversal()) {
+      return new Line(effect, movesLostDispute ? null : effect.outstandingMinor(), 0);
+    }
+    OrderBalance before = orders.find(TenantScope.ALL, effect.orderId()).orElseThrow().balance();
+    OrderBalance after = before.plus(effect.amountMinor(), effect.writeOffMinor());
+    return new Line(
+        // Money that arrives after all takes back a write-off, which the effect does not say.
+        effect.withWriteOff(after.writtenOffMinor() - before.writtenOffMinor()),
+        movesLostDispute ? null : after.outstandingMinor(),
+        Math.max(0, effect.amountMinor() - before.collectibleMinor()));
+  }
+
+  private long remainderMinor(MoneyRequest request, MoneyAtRisk risk, Optional<ReceiptPart> part) {
+    List<OrderEffect> effects = risk.effects();
+    long gainMinor = effects.stream().mapToLong(OrderEffect::amountMinor).sum();
+    return switch (request.kind()) {
+      case SPLIT_PAYMENT -> risk.amountMinor() - gainMinor;
+      case CANCEL_ORDER -> -gainMinor - effects.get(0).reversedMinor();
+      case MOVE_PAYMENT -> unappliedMinor(part.stream().toList()) - gainMinor;
+      case MERGE_PAYMENTS -> {
+        Optional<ReceiptPart> other =
+            otherReceipt(request).flatMap(whole -> whole.part(request.input().paymentId()));
+        yield unappliedMinor(Stream.concat(part.stream(), other.stream()).toList()) - gainMinor;
+      }
+      default -> 0;
+    };
+  }
+
+  /** The money behind parts that are one payment, less what orders are credited with for them. */
+  private static long unappliedMinor(List<ReceiptPart> parts) {
+    Comparator<ReceiptPart> reportsFirst =
+        Comparator.comparing(part -> part.claim() == Claim.OPEN || part.claim() == Claim.HELD);
+    return parts.stream().min(reportsFirst).map(ReceiptPart::amountMinor).orElse(0L)
+        - parts.stream()
+            .filter(part -> part.orderId() != null)
+            .mapToLong(ReceiptPart::amountMinor)
+            .sum();
+  }
+
+  private Optional<Receipt> otherReceipt(MoneyRequest request) {
+    return request.kind() == Kind.MERGE_PAYMENTS
+        ? payments.receiptOf(request.input().paymentId())
+        : Optional.empty();
+  }
+}
