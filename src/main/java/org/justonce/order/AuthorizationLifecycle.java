@@ -178,7 +178,9 @@ class AuthorizationLifecycle {
 
   /** Deletes a refund that was really the hold's release, and reverses it in the journal. */
   void deleteReleaseRefund(PaymentAuthorization hold) {
-    store.deleteReleaseRefund(hold).ifPresent(id -> payments.journal().recordDeletedReversal(id, Arrival.byNobody()));
+    store
+        .deleteReleaseRefund(hold)
+        .ifPresent(id -> payments.journal().recordDeletedReversal(id, Arrival.byNobody()));
   }
 
   void failCapture(Order order, PaymentAuthorization hold, String reason, Arrival arrival) {

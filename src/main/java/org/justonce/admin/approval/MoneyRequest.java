@@ -194,6 +194,7 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
       String providerRef,
       String refundRef,
       String paymentId,
+      String valueDate,
       boolean acceptDifference,
       List<PlaceOrder.Line> returnLines,
       List<PaymentShare> shares) {}
@@ -205,6 +206,7 @@ public record MoneyRequest(Kind kind, String targetId, JsonObject details, Strin
         details.getString("providerRef", null),
         details.getString("refundRef", null),
         details.getString("paymentId", null),
+        details.getString("valueDate", null),
         details.getBoolean("acceptDifference", false),
         details.get("returnLines") instanceof JsonArray lines ? ReturnLines.read(lines) : List.of(),
         kind == Kind.SPLIT_PAYMENT

@@ -127,6 +127,7 @@ public class ApprovalPage extends ReasonForm {
         .stream()
             .filter(
                 request -> request.status() == Approval.Status.WAITING && !request.id().equals(id))
+            .filter(ApprovalsPage::isVisible)
             .toList();
   }
 

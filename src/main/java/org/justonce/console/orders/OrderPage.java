@@ -35,11 +35,18 @@ public class OrderPage extends ReasonForm {
 
   private static final Map<String, String> LABELS =
       Map.of(
-          "provider", "Provider",
-          "providerRef", "Payment reference",
-          "amountMinor", "Amount",
-          "currency", "Currency",
-          "reason", "Reason");
+          "provider",
+          "Provider",
+          "providerRef",
+          "Payment reference",
+          "amountMinor",
+          "Amount",
+          "currency",
+          "Currency",
+          "valueDate",
+          "Value date",
+          "reason",
+          "Reason");
 
   @Inject private OrderQueries orders;
   @Inject private PaymentQueries paymentQueries;
@@ -199,6 +206,7 @@ public class OrderPage extends ReasonForm {
         .with("providerRef", providerRef)
         .withAmount("amountMinor", amount, currency)
         .with("currency", currency)
+        .with("valueDate", FormFields.submitted("valueDate"))
         .with("acceptDifference", rule == AmountRule.ACCEPT_DIFFERENCE)
         .with("partPayment", rule == AmountRule.PART_PAYMENT)
         .with("reason", getReason());

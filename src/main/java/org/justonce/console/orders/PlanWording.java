@@ -3,6 +3,7 @@ package org.justonce.console.orders;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Named;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.justonce.admin.approval.MoneyRequest.Kind;
@@ -32,7 +33,11 @@ public class PlanWording {
       case REFUND, REFUND_OF_UNAPPLIED_PAYMENT ->
           plan.amountMinor() == 0 ? "Refunds no money." : "Refunds this amount to the customer.";
       case MANUAL_PAYMENT ->
-          "Records this payment. If the provider reports it under another name or reference, it counts twice.";
+          "Records this payment%s. If the provider reports it under another name or reference, it counts twice."
+              .formatted(
+                  Optional.ofNullable(plan.request().input().valueDate())
+                      .map(" with the value date "::concat)
+                      .orElse(""));
       case APPLY_PAYMENT -> "Applies the payment to the order.";
       case SPLIT_PAYMENT -> "Splits the payment among these orders.";
       case MARK_PAYMENT_REFUNDED -> "Records that the payment was refunded. It sends no money.";

@@ -10,8 +10,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.justonce.order.journal.Journal;
-import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AuthorizationFact;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
@@ -118,8 +116,8 @@ public class AuthorizationStore {
             refund ->
                 hold.matchRelease(refund.reference(), refund.amountMinor(), refund.refundedAt()));
     if (hold.releaseRef() == null) {
- return Optional.empty();
- }
+      return Optional.empty();
+    }
     String isRelease = " WHERE provider = ? AND provider_ref = ? AND back_ref = ?";
     Object[] values = {payment.provider(), payment.providerRef(), hold.releaseRef()};
     List<String> refundIds =

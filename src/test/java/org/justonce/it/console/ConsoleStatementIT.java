@@ -17,6 +17,7 @@ import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
+import org.openqa.selenium.Keys;
 
 /** Tests the console's statement, and the journal to which its figures lead. */
 @Tag("proof")
@@ -70,11 +71,7 @@ class ConsoleStatementIT {
     List.of("KWD", "ISK", "PLN", "CZK").forEach(currency -> moveMoney(currency, 1_234_560));
     moveMoney("IDR", 987_654_321_000L);
 
-    try (Browser browser = new Browser(app.server().uri("/admin/"))) {
-      browser.open("login.xhtml");
-      browser.type("API key", Api.OPERATOR);
-      browser.press("Log in");
-      browser.awaitText("Needs attention");
+    try (Browser browser = loggedInBrowser()) {
       browser.open("statement.xhtml");
       assertThat(browser.text())
           .contains("Provisional", "Received KWD 1,851.840", "Unallocated at the end ISK 617,280");
@@ -106,6 +103,36 @@ class ConsoleStatementIT {
       assertThat(entry.getCell(10).getType()).isEqualTo(CellType.STRING);
       assertThat(entry.getCellText(10)).isEqualTo("0012e3");
     }
+  }
+
+  @Test
+  void aValueDateIsConfirmedAndReachesTheJournal() {
+    String order = invoice("RON", 1290);
+
+    try (Browser browser = loggedInBrowser()) {
+      browser.open("order.xhtml?id=" + order);
+      browser.type("Provider", "bank");
+      browser.type("Payment reference", order);
+      browser.setFieldValue("Value date (optional)", "2024-02-29");
+      browser.type("Reason", "bank statement");
+      assertThat(browser.openConfirmation("Mark as paid"))
+          .contains("with the value date 2024-02-29");
+      browser.pressKeys(Keys.ESCAPE);
+      browser.awaitConfirmationClosed();
+      browser.pressAndConfirm("Mark as paid");
+      browser.awaitStatusBadge("Paid");
+      browser.open("journal.xhtml?currency=RON");
+      assertThat(browser.text()).contains("Value date 2024-02-29", "RON 12.90");
+    }
+  }
+
+  private Browser loggedInBrowser() {
+    Browser browser = new Browser(app.server().uri("/admin/"));
+    browser.open("login.xhtml");
+    browser.type("API key", Api.OPERATOR);
+    browser.press("Log in");
+    browser.awaitText("Needs attention");
+    return browser;
   }
 
   @Test
