@@ -119,6 +119,7 @@ class GrownUpgradeIT {
         assertThat(rows.count("SELECT sum(lost_minor) FROM customer_order"))
             .isPositive()
             .isEqualTo(rows.count("SELECT sum(amount_minor) FROM money_back WHERE state = 'LOST'"));
+        awaitCompleteJournal(rows);
       }
     } finally {
       stopClients = true;
@@ -128,6 +129,30 @@ class GrownUpgradeIT {
     assertThat(rows.count("SELECT count(*) FROM customer_order WHERE status = 'PAID'"))
         .isEqualTo(ORDERS + paidOrders.get());
     assertThat(rows.count("SELECT count(*) FROM pg_index WHERE NOT indisvalid")).isZero();
+  }
+
+  /** Generated payments that are marked as refunded have gone back whole, and count as nothing. */
+  private static void awaitCompleteJournal(Rows rows) {
+    long balanceMinor =
+        rows.count(
+            """
+            SELECT (SELECT sum(amount_minor) FROM payment WHERE status = 'APPLIED' OR status = 'UNAPPLIED' AND reason <> 'other-application')
+            - (SELECT sum(amount_minor) FROM money_back WHERE state NOT IN ('FAILED', 'WON'))""");
+    await("the journal of the older money, and of what the old node has written")
+        .atMost(AppServer.START.plusMillis(ORDERS * 5L))
+        .pollInterval(Duration.ofSeconds(2))
+        .until(
+            () ->
+                rows.count("SELECT COALESCE(sum(amount_minor), 0) FROM journal_total")
+                    == balanceMinor);
+    assertThat(rows.count("SELECT count(*) FROM journal_entry WHERE kind = 'PAYMENT'"))
+        .isEqualTo(
+            rows.count(
+                "SELECT count(*) FROM payment WHERE reason IS DISTINCT FROM 'other-application'"));
+    System.out.println(
+        "The journal's first posting came this long after its migration: "
+            + rows.run(
+                "SELECT min(opened_at) - (SELECT installed_on FROM schema_history WHERE version = '62') FROM journal_day"));
   }
 
   private static boolean isIndexBuildWaiting(Rows rows) {
