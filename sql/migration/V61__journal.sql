@@ -35,8 +35,7 @@ CREATE TABLE journal_head (
   last_number   BIGINT   NOT NULL,
   is_backfilled SMALLINT NOT NULL
 );
-INSERT INTO journal_head (last_number, is_backfilled) VALUES (0, 1);
-UPDATE journal_head SET is_backfilled = 0 WHERE EXISTS (SELECT 1 FROM payment) OR EXISTS (SELECT 1 FROM money_back);
+INSERT INTO journal_head (last_number, is_backfilled) VALUES (0, 0);
 
 -- The latest day is open, and all days before it are final.
 CREATE TABLE journal_day (

@@ -132,6 +132,18 @@ public class PaymentReversal {
   }
 
   /**
+   * Whether the provider reports a failed refund as made, with a later timestamp than anything that
+   * is known of it. Such a report is no late delivery, so it must not be dropped like one.
+   */
+  public boolean isContradictedBy(PaymentReversalFact fact) {
+    Instant time = fact.details().occurredAt();
+    return state == State.FAILED
+        && fact.change().state() == State.DONE
+        && time != null
+        && time.isAfter(Objects.requireNonNullElse(providerTime, reportedAt));
+  }
+
+  /**
    * Events come in any order. A failed refund stays failed, and a decided dispute does not open
    * again. Otherwise the later provider timestamp wins, and at equal timestamps the reversed amount
    * may not grow. Without timestamps the last event to arrive wins.

@@ -4,8 +4,10 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.Optional;
 import org.justonce.admin.JournalExport;
+import org.justonce.application.BusinessTime;
 import org.justonce.console.page.ConsolePage;
 import org.justonce.console.page.Labels;
 import org.justonce.console.page.PageParameters;
@@ -53,6 +55,11 @@ public class JournalPage extends PagedList<JournalEntry> {
 
   public EntryKind[] getKinds() {
     return EntryKind.values();
+  }
+
+  /** This differs from the entry's day only after a change of the time zone. */
+  public LocalDate localDayOf(JournalEntry entry) {
+    return BusinessTime.dayOf(entry.bookedAt());
   }
 
   /** Says in words what an entry records. */

@@ -63,6 +63,8 @@ public class PlanWording {
     }
     return switch (plan.request().kind()) {
       case MOVE_PAYMENT, ASSIGN_REVERSAL, MARK_PAYMENT_REFUNDED -> "This is carried out at once.";
+      case MANUAL_PAYMENT, APPLY_PAYMENT, SPLIT_PAYMENT ->
+          "This is carried out at once. An order that becomes paid stays paid.";
       default -> "This is carried out at once, and cannot be undone.";
     };
   }

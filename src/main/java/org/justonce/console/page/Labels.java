@@ -22,6 +22,8 @@ public class Labels {
       Map.ofEntries(
           entry("INVENTORY_RESERVED", "Awaiting payment"),
           entry("API", "API"),
+          entry("true", "Yes"),
+          entry("false", "No"),
           entry("QUEUE", "Message"),
           entry("CALLBACK", "Webhook"),
           entry("TAKEN", "Delivered"),

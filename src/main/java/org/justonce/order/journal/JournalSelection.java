@@ -1,6 +1,7 @@
 package org.justonce.order.journal;
 
 import java.time.LocalDate;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.justonce.application.TenantScope;
 import org.justonce.application.paging.QueryParameter;
@@ -37,6 +38,7 @@ public record JournalSelection(
     ReportPeriod days = ReportPeriod.read(parameters.apply("from"), parameters.apply("to"), tenant);
     JournalCursor after = QueryParameter.cursor(parameters.apply("after"), JournalCursor::decode);
     Boolean isAllocated = QueryParameter.truth("allocated", parameters.apply("allocated"));
+    String currency = QueryParameter.text("currency", parameters.apply("currency"));
     return new JournalSelection(
         after != null || Boolean.FALSE.equals(isAllocated)
             ? QueryParameter.day("from", parameters.apply("from"))
@@ -44,7 +46,7 @@ public record JournalSelection(
         days.to(),
         tenant,
         QueryParameter.text("provider", parameters.apply("provider")),
-        QueryParameter.text("currency", parameters.apply("currency")),
+        currency == null ? null : currency.toUpperCase(Locale.ROOT),
         QueryParameter.name("kind", parameters.apply("kind"), EntryKind.class),
         isAllocated,
         after);

@@ -44,7 +44,7 @@ public record Statement(String currency, List<JournalTotal> totals) {
     return totals.stream().map(JournalTotal::day).filter(Objects::nonNull).distinct().toList();
   }
 
-  /** All figures, except for the money passed between tenants if there is none. */
+  /** All figures, except for the money from or to elsewhere if there is none. */
   public List<StatementFigure> figures() {
     return Stream.of(StatementFigure.values())
         .filter(

@@ -6,8 +6,8 @@ public enum StatementFigure {
   REFUNDED("Refunded", EntryKind.REFUND, null),
   DISPUTED("Disputed", EntryKind.DISPUTE, null),
   REVERSED("Reversed", EntryKind.REVERSAL, null),
-  /** This is zero, unless money has passed between the selected tenant and another owner. */
-  REALLOCATED("Passed between tenants", EntryKind.ALLOCATION, null),
+  /** This is zero, unless money has passed between the selected tenant and another, or none. */
+  REALLOCATED("Applied from or to elsewhere", EntryKind.ALLOCATION, null),
   NET("Net change", null, null),
   UNALLOCATED_AT_START("Unallocated at the start", null, false),
   ALLOCATED("Net applied to orders", null, true),

@@ -107,6 +107,9 @@ public class PaymentReversalService {
     if (matcher.hasAmountMismatch(fact)) {
       return PaymentReversalResult.AMOUNT_MISMATCH;
     }
+    if (matcher.contradictsFailure(fact)) {
+      return PaymentReversalResult.UNMATCHED;
+    }
     Optional<Order> relatedOrder =
         orders.lock(TenantScope.ALL, receipt.flatMap(Receipt::onlyOrderId).orElse(money.orderId()));
     PaymentReversalResult result =

@@ -133,6 +133,12 @@ record RefundMatcher(RefundStore refunds, PaymentReversalStore store) {
             .isPresent();
   }
 
+  /** See {@link PaymentReversal#isContradictedBy}. */
+  boolean contradictsFailure(PaymentReversalFact fact) {
+    return fact.change() == PaymentReversalFact.Change.REFUNDED
+        && store.find(fact).filter(known -> known.isContradictedBy(fact)).isPresent();
+  }
+
   /** Gives the provider's id to a refund that an operator recorded without one. */
   Optional<PaymentReversal> linkManualRefund(PaymentReversalFact fact, List<Reversal> candidates) {
     Optional<PaymentReversal> manualRefund = findManualRefund(fact, candidates);

@@ -1,6 +1,7 @@
 package org.justonce.order.query;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.order.HistoryView;
@@ -41,9 +42,18 @@ record TenantMask(Database database, TenantScope tenant) {
     return tenant.isAll() || entry.note() == null || entry.providerRef() == null
         ? entry
         : LegacyLinks.paymentIdOf(database, entry.provider(), entry.providerRef())
+            .or(() -> paymentOfReversal(entry))
             .filter(id -> !otherOrdersOf(id).isEmpty())
             .map(shared -> entry.withNote(WITHHELD))
             .orElse(entry);
+  }
+
+  /** An entry about a refund or dispute has the provider's id of that, and not of its payment. */
+  private Optional<String> paymentOfReversal(HistoryView entry) {
+    return new ListQuery("SELECT payment_id FROM money_back")
+        .and("provider = ? AND kind IN ('REFUND', 'DISPUTE')", entry.provider())
+        .and("back_ref = ? AND payment_id IS NOT NULL", entry.providerRef())
+        .firstRow(database, row -> row.getString(1));
   }
 
   /**

@@ -81,7 +81,8 @@ class GrownUpgradeIT {
         Rivals threads = new Rivals();
         Connection snapshotHolder = database.dataSource().getConnection();
         Statement statement = snapshotHolder.createStatement()) {
-      new OrderHistoryGenerator(database, 10_000).growTo(ORDERS);
+      // The shop is 100 days old at any size, because only older disputes are lost.
+      new OrderHistoryGenerator(database, ORDERS / 100).growTo(ORDERS);
       List<String> oldMoney = rows.run(MONEY_OF_GENERATED_ORDERS);
       nodes.add(oldNode);
       List<Future<Boolean>> clients =

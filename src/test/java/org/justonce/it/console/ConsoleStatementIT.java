@@ -66,24 +66,25 @@ class ConsoleStatementIT {
         payment.withOrder("INV-7").withReference("stray-" + reference).withAmount(amountMinor / 2));
   }
 
+  /** No other test uses these currencies. */
   @Test
   void eachFigureOfFiveCurrenciesLeadsToItsEntriesOnDeskAndPhone() {
-    List.of("KWD", "ISK", "PLN", "CZK").forEach(currency -> moveMoney(currency, 1_234_560));
+    List.of("TND", "ISK", "PLN", "CZK").forEach(currency -> moveMoney(currency, 1_234_560));
     moveMoney("IDR", 987_654_321_000L);
 
     try (Browser browser = loggedInBrowser()) {
       browser.open("statement.xhtml");
       assertThat(browser.text())
-          .contains("Provisional", "Received KWD 1,851.840", "Unallocated at the end ISK 617,280");
+          .contains("Provisional", "Received TND 1,851.840", "Unallocated at the end ISK 617,280");
       browser.assertAccessibleAndResponsive("statement-of-five-currencies");
 
-      browser.follow("-KWD 123.456");
+      browser.follow("-TND 123.456");
       browser.awaitText("Save as Excel file");
-      assertThat(browser.text()).contains("-KWD 123.456").doesNotContain("1,234.560", "ISK");
+      assertThat(browser.text()).contains("-TND 123.456").doesNotContain("1,234.560", "ISK");
       browser.open("statement.xhtml");
-      browser.follow("KWD 617.280");
+      browser.follow("TND 617.280");
       browser.awaitText("Save as Excel file");
-      assertThat(browser.text()).contains("KWD 617.280", "stray-").doesNotContain("123.456");
+      assertThat(browser.text()).contains("TND 617.280", "stray-").doesNotContain("123.456");
       browser.open("journal.xhtml?currency=IDR");
       browser.assertAccessibleAndResponsive("journal-of-large-amounts");
       assertThat(browser.logEntries()).isEmpty();

@@ -93,7 +93,7 @@ abstract class JournalContract {
     pay(app.acme(), "own");
     pay(app.globex(), "other");
 
-    assertThat(read("&tenant=acme").items())
+    assertThat(read("&tenant=acme&currency=eur").items())
         .map(entry -> entry.getString("providerRef"))
         .containsExactly("own");
   }

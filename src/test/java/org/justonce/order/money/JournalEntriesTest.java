@@ -8,6 +8,7 @@ import static org.justonce.order.value.PaymentReversalFact.Change.REFUNDED;
 import static org.justonce.order.value.PaymentReversalFact.Change.REFUND_FAILED;
 
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.justonce.admin.MarkOrderPaid;
@@ -20,9 +21,13 @@ import org.justonce.order.journal.Statement;
 import org.justonce.order.journal.StatementFigure;
 import org.justonce.order.plan.Correction;
 import org.justonce.order.value.AmountRule;
+import org.justonce.order.value.Arrival;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.order.value.PaymentReversalResult;
 import org.justonce.order.value.PaymentShare;
 import org.justonce.order.value.ResolutionAction;
+import org.justonce.platform.StoredInstant;
 
 /** Which entries each change of money writes, and that it leaves earlier days alone. */
 class JournalEntriesTest extends JournalFixture {
@@ -64,6 +69,31 @@ class JournalEntriesTest extends JournalFixture {
     assertThat(entries(0)).hasSize(3).isEqualTo(exported);
     assertThat(journal(1))
         .containsExactly("REVERSAL 80 tx dp-1 order", "REVERSAL 20 tx re-1 order");
+  }
+
+  @Test
+  void aFailedRefundThatIsReportedAsMadeLaterIsLeftToAnOperator() {
+    transfer("tx", invoice(100), 100);
+    Instant failedAt = StoredInstant.now();
+    reportRefund(REFUND_FAILED, failedAt);
+
+    assertThat(reportRefund(REFUNDED, failedAt.minusSeconds(1)))
+        .isEqualTo(PaymentReversalResult.RECORDED);
+    assertThat(reportRefund(REFUNDED, failedAt.plusSeconds(1)))
+        .isEqualTo(PaymentReversalResult.UNMATCHED);
+    assertThat(journal(0)).containsExactly("PAYMENT 100 tx order");
+  }
+
+  private PaymentReversalResult reportRefund(PaymentReversalFact.Change change, Instant at) {
+    PaymentReversalFact fact =
+        new PaymentReversalFact(
+            change,
+            new PaymentFact(BANK, "tx", null, 40, "EUR"),
+            "re-1",
+            null,
+            new PaymentReversalFact.Details(at, null, null));
+    return shop.services.transactions.commit(
+        () -> shop.services.reversals.record(fact, Arrival.byNobody()));
   }
 
   @Test

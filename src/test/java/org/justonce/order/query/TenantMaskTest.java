@@ -3,6 +3,7 @@ package org.justonce.order.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.justonce.application.TenantScope;
@@ -44,6 +45,21 @@ class TenantMaskTest extends ReceiptFixture {
         .contains(globexOrder)
         .doesNotContain(acmeOrder, DECISION.note());
     assertThat(asOperator(allAbout(acmeOrder))).contains(globexOrder, DECISION.note(), "Erika");
+  }
+
+  @Test
+  void theReasonForAssigningARefundIsWithheld() {
+    splitTransferOf(150);
+    deliver("refunded", "unknown", 30);
+    String refund = services.queryStrings("SELECT id FROM money_back").get(0);
+
+    services.ungated.correct(
+        new Correction.Assign(refund, Map.of(paymentWith("order_id", globexOrder), 30L)),
+        new Decision("ann", "not of the other shop"));
+
+    assertThat(asOperator(allAbout(globexOrder))).contains("not of the other shop");
+    assertThat(asOperatorOf("globex", allAbout(globexOrder)))
+        .doesNotContain("not of the other shop");
   }
 
   @Test
