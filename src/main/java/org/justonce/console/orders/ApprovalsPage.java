@@ -52,9 +52,7 @@ public class ApprovalsPage extends ListPage<Approval> {
         new FileColumn<>("Order", row -> row.stake().orderId()),
         new FileColumn<>("Currency", row -> row.stake().currency()),
         new FileColumn<>(
-            "Amount", row -> Amounts.decimal(row.stake().movedMinor(), row.stake().currency())),
-        new FileColumn<>(
-            "At stake", row -> Amounts.decimal(row.stake().amountMinor(), row.stake().currency())),
+            "Amount", row -> Amounts.decimal(row.stake().amountMinor(), row.stake().currency())),
         new FileColumn<>("Requested by", Approval::requestedBy),
         new FileColumn<>("Reason", row -> row.request().reason()),
         new FileColumn<>("Decided by", Approval::decidedBy),
@@ -84,5 +82,13 @@ public class ApprovalsPage extends ListPage<Approval> {
   /** A request that concerns several tenants has their amounts, and is shown to none of them. */
   static boolean isVisible(Approval approval) {
     return CurrentCaller.scope().includes(approval.stake().tenant());
+  }
+
+  @Override
+  protected List<FileColumn<Approval>> appendedColumns() {
+    return List.of(
+        new FileColumn<>(
+            "Money moved",
+            row -> Amounts.decimal(row.stake().movedMinor(), row.stake().currency())));
   }
 }
