@@ -131,6 +131,11 @@ public record Journal(Database database) {
     }
   }
 
+  /** Returns the orders that these payments have ever paid. An id may occur several times. */
+  public Stream<String> orderIdsOf(List<String> paymentIds) {
+    return balanceOf(paymentIds).keySet().stream().map(Position::orderId).filter(Objects::nonNull);
+  }
+
   /** Appends what the journal's balance lacks of the holdings. */
   private void record(Map<Position, Long> before, List<Holding> holdings, Arrival arrival) {
     Map<Position, Long> after = new LinkedHashMap<>();

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.order.HistoryView;
 import org.justonce.order.PaymentView;
+import org.justonce.order.journal.Journal;
 import org.justonce.order.receipt.LegacyLinks;
 import org.justonce.order.receipt.ReceiptStore;
 import org.justonce.platform.Database;
@@ -61,7 +62,7 @@ record TenantMask(Database database, TenantScope tenant) {
    */
   private List<String> otherOrdersOf(String paymentId) {
     List<String> rowIds = new ReceiptStore(database).membersOf(paymentId).paymentIds();
-    return otherOrdersAmong(
+    Stream<String> presentIds =
         new ListQuery("SELECT order_id, claimed_order_id, named_order_id FROM payment")
                 .and("id IN (?)", rowIds)
                 .rows(
@@ -69,7 +70,9 @@ record TenantMask(Database database, TenantScope tenant) {
                     row -> Stream.of(row.getString(1), row.getString(2), row.getString(3)),
                     rowIds.size())
                 .stream()
-                .flatMap(ids -> ids));
+                .flatMap(ids -> ids);
+    // Once a payment pays another order, only the journal remembers the order that it has left.
+    return otherOrdersAmong(Stream.concat(presentIds, new Journal(database).orderIdsOf(rowIds)));
   }
 
   /** Returns those of the ids that are orders of other tenants. An id may be null or unknown. */

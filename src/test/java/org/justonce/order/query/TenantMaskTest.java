@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
 import org.justonce.order.HistoryView;
 import org.justonce.order.PaymentView;
@@ -62,10 +64,14 @@ class TenantMaskTest extends ReceiptFixture {
         .doesNotContain("not of the other shop");
   }
 
-  @Test
-  void aMovedPaymentNamesNeitherTenantsOrderToTheOther() {
-    deliver("settled", acmeOrder, 100);
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aMovedPaymentNamesNeitherTenantsOrderToTheOther(boolean namesItsOrder) {
+    deliver("settled", namesItsOrder ? acmeOrder : "unknown", 100);
     String payment = paymentWith("provider_ref", "tx");
+    if (!namesItsOrder) {
+      services.ungated.apply(payment, acmeOrder, null, false, DECISION);
+    }
     Decision decision = new Decision("ann", "from %s to %s".formatted(acmeOrder, globexOrder));
 
     services.ungated.correct(
