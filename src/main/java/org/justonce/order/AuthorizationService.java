@@ -224,7 +224,16 @@ public class AuthorizationService {
   /** Returns true, and records it, if the reported refund is really the release of a hold. */
   public boolean tryMatchRelease(PaymentReversalFact refund) {
     return refund.mayBeRelease()
-        && holdOf(refund.payment()).filter(hold -> store.tryMatchRelease(hold, refund)).isPresent();
+        && store
+            .lockUntracked(refund.payment())
+            .or(() -> holdOf(refund.payment()))
+            .filter(hold -> store.tryMatchRelease(hold, refund))
+            .isPresent();
+  }
+
+  /** Records how a hold has ended that no order here tracks, and does nothing for a known hold. */
+  public void endUntracked(PaymentFact paymentFact, AuthorizationStatus finalStatus) {
+    store.addUntracked(paymentFact, finalStatus);
   }
 
   /** Whether the payment's reference belongs to a hold that is not known to have ended. */

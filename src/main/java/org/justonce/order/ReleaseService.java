@@ -4,7 +4,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.List;
-import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.authorization.PaymentAuthorization;
@@ -44,9 +43,21 @@ public class ReleaseService {
     this.bookkeeper = bookkeeper;
   }
 
-  /** The captured holds of an order about whose release the provider must be asked. */
-  public List<AuthorizationSnapshot> awaitingLookup(String orderId, String provider) {
-    return lockHolds(orderId)
+  /**
+   * Returns the captured holds about whose release the provider must be asked. An untracked hold
+   * that needs no lookup is finished here.
+   *
+   * @param targetId the id of an order, or of an untracked hold
+   */
+  public List<AuthorizationSnapshot> prepareLookups(String targetId, String provider) {
+    List<PaymentAuthorization> locked = lockHolds(targetId);
+    for (PaymentAuthorization hold : locked) {
+      if (hold.isUntracked() && !(hold.awaitsReleaseLookup() && holds.hasPossibleRelease(hold))) {
+        removeRelease(hold);
+        hold.tryEndReleaseLookup(/* isAnswered= */ true);
+      }
+    }
+    return locked.stream()
         .filter(hold -> hold.awaitsReleaseLookup() && hold.asPayment().provider().equals(provider))
         .map(PaymentAuthorization::snapshot)
         .toList();
@@ -58,6 +69,10 @@ public class ReleaseService {
   public void confirm(AuthorizationSnapshot snapshot, String releaseRef) {
     PaymentAuthorization hold = lock(snapshot);
     hold.confirmRelease(releaseRef, StoredInstant.now());
+    removeRelease(hold);
+  }
+
+  private void removeRelease(PaymentAuthorization hold) {
     payments
         .find(hold.asPayment())
         .flatMap(payment -> locks.lock(payment.id(), null))
@@ -71,14 +86,15 @@ public class ReleaseService {
   }
 
   private PaymentAuthorization lock(AuthorizationSnapshot snapshot) {
-    return lockHolds(snapshot.orderId())
+    return lockHolds(snapshot.orderId().isEmpty() ? snapshot.id() : snapshot.orderId()).stream()
         .filter(hold -> hold.id().equals(snapshot.id()))
         .findFirst()
         .orElseThrow();
   }
 
-  private Stream<PaymentAuthorization> lockHolds(String orderId) {
-    orders.lock(TenantScope.ALL, orderId);
-    return holds.ofOrder(orderId).stream();
+  private List<PaymentAuthorization> lockHolds(String targetId) {
+    return orders.lock(TenantScope.ALL, targetId).isPresent()
+        ? holds.ofOrder(targetId)
+        : holds.lockUntracked(targetId).stream().toList();
   }
 }

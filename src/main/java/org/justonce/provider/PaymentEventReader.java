@@ -40,6 +40,9 @@ public final class PaymentEventReader {
   public static final String AUTHORIZED = "payment.authorized";
   public static final String AUTHORIZATION_ENDED = "payment.authorization-ended";
 
+  /** The type under which a protocol hands on the end of a hold that names no order. */
+  public static final String HOLD_WITHOUT_ORDER_ENDED = "hold-without-order-ended";
+
   /** The field that says when a capture was made, or a refund that may only release its rest. */
   public static final String MADE_AT = "justonceMadeAt";
 
@@ -121,7 +124,8 @@ public final class PaymentEventReader {
     if (type.getString().equals("payment.settled")) {
       return settled(event, provider);
     }
-    if (List.of(AUTHORIZED, AUTHORIZATION_ENDED).contains(type.getString())) {
+    if (List.of(AUTHORIZED, AUTHORIZATION_ENDED, HOLD_WITHOUT_ORDER_ENDED)
+        .contains(type.getString())) {
       return authorization(event, type.getString());
     }
     if (ENDS.contains(type.getString()) || type.getString().equals(PROCESSING)) {
@@ -134,7 +138,10 @@ public final class PaymentEventReader {
 
   private static PaymentEvent authorization(JsonObject event, String type) {
     RequestDocument document = new RequestDocument(withPlainAmount(event));
-    PaymentFact money = PaymentFact.read(document.object(DATA));
+    PaymentFact money =
+        type.equals(HOLD_WITHOUT_ORDER_ENDED)
+            ? PaymentFact.read(document.object(DATA), null)
+            : PaymentFact.read(document.object(DATA));
     if (!document.errors().isEmpty()) {
       return new PaymentEvent.Unknown(type, fault(document));
     }

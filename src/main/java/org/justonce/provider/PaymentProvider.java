@@ -86,6 +86,11 @@ public final class PaymentProvider {
     return lookups.filter(ProviderLookups::listsEvents).isPresent();
   }
 
+  /** As {@link ProviderProtocol#reportsReleasesAsRefunds}. */
+  public boolean reportsReleasesAsRefunds() {
+    return protocol.reportsReleasesAsRefunds();
+  }
+
   /** As {@link ProviderProtocol#marksPayments}. */
   public boolean marksPayments() {
     return protocol.marksPayments();

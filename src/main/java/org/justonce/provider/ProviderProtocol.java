@@ -87,6 +87,11 @@ public interface ProviderProtocol {
     return false;
   }
 
+  /** Whether the provider may report the release of a hold's uncaptured money as a refund. */
+  default boolean reportsReleasesAsRefunds() {
+    return false;
+  }
+
   /** Returns {@code live} or {@code test}; empty when the settings do not show the mode. */
   default Optional<String> mode(ProviderSettings provider) {
     return Optional.empty();

@@ -2,7 +2,6 @@ package org.justonce.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -76,8 +75,7 @@ record BookkeepingInvariants(SimulationState state) {
     List<Refund> refunds = state.ledgers.refunds();
     assertThat(
             selectRows("back_ref, amount_minor", "money_back WHERE state = 'DONE'").stream()
-                .filter(row -> !isConfirmedOnlyByOperator(row.split(" ", -1)[0], refunds))
-                .filter(row -> !isReleasedHoldOfLostOrder(row.split(" ", -1)[0])))
+                .filter(row -> !isConfirmedOnlyByOperator(row.split(" ", -1)[0], refunds)))
         .as("final state: refunds")
         .containsExactlyInAnyOrderElementsOf(
             refunds.stream()
@@ -96,20 +94,6 @@ record BookkeepingInvariants(SimulationState state) {
     selectRows("id, status, split_part(provider_ref, '#', 1)", "refund")
         .forEach(row -> checkRefund(row.split(" ", -1), refunds));
     checkStripe();
-  }
-
-  /** After a restore has lost an order, its released card authorization is booked as a refund. */
-  boolean isReleasedHoldOfLostOrder(String refund) {
-    StripeLedger stripe = state.shop.stripe;
-    if (!stripe.holds.isRelease(refund)) {
-      return false;
-    }
-    JsonObject intent = stripe.get(stripe.get(refund).getString("payment_intent"));
-    return state
-        .queryStrings(
-            "SELECT id FROM customer_order WHERE id = ?",
-            intent.getJsonObject("metadata").getString("orderId"))
-        .isEmpty();
   }
 
   private boolean isConfirmedOnlyByOperator(String refundRef, List<Refund> refunds) {

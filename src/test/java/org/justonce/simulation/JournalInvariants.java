@@ -96,10 +96,6 @@ final class JournalInvariants {
     skippedRefs.addAll(
         state.queryStrings(
             "SELECT provider_ref FROM payment WHERE reason = 'other-application' AND status <> 'APPLIED'"));
-    BookkeepingInvariants books = new BookkeepingInvariants(state);
-    state.queryStrings("SELECT back_ref FROM money_back").stream()
-        .filter(books::isReleasedHoldOfLostOrder)
-        .forEach(release -> skippedRefs.add(shop.stripe.get(release).getString("payment_intent")));
     List<String> refs =
         state.ledgers.payments().stream().map(ProviderLedgers.ReceivedPayment::ref).toList();
     for (String ref : refs.stream().filter(each -> !skippedRefs.contains(each)).toList()) {

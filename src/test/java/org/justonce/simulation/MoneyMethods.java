@@ -28,7 +28,6 @@ final class MoneyMethods {
           "AuthorizationService.hasActiveHold",
           "AuthorizationService.acceptsHolds",
           "CaptureService.activeHolds",
-          "ReleaseService.awaitingLookup",
           "DualControl.requiring",
           "OrderService.lockDue",
           "OrderStore.find",

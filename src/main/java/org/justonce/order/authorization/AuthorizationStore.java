@@ -3,6 +3,7 @@ package org.justonce.order.authorization;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.LockModeType;
 import jakarta.persistence.PersistenceContext;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.justonce.order.value.AuthorizationFact;
+import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.platform.Database;
@@ -22,6 +24,9 @@ public class AuthorizationStore {
 
   /** The maximum time between a capture and the release of the uncaptured amount. */
   public static final Duration RELEASE_WINDOW = Duration.ofSeconds(30);
+
+  /** A refund that was reported together with an untracked hold's end has committed by then. */
+  private static final Duration UNTRACKED_CHECK_DELAY = Duration.ofMinutes(2);
 
   @PersistenceContext(unitName = "justonce")
   private EntityManager entityManager;
@@ -59,6 +64,48 @@ public class AuthorizationStore {
     entityManager.persist(added);
     entityManager.flush();
     return added;
+  }
+
+  /** Stores the end of an untracked hold, unless the hold is stored already. It needs no lock. */
+  public void addUntracked(PaymentFact payment, AuthorizationStatus finalStatus) {
+    if (findOrderId(payment).isEmpty()) {
+      database.insertIfAbsent(
+          """
+          INSERT INTO payment_authorization (id, provider, provider_ref, payment_ref, status, amount_minor, currency,
+          order_id, failed_captures, key_number, announced, recorded_at, ended_at, due_at)
+          VALUES (?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, %1$s, %1$s, %2$s)"""
+              .formatted(database.now(), database.nowPlus(UNTRACKED_CHECK_DELAY)),
+          idOf(payment),
+          payment.provider(),
+          payment.providerRef(),
+          payment.providerRef(),
+          finalStatus.name(),
+          payment.amountMinor(),
+          payment.currency());
+    }
+  }
+
+  /** Locks the untracked hold with the payment's reference. Call it before locking any order. */
+  public Optional<PaymentAuthorization> lockUntracked(PaymentFact payment) {
+    return findOrderId(payment)
+        .filter(String::isEmpty)
+        .flatMap(noOrder -> lockUntracked(idOf(payment)));
+  }
+
+  /** Locks the untracked hold with this id. Call it before locking any order. */
+  public Optional<PaymentAuthorization> lockUntracked(String id) {
+    return Optional.ofNullable(
+        entityManager.find(PaymentAuthorization.class, id, LockModeType.PESSIMISTIC_WRITE));
+  }
+
+  /** Whether a refund of the hold's payment is booked that Justonce has not requested. */
+  public boolean hasPossibleRelease(PaymentAuthorization hold) {
+    PaymentFact payment = hold.asPayment();
+    String sql =
+        "SELECT 1 FROM money_back WHERE provider = ? AND provider_ref = ? AND kind = 'REFUND' AND provider_time IS NOT NULL";
+    return !database
+        .readWithoutWaiting(sql, row -> true, payment.provider(), payment.providerRef())
+        .isEmpty();
   }
 
   /** The authorizations of an order, oldest first. */

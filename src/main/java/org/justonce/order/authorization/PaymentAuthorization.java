@@ -21,6 +21,10 @@ import org.justonce.order.value.PaymentFact;
  * An authorization hold: money that a provider holds for an order. It is captured once, released,
  * or expires. A capture that fails leaves it held, and a capture that the provider reports is
  * accepted in any status. A hold is changed under the lock of its order.
+ *
+ * <p>An <em>untracked</em> hold has ended without belonging to an order here, for example because a
+ * restore has lost the order. It is stored only to tell its release from a refund. It has the empty
+ * order id, and is changed under its own lock. If it was captured, the held amount is unknown.
  */
 @Entity
 @Table(name = "payment_authorization")
@@ -276,6 +280,10 @@ public class PaymentAuthorization {
    * could have paid that refund, its time decides, until the provider has been asked.
    */
   void matchRelease(String reference, long refundMinor, Instant refundedAt) {
+    if (isUntracked()) {
+      matchUntrackedRelease(reference);
+      return;
+    }
     long capturedMinor = Objects.requireNonNullElse(captureMinor, 0L);
     if (status.isActive()
         || releaseConfirmedAt != null
@@ -290,6 +298,20 @@ public class PaymentAuthorization {
       releaseRef = reference;
     }
     dueAt = mayBeRealRefund ? IMMEDIATELY : null;
+  }
+
+  /** Without a capture there is nothing to refund. After a capture, only the provider can tell. */
+  private void matchUntrackedRelease(String reference) {
+    if (releaseRef == null && !is(AuthorizationStatus.CAPTURED)) {
+      releaseRef = reference;
+    }
+    if (dueAt == null && releaseConfirmedAt == null) {
+      dueAt = IMMEDIATELY;
+    }
+  }
+
+  public boolean isUntracked() {
+    return orderId.isEmpty();
   }
 
   public boolean awaitsReleaseLookup() {

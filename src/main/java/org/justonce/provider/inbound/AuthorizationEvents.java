@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.justonce.order.AuthorizationService;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.AuthorizationFact;
+import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.provider.PaymentEvent;
@@ -85,6 +86,30 @@ public class AuthorizationEvents {
               : checkouts.pageIdsOf(payment.orderId(), payment.provider()).contains(pageId);
       authorizations.linkCapture(
           payment, pageId, PaymentEventReader.madeAt(body).orElse(null), isOurCheckout);
+    }
+  }
+
+  /**
+   * Records the end of a hold that no order here tracks, so that its release does not count as a
+   * refund. Call it after the event was offered to its order. Other events cost no query.
+   */
+  void recordUntrackedEnd(PaymentEvent event, String body) {
+    if (event instanceof PaymentEvent.AuthorizationEnded ended) {
+      endUntracked(
+          ended.fact().payment(),
+          ended.isCancelled() ? AuthorizationStatus.RELEASED : AuthorizationStatus.LAPSED);
+    } else if (event instanceof PaymentEvent.Settled settled
+        && body.contains(PaymentEventReader.MADE_AT)) {
+      endUntracked(settled.fact(), AuthorizationStatus.CAPTURED);
+    }
+  }
+
+  private void endUntracked(PaymentFact payment, AuthorizationStatus finalStatus) {
+    if (providers
+        .find(payment.provider())
+        .filter(PaymentProvider::reportsReleasesAsRefunds)
+        .isPresent()) {
+      authorizations.endUntracked(payment, finalStatus);
     }
   }
 

@@ -157,13 +157,15 @@ public class PaymentDeliveries {
         event,
         polledEvent.body(),
         () -> sharedAccounts.hasOurInstallationId(provider, polledEvent.body()));
-    if (!eventStore.isInInbox(delivery) && !confirmIfRecorded(event)) {
+    if (!eventStore.isInInbox(delivery) && !confirmIfRecorded(event, delivery)) {
       inbox.once(
           delivery,
           () ->
               sharedAccounts
                   .assignToOwner(provider, event, polledEvent.body())
-                  .filter(ownedEvent -> ownedEvent.equals(event) || !confirmIfRecorded(ownedEvent))
+                  .filter(
+                      ownedEvent ->
+                          ownedEvent.equals(event) || !confirmIfRecorded(ownedEvent, delivery))
                   .map(
                       ownedEvent ->
                           applyPolledEvent(
@@ -175,9 +177,14 @@ public class PaymentDeliveries {
     }
   }
 
-  private boolean confirmIfRecorded(PaymentEvent event) {
-    return event instanceof PaymentEvent.Settled settled
-        && unappliedPayments.confirmIfRecorded(settled.fact());
+  private boolean confirmIfRecorded(PaymentEvent event, Delivery delivery) {
+    boolean isRecorded =
+        event instanceof PaymentEvent.Settled settled
+            && unappliedPayments.confirmIfRecorded(settled.fact());
+    if (isRecorded) {
+      authorizationEvents.recordUntrackedEnd(event, delivery.body());
+    }
+    return isRecorded;
   }
 
   private DeliveryOutcome applyPolledEvent(
@@ -207,8 +214,11 @@ public class PaymentDeliveries {
           event,
           delivery.body(),
           () -> sharedAccounts.hasOurInstallationId(provider, delivery.body()));
-      return settle(
-          settled.fact(), isOfOtherApplication(provider, delivery, channel), delivery, arrival);
+      DeliveryOutcome outcome =
+          settle(
+              settled.fact(), isOfOtherApplication(provider, delivery, channel), delivery, arrival);
+      authorizationEvents.recordUntrackedEnd(event, delivery.body());
+      return outcome;
     }
     if (event instanceof PaymentEvent.OfHold hold) {
       return applyHold(hold, delivery, arrival.withoutEvent());
@@ -272,9 +282,14 @@ public class PaymentDeliveries {
     boolean isOurs =
         !isOfOtherApplication(payment.provider(), delivery, arrival.door())
             || authorizationEvents.hasActiveHold(payment);
-    return isOurs && authorizationEvents.tryApply(event, arrival)
-        ? DeliveryOutcome.NOTED
-        : recordUnmatchedEvent(payment.provider(), event.type(), delivery, arrival.door());
+    if (isOurs && authorizationEvents.tryApply(event, arrival)) {
+      return DeliveryOutcome.NOTED;
+    }
+    if (arrival.door() == Door.CALLBACK) {
+      // A queue message may name the wrong order for a hold that the provider has yet to report.
+      authorizationEvents.recordUntrackedEnd(event, delivery.body());
+    }
+    return recordUnmatchedEvent(payment.provider(), event.type(), delivery, arrival.door());
   }
 
   private DeliveryOutcome endAttempt(PaymentEvent.Ended ended, Delivery delivery, Arrival arrival) {

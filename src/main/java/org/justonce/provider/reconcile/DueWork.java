@@ -35,9 +35,9 @@ class DueWork {
   private static final String REFUNDS_TO_SEND =
       "SELECT 'REFUND', id FROM refund WHERE due_at <= CURRENT_TIMESTAMP AND provider ";
 
-  /** The placeholder is the condition on {@code due_at}. */
+  /** The placeholder is the condition on {@code due_at}. An untracked hold has no order. */
   private static final String HOLDS =
-      "SELECT 'AUTHORIZATION', order_id FROM payment_authorization WHERE due_at %s AND provider = ?";
+      "SELECT 'AUTHORIZATION', CASE WHEN order_id = '' THEN id ELSE order_id END FROM payment_authorization WHERE due_at %s AND provider = ?";
 
   /**
    * Format arguments: the time up to which a last lookup is stale, the same time for the event poll

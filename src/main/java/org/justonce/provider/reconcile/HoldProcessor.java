@@ -75,7 +75,7 @@ class HoldProcessor {
               : result;
       result = outcome.resultIfDone().isPresent() ? result : outcome;
     }
-    for (AuthorizationSnapshot hold : releases.awaitingLookup(orderId, provider.name())) {
+    for (AuthorizationSnapshot hold : releases.prepareLookups(orderId, provider.name())) {
       ProviderOutcome<?> outcome = confirmRelease(provider, hold);
       result = outcome.resultIfDone().isPresent() ? result : outcome;
     }

@@ -31,7 +31,10 @@ public record WorkItem(
     PAGE,
     /** Send a refund, or look up its status. */
     REFUND,
-    /** Look up the authorization holds of an order, and capture or release them. */
+    /**
+     * Look up the authorization holds of an order, and capture or release them. An untracked hold,
+     * which has no order, is its own target.
+     */
     AUTHORIZATION
   }
 

@@ -144,10 +144,15 @@ final class StripeEvent {
     String type = Objects.requireNonNullElse(text(event, "type"), "");
     return switch (type) {
       case CAPTURABLE ->
-          "requires_capture".equals(text(dataObject, "status"))
+          orderId() != null && "requires_capture".equals(text(dataObject, "status"))
               ? authorizationEvent(PaymentEventReader.AUTHORIZED, "amount_capturable")
               : new WebhookResult.Ignored();
-      case CANCELED -> authorizationEvent(PaymentEventReader.AUTHORIZATION_ENDED, "amount");
+      case CANCELED ->
+          authorizationEvent(
+              orderId() == null
+                  ? PaymentEventReader.HOLD_WITHOUT_ORDER_ENDED
+                  : PaymentEventReader.AUTHORIZATION_ENDED,
+              "amount");
       case SUCCEEDED -> settledEvent(text(dataObject, "id"), "amount_received");
       case COMPLETED, "checkout.session.async_payment_succeeded" -> completedSessionEvent();
       case PROCESSING -> sessionEvent("payment.processing");
@@ -186,7 +191,7 @@ final class StripeEvent {
   }
 
   private WebhookResult authorizationEvent(String type, String amountField) {
-    if (orderId() == null || !isManualCapture()) {
+    if (!isManualCapture()) {
       return new WebhookResult.Ignored();
     }
     JsonObjectBuilder data = paymentData(text(dataObject, "id"), dataObject.get(amountField));

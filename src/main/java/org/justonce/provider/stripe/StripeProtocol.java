@@ -125,6 +125,11 @@ public class StripeProtocol implements ProviderProtocol {
   }
 
   @Override
+  public boolean reportsReleasesAsRefunds() {
+    return true;
+  }
+
+  @Override
   public boolean marksPayments() {
     return true;
   }

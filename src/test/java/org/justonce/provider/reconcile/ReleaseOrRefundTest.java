@@ -71,7 +71,7 @@ class ReleaseOrRefundTest extends HeldOrderFixture {
     captureAndRefund(false);
     shop.deliverWebhooks();
     shop.services.releases.confirm(
-        shop.services.releases.awaitingLookup(order, provider).get(0), null);
+        shop.services.releases.prepareLookups(order, provider).get(0), null);
     failLookups(Fault.FORBIDDEN);
 
     shop.stripeApi.injectFaults(call -> Fault.NONE);
