@@ -81,6 +81,32 @@ class ConsoleMoneyPagesIT {
   }
 
   @Test
+  void theFileOfApprovalsKeepsItsReleasedColumnsAndEndsWithTheMoneyMoved() {
+    String order = place("W-1", 90_000);
+    app.rows()
+        .run(
+            """
+            INSERT INTO approval (id, kind, subject, order_id, tenant, amount_minor, currency, command, reason, requested_by, requester, requested_at, status)
+            VALUES (?, 'REFUND', ?, ?, ?, 160000, 'EUR', '{}', 'late', 'ann', 'ann', CURRENT_TIMESTAMP, 'REJECTED')""",
+            order,
+            order,
+            order,
+            tenant);
+    app.rows()
+        .run(
+            "INSERT INTO approval_plan (approval_id, plan) VALUES (?, ?)",
+            order,
+            "{\"effects\":[],\"movedMinor\":80000,\"remainderMinor\":0}");
+
+    List<String> file = csv(agent, "approvals.xhtml?status=ANY");
+
+    assertThat(file.get(0))
+        .endsWith(
+            ",Request,Order,Currency,Amount,Requested by,Reason,Decided by,Status,Order reference,Money moved");
+    assertThat(file.get(1)).endsWith(order + ",EUR,1600.00,ann,late,,Rejected,W-1,800.00");
+  }
+
+  @Test
   void supportReadsThatThePaymentIsADeadLetter() {
     String order = place("W-1", 100);
     try (PaymentQueue queue = app.queue()) {
