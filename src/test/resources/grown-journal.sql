@@ -1,11 +1,12 @@
 -- Writes the posted journal of all payments, refunds and disputes anew, since the added orders are the older ones.
-LOCK journal_head;
+-- The first statement takes the lock that keeps the server from posting meanwhile.
+UPDATE journal_head SET last_number = last_number;
 DELETE FROM journal_entry;
 DELETE FROM journal_day;
 DELETE FROM journal_total;
 INSERT INTO journal_entry (id, entry_number, booking_day, booked_at, kind, subject, source_id, amount_minor, currency, provider,
   provider_ref, reversal_ref, payment_id, tenant, order_id, order_reference)
-SELECT m.id, row_number() OVER (ORDER BY at, m.id), at::date, at, kind, kind, m.id, amount, m.currency, provider,
+SELECT m.id, row_number() OVER (ORDER BY at, m.id), at::date AS day, at, kind, kind, m.id, amount, m.currency, provider,
   provider_ref, back_ref, payment_id, o.tenant, order_id, o.reference
 FROM (
   SELECT id, recorded_at AS at, 'PAYMENT' AS kind, amount_minor AS amount, currency, provider, provider_ref, NULL AS back_ref,
