@@ -79,7 +79,10 @@ public class AuthorizationService {
                     && providerTenants
                         .rejectionFor(paymentFact.provider(), order.tenant())
                         .isEmpty())
-        .filter(order -> store.findOrderId(paymentFact).orElse(order.id()).equals(order.id()));
+        .filter(
+            order ->
+                store.findOrderId(paymentFact).stream()
+                    .allMatch(id -> id.isEmpty() || id.equals(order.id())));
   }
 
   /** Matches by reference, or else by page. A page may be paid again after a hold was released. */

@@ -58,8 +58,10 @@ public class AuthorizationStore {
     return !database.readWithoutWaiting(sql, row -> true, orderId).isEmpty();
   }
 
-  /** Stores a new authorization with the status {@code HELD}. */
+  /** Stores a new authorization with the status {@code HELD}, in place of an untracked one. */
   public PaymentAuthorization add(AuthorizationFact fact, Instant now) {
+    database.execute(
+        "DELETE FROM payment_authorization WHERE id = ? AND order_id = ''", idOf(fact.payment()));
     PaymentAuthorization added = new PaymentAuthorization(idOf(fact.payment()), fact, now);
     entityManager.persist(added);
     entityManager.flush();
@@ -95,7 +97,8 @@ public class AuthorizationStore {
   /** Locks the untracked hold with this id. Call it before locking any order. */
   public Optional<PaymentAuthorization> lockUntracked(String id) {
     return Optional.ofNullable(
-        entityManager.find(PaymentAuthorization.class, id, LockModeType.PESSIMISTIC_WRITE));
+            entityManager.find(PaymentAuthorization.class, id, LockModeType.PESSIMISTIC_WRITE))
+        .filter(PaymentAuthorization::isUntracked);
   }
 
   /** Whether a refund of the hold's payment is booked that Justonce has not requested. */
@@ -118,7 +121,7 @@ public class AuthorizationStore {
         .getResultList();
   }
 
-  /** The order of the authorization with this provider and reference. It needs no lock. */
+  /** The order of the hold with this provider and reference, or the empty id. It needs no lock. */
   public Optional<String> findOrderId(PaymentFact payment) {
     String sql = "SELECT order_id FROM payment_authorization WHERE id = ?";
     return database.readWithoutWaiting(sql, row -> row.getString(1), idOf(payment)).stream()
@@ -131,7 +134,7 @@ public class AuthorizationStore {
    * refunds.
    */
   public boolean tryMatchRelease(PaymentAuthorization hold, PaymentReversalFact refund) {
-    if (!refund.mayBeRelease()) {
+    if (!refund.mayBeRelease() || isClaimedWithoutCapture(hold)) {
       return false;
     }
     hold.matchRelease(
@@ -145,6 +148,9 @@ public class AuthorizationStore {
    * @return the id of the deleted refund, which the caller journals
    */
   public Optional<String> deleteReleaseRefund(PaymentAuthorization hold) {
+    if (isClaimedWithoutCapture(hold)) {
+      return Optional.empty();
+    }
     PaymentFact payment = hold.asPayment();
     String earlyRefundsSql =
         """
@@ -173,6 +179,21 @@ public class AuthorizationStore {
     database.execute("DELETE FROM money_back" + isRelease, values);
     database.execute("DELETE FROM pending_refund" + isRelease, values);
     return refundIds.stream().findFirst();
+  }
+
+  /**
+   * Whether a shop has booked an untracked hold as a payment, although nothing was captured. The
+   * release then stays a refund, because only that takes the money off the shop's order.
+   */
+  private boolean isClaimedWithoutCapture(PaymentAuthorization hold) {
+    PaymentFact payment = hold.asPayment();
+    String sql =
+        "SELECT 1 FROM payment WHERE provider = ? AND provider_ref = ? AND status <> 'DISMISSED'";
+    return hold.isUntracked()
+        && !hold.is(AuthorizationStatus.CAPTURED)
+        && !database
+            .readWithoutWaiting(sql, row -> true, payment.provider(), payment.providerRef())
+            .isEmpty();
   }
 
   private record EarlyRefund(String reference, long amountMinor, Instant refundedAt) {}

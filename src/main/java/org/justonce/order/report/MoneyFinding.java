@@ -55,10 +55,12 @@ public record MoneyFinding(
             "p.receipt_id IS NULL AND c.order_id = p.claimed_order_id AND c.amount_minor = p.amount_minor AND c.currency = p.currency")),
     PAYMENT_NOT_CAPTURED(
         ofPayments(
-            "p.amount_minor",
-            """
+                "p.amount_minor",
+                """
             p.door IN ('API', 'OPERATOR') AND p.receipt_id IS NULL AND EXISTS (SELECT 1 FROM payment_authorization h WHERE h.order_id = p.order_id
-              AND h.provider = p.provider AND h.provider_ref = p.provider_ref AND h.status IN ('RELEASED', 'LAPSED'))""")),
+              AND h.provider = p.provider AND h.provider_ref = p.provider_ref AND h.status IN ('RELEASED', 'LAPSED'))""")
+            + " UNION ALL "
+            + ofClaimsOfUntrackedHolds()),
     /** Stripe has not confirmed that a refund only released the rest of a partial capture. */
     REFUND_TAKEN_AS_RELEASE(
         """
@@ -98,6 +100,16 @@ public record MoneyFinding(
   private static String ofPayments(String amount, String condition) {
     return "SELECT p.id, p.order_id, %s, %s, p.currency FROM payment p WHERE p.recorded_at >= ?1 AND p.recorded_at < ?2 AND %s"
         .formatted(NO_ID, amount, condition);
+  }
+
+  /** A claim needs no review if its hold's release is booked as its refund. */
+  private static String ofClaimsOfUntrackedHolds() {
+    return """
+        SELECT p.id, p.order_id, %s, p.amount_minor, p.currency FROM payment_authorization h, payment p
+        WHERE h.order_id = '' AND h.status <> 'CAPTURED' AND p.provider = h.provider AND p.provider_ref = h.provider_ref
+        AND p.recorded_at >= ?1 AND p.recorded_at < ?2 AND p.status = 'APPLIED'
+        AND (SELECT COUNT(*) FROM money_back b WHERE b.payment_id = p.id) = 0"""
+        .formatted(NO_ID);
   }
 
   /** Selects the unapplied reports p that match an unconfirmed claim c, with the claim's order. */

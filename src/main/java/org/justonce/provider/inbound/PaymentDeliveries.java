@@ -285,8 +285,8 @@ public class PaymentDeliveries {
     if (isOurs && authorizationEvents.tryApply(event, arrival)) {
       return DeliveryOutcome.NOTED;
     }
+    // Only the provider's own word may keep a refund out of the books.
     if (arrival.door() == Door.CALLBACK) {
-      // A queue message may name the wrong order for a hold that the provider has yet to report.
       authorizationEvents.recordUntrackedEnd(event, delivery.body());
     }
     return recordUnmatchedEvent(payment.provider(), event.type(), delivery, arrival.door());

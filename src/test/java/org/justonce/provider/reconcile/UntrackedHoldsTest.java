@@ -17,7 +17,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.journal.Accountant;
+import org.justonce.order.journal.JournalEntry;
+import org.justonce.order.report.MoneyFinding;
+import org.justonce.order.report.ReconciliationReport;
 import org.justonce.order.value.Arrival;
+import org.justonce.order.value.AuthorizationFact;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.stripe.StripeApi.Fault;
 
@@ -61,11 +65,7 @@ class UntrackedHoldsTest extends HeldOrderFixture {
   void anOrderThatIsPlacedAndPaidAgainKeepsTheCapturedMoney(boolean areWebhooksDelivered) {
     loseHeldOrder(List.of("stripe"));
     endHold(900);
-    order = shop.placeOrder();
-    shop.services.orders.markPaid(
-        TenantScope.of(TestedOrders.TENANT),
-        new PaymentFact(provider, paymentRef, order, 900, "EUR"),
-        Arrival.byApi());
+    placeAgainAndClaim(900);
     if (areWebhooksDelivered) {
       shop.deliverWebhooks();
     }
@@ -77,16 +77,64 @@ class UntrackedHoldsTest extends HeldOrderFixture {
     assertThat(journalBalance()).isEqualTo(900);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theReleaseOfACancelledHoldTakesBackWhatAShopHasClaimed(boolean isEndReportedFirst) {
+    loseHeldOrder(List.of("stripe"));
+    placeAgainAndClaim(1300);
+    endHold(0);
+    List<JsonObject> webhooks = new ArrayList<>(shop.stripe.takeWebhooks());
+    if (isEndReportedFirst) {
+      Collections.reverse(webhooks);
+    }
+    webhooks.forEach(shop::deliver);
+
+    shop.advanceMinutes(3);
+
+    assertThat(events()).containsExactly("paid", "refunded");
+    assertThat(findings()).isEmpty();
+    assertThat(journalBalance()).isZero();
+  }
+
+  @Test
+  void theMoneyCheckFindsALaterClaimOfACancelledHold() {
+    loseHeldOrder(List.of("stripe"));
+    endHold(0);
+    shop.deliverWebhooks();
+    shop.advanceMinutes(3);
+
+    placeAgainAndClaim(1300);
+
+    assertThat(findings())
+        .map(MoneyFinding::type)
+        .containsExactly(MoneyFinding.Type.PAYMENT_NOT_CAPTURED);
+  }
+
+  @Test
+  void anOrderTakesOverAHoldThatItsShopReportsAfterTheCapture() {
+    authorize("stripe");
+    shop.stripe.holds.reportReleasesAsRefunds(true);
+    endHold(900);
+    deliverWebhooksWith(Json.createObjectBuilder().add("orderId", order).build());
+    AuthorizationFact hold =
+        new AuthorizationFact(
+            new PaymentFact(provider, paymentRef, order, 1300, "EUR"), null, null);
+
+    shop.services.transactions.commit(
+        () -> {
+          shop.services.authorizations.recordHold(hold, null, Arrival.byNobody());
+          return hold;
+        });
+
+    assertThat(orderSummary()).isEqualTo("PAID CAPTURED 900");
+    assertThat(journalBalance()).isEqualTo(900);
+  }
+
   @Test
   void anotherApplicationsCancelledHoldTakesNoMoney() {
     loseHeldOrder(List.of("stripe"));
     endHold(0);
-    // The list of events would show the metadata.
-    shop.stripeApi.injectFaults(call -> Fault.ERROR_BEFORE_EFFECT);
-    for (JsonObject event : shop.stripe.takeWebhooks()) {
-      shop.deliver(
-          Json.createPointer("/data/object/metadata").add(event, JsonValue.EMPTY_JSON_OBJECT));
-    }
+    deliverWebhooksWith(JsonValue.EMPTY_JSON_OBJECT);
 
     shop.advanceMinutes(3);
 
@@ -135,6 +183,28 @@ class UntrackedHoldsTest extends HeldOrderFixture {
     shop.restoreDatabase();
   }
 
+  private void placeAgainAndClaim(long amountMinor) {
+    order = shop.placeOrder();
+    shop.services.orders.markPaid(
+        TenantScope.of(TestedOrders.TENANT),
+        new PaymentFact(provider, paymentRef, order, amountMinor, "EUR"),
+        Arrival.byApi());
+  }
+
+  private List<MoneyFinding> findings() {
+    ReconciliationReport report =
+        new ReconciliationReport(shop.services.transactions.entityManager);
+    return shop.services.transactions.commit(() -> report.findings(null));
+  }
+
+  /** Stripe's API fails from then on, because it would show the original metadata. */
+  private void deliverWebhooksWith(JsonObject metadata) {
+    shop.stripeApi.injectFaults(call -> Fault.ERROR_BEFORE_EFFECT);
+    for (JsonObject event : shop.stripe.takeWebhooks()) {
+      shop.deliver(Json.createPointer("/data/object/metadata").add(event, metadata));
+    }
+  }
+
   private void endHold(int capturedMinor) {
     if (capturedMinor == 0) {
       cancelByStaff();
@@ -144,6 +214,6 @@ class UntrackedHoldsTest extends HeldOrderFixture {
   }
 
   private long journalBalance() {
-    return Accountant.sum(new Accountant(shop).closeBooks(), entry -> true);
+    return new Accountant(shop).closeBooks().stream().mapToLong(JournalEntry::amountMinor).sum();
   }
 }
