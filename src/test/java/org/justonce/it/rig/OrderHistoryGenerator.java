@@ -38,12 +38,14 @@ public final class OrderHistoryGenerator {
    * schema 56.
    */
   public void growLinkedTo(int orders) {
-    // A later update of each payment would double the size of its table.
+    // A later update of each payment would double the size of its table. The script turns off
+    // ordinary triggers.
     superuser.run(
         """
         CREATE OR REPLACE FUNCTION mark_journaled() RETURNS trigger LANGUAGE plpgsql AS
           'BEGIN NEW.journaled_as = NEW.status || COALESCE(NEW.order_id, ''''); RETURN NEW; END';
-        CREATE TRIGGER marks BEFORE INSERT ON payment FOR EACH ROW EXECUTE FUNCTION mark_journaled()""");
+        CREATE TRIGGER marks BEFORE INSERT ON payment FOR EACH ROW EXECUTE FUNCTION mark_journaled();
+        ALTER TABLE payment ENABLE ALWAYS TRIGGER marks""");
     growTo(
         orders,
         """
