@@ -2841,7 +2841,8 @@ components:
           type: string
           description: >-
             `UNASSIGNED_REVERSAL`, `RECEIPT_OVER_REVERSED`, `PAYMENT_OVER_REVERSED`, `SHARES_DO_NOT_ADD_UP`, `CLAIM_CONTRADICTED`,
-            `POSSIBLY_SAME_MONEY`, `PAYMENT_NOT_CAPTURED`, `REFUND_TAKEN_AS_RELEASE`, `REMAINDER_POSSIBLY_REFUNDED`,
+            `POSSIBLY_SAME_MONEY`, `PAYMENT_NOT_CAPTURED`, `REFUND_TAKEN_AS_RELEASE`, `REFUND_POSSIBLY_RELEASE`,
+            `REMAINDER_POSSIBLY_REFUNDED`,
             `ORDER_OWED` or `ORDER_OVERPAID`
         paymentId: {type: [string, "null"]}
         orderId: {type: [string, "null"]}

@@ -69,6 +69,14 @@ public record MoneyFinding(
         AND h.release_confirmed_at IS NULL
         AND NOT EXISTS (SELECT 1 FROM money_back b WHERE b.provider = h.provider AND b.kind = 'REFUND' AND b.back_ref = h.release_ref)"""
             .formatted(NO_ID)),
+    /** Stripe has not said whether a refund only released the rest of an untracked hold. */
+    REFUND_POSSIBLY_RELEASE(
+        """
+        SELECT b.payment_id, b.order_id, b.id, b.amount_minor, b.currency FROM payment_authorization h, money_back b
+        WHERE h.order_id = '' AND h.status = 'CAPTURED' AND h.release_confirmed_at IS NULL AND h.due_at IS NULL
+        AND b.provider = h.provider AND b.provider_ref = h.provider_ref AND b.state = 'DONE' AND b.provider_time IS NOT NULL
+        AND b.told_at >= ?1 AND b.told_at < ?2 AND %s"""
+            .formatted(MovementSql.excludeOtherApplications("b"))),
     /** Release 1.1.0 booked a refund on the order that it named, and left the remainder waiting. */
     REMAINDER_POSSIBLY_REFUNDED(
         """

@@ -50,6 +50,7 @@ class UntrackedHoldsTest extends HeldOrderFixture {
 
       shop.advanceMinutes(3);
 
+      assertThat(findings()).isEmpty();
       assertThat(journalBalance()).as("seed %d", seed).isEqualTo(captured - refunded);
       assertThat(shop.services.queryStrings("SELECT status FROM payment"))
           .isEqualTo(captured == 0 ? List.of() : List.of("UNAPPLIED"));
@@ -154,6 +155,21 @@ class UntrackedHoldsTest extends HeldOrderFixture {
     shop.advanceMinutes(3);
 
     assertThat(journalBalance()).isEqualTo(900);
+  }
+
+  @Test
+  void theMoneyCheckListsAReleaseThatTheKeyMayNotLookUp() {
+    loseHeldOrder(List.of("stripe"));
+    endHold(900);
+    shop.stripeApi.injectFaults(
+        call -> call.contains("/v1/balance_transactions") ? Fault.FORBIDDEN : Fault.NONE);
+    shop.deliverWebhooks();
+
+    shop.advanceMinutes(3);
+
+    assertThat(findings())
+        .map(finding -> finding.type() + " " + finding.amountMinor())
+        .containsExactly("REFUND_POSSIBLY_RELEASE 400");
   }
 
   @Test
