@@ -20,5 +20,5 @@ ORDER BY at, m.id;
 INSERT INTO journal_day SELECT booking_day, min(entry_number), min(booked_at) FROM journal_entry GROUP BY 1;
 INSERT INTO journal_total
 SELECT (order_id IS NOT NULL)::int, booking_day, COALESCE(tenant, ''), provider, currency, kind, sum(amount_minor)
-FROM journal_entry GROUP BY 1, 2, 3, 4, 5, 6 ORDER BY 1, 2;
+FROM journal_entry GROUP BY 1, 2, 3, 4, 5, 6 ORDER BY 2;
 UPDATE journal_head SET last_number = (SELECT max(entry_number) FROM journal_entry)

@@ -121,13 +121,15 @@ public class JournalQueries {
         .and("provider = ?", selection.provider())
         .and("currency = ?", selection.currency())
         .and("kind = ?", selection.kind())
-        .and(isUnallocated || isOtherKind ? IS_UNUSUAL : null)
+        .and(isOtherKind && !isUnallocated ? IS_UNUSUAL : null)
         .and(isUnallocated ? "order_id IS NULL" : null)
         .and(
             Boolean.TRUE.equals(selection.isAllocated())
                 ? "order_id IS NOT NULL AND kind <> 'WRITE_OFF'"
                 : null)
-        .orderBy("entry_number")
+        // No number is null here, but only the index of unallocated entries is sorted that way.
+        // PostgreSQL would otherwise read all refunds to find a tenant's few unallocated entries.
+        .orderBy(isUnallocated ? "entry_number NULLS FIRST" : "entry_number")
         .rows(database, JournalEntry::read, limit);
   }
 
@@ -147,7 +149,7 @@ public class JournalQueries {
         database.read(
             TOTALS.formatted(
                 "booking_day",
-                "has_order IN (0, 1) AND booking_day BETWEEN ? AND ?" + ofTenant,
+                "booking_day BETWEEN ? AND ?" + ofTenant,
                 "booking_day,"),
             JournalQueries::total,
             Stream.concat(Stream.of(from, Date.valueOf(period.to())), tenant.stream()).toArray()));

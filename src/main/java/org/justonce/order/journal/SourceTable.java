@@ -34,6 +34,9 @@ public enum SourceTable {
   List<String> findUnjournaled(Database database, String afterId, int limit) {
     return new ListQuery("SELECT id FROM " + table())
         .and(isUnjournaled())
+        // PostgreSQL 17 drops IS NOT NULL for a NOT NULL column, and then no longer matches the
+        // partial index. This comparison is always true, and implies the dropped condition.
+        .and(this == MONEY_BACK ? "amount_minor >= 0" : null)
         .orderBy("id")
         .after(afterId)
         .rows(database, row -> row.getString(1), limit);
