@@ -38,6 +38,13 @@ record EarlierDecisions(Database database) {
       AND (door = 'OPERATOR' OR shared_ref IS NOT NULL OR claimed_order_id IS NULL OR claimed_order_id <> order_id
           OR reason IN ('allocation-reversed', 'not-captured'))""";
 
+  /** Sums the payments that an operator put on an order, and that have left it since. */
+  private static final String FORMER_PAYMENTS =
+      """
+      SELECT SUM(n.amount_minor) FROM order_note n WHERE n.order_id = ? AND n.type = 'allocation-reversed'
+      AND EXISTS (SELECT 1 FROM order_history h WHERE h.order_id = n.order_id AND h.door = 'OPERATOR' AND h.outcome = 'APPLIED'
+        AND h.provider = n.provider AND h.provider_ref = n.provider_ref AND h.occurred_at <= n.occurred_at)""";
+
   private static final String CORRECTIONS =
       """
       SELECT SUM(ABS(amount_minor)) FROM order_note WHERE order_id = ? AND door = 'OPERATOR'
@@ -54,7 +61,9 @@ record EarlierDecisions(Database database) {
       return risk.effects().stream()
           .mapToLong(
               effect ->
-                  sum(UNVERIFIED_PAYMENTS, effect.orderId()) + sum(CORRECTIONS, effect.orderId()))
+                  sum(UNVERIFIED_PAYMENTS, effect.orderId())
+                      + sum(FORMER_PAYMENTS, effect.orderId())
+                      + sum(CORRECTIONS, effect.orderId()))
           .max()
           .orElse(0);
     }

@@ -176,6 +176,21 @@ class ApprovedPlansTest extends MoneyFixture {
     assertThat(submit(new Correction.WriteOff(order))).isPresent();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void applyingAPaymentStillCountsOnceItIsTakenOffTheOrder(boolean isAppliedByOperator) {
+    String order = invoice(2000, true);
+    String payment = transfer("tx", isAppliedByOperator ? "unknown" : order, 200);
+    if (isAppliedByOperator) {
+      tryApply(payment, order, AmountRule.MUST_FIT);
+    }
+    assertThat(submit(new Correction.Move(payment, null, AmountRule.MUST_FIT))).isEmpty();
+    String other = transfer("other", invoice(300), 300);
+
+    assertThat(submit(new Correction.Move(other, order, AmountRule.MUST_FIT)).isPresent())
+        .isEqualTo(isAppliedByOperator);
+  }
+
   @Test
   void anotherTenantsOperatorCorrectsNothing() {
     String order = invoice(100, true);
