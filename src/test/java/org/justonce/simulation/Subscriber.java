@@ -12,13 +12,15 @@ import java.util.Map;
 final class Subscriber {
   /**
    * Selects each event's id from the row and from the body, followed by the fields that identify
-   * its fact. The provider's references are preferred to Justonce's ids.
+   * its fact. The provider's references are preferred to Justonce's ids. A share that a correction
+   * takes back is another fact than a dispute's real win, although both events have one type.
    */
   private static final String EVENTS_SQL =
       """
       SELECT concat_ws(' ', id, payload::json ->> 'id', stream, type,
         COALESCE(data ->> 'disputeRef', data ->> 'refundRef', data ->> 'refundId'), data ->> 'amountMinor',
-        data -> 'authorization' ->> 'providerRef', data ->> 'attempt', data ->> 'dueAt')
+        data -> 'authorization' ->> 'providerRef', data ->> 'attempt', data ->> 'dueAt',
+        CASE data ->> 'reason' WHEN 'reassigned' THEN 'reassigned' END)
       FROM outbox, LATERAL (SELECT payload::json -> 'data' AS data) event""";
 
   /** Selects the facts in the database for which an event must have been published. */
