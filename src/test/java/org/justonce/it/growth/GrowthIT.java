@@ -92,6 +92,13 @@ class GrowthIT {
 
   private static final int MAX_SMALL_TENANT_PAGES = 26 * 11 * 6;
 
+  /**
+   * An insert of given values does the same work in each request, so its cheapest call counts. Its
+   * first call on a new connection also reads up to 300 pages of PostgreSQL's catalog.
+   */
+  private static final Pattern PLAIN_INSERT =
+      Pattern.compile("INSERT INTO (?!.*SELECT).* VALUES .*");
+
   private static final String JOBS_LABEL = "all periodic jobs";
 
   /** Matches a substring search, which scans only a table's newest rows. Group 1 is the table. */
@@ -176,8 +183,12 @@ class GrowthIT {
                 || (SMALL_TENANT_REQUEST.matcher(request).matches()
                     && after.pagesPerCall() <= MAX_SMALL_TENANT_PAGES)
                 || (search.matches() && smallTables.contains(search.group(1)));
+        long pagesPerCall =
+            PLAIN_INSERT.matcher(after.sql()).matches()
+                ? fewestPagesPerCall(oldCosts, id)
+                : after.pagesPerCall();
         boolean hasGrown =
-            after.pagesPerCall() > 2 * before.pagesPerCall() + PAGE_TOLERANCE
+            pagesPerCall > 2 * before.pagesPerCall() + PAGE_TOLERANCE
                 || (!youngCosts.get(JOBS_LABEL).containsKey(id)
                     && after.calls() > 2 * before.calls() + CALL_TOLERANCE);
         (hasGrown && !isExempt ? grownCosts : steadyCosts)
@@ -200,6 +211,14 @@ class GrowthIT {
     assertThat(Stream.concat(crawler.failures().stream(), grownCosts.stream()))
         .as("what %s does not cover, and what has grown", RequestScript.FILE)
         .isEmpty();
+  }
+
+  private static long fewestPagesPerCall(Map<String, Map<String, Cost>> requests, String id) {
+    return requests.values().stream()
+        .flatMap(statements -> Stream.ofNullable(statements.get(id)))
+        .mapToLong(Cost::pagesPerCall)
+        .min()
+        .orElseThrow();
   }
 
   private static Map<String, Cost> highestCosts(Map<String, Map<String, Cost>> requests) {
