@@ -148,9 +148,7 @@ public class JournalQueries {
     totals.addAll(
         database.read(
             TOTALS.formatted(
-                "booking_day",
-                "booking_day BETWEEN ? AND ?" + ofTenant,
-                "booking_day,"),
+                "booking_day", "booking_day BETWEEN ? AND ?" + ofTenant, "booking_day,"),
             JournalQueries::total,
             Stream.concat(Stream.of(from, Date.valueOf(period.to())), tenant.stream()).toArray()));
     return totals;
