@@ -172,7 +172,8 @@ public final class ConsolePages {
   public Answer submitOnce(String page, String form, String button, Map<String, String> fields) {
     String shown = open(page).text();
     Map<String, String> all = new LinkedHashMap<>(fields);
-    Pattern.compile("<input type=\"hidden\"[^>]* name=\"(" + form + ":\\w+)\" value=\"([^\"]*)\"")
+    Pattern.compile(
+            "<input[^>]* type=\"hidden\"[^>]* name=\"(" + form + ":\\w+)\" value=\"([^\"]*)\"")
         .matcher(shown)
         .results()
         .forEach(hidden -> all.putIfAbsent(hidden.group(1), hidden.group(2)));
