@@ -92,13 +92,6 @@ class GrowthIT {
 
   private static final int MAX_SMALL_TENANT_PAGES = 26 * 11 * 6;
 
-  /**
-   * An insert of given values does the same work in each request, so its cheapest call counts. Its
-   * first call on a new connection also reads up to 300 pages of PostgreSQL's catalog.
-   */
-  private static final Pattern PLAIN_INSERT =
-      Pattern.compile("INSERT INTO (?!.*SELECT).* VALUES .*");
-
   private static final String JOBS_LABEL = "all periodic jobs";
 
   /** Matches a substring search, which scans only a table's newest rows. Group 1 is the table. */
@@ -123,9 +116,32 @@ class GrowthIT {
             .with("justonce.order.searchable-metadata", "customer");
     app = new Site(bed.start(setup), rows);
     orderGenerator = new OrderHistoryGenerator(database, YOUNG_ORDERS / YOUNG_AGE_DAYS);
+    app.server().stop();
     growTo(YOUNG_ORDERS);
+    warmUpNewConnections();
+    app.server().restart();
     pageCounter = new PageReadCounter(rows);
     crawler = new CostCrawler(app, pageCounter);
+  }
+
+  /**
+   * A connection's first insert of a payment reads over 200 pages of PostgreSQL's catalog, and the
+   * pool may open a connection at any time. So each login tries one insert, which is not counted,
+   * and which the foreign key rejects.
+   */
+  private void warmUpNewConnections() {
+    rows.run(
+        """
+        CREATE FUNCTION warm_up() RETURNS event_trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
+        BEGIN
+          IF session_user = '%s' THEN
+            INSERT INTO payment (id, provider, provider_ref, status, order_id, claimed_order_id, amount_minor, currency, door, recorded_at)
+            SELECT id, 'none', id, 'APPLIED', id, id, 1, 'EUR', 'API', now() FROM gen_random_uuid() id ON CONFLICT DO NOTHING;
+          END IF;
+        EXCEPTION WHEN foreign_key_violation THEN NULL;
+        END $$;
+        CREATE EVENT TRIGGER warm_up ON login EXECUTE FUNCTION warm_up()"""
+            .formatted(PostgresDatabase.USER));
   }
 
   /** Also fills the metadata index, because the server does not index orders inserted by SQL. */
@@ -183,12 +199,8 @@ class GrowthIT {
                 || (SMALL_TENANT_REQUEST.matcher(request).matches()
                     && after.pagesPerCall() <= MAX_SMALL_TENANT_PAGES)
                 || (search.matches() && smallTables.contains(search.group(1)));
-        long pagesPerCall =
-            PLAIN_INSERT.matcher(after.sql()).matches()
-                ? fewestPagesPerCall(oldCosts, id)
-                : after.pagesPerCall();
         boolean hasGrown =
-            pagesPerCall > 2 * before.pagesPerCall() + PAGE_TOLERANCE
+            after.pagesPerCall() > 2 * before.pagesPerCall() + PAGE_TOLERANCE
                 || (!youngCosts.get(JOBS_LABEL).containsKey(id)
                     && after.calls() > 2 * before.calls() + CALL_TOLERANCE);
         (hasGrown && !isExempt ? grownCosts : steadyCosts)
@@ -211,14 +223,6 @@ class GrowthIT {
     assertThat(Stream.concat(crawler.failures().stream(), grownCosts.stream()))
         .as("what %s does not cover, and what has grown", RequestScript.FILE)
         .isEmpty();
-  }
-
-  private static long fewestPagesPerCall(Map<String, Map<String, Cost>> requests, String id) {
-    return requests.values().stream()
-        .flatMap(statements -> Stream.ofNullable(statements.get(id)))
-        .mapToLong(Cost::pagesPerCall)
-        .min()
-        .orElseThrow();
   }
 
   private static Map<String, Cost> highestCosts(Map<String, Map<String, Cost>> requests) {
