@@ -55,6 +55,8 @@ public enum Setting {
   NODE_NAME("justonce.node-name", null, TEXT),
   LOG_FORMAT("justonce.log.format", "simple", oneOf("simple", "json")),
   DEV_DATA("justonce.dev-data", "false", BOOLEAN),
+  /** Whether the node may call webhook endpoints and payment providers; false on a staging copy. */
+  OUTBOUND_ENABLED("justonce.outbound.enabled", "true", BOOLEAN),
   PROXY_URL(
       "justonce.proxy.url",
       null,
@@ -98,6 +100,8 @@ public enum Setting {
   TRANSACTION_TIMEOUT("justonce.transaction.timeout", "30s", LIBERTY_DURATION),
   DB_ABANDON_TIMEOUT("justonce.db.abandon.timeout", "60s", LIBERTY_DURATION),
   DB_START_WAIT("justonce.db.start.wait", "PT1M", duration("PT0S")),
+  /** What the database's asynchronous standbys are for. Read replicas are never promoted. */
+  DB_ASYNC_STANDBYS("justonce.db.async-standbys", "failover", oneOf("failover", "read-replicas")),
 
   // broker, messages and events
   BROKER_KIND("justonce.broker.kind", null, oneOf("embedded", "remote")),
