@@ -48,6 +48,24 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is overloaded and refuses requests with 503."
+      - alert: JustonceSlowCallers
+        expr: rate(justonce_slow_callers_dropped_total[5m]) > 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps disconnecting callers who send or read slowly."
+      - alert: JustonceThreadsBusy
+        expr: justonce_http_threads_busy > 0.85 * justonce_http_threads_max
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is running out of request threads."
+      - alert: JustonceHeapFull
+        expr: justonce_heap_live_bytes > 0.8 * justonce_heap_max_bytes
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The heap of {{ $labels.instance }} is over 80 % full after garbage collection."
       - alert: JustonceOutcomeUnknown
         expr: sum by (instance) (increase(justonce_outcomes_total{layer="api",outcome="outcome_unknown"}[15m])) > 0
         labels: {severity: warning}

@@ -121,7 +121,17 @@
     <param-value>true</param-value>
   </context-param>
 
-  <!-- the servlet filters, in their order; annotated ones follow. First, so that nothing is done for unknown callers -->
+  <!-- the servlet filters, in their order; annotated ones follow. First, since any other filter may read or write -->
+  <filter>
+    <filter-name>transfer</filter-name>
+    <filter-class>org.justonce.application.transfer.TransferFilter</filter-class>
+    <async-supported>true</async-supported>
+  </filter>
+  <filter-mapping>
+    <filter-name>transfer</filter-name>
+    <url-pattern>/*</url-pattern>
+  </filter-mapping>
+  <!-- before the rest, so that nothing is done for unknown callers -->
   <filter>
     <filter-name>entry</filter-name>
     <filter-class>org.justonce.web.EntryFilter</filter-class>
@@ -140,6 +150,8 @@
   <filter-mapping>
     <filter-name>form</filter-name>
     <url-pattern>/api/*</url-pattern>
+    <url-pattern>/admin/*</url-pattern>
+    <url-pattern>/jakarta.faces.resource/*</url-pattern>
   </filter-mapping>
   <!-- gives log lines their context, also those of the error page -->
   <filter>

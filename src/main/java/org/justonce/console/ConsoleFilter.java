@@ -11,7 +11,9 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.logging.Logger;
 import org.justonce.admin.Sender;
+import org.justonce.application.transfer.Transfer;
 import org.justonce.idempotency.UnprotectedCalls;
 import org.justonce.platform.Database;
 import org.justonce.platform.KeyHeader;
@@ -44,10 +46,21 @@ public class ConsoleFilter extends HttpFilter {
   /** In the names of the classes by which an implementation of Faces finds the view of a form. */
   private static final String FINDS_THE_VIEW = "RestoreView";
 
+  /** The field keeps the logger, and with it its filter, from being collected. */
+  private static final Logger FACES_RESOURCES_LOG =
+      Logger.getLogger("org.apache.myfaces.application.ResourceHandlerImpl");
+
   @Inject private transient Access access;
+  @Inject private transient FormReceiver forms;
   @Inject private transient Database database;
   @Inject private transient ConcernCache concerns;
   @Inject private transient UnprotectedCalls unprotected;
+
+  /** MyFaces would log a stack trace for each browser that does not read a script to its end. */
+  @Override
+  public void init() {
+    FACES_RESOURCES_LOG.setFilter(entry -> !(entry.getThrown() instanceof IOException));
+  }
 
   @Override
   protected void doFilter(
@@ -66,6 +79,9 @@ public class ConsoleFilter extends HttpFilter {
     }
     LateRedirect served = new LateRedirect(response);
     try {
+      if (!forms.receive(request, response)) {
+        return;
+      }
       if (KeyHeader.isSafe(request.getMethod()) && request.getParameter(VIEW) != null) {
         ConsoleAnswer.page(
             request,
@@ -105,6 +121,7 @@ public class ConsoleFilter extends HttpFilter {
   private boolean awaitTurn(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
     if (!request.getServletPath().startsWith("/admin") || unprotected.tryBegin(request)) {
+      Transfer.of(request).whenSlow(unprotected.releaseAction(request));
       return true;
     }
     response.setHeader("Retry-After", "1");

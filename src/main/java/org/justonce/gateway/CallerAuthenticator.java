@@ -57,7 +57,7 @@ class CallerAuthenticator {
           .authenticate(request, response.errorResponse())
           .map(CallerAuthenticator::fromApiKey);
     }
-    StoredAnswer checkResponse = callLoginCheck(service, requests);
+    StoredAnswer checkResponse = callLoginCheck(service, requests, Caller.anonymousShare(request));
     if (REJECTION_STATUSES.contains(checkResponse.status())) {
       response.writeRejection(checkResponse);
       return Optional.empty();
@@ -77,9 +77,10 @@ class CallerAuthenticator {
         client.tenant() == null ? CallerTenant.scopeOf(client.name()) : client.tenant());
   }
 
-  private StoredAnswer callLoginCheck(UpstreamService service, ServiceRequestFactory requests) {
+  private StoredAnswer callLoginCheck(
+      UpstreamService service, ServiceRequestFactory requests, String share) {
     URI authUrl = service.route().authUrl().orElseThrow();
-    UpstreamService.Permit permit = service.acquirePermit();
+    UpstreamService.Permit permit = service.acquirePermit(share);
     try (permit) {
       return service.sendLoginCheck(authUrl, requests.loginCheck(authUrl));
     } catch (NoResponseException e) {

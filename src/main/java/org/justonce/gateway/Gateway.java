@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import org.eclipse.microprofile.config.Config;
 import org.justonce.application.Configured;
@@ -17,6 +16,7 @@ import org.justonce.idempotency.FailFastSwitch;
 import org.justonce.idempotency.KeyRules;
 import org.justonce.outbound.OutboundProxy;
 import org.justonce.platform.CommonProblem;
+import org.justonce.platform.FairQueue;
 import org.justonce.platform.Figures;
 import org.justonce.platform.Log;
 import org.justonce.platform.Meters;
@@ -51,7 +51,7 @@ class Gateway {
   private volatile GatewayStore store;
   private volatile HeldKeys heldKeys;
   private volatile boolean isStopping;
-  private volatile Semaphore streamPermits;
+  private volatile FairQueue.Lane streamPermits;
   private volatile StoreHealth storeHealth = new StoreHealth(true);
 
   /** Makes the gateway reject writes after SIGTERM. Payara would accept and then abort them. */
@@ -98,11 +98,11 @@ class Gateway {
             .orElseGet(() -> new DatabaseStore(transactions));
     heldKeys = new HeldKeys(store);
     Runtime.getRuntime().addShutdownHook(shutdownHook);
-    streamPermits = new Semaphore(settings.maxStreams());
+    streamPermits = FairQueue.laneWithReserve(settings.maxStreams());
     gauges.show(
         "justonce_gateway_streams",
         "Open uploads, downloads and event streams.",
-        () -> settings.maxStreams() - streamPermits.availablePermits());
+        streamPermits::inUse);
     gauges.show(
         "justonce_gateway_unstored_answers",
         "Answers of services that wait for the store.",
@@ -131,7 +131,7 @@ class Gateway {
   }
 
   /** Limits the concurrent large uploads, downloads and event streams of this node. */
-  Semaphore streamPermits() {
+  FairQueue.Lane streamPermits() {
     return streamPermits;
   }
 

@@ -14,6 +14,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.justonce.application.transfer.ConnectionAborter;
+import org.justonce.application.transfer.Transfer;
 import org.justonce.idempotency.KeyClaim;
 import org.justonce.idempotency.KeyRules;
 import org.justonce.idempotency.StoredAnswer;
@@ -66,7 +68,7 @@ public class GatewayServlet extends HttpServlet {
       } else if (crossOrigin.isPreflight()) {
         callerResponse.write(
             crossOrigin.preflightResponse(
-                callerResponse.rewriteHeaders(preflight(service.get(), requests)),
+                callerResponse.rewriteHeaders(preflight(service.get(), requests, request)),
                 service.get().route()));
       } else {
         serve(service.get(), requests, request, callerResponse).ifPresent(callerResponse::write);
@@ -87,8 +89,9 @@ public class GatewayServlet extends HttpServlet {
     }
   }
 
-  private static StoredAnswer preflight(UpstreamService service, ServiceRequestFactory requests) {
-    UpstreamService.Permit permit = service.acquirePermit();
+  private static StoredAnswer preflight(
+      UpstreamService service, ServiceRequestFactory requests, HttpServletRequest request) {
+    UpstreamService.Permit permit = service.acquirePermit(Caller.anonymousShare(request));
     try (permit;
         ServiceResponse response = service.send(requests.preflight())) {
       service.metrics().count(RouteMetrics.Outcome.UNKEYED);
@@ -114,16 +117,23 @@ public class GatewayServlet extends HttpServlet {
     if (!isReadOnly) {
       gateway.requireAcceptingWrites();
     }
+    String share = caller.get().share(request);
+    if (caller.get().name() != null) {
+      // A service's own logins may be countless, so together they count as one tenant.
+      Transfer.of(request)
+          .setTenant(service.route().authUrl().isPresent() ? service.route().toString() : share);
+    }
     try (Upload body =
         Upload.receive(
             request,
             requestBody.maxBytes(),
             service.route().maxRequestBytes(),
-            gateway.streamPermits())) {
+            () -> gateway.streamPermits().tryAcquire(share))) {
       Optional<KeyClaim> claim =
           isReadOnly ? Optional.empty() : claimOf(service.route(), caller.get(), request, body);
       ServiceRequest serviceRequest = requests.request(caller.get(), claim.map(KeyClaim::id), body);
-      try (UpstreamService.Permit permit = service.acquirePermit()) {
+      try (UpstreamService.Permit permit = service.acquirePermit(share)) {
+        Transfer.of(request).whenSlow(permit::releaseRoute);
         ResponseStreamer streamer =
             new ResponseStreamer(service, permit, response, request.getMethod());
         return claim.isPresent()

@@ -10,11 +10,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.CloseShieldInputStream;
 import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.platform.CommonProblem;
+import org.justonce.platform.FairQueue;
 import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
@@ -42,12 +43,16 @@ final class Upload implements AutoCloseable {
    * Reads the body of the request.
    *
    * @param maxMemoryBytes the size above which the body overflows to a file
-   * @param streamPermits a body that needs a file holds one of these permits until it is closed
+   * @param streamPermits a body that needs a file takes a permit from here, and holds it until it
+   *     is closed
    * @throws ProblemException 400 {@code unreadable-body}; 413 above the limit; 415; 503 {@code
    *     overloaded}
    */
   static Upload receive(
-      HttpServletRequest request, int maxMemoryBytes, long maxBytes, Semaphore streamPermits)
+      HttpServletRequest request,
+      int maxMemoryBytes,
+      long maxBytes,
+      Supplier<Optional<FairQueue.Permit>> streamPermits)
       throws IOException {
     String coding = request.getHeader("Transfer-Encoding");
     if (coding != null && !coding.strip().equalsIgnoreCase("chunked")) {
@@ -85,13 +90,10 @@ final class Upload implements AutoCloseable {
     }
   }
 
-  private void append(byte[] chunk, Semaphore streamPermits) {
+  private void append(byte[] chunk, Supplier<Optional<FairQueue.Permit>> streamPermits) {
     try {
       if (overflowFile == null) {
-        if (!streamPermits.tryAcquire()) {
-          throw UpstreamService.tooManyStreams();
-        }
-        releasePermit = streamPermits::release;
+        releasePermit = streamPermits.get().orElseThrow(UpstreamService::tooManyStreams)::close;
         // On Unix the file is unlinked at once, so a killed node leaves nothing behind.
         overflowFile =
             FileChannel.open(

@@ -2,11 +2,12 @@ package org.justonce.gateway;
 
 import java.net.URI;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.justonce.idempotency.IdempotencyProblem;
 import org.justonce.idempotency.StoredAnswer;
+import org.justonce.platform.FairQueue;
 import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
@@ -19,8 +20,8 @@ final class UpstreamService implements AutoCloseable {
   private final ServiceClient client;
   private final RouteMetrics metrics;
   private final Duration maxPermitWait;
-  private final Semaphore requestPermits;
-  private final Semaphore streamPermits;
+  private final FairQueue.Lane requestPermits;
+  private final FairQueue.Lane streamPermits;
   private final AtomicBoolean isFailing = new AtomicBoolean();
 
   UpstreamService(
@@ -28,13 +29,13 @@ final class UpstreamService implements AutoCloseable {
       ServiceClient client,
       RouteMetrics metrics,
       Duration maxPermitWait,
-      Semaphore streamPermits) {
+      FairQueue.Lane streamPermits) {
     this.route = route;
     this.client = client;
     this.metrics = metrics;
     this.streamPermits = streamPermits;
     this.maxPermitWait = maxPermitWait;
-    this.requestPermits = new Semaphore(route.maxConcurrent(), true);
+    this.requestPermits = new FairQueue(route.maxConcurrent()).addLane(route.maxConcurrent());
   }
 
   Route route() {
@@ -49,14 +50,18 @@ final class UpstreamService implements AutoCloseable {
    * Acquires one of the route's permits, which keep a slow service from occupying all threads. At
    * most as many requests may wait as there are permits.
    *
+   * @param tenant whose share of the permits the request takes
    * @throws ProblemException 503 {@code overloaded}
    */
-  Permit acquirePermit() {
-    if (!tryAcquirePermit()) {
-      throw new ProblemException(
-          IdempotencyProblem.OVERLOADED, "Too many requests are waiting for this service.");
-    }
-    return new Permit();
+  Permit acquirePermit(String tenant) {
+    return requestPermits
+        .acquire(tenant, Set.of(), maxPermitWait)
+        .map(permit -> new Permit(tenant, permit))
+        .orElseThrow(
+            () ->
+                new ProblemException(
+                    IdempotencyProblem.OVERLOADED,
+                    "Too many requests are waiting for this service."));
   }
 
   static ProblemException tooManyStreams() {
@@ -68,32 +73,31 @@ final class UpstreamService implements AutoCloseable {
   /** Allows one request to occupy a server thread until the permit is closed. */
   final class Permit implements AutoCloseable {
 
-    private Semaphore semaphore = requestPermits;
+    private final String tenant;
+    private final FairQueue.Permit routePermit;
+    private Optional<FairQueue.Permit> streamPermit = Optional.empty();
+
+    private Permit(String tenant, FairQueue.Permit routePermit) {
+      this.tenant = tenant;
+      this.routePermit = routePermit;
+    }
 
     /** Exchanges the route's permit for a long-lived stream permit, if the node has one free. */
     boolean trySwitchToStream() {
-      if (!streamPermits.tryAcquire()) {
-        return false;
-      }
-      semaphore.release();
-      semaphore = streamPermits;
-      return true;
+      streamPermit = streamPermit.or(() -> streamPermits.tryAcquire(tenant));
+      streamPermit.ifPresent(any -> releaseRoute());
+      return streamPermit.isPresent();
+    }
+
+    /** Lets the route's next request run. Any thread may call it. */
+    void releaseRoute() {
+      routePermit.close();
     }
 
     @Override
     public void close() {
-      semaphore.release();
-    }
-  }
-
-  private boolean tryAcquirePermit() {
-    Duration wait =
-        requestPermits.getQueueLength() < route.maxConcurrent() ? maxPermitWait : Duration.ZERO;
-    try {
-      return requestPermits.tryAcquire(wait.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
+      releaseRoute();
+      streamPermit.ifPresent(FairQueue.Permit::close);
     }
   }
 

@@ -3,8 +3,8 @@ package org.justonce.idempotency;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.OptionalInt;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.justonce.platform.FairQueue;
 
 /**
  * How long one caller still waits for a running twin. Takes a place among the waiting when it first
@@ -17,13 +17,13 @@ public final class Patience implements AutoCloseable {
 
   private final HttpServletRequest request;
   private final int seconds;
-  private final Semaphore places;
-  private boolean placed;
+  private final FairQueue.Lane places;
+  private FairQueue.Permit place;
   private long deadline;
   private long pauseNanos = FIRST_PAUSE_NANOS;
 
   /** For so many seconds, if one of the places is free. */
-  Patience(HttpServletRequest request, int seconds, Semaphore places) {
+  Patience(HttpServletRequest request, int seconds, FairQueue.Lane places) {
     this.request = request;
     this.seconds = seconds;
     this.places = places;
@@ -70,13 +70,13 @@ public final class Patience implements AutoCloseable {
   }
 
   private boolean beginToWait() {
-    if (placed) {
+    if (place != null) {
       return true;
     }
-    if (seconds == 0 || !places.tryAcquire()) {
+    place = seconds == 0 ? null : places.tryAcquire(Permits.tenantOf(request)).orElse(null);
+    if (place == null) {
       return false;
     }
-    placed = true;
     deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     ProtectedRequest.of(request).waitedSeconds = OptionalInt.of(seconds);
     return true;
@@ -84,8 +84,8 @@ public final class Patience implements AutoCloseable {
 
   @Override
   public void close() {
-    if (placed) {
-      places.release();
+    if (place != null) {
+      place.close();
     }
   }
 }

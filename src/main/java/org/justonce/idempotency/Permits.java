@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.justonce.platform.CallerTenant;
+import org.justonce.platform.FairQueue;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemException;
 
@@ -32,11 +33,10 @@ class Permits {
           int maxConcurrentLeased,
       @ConfigProperty(name = "justonce.idempotency.max-concurrent-unprotected", defaultValue = "16")
           int maxConcurrentUnprotected,
-      @ConfigProperty(name = "justonce.idempotency.max-queued", defaultValue = "200") int maxQueued,
+      FairQueue queue,
       @ConfigProperty(name = "justonce.idempotency.admission-wait", defaultValue = "PT3S")
           Duration admissionWait) {
     this.admissionWait = admissionWait;
-    FairQueue queue = new FairQueue(maxQueued);
     this.inTransaction = queue.addLane(maxConcurrent);
     this.unprotected = queue.addLane(maxConcurrentUnprotected);
     this.leased = new FairQueue(maxConcurrentLeased).addLane(maxConcurrentLeased);
@@ -60,7 +60,7 @@ class Permits {
   }
 
   private Optional<FairQueue.Permit> take(FairQueue.Lane lane, String tenant, Set<String> rows) {
-    return Optional.of(lane.request(tenant, rows)).filter(permit -> permit.await(admissionWait));
+    return lane.acquire(tenant, rows, admissionWait);
   }
 
   boolean isFlooding(String tenant) {

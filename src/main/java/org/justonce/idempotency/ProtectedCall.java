@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import java.time.Duration;
 import java.util.Optional;
+import org.justonce.platform.FairQueue;
 
 /**
  * One call of a protected operation on this node: what it holds, and how far it is. Used by the

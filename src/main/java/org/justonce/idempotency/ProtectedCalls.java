@@ -9,6 +9,7 @@ import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.EffectCheck;
 import org.justonce.platform.EffectCheck.OnFailure;
+import org.justonce.platform.FairQueue;
 import org.justonce.platform.LockedRows;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Outcomes;
@@ -263,7 +264,7 @@ class ProtectedCalls {
       if (call.isKeyed()) {
         running.leave(call.claim());
       }
-      call.permit().release();
+      call.permit().close();
     }
   }
 

@@ -2,6 +2,7 @@ package org.justonce.idempotency;
 
 import jakarta.servlet.ServletRequest;
 import java.util.OptionalInt;
+import org.justonce.platform.FairQueue;
 
 /** The idempotency layer's state for one request, kept in an attribute. Not thread-safe. */
 final class ProtectedRequest {

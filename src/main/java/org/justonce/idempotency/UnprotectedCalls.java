@@ -2,6 +2,7 @@ package org.justonce.idempotency;
 
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import org.justonce.platform.FairQueue;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.Outcomes;
 
@@ -52,7 +53,13 @@ public class UnprotectedCalls {
     FairQueue.Permit permit = state.unprotectedPermit;
     if (permit != null) {
       state.unprotectedPermit = null;
-      permit.release();
+      permit.close();
     }
+  }
+
+  /** Returns an action that releases the request's present permit. Any thread may run it. */
+  public Runnable releaseAction(HttpServletRequest request) {
+    FairQueue.Permit permit = ProtectedRequest.of(request).unprotectedPermit;
+    return permit == null ? () -> {} : permit::close;
   }
 }

@@ -4,8 +4,8 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.concurrent.Semaphore;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.platform.FairQueue;
 import org.justonce.platform.NodeSingleton;
 
 /**
@@ -18,7 +18,7 @@ class WaitingCallers {
 
   private final int maxWaiting;
   private final Duration maxWait;
-  private final Semaphore places;
+  private final FairQueue.Lane places;
 
   @Inject
   WaitingCallers(
@@ -28,7 +28,7 @@ class WaitingCallers {
           Duration maxWait) {
     this.maxWaiting = maxWaiting;
     this.maxWait = maxWait;
-    this.places = new Semaphore(maxWaiting);
+    this.places = FairQueue.laneWithReserve(maxWaiting);
   }
 
   int maxWaiting() {

@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
 import org.justonce.application.http.AcceptSyntax;
 import org.justonce.application.http.ErrorPage;
 import org.justonce.application.http.HostSyntax;
+import org.justonce.application.transfer.Transfer;
 import org.justonce.platform.CallContext;
+import org.justonce.platform.CallerTenant;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Problem;
@@ -26,8 +28,8 @@ import org.justonce.security.AuthenticatedRequest;
 import org.justonce.security.CurrentCaller;
 
 /**
- * The first filter of each request: checks the path, authenticates callers of the API, and checks
- * the headers on which routing and the body depend.
+ * Checks the path, authenticates callers of the API, and checks the headers on which routing and
+ * the body depend.
  */
 public class EntryFilter extends HttpFilter {
 
@@ -70,12 +72,25 @@ public class EntryFilter extends HttpFilter {
     }
     ErrorPage.markPathAccepted(request);
     CallContext context = RequestContext.of(request, response, idempotencyKeyHeader);
+    if (request.getServletPath().endsWith(".xhtml")
+        && !isBelow(path, "/admin")
+        && !isBelow(path, "/jakarta.faces.resource")) {
+      // Faces, and the server on its way to an error page, would first read a form of any size.
+      ProblemResponse.write(
+          Problem.of(CommonProblem.NOT_FOUND, "There is no such page."), request, response);
+      return;
+    }
     boolean isApi = isBelow(path, "/api");
     Optional<HttpServletRequest> admitted =
         context.call(
             () ->
                 (isApi ? authenticate(path, request, response) : Optional.of(request))
                     .filter(authenticated -> checkHeaders(authenticated, response, isApi)));
+    CurrentCaller.of(request)
+        .map(
+            caller ->
+                caller.tenant() == null ? CallerTenant.scopeOf(caller.name()) : caller.tenant())
+        .ifPresent(Transfer.of(request)::setTenant);
     if (admitted.isPresent() && isApi) {
       CurrentCaller.runChainAsCaller(admitted.get(), response, chain);
     } else if (admitted.isPresent()) {

@@ -18,7 +18,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.justonce.idempotency.FairQueue.Permit;
+import org.justonce.platform.FairQueue;
+import org.justonce.platform.FairQueue.Permit;
 import org.justonce.platform.Rivals;
 
 @Timeout(60)
@@ -48,42 +49,42 @@ class PermitsTest {
 
   @Test
   void oneTenantGetsAllPermitsAndNoMore() {
-    permits = new Permits(3, 1, 3, 9, Duration.ZERO);
+    permits = new Permits(3, 1, 3, new FairQueue(9), Duration.ZERO);
     List<Permit> all = Stream.generate(() -> take("a")).limit(4).flatMap(Optional::stream).toList();
 
     assertThat(all).hasSize(3);
-    all.get(0).release();
+    all.get(0).close();
     assertThat(take("a")).isPresent();
   }
 
   @Test
   void leasedOperationsAndTheOthersDoNotUseUpOneAnothersPermits() {
-    permits = new Permits(1, 1, 3, 9, Duration.ZERO);
+    permits = new Permits(1, 1, 3, new FairQueue(9), Duration.ZERO);
     Permit leased = permits.take(LEASED, "a", Set.of()).orElseThrow();
 
     assertThat(permits.take(LEASED, "a", Set.of())).isEmpty();
     assertThat(take("a")).isPresent();
-    leased.release();
+    leased.close();
     assertThat(take("a")).isEmpty();
     assertThat(permits.take(LEASED, "a", Set.of())).isPresent();
   }
 
   @Test
   void noMoreWaitThanTheQueueHolds() throws Exception {
-    permits = new Permits(1, 1, 3, 2, LONG);
+    permits = new Permits(1, 1, 3, new FairQueue(2), LONG);
     Permit running = take("a").orElseThrow();
     Future<Optional<Permit>> first = waiter("a");
     Future<Optional<Permit>> second = waiter("a");
 
     assertThat(take("a")).isEmpty();
-    running.release();
-    first.get().orElseThrow().release();
+    running.close();
+    first.get().orElseThrow().close();
     assertThat(second.get()).isPresent();
   }
 
   @Test
   void aQuietTenantTakesThePlaceOfTheFloodsNewestAndRunsNext() throws Exception {
-    permits = new Permits(2, 1, 3, 2, LONG);
+    permits = new Permits(2, 1, 3, new FairQueue(2), LONG);
     Permit running = take("flood").orElseThrow();
     take("flood");
     Future<Optional<Permit>> oldest = waiter("flood");
@@ -92,14 +93,14 @@ class PermitsTest {
     Future<Optional<Permit>> quiet = waiter("quiet");
 
     assertThat(newest.get()).isEmpty();
-    running.release();
+    running.close();
     assertThat(quiet.get()).isPresent();
     assertThat(oldest).isNotDone();
   }
 
   @Test
   void requestsForAHotRowLeavePermitsAndPlacesToOthers() throws Exception {
-    permits = new Permits(3, 1, 3, 1, LONG);
+    permits = new Permits(3, 1, 3, new FairQueue(1), LONG);
     take("a", "hot");
     take("a", "hot");
     Future<Optional<Permit>> third = waiter("a", "hot", "tea");
@@ -108,13 +109,13 @@ class PermitsTest {
     Future<Optional<Permit>> next = waiter("a", "tea");
 
     assertThat(third.get()).isEmpty();
-    cold.release();
+    cold.close();
     assertThat(next.get()).isPresent();
   }
 
   @Test
   void aTenantFloodsWhenItGoesOnBeingShedUntilItsQueueIsEmpty() {
-    permits = new Permits(1, 1, 3, 1, LONG);
+    permits = new Permits(1, 1, 3, new FairQueue(1), LONG);
     Permit running = take("a").orElseThrow();
     assertThat(waiter("a")).isNotDone();
     take("a");
@@ -123,13 +124,13 @@ class PermitsTest {
     IntStream.range(0, 100).forEach(i -> take("a"));
 
     assertThat(Stream.of("a", "b").filter(permits::isFlooding)).containsExactly("a");
-    running.release();
+    running.close();
     assertThat(permits.isFlooding("a")).isFalse();
   }
 
   @Test
   void oneTenantsReadsLeaveTheReserveToOthersAndAllPermitsToOrders() {
-    permits = new Permits(1, 1, 12, 9, Duration.ZERO);
+    permits = new Permits(1, 1, 12, new FairQueue(9), Duration.ZERO);
 
     assertThat(
             Stream.generate(() -> permits.takeUnprotected("a")).limit(20).flatMap(Optional::stream))
@@ -140,14 +141,14 @@ class PermitsTest {
 
   @Test
   void readsThatFillTheQueueMakeRoomForAnOrderOfTheirOwnTenant() throws Exception {
-    permits = new Permits(1, 1, 1, 2, LONG);
+    permits = new Permits(1, 1, 1, new FairQueue(2), LONG);
     Permit running = take("a").orElseThrow();
     assertThat(permits.takeUnprotected("a")).isPresent();
     Future<Optional<Permit>> oldest = waiter(() -> permits.takeUnprotected("a"));
     Future<Optional<Permit>> newest = waiter(() -> permits.takeUnprotected("a"));
 
     Future<Optional<Permit>> order = waiter("a");
-    running.release();
+    running.close();
 
     assertThat(newest.get()).isEmpty();
     assertThat(order.get()).isPresent();
@@ -156,7 +157,7 @@ class PermitsTest {
 
   @Test
   void aTenantFloodsAlsoWithOneHotProductOrWithReads() {
-    permits = new Permits(3, 1, 1, 2, LONG);
+    permits = new Permits(3, 1, 1, new FairQueue(2), LONG);
     take("a", "hot");
     take("a", "hot");
     assertThat(permits.takeUnprotected("b")).isPresent();
@@ -173,7 +174,7 @@ class PermitsTest {
 
   @Test
   void timeoutsAndSheddingLoseNoPermit() {
-    permits = new Permits(3, 1, 3, 3, Duration.ofNanos(20_000));
+    permits = new Permits(3, 1, 3, new FairQueue(3), Duration.ofNanos(20_000));
     try (Rivals rivals = new Rivals()) {
       rivals.race(
           8,
@@ -186,7 +187,7 @@ class PermitsTest {
                             .ifPresent(
                                 permit -> {
                                   LockSupport.parkNanos(1);
-                                  permit.release();
+                                  permit.close();
                                 }));
             return true;
           });

@@ -10,7 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.justonce.platform.CallerTenant;
 import org.justonce.platform.Proxies;
 
 class WaitingCallersTest {
@@ -40,6 +42,7 @@ class WaitingCallersTest {
             switch (method.getName()) {
               case "setAttribute" -> attributes.put(arguments[0], arguments[1]);
               case "getAttribute" -> attributes.get(arguments[0]);
+              case "getUserPrincipal" -> null;
               case "getHeaders" -> Collections.enumeration(List.of(preference));
               default -> throw new UnsupportedOperationException(method.getName());
             });
@@ -103,6 +106,21 @@ class WaitingCallersTest {
         assertThat(later.awaitEnd(ended)).isTrue();
       }
     }
+  }
+
+  @Test
+  void aTenantThatHoldsAllPlacesLeavesTheReserveToOthers() {
+    WaitingCallers waiting = new WaitingCallers(2, Duration.ofSeconds(30));
+    List<Boolean> waited =
+        Stream.of("acme", "acme", "acme", "globex", "initech")
+            .map(
+                tenant -> {
+                  HttpServletRequest request = preferring("wait=30");
+                  CallerTenant.set(request, tenant);
+                  return waiting.patience(request).awaitEnd(ended);
+                })
+            .toList();
+    assertThat(waited).containsExactly(true, true, false, true, false);
   }
 
   @Test

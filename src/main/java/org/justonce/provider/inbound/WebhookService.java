@@ -3,9 +3,9 @@ package org.justonce.provider.inbound;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 import java.util.function.Function;
 import org.justonce.application.Configured;
 import org.justonce.messaging.Delivery;
@@ -15,6 +15,7 @@ import org.justonce.messaging.MessagingProblem;
 import org.justonce.platform.AnswerException;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.CommonProblem;
+import org.justonce.platform.FairQueue;
 import org.justonce.platform.ProblemException;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
@@ -30,23 +31,24 @@ import org.justonce.setting.Setting;
 @ApplicationScoped
 class WebhookService {
 
-  private static final long LONGEST_WAIT_MS = 2000;
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
 
   @Inject private PaymentProviders providers;
   @Inject private PaymentDeliveries deliveries;
   @Inject private MessageFailures failures;
   @Inject private ProviderEventStore events;
   @Inject private RejectedWebhooks refused;
+  @Inject private FairQueue queue;
 
   @Inject
   @Configured(Setting.WEBHOOK_MAX_CONCURRENT)
   private int maxConcurrent;
 
-  private Semaphore permits;
+  private FairQueue.Lane permits;
 
   @PostConstruct
   void open() {
-    permits = new Semaphore(maxConcurrent, true);
+    permits = queue.addLane(maxConcurrent);
   }
 
   /**
@@ -80,7 +82,13 @@ class WebhookService {
       events.recordInNewTransaction(provider, delivery, ProviderEventStore.Reason.UNREADABLE);
       throw new ProblemException(CommonProblem.MALFORMED_REQUEST, "The body is not UTF-8.");
     }
-    acquire();
+    FairQueue.Permit permit =
+        permits
+            .acquire(provider, Set.of(provider), LONGEST_WAIT)
+            .orElseThrow(
+                () ->
+                    new ProblemException(
+                        CommonProblem.BUSY, "Too many callbacks are being processed."));
     try {
       return deliveries.receiveWebhook(provider, delivery);
     } catch (PaymentEventReader.Unreadable e) {
@@ -96,18 +104,7 @@ class WebhookService {
           MessagingProblem.MESSAGE_ID_REUSED,
           MessagingProblem.MESSAGE_ID_REUSED.description().explanation());
     } finally {
-      permits.release();
+      permit.close();
     }
-  }
-
-  private void acquire() {
-    try {
-      if (permits.tryAcquire(LONGEST_WAIT_MS, TimeUnit.MILLISECONDS)) {
-        return;
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    throw new ProblemException(CommonProblem.BUSY, "Too many callbacks are being processed.");
   }
 }

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,6 +28,19 @@ public final class Wire implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** A connection that takes only a few kilobytes of a response until {@link #answer} is called. */
+  public static Wire withSmallWindowTo(AppServer server) {
+    Socket socket = new Socket();
+    UncheckedIo.run(
+        () -> {
+          socket.setReceiveBufferSize(1024);
+          socket.setSoTimeout(Math.toIntExact(LONGEST.toMillis()));
+          socket.connect(
+              new InetSocketAddress(InetAddress.getLoopbackAddress(), server.setup().httpPort()));
+        });
+    return new Wire(socket);
   }
 
   /** Sends a text, of which each line ends as HTTP has it. */

@@ -1,5 +1,6 @@
-package org.justonce.idempotency;
+package org.justonce.platform;
 
+import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
  * Shares permits to run requests fairly among tenants. Each kind of request has its own pool of
@@ -27,8 +29,11 @@ import java.util.function.Supplier;
  * <p>The last third of a lane's permits is reserved for requests that need no hot (contended)
  * database row. A tenant with at most one running request may borrow from the reserve even for a
  * hot row, because other tenants could otherwise starve it.
+ *
+ * <p>The bean is the node's queue for requests. It is internal, and not part of the library's API.
  */
-final class FairQueue {
+@NodeSingleton
+public final class FairQueue {
 
   /** A row is hot when one request holds its lock and a second is waiting for it. */
   private static final int HOT_ROW_REQUESTS = 2;
@@ -41,15 +46,27 @@ final class FairQueue {
   private final List<Lane> lanes = new ArrayList<>();
   private int waitingCount;
 
-  FairQueue(int capacity) {
+  /** A queue in which so many requests may wait. */
+  @Inject
+  public FairQueue(
+      @ConfigProperty(name = "justonce.idempotency.max-queued", defaultValue = "200")
+          int capacity) {
     this.capacity = capacity;
   }
 
-  /** Adds a lane. Call it before the queue is used. */
-  Lane addLane(int permits) {
+  /** Adds a lane with so many permits. */
+  public Lane addLane(int permits) {
     Lane lane = new Lane(permits);
-    lanes.add(lane);
+    withLock(() -> lanes.add(lane));
     return lane;
+  }
+
+  /**
+   * A lane without a queue, for {@link Lane#tryAcquire}. One tenant can take so many permits. Half
+   * as many again are the reserve, for tenants that hold fewer than two.
+   */
+  public static Lane laneWithReserve(int permits) {
+    return new FairQueue(0).addLane((int) Math.min(permits * 3L / 2, Integer.MAX_VALUE));
   }
 
   /** The requests of one tenant in one lane. */
@@ -67,7 +84,7 @@ final class FairQueue {
   }
 
   /** The right of one request to run, from when it is granted until it is given back. */
-  final class Permit {
+  public final class Permit implements AutoCloseable {
     private final Tenant tenant;
     private final Set<String> rows;
     private final Condition grantedOrShed = lock.newCondition();
@@ -105,14 +122,19 @@ final class FairQueue {
     }
 
     /** Whether no other tenant had more requests in the lane when this permit was granted. */
-    boolean isForBusiestTenant() {
+    public boolean isForBusiestTenant() {
       return isForBusiestTenant;
     }
 
-    void release() {
+    /** Gives the permit back. Any thread may call it, and a second call does nothing. */
+    @Override
+    public void close() {
       lock.lock();
       try {
-        tenant.lane.release(this);
+        if (isGranted) {
+          isGranted = false;
+          tenant.lane.release(this);
+        }
       } finally {
         lock.unlock();
       }
@@ -120,7 +142,7 @@ final class FairQueue {
   }
 
   /** The permits of one kind of request. */
-  final class Lane {
+  public final class Lane {
     private final int permits;
 
     /** The tenants with running or waiting requests, the most recently served last. */
@@ -153,8 +175,28 @@ final class FairQueue {
           });
     }
 
+    /**
+     * Waits for a permit. Empty if the request was shed or the wait timed out.
+     *
+     * @param rows what the request competes for. With the tenant's name, one tenant leaves the
+     *     reserve to others
+     */
+    public Optional<Permit> acquire(String tenant, Set<String> rows, Duration timeout) {
+      return Optional.of(request(tenant, rows)).filter(permit -> permit.await(timeout));
+    }
+
+    /** Takes a permit without waiting. A tenant that holds two leaves the reserve to others. */
+    public Optional<Permit> tryAcquire(String tenant) {
+      return acquire(tenant, Set.of(tenant), Duration.ZERO);
+    }
+
+    /** The number of permits in use. */
+    public int inUse() {
+      return withLock(() -> running);
+    }
+
     /** Whether the tenant keeps sending although its requests are being shed. */
-    boolean isFlooding(String name) {
+    public boolean isFlooding(String name) {
       return withLock(
           () -> tenants.containsKey(name) && tenants.get(name).shedCount >= FLOOD_THRESHOLD);
     }

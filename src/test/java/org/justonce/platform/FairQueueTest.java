@@ -1,4 +1,4 @@
-package org.justonce.idempotency;
+package org.justonce.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.justonce.idempotency.FairQueue.Permit;
+import org.justonce.platform.FairQueue.Permit;
 
 /** Tests that tenants share the permits to run requests fairly while some flood the queue. */
 class FairQueueTest {
@@ -34,7 +34,7 @@ class FairQueueTest {
   }
 
   private void endOldest() {
-    running.remove().release();
+    running.remove().close();
     startGrantedRequests();
   }
 

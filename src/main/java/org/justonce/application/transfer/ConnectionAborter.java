@@ -1,4 +1,4 @@
-package org.justonce.gateway;
+package org.justonce.application.transfer;
 
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestWrapper;
@@ -8,20 +8,50 @@ import java.lang.reflect.Method;
 import java.net.Socket;
 
 /**
- * Aborts the connection of a response that cannot be completed, through server internals. The
- * Servlet API cannot abort, and after an exception the servers end the response normally, so the
- * caller would take a truncated body for a complete one.
+ * Aborts connections through server internals, since the Servlet API cannot. After an exception the
+ * servers end a response normally, so the caller would take a truncated body for a complete one.
  */
-final class ConnectionAborter {
+public final class ConnectionAborter {
 
   private static final int HTTP_2_INTERNAL_ERROR = 2;
 
   private ConnectionAborter() {}
 
   /** Aborts the request's connection or HTTP/2 stream. Throws if the server is not supported. */
-  static void abort(ServletRequest request) throws IOException {
+  public static void abort(ServletRequest request) throws IOException {
+    abort(request, ConnectionAborter::abortOnLiberty);
+  }
+
+  /**
+   * Ends a read or write in which another thread is blocked. On Open Liberty the caller can still
+   * get a response after a read. After a write it loses the whole connection, because the reset of
+   * an HTTP/2 stream would have to be written too.
+   */
+  static void interrupt(ServletRequest request, Transfer.Direction direction) throws IOException {
+    abort(
+        request,
+        link -> {
+          boolean isHttp2 = hasClassName(link, "H2HttpInboundLinkWrap");
+          Socket socket = socketOf(isHttp2 ? fieldOf(link, "muxLink") : link);
+          if (direction == Transfer.Direction.SEND) {
+            // Discards the unsent bytes when the server closes the socket.
+            socket.setSoLinger(true, 0);
+            socket.shutdownOutput();
+          }
+          if (direction == Transfer.Direction.SEND || !isHttp2) {
+            socket.shutdownInput();
+          }
+        });
+  }
+
+  /** What to do with Open Liberty's object for a connection or an HTTP/2 stream. */
+  private interface LinkAction {
+    void apply(Object link) throws ReflectiveOperationException, IOException;
+  }
+
+  private static void abort(ServletRequest request, LinkAction onLiberty) throws IOException {
     if (request instanceof ServletRequestWrapper wrapper) {
-      abort(wrapper.getRequest());
+      abort(wrapper.getRequest(), onLiberty);
       return;
     }
     String server = request.getClass().getName();
@@ -37,12 +67,11 @@ final class ConnectionAborter {
             "getConnection",
             "closeSilently");
       } else {
-        abortOnLiberty(
+        onLiberty.apply(
             invokeChain(request, "getIRequest", "getHttpInboundConnection", "getHttpInboundLink2"));
       }
     } catch (ReflectiveOperationException | RuntimeException e) {
-      throw new IOException(
-          "The response of a service broke off, and this server cannot tell its caller", e);
+      throw new IOException("This server cannot abort a connection", e);
     }
   }
 
@@ -52,9 +81,7 @@ final class ConnectionAborter {
       return;
     }
     // Undertow's close() fails for the request that upgraded the connection to HTTP/2.
-    Field response = connection.getClass().getDeclaredField("responseChannel");
-    response.setAccessible(true);
-    Object stream = response.get(connection);
+    Object stream = fieldOf(connection, "responseChannel");
     Object channel = invokeChain(stream, "getChannel");
     channel
         .getClass()
@@ -70,10 +97,20 @@ final class ConnectionAborter {
           .invoke(link, connection.invoke(link), new IOException("broken off"));
       return;
     }
+    socketOf(link).shutdownOutput();
+  }
+
+  private static Socket socketOf(Object link) throws ReflectiveOperationException {
     Object tlsOrTcp = invokeChain(link, "getDeviceLink");
     Object tcp =
         hasClassName(tlsOrTcp, "TCPConnLink") ? tlsOrTcp : invokeChain(tlsOrTcp, "getDeviceLink");
-    ((Socket) invokeChain(tcp, "getSocketIOChannel", "getSocket")).shutdownOutput();
+    return (Socket) invokeChain(tcp, "getSocketIOChannel", "getSocket");
+  }
+
+  private static Object fieldOf(Object object, String name) throws ReflectiveOperationException {
+    Field field = object.getClass().getDeclaredField(name);
+    field.setAccessible(true);
+    return field.get(object);
   }
 
   private static boolean hasClassName(Object object, String type) {

@@ -1,0 +1,205 @@
+package org.justonce.application.transfer;
+
+import jakarta.servlet.ServletRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.justonce.platform.CommonProblem;
+import org.justonce.platform.ProblemException;
+
+/**
+ * The time that one request spends waiting for its caller, to receive the body or to send the
+ * response. The request's thread makes each call that may block through this class, and {@link
+ * SlowCallers} ends such a call from its own thread.
+ *
+ * <p>A transfer has a credit of time, at first the timeout. Waiting uses it up, and every 500 bytes
+ * earn a second back, up to the timeout. So a transfer of any size may take as long as it needs,
+ * unless it pauses for the whole timeout or stays below 500 bytes per second.
+ */
+public final class Transfer {
+
+  static final String ATTRIBUTE = Transfer.class.getName();
+
+  private static final long NANOS_PER_BYTE = Duration.ofSeconds(1).toNanos() / 500;
+
+  /** What the request waits for. */
+  enum Direction {
+    RECEIVE,
+    SEND
+  }
+
+  /** The caller's side of a request. */
+  interface Connection {
+
+    String address();
+
+    /** Makes the blocked call fail. It is called from another thread, and must not block. */
+    void interrupt(Direction direction) throws IOException;
+  }
+
+  /** A call that reads or writes, and returns the number of bytes that it has moved. */
+  interface BlockingCall {
+    long run() throws IOException;
+  }
+
+  /**
+   * The state of a transfer that is waiting.
+   *
+   * @param waitedNanos the sum of all its waits
+   * @param remainingNanos the time until its deadline; negative once that has passed
+   */
+  record Wait(
+      Transfer transfer, String tenant, String address, long waitedNanos, long remainingNanos) {}
+
+  private final SlowCallers slowCallers;
+  private final Connection connection;
+
+  /** Empty for an anonymous caller. */
+  private String tenant = "";
+
+  private String address;
+  private Runnable slowAction = () -> {};
+
+  /** Null while the request is not waiting. */
+  private Direction waitingFor;
+
+  private long waitStartNanos;
+  private long expectedBytes;
+  private long waitedNanos;
+  private long creditNanos;
+
+  /** Null unless the transfer was interrupted in that direction. */
+  private Direction interrupted;
+
+  Transfer(SlowCallers slowCallers, Connection connection) {
+    this.slowCallers = slowCallers;
+    this.connection = connection;
+    this.creditNanos = slowCallers.timeoutNanos();
+  }
+
+  /** The transfer of a request that has passed {@link TransferFilter}. */
+  public static Transfer of(ServletRequest request) {
+    return (Transfer) request.getAttribute(ATTRIBUTE);
+  }
+
+  /** Says whose share of the slow callers the request takes, once its caller is known. */
+  public synchronized void setTenant(String tenant) {
+    this.tenant = tenant;
+  }
+
+  /**
+   * Lets a request give up a permit if its caller turns out to be slow. The action runs on another
+   * thread, and possibly more than once.
+   */
+  public synchronized void whenSlow(Runnable action) {
+    slowAction = action;
+  }
+
+  /**
+   * Reads from the caller.
+   *
+   * @param expectedBytes how much the call waits for; 0 if it returns whatever has arrived
+   * @throws ProblemException 408 {@code request-timeout} if the node has stopped waiting
+   */
+  long receive(long expectedBytes, BlockingCall read) throws IOException {
+    return await(Direction.RECEIVE, expectedBytes, read);
+  }
+
+  /**
+   * Writes to the caller.
+   *
+   * @throws IOException also if the node has stopped waiting
+   */
+  void send(long bytes, BlockingCall write) throws IOException {
+    await(Direction.SEND, bytes, write);
+  }
+
+  private long await(Direction direction, long bytes, BlockingCall call) throws IOException {
+    if (!beginWait(direction, bytes)) {
+      // The server may make a call within a call, as when it writes an error page.
+      return call.run();
+    }
+    long movedBytes = 0;
+    try {
+      movedBytes = call.run();
+      return movedBytes;
+    } finally {
+      endWait(direction, Math.max(0, movedBytes));
+    }
+  }
+
+  private synchronized boolean beginWait(Direction direction, long bytes) throws IOException {
+    if (waitingFor != null) {
+      return false;
+    }
+    requireUninterrupted(direction);
+    if (address == null) {
+      // Only the request's own thread may ask the server about the request.
+      address = connection.address();
+    }
+    waitingFor = direction;
+    expectedBytes = bytes;
+    waitStartNanos = slowCallers.nanoTime();
+    slowCallers.add(this);
+    return true;
+  }
+
+  private synchronized void endWait(Direction direction, long movedBytes) throws IOException {
+    long elapsedNanos = slowCallers.nanoTime() - waitStartNanos;
+    slowCallers.remove(this);
+    waitingFor = null;
+    waitedNanos += elapsedNanos;
+    creditNanos =
+        Math.min(
+            slowCallers.timeoutNanos(), creditNanos - elapsedNanos + movedBytes * NANOS_PER_BYTE);
+    if (interrupted == Direction.RECEIVE && direction == Direction.RECEIVE) {
+      // The rejection that follows gets its own time to be sent.
+      waitedNanos = 0;
+      creditNanos = slowCallers.timeoutNanos();
+    }
+    requireUninterrupted(direction);
+  }
+
+  /** The result of an interrupted read never counts, since it could look like the body's end. */
+  private void requireUninterrupted(Direction direction) throws IOException {
+    if (interrupted == Direction.SEND) {
+      throw new IOException("The caller read the response too slowly");
+    }
+    if (interrupted == direction) {
+      throw new ProblemException(
+          CommonProblem.REQUEST_TIMEOUT, "The request body arrived too slowly.");
+    }
+  }
+
+  /** Empty unless the request is waiting, and has not been interrupted in that wait. */
+  synchronized Optional<Wait> currentWait() {
+    if (waitingFor == null || waitingFor == interrupted) {
+      return Optional.empty();
+    }
+    long elapsedNanos = slowCallers.nanoTime() - waitStartNanos;
+    return Optional.of(
+        new Wait(
+            this,
+            tenant,
+            address,
+            waitedNanos + elapsedNanos,
+            creditNanos + expectedBytes * NANOS_PER_BYTE - elapsedNanos));
+  }
+
+  synchronized Runnable slowAction() {
+    return slowAction;
+  }
+
+  /**
+   * Ends the current wait, and returns false if there is none. The lock keeps the request from
+   * ending meanwhile, so the connection cannot belong to another request yet.
+   */
+  synchronized boolean interrupt() throws IOException {
+    if (waitingFor == null) {
+      return false;
+    }
+    interrupted = waitingFor;
+    connection.interrupt(interrupted);
+    return true;
+  }
+}
