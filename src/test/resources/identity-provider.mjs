@@ -4,13 +4,15 @@ import Provider from 'oidc-provider';
 
 const [port, justonce] = process.argv.slice(2);
 const groups = {sam: ['helpdesk'], fiona: ['accounting']};
+// These make the ID tokens too long for a logout URL. Fiona's looks like one of Okta, which requires it there.
+const longClaims = {sam: {padding: 'x'.repeat(3000)}, fiona: {padding: 'x'.repeat(3000), ver: 1}};
 const provider = new Provider(`http://localhost:${port}`, {
   clients: [
     {client_id: 'justonce', client_secret: 'of-the-tests', redirect_uris: [`${justonce}sso/callback`], post_logout_redirect_uris: [`${justonce}admin/login.xhtml`]},
     {client_id: 'shop', client_secret: 'of-the-tests', grant_types: ['client_credentials'], redirect_uris: [], response_types: [], token_endpoint_auth_method: 'client_secret_post'}],
   pkce: {required: () => true},
-  claims: {openid: ['sub'], profile: ['preferred_username', 'groups']},
-  findAccount: (context, id) => ({accountId: id, claims: () => ({sub: id, preferred_username: id.slice(3), groups: groups[id.slice(3)]})}),
+  claims: {openid: ['sub', 'padding', 'ver'], profile: ['preferred_username', 'groups']},
+  findAccount: (context, id) => ({accountId: id, claims: () => ({sub: id, preferred_username: id.slice(3), groups: groups[id.slice(3)], ...longClaims[id.slice(3)]})}),
   extraTokenClaims: () => ({groups: ['shops']}),
   renderError: (context, error) => context.body = JSON.stringify(error),
   features: {

@@ -44,6 +44,9 @@ import org.justonce.platform.Sha256;
 record CodeFlow(OidcProvider provider, String baseUrl, String secret) {
   static final String CALLBACK_PATH = "/sso/callback";
 
+  /** Providers and proxies reject long URLs, and an ID token grows with its user's groups. */
+  private static final int MAX_LOGOUT_URI_LENGTH = 2_000;
+
   /** A successful login. The URI ends the session at the provider, and is null if unsupported. */
   record Login(ApiClient client, Instant expiresAt, URI logoutUri) implements Serializable {}
 
@@ -69,7 +72,13 @@ record CodeFlow(OidcProvider provider, String baseUrl, String secret) {
       Map<String, Object> claims = new HashMap<>(provider.claimsOf(tokens.getIDToken(), nonce()));
       if (!settings.groups().emptyGroupClaims(claims).isEmpty()
           && provider.metadata().getUserInfoEndpointURI() != null) {
-        userInfo(tokens, claims.get("sub")).forEach(claims::putIfAbsent);
+        userInfo(tokens, claims.get("sub"))
+            .forEach(
+                (name, value) -> {
+                  if (claims.get(name) == null || UnverifiedAddresses.isMark(name, value)) {
+                    claims.put(name, value);
+                  }
+                });
       }
       return new Login(
           settings.groups().callerOf(claims),
@@ -80,21 +89,30 @@ record CodeFlow(OidcProvider provider, String baseUrl, String secret) {
     }
   }
 
-  /** Builds the logout URI. Cognito's end session endpoint takes non-standard parameters. */
+  /**
+   * Builds the logout URI. Cognito's end session endpoint takes non-standard parameters. Okta's
+   * requires the ID token however long it is; its tokens have a number as their {@code ver}.
+   */
   private URI logoutUri(JWT idToken, Map<String, Object> claims) {
     URI endpoint = provider.metadata().getEndSessionEndpointURI();
     if (endpoint == null) {
       return null;
     }
     String returnUrl = baseUrl + "/admin/login.xhtml";
-    return claims.containsKey("cognito:username")
-        ? URI.create(
-            "%s?client_id=%s&logout_uri=%s"
-                .formatted(
-                    endpoint,
-                    URLEncoder.encode(provider.settings().client().getValue(), UTF_8),
-                    URLEncoder.encode(returnUrl, UTF_8)))
-        : new LogoutRequest(endpoint, idToken, URI.create(returnUrl), null).toURI();
+    boolean isCognito = claims.containsKey("cognito:username");
+    boolean isOkta = claims.get("ver") instanceof Number;
+    URI withHint = new LogoutRequest(endpoint, idToken, URI.create(returnUrl), null).toURI();
+    if (!isCognito && (isOkta || withHint.toString().length() <= MAX_LOGOUT_URI_LENGTH)) {
+      return withHint;
+    }
+    return URI.create(
+        "%s%sclient_id=%s&%s=%s"
+            .formatted(
+                endpoint,
+                endpoint.getRawQuery() == null ? "?" : "&",
+                URLEncoder.encode(provider.settings().client().getValue(), UTF_8),
+                isCognito ? "logout_uri" : "post_logout_redirect_uri",
+                URLEncoder.encode(returnUrl, UTF_8)));
   }
 
   private OIDCTokens redeem(String code) throws IOException, ParseException, SignOnException {

@@ -19,6 +19,8 @@ public final class ConsoleAnswer {
       <body><main><h1>%1$s</h1><p>%2$s</p><p><a href="%3$s/admin/index.xhtml">Overview</a></p></main></body></html>
       """;
 
+  private static final int MAX_HEADER_LENGTH = 2_000;
+
   private ConsoleAnswer() {}
 
   /** Headers that keep other sites out, and pages out of caches. */
@@ -68,13 +70,19 @@ public final class ConsoleAnswer {
 
   /**
    * A page that goes on by itself. After a redirect the browser would keep back the session's
-   * cookie, or refuse to leave a form's site.
+   * cookie, or refuse to leave a form's site. A long address stands in the page and not in a
+   * header, because nginx by default allows 4 KB for all headers.
    */
   public static void leadTo(
       HttpServletRequest request, HttpServletResponse response, String title, String address)
       throws IOException {
-    response.setHeader("Refresh", "0; url=" + address);
-    page(request, response, HttpServletResponse.SC_OK, title, "One moment, please.");
+    String text = "One moment, please.";
+    if (address.length() <= MAX_HEADER_LENGTH) {
+      response.setHeader("Refresh", "0; url=" + address);
+    } else {
+      text += "<meta http-equiv=\"refresh\" content=\"0; url=" + escaped(address) + "\">";
+    }
+    page(request, response, HttpServletResponse.SC_OK, title, text);
   }
 
   /** As {@link #page}: 403. */
@@ -89,6 +97,6 @@ public final class ConsoleAnswer {
   }
 
   static String escaped(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;");
+    return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
   }
 }

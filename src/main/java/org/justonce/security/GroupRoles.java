@@ -64,11 +64,8 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
 
   /** Needs the complete list of groups, because one group's tenant restricts all roles. */
   ApiClient callerOf(Map<String, Object> claims) throws SignOnException {
-    List<?> groups = groupClaims.stream().flatMap(claim -> groupsIn(claim, claims)).toList();
-    List<Grant> matchingGrants =
-        grants.stream().filter(grant -> groups.contains(grant.group())).toList();
-    List<String> tenants =
-        matchingGrants.stream().map(Grant::tenant).filter(Objects::nonNull).distinct().toList();
+    List<Grant> matchingGrants = grantsOf(UnverifiedAddresses.removeFrom(claims));
+    List<String> tenants = tenantsOf(matchingGrants);
     ApiClient caller =
         new ApiClient(
             nameIn(claims),
@@ -88,13 +85,30 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
           "The groups of %s name several tenants: %s. An account can have one, or all."
               .formatted(caller.name(), tenants));
     }
+    List<String> claimedTenants = tenantsOf(grantsOf(claims));
+    if (tenants.isEmpty() && !claimedTenants.isEmpty() && !matchingGrants.isEmpty()) {
+      // Without the address, the other roles would apply to all tenants.
+      throw new SignOnException(
+          caller,
+          "The address that limits %s to the tenant %s is not verified. Verify it at the identity provider."
+              .formatted(caller.name(), claimedTenants.get(0)));
+    }
     if (!personClaims.isEmpty() && personIn(claims).isEmpty()) {
       throw new SignOnException(
           caller,
-          "The token needs the claim %s, with a string or number that identifies the person."
+          "The token needs the claim %s, with a string or number that identifies the person. An address must be verified."
               .formatted(String.join(" or ", personClaims)));
     }
     return caller;
+  }
+
+  private List<Grant> grantsOf(Map<String, Object> claims) {
+    List<?> groups = groupClaims.stream().flatMap(claim -> groupsIn(claim, claims)).toList();
+    return grants.stream().filter(grant -> groups.contains(grant.group())).toList();
+  }
+
+  private static List<String> tenantsOf(List<Grant> grants) {
+    return grants.stream().map(Grant::tenant).filter(Objects::nonNull).distinct().toList();
   }
 
   /** Okta's access tokens have the login in {@code sub}, and the user's id in {@code uid}. */
@@ -121,7 +135,7 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
   /** The value of the first person claim that the token has; empty if it identifies nobody. */
   Optional<String> personIn(Map<String, Object> claims) {
     return personClaims.stream()
-        .map(claim -> valueOf(claim, claims))
+        .map(claim -> valueOf(claim, UnverifiedAddresses.removeFrom(claims)))
         .filter(Objects::nonNull)
         .findFirst()
         .filter(value -> value instanceof String || value instanceof Number)
@@ -174,6 +188,7 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
         .filter(
             name ->
                 !name.isEmpty()
+                    && !UnverifiedAddresses.include(claims, name)
                     && name.length() <= MAX_NAME_LENGTH
                     && StoredText.FORM.matcher(name).matches())
         .findFirst()

@@ -141,6 +141,9 @@ class SingleSignOnIT {
 
       assertThatAMoveShowsItsEffectsForApproval(browser);
       assertThatTheApproverOfASplitSeesEachOrderAndWriteOff(browser);
+      browser.press("Log out");
+      browser.press("Sign out");
+      browser.awaitText("Log in with single sign-on");
     }
 
     assertThat(app.rows().run("SELECT amount_minor FROM refund")).containsExactly("900000");
