@@ -115,14 +115,16 @@ final class ProductColumns {
                   "sales price")
               .withFallbackNames("unit price", "list_price")
               .withQualifiers(PriceTitle::isKnownQualifier)
-              .withSuffixAllowed(),
+              .withSuffixAllowed()
+              .asNumeric(),
           Column.optional(
-              PRICE_MINOR,
-              PRICE_MINOR,
-              "price (cents)",
-              "price in cents",
-              "Preis (Cent)",
-              "Preis in Cent"),
+                  PRICE_MINOR,
+                  PRICE_MINOR,
+                  "price (cents)",
+                  "price in cents",
+                  "Preis (Cent)",
+                  "Preis in Cent")
+              .asNumeric(),
           Column.optional(
                   CURRENCY,
                   "currency",
@@ -173,10 +175,12 @@ final class ProductColumns {
                   "stock quantity",
                   "inventory quantity",
                   "variant inventory qty")
-              .withQualifiers(NumberReader::isQuantityUnit),
+              .withQualifiers(NumberReader::isQuantityUnit)
+              .asNumeric(),
           Column.optional(
                   ON_HAND, "on hand", "quantity on hand", "stock (on hand)", "qty_available")
-              .withQualifiers(NumberReader::isQuantityUnit),
+              .withQualifiers(NumberReader::isQuantityUnit)
+              .asNumeric(),
           Column.optional(WITHDRAWN, "withdrawn", "discontinued", "ausgelaufen")
               .withQualifiers(any -> true),
           Column.optional(HANDLE, HANDLE, "URL handle").asShareable(),

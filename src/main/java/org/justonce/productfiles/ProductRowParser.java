@@ -207,9 +207,11 @@ final class ProductRowParser {
     return existing.currency();
   }
 
-  /** Converts to upper case, and full-width letters to ASCII. */
+  /** Converts to upper case, and full-width letters to ASCII. A longer text is no code. */
   private static String normalizeCurrencyCode(String text) {
-    return Normalizer.normalize(text, Normalizer.Form.NFKC).toUpperCase(Locale.ROOT);
+    return text.length() > "EUR".length()
+        ? text
+        : Normalizer.normalize(text, Normalizer.Form.NFKC).toUpperCase(Locale.ROOT);
   }
 
   static boolean isCurrency(String code) {

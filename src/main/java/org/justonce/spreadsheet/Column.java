@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param allowsSuffix whether a qualifier needs no brackets, as in "price tax excluded"
  * @param shareable whether a file column that the user maps to this column may also match another
  *     column by its title
+ * @param numeric whether a {@link NumberReader} reads the cells, and decides if digits were lost
  */
 public record Column(
     String key,
@@ -30,7 +31,8 @@ public record Column(
     Set<String> fallbackNames,
     Predicate<String> qualifierFilter,
     boolean allowsSuffix,
-    boolean shareable) {
+    boolean shareable,
+    boolean numeric) {
   private static final Pattern BRACKETS = Pattern.compile("[(\\[]([^)\\]]*)[)\\]]");
   private static final Pattern RELATIVE_CHANGE_SIGN = Pattern.compile("[%+±]");
   private static final Pattern WORD_SEPARATOR = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]+");
@@ -45,31 +47,51 @@ public record Column(
   }
 
   public static Column required(String key, String... names) {
-    return new Column(key, true, normalizeAll(names), Set.of(), qualifier -> false, false, false);
+    return new Column(
+        key, true, normalizeAll(names), Set.of(), qualifier -> false, false, false, false);
   }
 
   public static Column optional(String key, String... names) {
-    return new Column(key, false, normalizeAll(names), Set.of(), qualifier -> false, false, false);
+    return new Column(
+        key, false, normalizeAll(names), Set.of(), qualifier -> false, false, false, false);
   }
 
   public Column withFallbackNames(String... titles) {
     return new Column(
-        key, required, names, normalizeAll(titles), qualifierFilter, allowsSuffix, shareable);
+        key,
+        required,
+        names,
+        normalizeAll(titles),
+        qualifierFilter,
+        allowsSuffix,
+        shareable,
+        numeric);
   }
 
   public Column withQualifiers(Predicate<String> filter) {
-    return new Column(key, required, names, fallbackNames, filter, allowsSuffix, shareable);
+    return new Column(
+        key, required, names, fallbackNames, filter, allowsSuffix, shareable, numeric);
   }
 
   public Column withSuffixAllowed() {
-    return new Column(key, required, names, fallbackNames, qualifierFilter, true, shareable);
+    return new Column(
+        key, required, names, fallbackNames, qualifierFilter, true, shareable, numeric);
   }
 
   public Column asShareable() {
-    return new Column(key, required, names, fallbackNames, qualifierFilter, allowsSuffix, true);
+    return new Column(
+        key, required, names, fallbackNames, qualifierFilter, allowsSuffix, true, numeric);
+  }
+
+  public Column asNumeric() {
+    return new Column(
+        key, required, names, fallbackNames, qualifierFilter, allowsSuffix, shareable, true);
   }
 
   TitleMatch match(String title) {
+    if (title.length() > Limits.MAX_TITLE_OR_NUMBER_LENGTH) {
+      return TitleMatch.NONE;
+    }
     String text = Normalizer.normalize(title, Normalizer.Form.NFKC);
     // "In stock?" is a yes/no column, not a quantity.
     if (text.contains("?") && !qualifierFilter.test("?")) {
@@ -114,6 +136,9 @@ public record Column(
 
   /** Reduces a title to its lower-case letters and digits, for comparison. */
   public static String normalize(String title) {
+    if (title.length() > Limits.MAX_TITLE_OR_NUMBER_LENGTH) {
+      return title.toLowerCase(Locale.ROOT);
+    }
     return WORD_SEPARATOR
         .matcher(Normalizer.normalize(title, Normalizer.Form.NFKC))
         .replaceAll("")

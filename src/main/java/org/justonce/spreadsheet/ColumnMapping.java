@@ -189,6 +189,10 @@ final class ColumnMapping {
     return indexes;
   }
 
+  boolean isNumeric(String key) {
+    return columns.stream().anyMatch(column -> column.numeric() && column.key().equals(key));
+  }
+
   /** The {@link #label} of each mapped column, by column key. */
   Map<String, String> labels() {
     Map<String, String> labels = new LinkedHashMap<>();

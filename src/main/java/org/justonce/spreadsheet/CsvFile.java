@@ -45,6 +45,22 @@ final class CsvFile implements RawTable.Source {
     return character == '\r' || character == '\n';
   }
 
+  /** Counts the lines that have any character. */
+  private long countLines() throws IOException {
+    long lines = 0;
+    boolean isAtLineStart = true;
+    char[] buffer = new char[1 << 14];
+    try (Reader reader = encoding.open(file)) {
+      for (int length = reader.read(buffer); length >= 0; length = reader.read(buffer)) {
+        for (int i = 0; i < length; i++) {
+          lines += isAtLineStart && !isLineEnd(buffer[i]) ? 1 : 0;
+          isAtLineStart = isLineEnd(buffer[i]);
+        }
+      }
+    }
+    return lines;
+  }
+
   private RawTable table(char separator, boolean hasSeparatorHint) {
     return new RawTable() {
       @Override
@@ -55,6 +71,11 @@ final class CsvFile implements RawTable.Source {
       @Override
       public Optional<Character> separator() {
         return Optional.of(separator);
+      }
+
+      @Override
+      public long maxRowCount() throws IOException {
+        return countLines();
       }
 
       @Override

@@ -56,6 +56,6 @@ final class CsvText {
       return new RawCell(text, RawCell.Kind.ERROR);
     }
     return new RawCell(
-        text, SCIENTIFIC.matcher(text).matches() ? RawCell.Kind.LOST_DIGITS : RawCell.Kind.TEXT);
+        text, SCIENTIFIC.matcher(text).matches() ? RawCell.Kind.SCIENTIFIC : RawCell.Kind.TEXT);
   }
 }

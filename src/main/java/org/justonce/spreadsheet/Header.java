@@ -74,7 +74,11 @@ record Header(RawTable table, RawRow titles, ColumnMapping mapping, String textA
         .forEach(
             (key, index) -> {
               try {
-                cells.put(key, row.displayedCell(index).toCell(row.number(), title(index)));
+                RawCell cell = row.displayedCell(index);
+                if (cell.kind() == RawCell.Kind.SCIENTIFIC && mapping.isNumeric(key)) {
+                  cell = RawCell.text(cell.text());
+                }
+                cells.put(key, cell.toCell(row.number(), title(index)));
               } catch (TableException e) {
                 consumer.reject(e.problem());
               }

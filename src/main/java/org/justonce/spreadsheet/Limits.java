@@ -14,6 +14,11 @@ final class Limits {
   /** Spreadsheet programs have the same limit. */
   static final int MAX_CELL_LENGTH = 32_767;
 
+  /**
+   * A longer text is neither a title nor a number. Normalizing and matching take quadratic time.
+   */
+  static final int MAX_TITLE_OR_NUMBER_LENGTH = 255;
+
   static final int HEADER_SEARCH_ROWS = 50;
 
   private Limits() {}

@@ -21,6 +21,9 @@ public final class NumberReader {
       Pattern.compile(
           "[0-9]{1,2}([./-])[0-9]{1,2}\\1[0-9]{2,4}|[0-9]{4}([/-])[0-9]{1,2}\\2[0-9]{1,2}");
 
+  private static final Pattern SCIENTIFIC =
+      Pattern.compile("-?[0-9]([.,][0-9]{1,30})?[Ee][+-]?[0-9]{1,3}");
+
   /** Amounts in a currency with three decimals are assumed to be written with all three. */
   private static final int THREE_DECIMALS = 3;
 
@@ -86,6 +89,9 @@ public final class NumberReader {
     if (DATE.matcher(cell.text()).matches()) {
       throw cell.problem(Code.DATE, "%s is a date, not a number.".formatted(quoted(cell.text())));
     }
+    if (SCIENTIFIC.matcher(cell.text()).matches()) {
+      return scientific(cell, currency == null ? 0 : currency.getDefaultFractionDigits());
+    }
     WrittenNumber number = WrittenNumber.of(cell.text());
     if (number == null || (currency == null && !number.unit().isEmpty())) {
       throw cell.problem(
@@ -103,6 +109,21 @@ public final class NumberReader {
       return number.value(number.decimalMark());
     }
     return number.value(resolveDecimalMark(cell, number, currency));
+  }
+
+  /**
+   * A spreadsheet saves a number as it displays it, so the number must show each digit that counts.
+   * As a price in euros, {@code 4.90E+00} does, but {@code 1.25E+01} may have been 12.49.
+   */
+  private static BigDecimal scientific(Cell cell, int decimals) {
+    BigDecimal number = new BigDecimal(cell.text().replace(',', '.'));
+    if (number.scale() < Math.max(0, decimals)) {
+      throw cell.problem(
+          Code.LOST_DIGITS,
+          "%s may have been rounded by the spreadsheet. Format the cell as a number, and save the file again."
+              .formatted(quoted(cell.text())));
+    }
+    return number;
   }
 
   private char resolveDecimalMark(Cell cell, WrittenNumber number, Currency currency) {

@@ -26,7 +26,9 @@ record RawCell(String text, Kind kind, String displayedUnit) {
             + " Unmerge the cells."),
     LOST_DIGITS(
         Code.LOST_DIGITS,
-        "The spreadsheet has rounded a long number. Format the cell as text and type it again.");
+        "The spreadsheet has rounded a long number. Format the cell as text and type it again."),
+    /** A CSV field like {@code 1.2E+11}. Only in a column of numbers can it be what was meant. */
+    SCIENTIFIC(LOST_DIGITS.code, LOST_DIGITS.detail);
 
     private final Code code;
     private final String detail;

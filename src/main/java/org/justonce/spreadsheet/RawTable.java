@@ -19,6 +19,9 @@ interface RawTable {
     return false;
   }
 
+  /** A number that the rows do not exceed, and that is far cheaper to get than the rows. */
+  long maxRowCount() throws IOException;
+
   /** Starts reading at the first row. */
   Rows open() throws IOException;
 

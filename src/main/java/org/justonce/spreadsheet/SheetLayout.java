@@ -19,6 +19,7 @@ final class SheetLayout {
   private final List<CellRangeAddress> mergedAreas = new ArrayList<>();
   private final BitSet hiddenRows = new BitSet();
   private final BitSet hiddenColumns = new BitSet();
+  private int rowCount;
 
   void readMergeCell(XMLStreamReader xml) {
     String area = xml.getAttributeValue(null, "ref");
@@ -30,6 +31,7 @@ final class SheetLayout {
 
   /** The index counts {@code row} elements from 0, regardless of their row numbers. */
   void readRow(XMLStreamReader xml, int index) {
+    rowCount = index + 1;
     if (isHidden(xml, "ht")) {
       hiddenRows.set(index);
     }
@@ -53,6 +55,10 @@ final class SheetLayout {
     return "1".equals(hidden)
         || "true".equals(hidden)
         || (size != null && ZERO.matcher(size).matches());
+  }
+
+  int rowCount() {
+    return rowCount;
   }
 
   List<CellRangeAddress> mergedAreas() {

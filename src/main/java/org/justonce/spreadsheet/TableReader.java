@@ -1,9 +1,14 @@
 package org.justonce.spreadsheet;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.justonce.spreadsheet.TableProblem.Code;
 
 /**
@@ -64,9 +69,30 @@ public final class TableReader {
     }
   }
 
+  /**
+   * The file's size in bytes, after unzipping if it is a workbook. It indicates the cost of
+   * reading, and is itself cheap: it comes from the directory of the zip file.
+   */
+  public static long unpackedSize(Path file) {
+    long size = file.toFile().length();
+    try (ZipFile zip = new ZipFile(file.toFile(), ISO_8859_1)) {
+      return Math.max(size, XlsxCheck.parts(zip).stream().mapToLong(ZipEntry::getSize).sum());
+    } catch (IOException | IllegalArgumentException notAZipFile) {
+      return size;
+    }
+  }
+
   private static int readDataRows(Header header, RowConsumer consumer) throws IOException {
-    int count = 0;
+    if (header.table().maxRowCount() > Limits.MAX_ROWS + 1) {
+      // Counting rows is far cheaper than reading them, so a file with too many is rejected first.
+      forEachDataRow(header, row -> {});
+    }
     header.hiddenColumnWarnings().forEach(consumer::warn);
+    return forEachDataRow(header, row -> header.read(row, consumer));
+  }
+
+  private static int forEachDataRow(Header header, Consumer<RawRow> action) throws IOException {
+    int count = 0;
     try (RawTable.Rows rows = header.table().open()) {
       for (RawRow row = rows.next(); row != null; row = rows.next()) {
         if (row.number() > header.titles().number() && !row.isEmpty()) {
@@ -74,7 +100,7 @@ public final class TableReader {
             throw new TableException(
                 Code.TOO_LARGE, row.number(), "The file has more than 1,000,000 rows. Split it.");
           }
-          header.read(row, consumer);
+          action.accept(row);
         }
       }
     }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -86,9 +85,12 @@ record TextEncoding(Charset charset, int bomLength) {
 
   private static Charset detectUtf8OrLegacy(Path file) throws IOException {
     Utf8Detector detector = new Utf8Detector();
-    try (InputStream bytes = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
-      for (int next = bytes.read(); next >= 0; next = bytes.read()) {
-        detector.add(next);
+    byte[] buffer = new byte[1 << 16];
+    try (InputStream bytes = Files.newInputStream(file)) {
+      for (int length = bytes.read(buffer); length >= 0; length = bytes.read(buffer)) {
+        for (int i = 0; i < length; i++) {
+          detector.add(Byte.toUnsignedInt(buffer[i]));
+        }
       }
     }
     if (detector.isUtf8()) {

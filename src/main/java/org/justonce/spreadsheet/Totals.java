@@ -36,6 +36,11 @@ final class Totals {
     List<RawCell> cells = row.nonEmptyCells();
     return TOTAL_LABELS.contains(
             Column.normalize(BRACKETED_SUFFIX.matcher(cells.get(0).text()).replaceFirst("")))
-        && cells.stream().skip(1).allMatch(cell -> WrittenNumber.of(cell.text()) != null);
+        && cells.stream()
+            .skip(1)
+            .allMatch(
+                cell ->
+                    cell.kind() == RawCell.Kind.SCIENTIFIC
+                        || WrittenNumber.of(cell.text()) != null);
   }
 }

@@ -31,6 +31,9 @@ record WrittenNumber(
 
   /** Parses the text, or returns null if it is not a number. */
   static WrittenNumber of(String text) {
+    if (text.length() > Limits.MAX_TITLE_OR_NUMBER_LENGTH) {
+      return null;
+    }
     String normalizedText =
         Normalizer.normalize(text, Normalizer.Form.NFKC)
             .replaceAll("[\\p{Pd}\u2212]", "-")

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import javax.xml.stream.XMLInputFactory;
@@ -25,6 +26,9 @@ final class XlsxCheck {
   private static final int MAX_ARRAY_FORMULAS = 1_000;
   private static final int MAX_MERGED_AREAS = 1_000_000;
   private static final int MAX_COLUMN_LETTERS = 3;
+
+  /** A format is parsed again for each of its cells. Excel allows 255 characters. */
+  private static final int MAX_FORMAT_LENGTH = 1_000;
 
   private final XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
   private final Map<String, SheetLayout> layoutsByPart = new HashMap<>();
@@ -110,6 +114,11 @@ final class XlsxCheck {
               ++mergedAreas, MAX_MERGED_AREAS, "more than 1,000,000 merged cells. Split it.");
           layout.readMergeCell(xml);
         }
+        case "numFmt" ->
+            requireAtMost(
+                Objects.toString(xml.getAttributeValue(null, "formatCode"), "").length(),
+                MAX_FORMAT_LENGTH,
+                "a number format that is too long. Save it as CSV.");
         case "f" -> countFormula(xml);
         case "c" -> {
           isSharedString = checkCell(xml, row);

@@ -114,6 +114,11 @@ final class XlsxFile implements RawTable.Source {
       }
 
       @Override
+      public long maxRowCount() {
+        return check.layoutOf(sheet.getId()).rowCount();
+      }
+
+      @Override
       public Rows open() throws IOException {
         SheetLayout layout = check.layoutOf(sheet.getId());
         try {

@@ -105,6 +105,12 @@ class ImportTest {
           """
           sku,Price (cents) / @,2100 | | 2100 50
           sku,Price (cents) / @,2100 | priceColumn=Price (cents) | unclear-column 2000 50
+          sku,price,stock / @,4.90E+00,1.20E+02 | | 490 120
+          sku;Price (cents);on hand / @;4,90E+02;7,00E+00 | | 490 7
+          sku,price / @,1.23E+03 | | lost-digits 2000 50
+          sku,stock / @,1.2E+02 | | lost-digits 2000 50
+          sku,name,price,currency / 1.23E+02,Tea,1,EUR | | lost-digits 2000 50
+          sku,price / @,21 / Total,2.100E+01 | | total 2000 50
           sku,Price (JPY) / @,2100 | | other-currency 2000 50
           sku,Price $ / @,21 | | other-currency 2000 50
           sku,Amount usd / @,21 | priceColumn=amount USD | other-currency 2000 50

@@ -191,4 +191,12 @@ class CsvReadingTest {
         .asString()
         .contains("Row 2", "\"price\"", "\"sku\", \"Prise\", \"name\"");
   }
+
+  /** Matching a title takes quadratic time, so a cell of prose is not even compared. */
+  @Test
+  void aLongTextIsNoTitle() {
+    String file = "sku,price,name" + "!".repeat(300) + "\nA,1,Tea";
+
+    assertThat(ReadResult.of(file.getBytes(UTF_8)).rowsAndProblems).containsExactly("2 A|1|");
+  }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests size limits and memory use for CSV and xlsx. A problem reads "row CODE"; 0 is the file. */
@@ -119,10 +120,35 @@ class LimitsIT {
                 .rows())
         .isEqualTo(Limits.MAX_ROWS);
     Path overLimit = Files.write(folder.resolve("more"), file);
+    assertRejectedBeforeAnyRow(overLimit);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8,13", "UTF-16,10"})
+  void rowsAreCountedWithAnyEncodingAndLineEnd(String encoding, int lineEnd) throws IOException {
+    String text = "sku,price" + ((char) lineEnd + "A,1").repeat(Limits.MAX_ROWS + 1);
+    assertRejectedBeforeAnyRow(Files.write(folder.resolve("more"), text.getBytes(encoding)));
+  }
+
+  @Test
+  void aSheetWithTooManyRowsIsRejected() throws IOException {
+    Xlsx workbook = Xlsx.of("<row><c><v>1</v></c></row>".repeat(Limits.MAX_ROWS + 1));
+    assertRejectedBeforeAnyRow(Files.write(folder.resolve("more"), workbook.bytes()));
+  }
+
+  private static void assertRejectedBeforeAnyRow(Path file) {
+    HeapMeter consumer = new HeapMeter();
     assertThatThrownBy(
-            () ->
-                TableReader.read(overLimit, TableChoices.NONE, ReadResult.COLUMNS, new HeapMeter()))
+            () -> TableReader.read(file, TableChoices.NONE, ReadResult.COLUMNS, consumer))
         .hasMessageStartingWith("Row 1000002: ");
+    assertThat(consumer.rows).isZero();
+  }
+
+  @Test
+  void emptyRowsAndLineBreaksInCellsDoNotCountAsRows() {
+    String file = "sku,price,name\nA,1,\"a\nb\"\n" + ",,\n".repeat(Limits.MAX_ROWS) + "B,2";
+    assertThat(ReadResult.of(file.getBytes(US_ASCII)).rowsAndProblems)
+        .containsExactly("2 A|1|a\nb", "1000004 B|2|");
   }
 
   @Test

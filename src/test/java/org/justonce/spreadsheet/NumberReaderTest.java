@@ -52,6 +52,13 @@ class NumberReaderTest {
         "0.500 | KWD | 500",
         "1290.125 | KWD | 1290125",
         "0 | EUR | 0",
+        "4.90E+00 | EUR | 490",
+        "4,90E+00 | EUR | 490",
+        "4.90e0 | EUR | 490",
+        "4.90E-01 | EUR | 49",
+        "1.299E+01 | EUR | 1299",
+        "0.00E+00 | EUR | 0",
+        "1.290E+03 | JPY | 1290",
       })
   void anAmountIsReadAsPeopleWriteIt(String text, String currency, long minorUnits) {
     assertThat(amount(text, currency)).isEqualTo(minorUnits);
@@ -81,6 +88,12 @@ class NumberReaderTest {
         "12.01.2026 | EUR | DATE",
         "2026-01-12 | EUR | DATE",
         "99999999999999999999 | EUR | TOO_LARGE",
+        "1.25E+01 | EUR | LOST_DIGITS",
+        "1.29E+03 | JPY | LOST_DIGITS",
+        "1E+999 | EUR | LOST_DIGITS",
+        "4.95E-01 | EUR | TOO_PRECISE",
+        "-4.90E+00 | EUR | NEGATIVE",
+        "1E-999999999 | EUR | NOT_A_NUMBER",
       })
   void anInvalidOrAmbiguousAmountIsRejected(String text, String currency, Code code) {
     assertThatThrownBy(() -> amount(text, currency))
@@ -131,5 +144,12 @@ class NumberReaderTest {
     assertThatThrownBy(() -> numbers.quantity(cell("5 kg"))).hasMessageContaining("no number");
     numbers.learnDecimalMark(cell("12,90"));
     assertThat(numbers.quantity(cell("1.000"))).isEqualTo(1000);
+  }
+
+  @Test
+  void aCellFullOfDigitGroupsIsNoNumber() {
+    assertThatThrownBy(() -> amount("1.".repeat(16_000) + "1", "EUR"))
+        .isInstanceOfSatisfying(
+            TableException.class, e -> assertThat(e.problem().code()).isEqualTo(Code.NOT_A_NUMBER));
   }
 }

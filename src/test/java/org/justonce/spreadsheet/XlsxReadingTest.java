@@ -3,8 +3,12 @@ package org.justonce.spreadsheet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.justonce.spreadsheet.Xlsx.textCell;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -194,5 +198,19 @@ class XlsxReadingTest {
   })
   void aMalformedOrUnsupportedCellIsRejected(String cell, String line) {
     assertThat(read(cell).rowsAndProblems).containsExactly(line);
+  }
+
+  @Test
+  void aNumberFormatThatIsTooLongIsRejected() {
+    byte[] file = Xlsx.of("").formats("0".repeat(1_001)).bytes();
+    assertThat(ReadResult.of(file).rowsAndProblems).containsExactly("0 TOO_LARGE");
+  }
+
+  @Test
+  void theSizeOfAWorkbookIsThatOfItsXml(@TempDir Path folder) throws IOException {
+    Path workbook = Files.write(folder.resolve("a"), Xlsx.of(" ".repeat(2_000_000)).bytes());
+    assertThat(TableReader.unpackedSize(workbook)).isBetween(2_000_000L, 2_010_000L);
+    assertThat(TableReader.unpackedSize(Files.writeString(folder.resolve("b"), "sku")))
+        .isEqualTo(3);
   }
 }
