@@ -6,18 +6,21 @@ import jakarta.enterprise.event.TransactionPhase;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import org.justonce.application.job.JobSchedule;
 import org.justonce.platform.Log;
 import org.justonce.platform.MeasuredPurge;
 import org.justonce.platform.PurgeRule;
 import org.justonce.platform.WakeUp;
+import org.justonce.productfiles.ImportQueue.Step;
+import org.justonce.productfiles.ImportQueue.Task;
+import org.justonce.spreadsheet.TableReader;
 
 /**
- * The jobs of the product import. They read the files uploaded to this node one at a time, and
- * apply the imports that are ready, including imports that another node left unfinished.
+ * The jobs of the product import. They read the files uploaded to this node, and apply the imports
+ * that are ready, including imports that another node left unfinished.
  */
 @ApplicationScoped
 public class ImportJobs {
@@ -25,6 +28,9 @@ public class ImportJobs {
   private static final Log LOG = Log.of(ImportJobs.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
+
+  private static final long MEDIUM_BYTES = 10 << 20;
+  private static final long TYPICAL_ROW_BYTES = 50;
 
   private static final int PURGE_BATCH = 10;
   private static final Duration PURGE_PAUSE = Duration.ofMillis(20);
@@ -40,19 +46,37 @@ public class ImportJobs {
   @Inject private StagedRowStore stagedRows;
   @Inject private ProductFileReader reader;
   @Inject private ImportApplier applier;
+  @Inject private UnreadFiles unreadFiles;
   @Inject private MeasuredPurge purge;
 
-  private final ConcurrentLinkedDeque<ReceivedFile> unreadFiles = new ConcurrentLinkedDeque<>();
-  private final WakeUp wakeUp = new WakeUp();
+  private final ImportQueue queue = new ImportQueue();
+  private final List<Worker> workers =
+      List.of(
+          new Worker("small", 1 << 20, new WakeUp()),
+          new Worker("medium", MEDIUM_BYTES, new WakeUp()),
+          new Worker("large", Long.MAX_VALUE, new WakeUp()));
+
+  /** A thread for files up to a size, so that no import has to wait for a much larger one. */
+  private record Worker(String size, long maxBytes, WakeUp wakeUp) {}
 
   void schedule(@Observes JobSchedule jobs) {
-    jobs.every(INTERVAL, "Import of products", this::readAndApply, wakeUp);
+    for (Worker worker : workers) {
+      String name = "Import of " + worker.size() + " product files";
+      jobs.every(INTERVAL, name, () -> work(worker), worker.wakeUp());
+    }
+    jobs.every(INTERVAL, "Import of products", this::enqueueReadyImports);
     jobs.every(
         HEARTBEAT_INTERVAL,
         "Care for imports",
         () -> {
-          store.renewLeases(unreadFiles.stream().map(ReceivedFile::importId).toList());
+          store.renewLeases(unreadFiles.importIds());
           store.abandonExpiredImports();
+        });
+    // This job is separate, because a long purge would let the leases of waiting files expire.
+    jobs.every(
+        HEARTBEAT_INTERVAL,
+        "Purge of imported rows",
+        () -> {
           while (stagedRows.purgeBatch() && !Thread.currentThread().isInterrupted()) {
             // The condition deletes one batch of rows each time.
           }
@@ -64,26 +88,38 @@ public class ImportJobs {
   }
 
   void onCommit(@Observes(during = TransactionPhase.AFTER_SUCCESS) ReceivedFile file) {
-    unreadFiles.add(file);
-    wakeUp.now();
+    Path path = file.file().path();
+    long packedBytes = path.toFile().length();
+    long sizeBytes = packedBytes > MEDIUM_BYTES ? packedBytes : TableReader.unpackedSize(path);
+    enqueue(new Task(file.importId(), Step.READ, file.actor(), sizeBytes, () -> read(file)));
   }
 
   void onRollback(@Observes(during = TransactionPhase.AFTER_FAILURE) ReceivedFile file) {
     delete(file);
   }
 
-  private void readAndApply() {
-    for (ReceivedFile file = unreadFiles.peek(); file != null; file = unreadFiles.peek()) {
-      try {
-        read(file);
-      } finally {
-        unreadFiles.remove(file);
-        delete(file);
-      }
-      // Apply now, so that the next file is compared with the updated products.
-      store.findReadyToApply().forEach(this::apply);
+  private void enqueueReadyImports() {
+    for (ProductImport ready : store.findReadyToApply()) {
+      long sizeBytes = ready.rowsRead() * TYPICAL_ROW_BYTES;
+      enqueue(new Task(ready.id(), Step.APPLY, ready.actor(), sizeBytes, () -> apply(ready)));
     }
-    store.findReadyToApply().forEach(this::apply);
+  }
+
+  private void enqueue(Task task) {
+    if (queue.add(task)) {
+      wakeWorkers();
+    }
+  }
+
+  private void work(Worker worker) {
+    while (!Thread.currentThread().isInterrupted() && queue.runNext(worker.maxBytes())) {
+      // The user's next task may need another worker.
+      wakeWorkers();
+    }
+  }
+
+  private void wakeWorkers() {
+    workers.forEach(worker -> worker.wakeUp().now());
   }
 
   /** A failed import does not block other imports, and is retried when its lease expires. */
@@ -101,10 +137,14 @@ public class ImportJobs {
     } catch (IOException | RuntimeException e) {
       LOG.error("Cannot read a file of products", e);
       store.markLost(file.importId());
+    } finally {
+      delete(file);
     }
+    enqueueReadyImports();
   }
 
-  private static void delete(ReceivedFile file) {
+  private void delete(ReceivedFile file) {
+    unreadFiles.release(file.importId());
     try {
       Files.deleteIfExists(file.file().path());
     } catch (IOException e) {

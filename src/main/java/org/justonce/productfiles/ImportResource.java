@@ -38,7 +38,7 @@ public class ImportResource {
   @Context private HttpServletRequest request;
   @Context private UriInfo uri;
 
-  /** Starts a background import and responds 202 with its Location; otherwise 400 or 413. */
+  /** Starts a background import and responds 202 with its Location; otherwise 400, 413, 503. */
   @POST
   @Idempotent
   @FileBody

@@ -72,6 +72,14 @@ public class ProductImport {
     return new ProductBatchWriter.Source("import-" + id, actor, startedAt);
   }
 
+  String actor() {
+    return actor;
+  }
+
+  int rowsRead() {
+    return rowsRead;
+  }
+
   boolean isDryRun() {
     return dryRun == 1;
   }

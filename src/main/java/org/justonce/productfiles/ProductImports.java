@@ -6,8 +6,10 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
 import org.justonce.platform.ProblemException;
+import org.justonce.security.ApiClient;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
+import org.justonce.security.CurrentCaller;
 
 /**
  * Starts and confirms product imports. A file is read in the background and applied only if all its
@@ -19,6 +21,7 @@ public class ProductImports {
 
   @Inject private AuditTrail audit;
   @Inject private ImportStore store;
+  @Inject private UnreadFiles unreadFiles;
   @Inject private Event<ReceivedFile> fileReceived;
 
   /**
@@ -26,13 +29,19 @@ public class ProductImports {
    *
    * @param actor the user who uploaded the file, 1 to 64 characters
    * @param dryRun whether the products change only after the import is {@link #confirm confirmed}
+   * @throws ProblemException 503 {@code overloaded} if too many files are waiting to be read
    */
   public ProductImport begin(ProductFile file, boolean dryRun, String actor) {
     ProductImport productImport = store.begin(actor, dryRun);
     if (!dryRun) {
       audit.record(AuditAction.PRODUCTS_IMPORTED, productImport.id(), null);
     }
-    fileReceived.fire(new ReceivedFile(productImport.id(), file));
+    fileReceived.fire(new ReceivedFile(productImport.id(), actor, file));
+    // This follows the event, so that the rollback after a rejection deletes the file.
+    unreadFiles.reserve(
+        productImport.id(),
+        CurrentCaller.find().map(ApiClient::tenant).orElse(actor),
+        file.path().toFile().length());
     return productImport;
   }
 
