@@ -1,13 +1,7 @@
 package org.justonce.gateway;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.justonce.platform.SharedJson.JSON;
-
-import jakarta.json.JsonException;
-import jakarta.json.stream.JsonParser;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -32,10 +26,6 @@ import org.justonce.platform.Sha256;
  */
 final class ContentDigest {
 
-  /** Larger JSON is hashed as bytes, because the parser holds each string in memory. */
-  private static final int MAX_JSON_BYTES = 4 << 20;
-
-  private static final int MAX_JSON_DEPTH = 100;
   private static final int MAX_MULTIPARTS = 100;
   private static final MimeConfig STRICT =
       MimeConfig.custom()
@@ -52,8 +42,8 @@ final class ContentDigest {
     String lowerCaseType = Objects.toString(contentType, "").toLowerCase(Locale.ROOT);
     try (InputStream in = body.open()) {
       if (lowerCaseType.matches("application/([^;]+\\+)?json\\s*(;.*)?")
-          && body.length() <= MAX_JSON_BYTES) {
-        return ofJson(in);
+          && body.length() <= JsonDigest.MAX_BYTES) {
+        return JsonDigest.of(in, (int) body.length());
       }
       return lowerCaseType.startsWith("multipart/") ? ofMultipart(contentType, in) : ofBytes(in);
     } catch (IOException | MimeException | RuntimeException malformed) {
@@ -79,48 +69,6 @@ final class ContentDigest {
   private static byte[] ofBytes(InputStream in) throws IOException {
     MessageDigest digest = newDigest("bytes");
     in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-    return digest.digest();
-  }
-
-  private static byte[] ofJson(InputStream in) {
-    try (JsonParser parser = JSON.createParser(new InputStreamReader(in, UTF_8.newDecoder()))) {
-      byte[] value = ofValue(parser, parser.next(), 0);
-      if (parser.hasNext()) {
-        throw new JsonException("more than one value");
-      }
-      return value;
-    }
-  }
-
-  private static byte[] ofValue(JsonParser parser, JsonParser.Event first, int depth) {
-    if (depth > MAX_JSON_DEPTH) {
-      throw new JsonException("nested too deeply");
-    }
-    MessageDigest digest = newDigest(first.name());
-    switch (first) {
-      case START_OBJECT -> {
-        Map<String, byte[]> fields = new TreeMap<>();
-        while (parser.next() != JsonParser.Event.END_OBJECT) {
-          if (fields.put(parser.getString(), ofValue(parser, parser.next(), depth + 1)) != null) {
-            throw new JsonException("a field is there twice");
-          }
-        }
-        fields.forEach(
-            (name, value) -> {
-              add(digest, name);
-              digest.update(value);
-            });
-      }
-      case START_ARRAY -> {
-        for (JsonParser.Event next = parser.next();
-            next != JsonParser.Event.END_ARRAY;
-            next = parser.next()) {
-          digest.update(ofValue(parser, next, depth + 1));
-        }
-      }
-      case VALUE_STRING, VALUE_NUMBER -> add(digest, parser.getString());
-      default -> {}
-    }
     return digest.digest();
   }
 
@@ -163,10 +111,14 @@ final class ContentDigest {
     return digest;
   }
 
-  /** Hashes UTF-16 chars, because UTF-8 would encode all unpaired surrogates alike. */
   private static void add(MessageDigest digest, String text) {
+    digest.update(framed(text));
+  }
+
+  /** The length and the UTF-16 chars, because UTF-8 would encode all unpaired surrogates alike. */
+  static byte[] framed(String text) {
     ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + Character.BYTES * text.length());
     bytes.putInt(text.length()).asCharBuffer().put(text);
-    digest.update(bytes.array());
+    return bytes.array();
   }
 }

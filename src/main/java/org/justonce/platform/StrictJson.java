@@ -15,6 +15,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 
 /**
@@ -30,6 +32,14 @@ public final class StrictJson {
 
   private static final JsonReaderFactory READERS =
       JSON.createReaderFactory(Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE));
+
+  /**
+   * The tree of a text of tiny values takes up to 50 times the text's size. Such texts are parsed
+   * one at a time, so that concurrent requests cannot fill the heap. Other texts never wait.
+   */
+  private static final Lock DENSE_TEXT_TURN = new ReentrantLock(true);
+
+  private static final int MAX_VALUES_WITHOUT_TURN = 10_000;
 
   private StrictJson() {}
 
@@ -86,7 +96,18 @@ public final class StrictJson {
     if (text.isBlank()) {
       throw new Malformed("The body is empty.");
     }
-    refuseDeepNestingAndTrailers(text);
+    if (checkBracketsAndCountValues(text) <= MAX_VALUES_WITHOUT_TURN) {
+      return parse(text);
+    }
+    DENSE_TEXT_TURN.lock();
+    try {
+      return parse(text);
+    } finally {
+      DENSE_TEXT_TURN.unlock();
+    }
+  }
+
+  private static JsonStructure parse(String text) throws Malformed {
     try (JsonReader reader = READERS.createReader(new StringReader(text))) {
       return reader.read();
     } catch (UnsupportedOperationException e) {
@@ -103,8 +124,11 @@ public final class StrictJson {
   /**
    * Before the parser, which recurses, and which does not look behind the object: brackets outside
    * strings, counted.
+   *
+   * @return the number of values, roughly
    */
-  private static void refuseDeepNestingAndTrailers(String text) throws Malformed {
+  private static int checkBracketsAndCountValues(String text) throws Malformed {
+    int values = 0;
     int depth = 0;
     boolean inString = false;
     for (int i = 0; i < text.length(); i++) {
@@ -117,7 +141,10 @@ public final class StrictJson {
         }
       } else if (c == '"') {
         inString = true;
+      } else if (c == ',') {
+        values++;
       } else if (c == '{' || c == '[') {
+        values++;
         depth++;
         if (depth > MAX_DEPTH) {
           throw new Malformed("The body is nested more than " + MAX_DEPTH + " levels deep.");
@@ -131,5 +158,6 @@ public final class StrictJson {
         }
       }
     }
+    return values;
   }
 }
