@@ -14,20 +14,27 @@ import static org.justonce.gateway.GatewayStoreContract.response;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.idempotency.IdempotencyStore.ClaimResult;
 import org.justonce.idempotency.KeyClaim;
 import org.justonce.idempotency.RecordId;
 import org.justonce.it.rig.RedisProcess;
 import org.justonce.platform.ProblemException;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientType;
+import redis.clients.jedis.params.ClientKillParams;
 
 /**
  * Tests that the gateway's idempotency store admits no duplicate and loses no response while Redis
@@ -114,6 +121,57 @@ class RedisFailuresIT {
     // The sentinel turns the old primary into the replica that the new primary needs.
     primary.restart();
     assertRecoveredWithoutLoss();
+  }
+
+  /** The manual's recipe of three servers. Only one replica has the keys when the primary fails. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void threeServersTakeNewKeysAfterAFailoverAndLoseNone(boolean freezes) {
+    RedisProcess primary = closeLater(RedisProcess.start());
+    // Among equally recent replicas, the sentinels would promote this one.
+    RedisProcess lagging =
+        Stream.generate(() -> closeLater(primary.startReplica()))
+            .limit(2)
+            .min(Comparator.comparing(RedisFailuresIT::runId))
+            .orElseThrow();
+    List<RedisProcess> sentinels =
+        Stream.generate(() -> closeLater(primary.startSentinel(2, Duration.ofSeconds(10))))
+            .limit(3)
+            .toList();
+    for (RedisProcess sentinel : sentinels) {
+      retryUntil(
+          () -> {
+            Map<String, String> known = sentinel.execute(jedis -> jedis.sentinelMaster("keys"));
+            return known.get("num-slaves").equals("2")
+                && known.get("num-other-sentinels").equals("2");
+          });
+    }
+    lagging.execute(jedis -> jedis.configSet("masterauth", "wrong"));
+    lagging.execute(jedis -> jedis.clientKill(new ClientKillParams().type(ClientType.MASTER)));
+    openWithKeys(
+        "%s,127.0.0.1:%d,127.0.0.1:%d/keys"
+            .formatted(
+                sentinels.get(0).url("redis-sentinel"),
+                sentinels.get(1).port(),
+                sentinels.get(2).port()),
+        1);
+    assertThat(lagging.execute(Jedis::dbSize)).isZero();
+
+    sentinels.get(0).kill();
+    if (freezes) {
+      primary.pause();
+    } else {
+      primary.kill();
+    }
+    lagging.execute(jedis -> jedis.configSet("masterauth", RedisProcess.PASSWORD));
+
+    assertClaimsFailAndResponseIsPending();
+    assertRecoveredWithoutLoss();
+    assertThat(store.fault()).isEmpty();
+  }
+
+  private static String runId(RedisProcess redis) {
+    return redis.execute(Jedis::info).replaceFirst("(?s).*run_id:(\\w+).*", "$1");
   }
 
   @Test

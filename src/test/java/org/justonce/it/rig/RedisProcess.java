@@ -72,11 +72,16 @@ public final class RedisProcess implements AutoCloseable {
 
   /** Starts a sentinel for this server (master name "keys"), and waits until it sees a replica. */
   public RedisProcess startSentinel() {
+    return startSentinel(1, Duration.ofSeconds(3));
+  }
+
+  /** Starts one of several sentinels, of which a quorum must find the primary silent so long. */
+  public RedisProcess startSentinel(int quorum, Duration downAfter) {
     RedisProcess sentinel =
         new RedisProcess(
-            "sentinel monitor keys 127.0.0.1 " + port + " 1",
+            "sentinel monitor keys 127.0.0.1 " + port + " " + quorum,
             "sentinel auth-pass keys " + PASSWORD,
-            "sentinel down-after-milliseconds keys 3000",
+            "sentinel down-after-milliseconds keys " + downAfter.toMillis(),
             "sentinel failover-timeout keys 10000");
     sentinel.command.add("--sentinel");
     sentinel
