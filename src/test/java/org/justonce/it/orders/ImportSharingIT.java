@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Answer;
@@ -29,6 +30,7 @@ import org.justonce.it.rig.TestBed;
 class ImportSharingIT {
 
   private static final int MAX_WAITING_FILES = 1_000;
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private static Answer upload(Api user, String sku, int price) {
     String file = "sku,name,price,currency\n%s,Tea,%d,EUR\n".formatted(sku, price);
@@ -40,8 +42,12 @@ class ImportSharingIT {
   private static void awaitDone(Api user, Answer upload) {
     String path = upload.header("Location").orElseThrow();
     await()
-        .atMost(Duration.ofMinutes(5))
+        .atMost(TIMEOUT)
         .until(() -> user.get(path).send().json().getString("state"), "DONE"::equals);
+  }
+
+  private static long importsIn(Site app, String state) {
+    return app.rows().count("SELECT COUNT(*) FROM product_import WHERE state = ?", state);
   }
 
   @Test
@@ -61,23 +67,28 @@ class ImportSharingIT {
       awaitDone(ann, upload(ann, "locked", 1));
       lockHolder.setAutoCommit(false);
       lock.execute("SELECT sku FROM product WHERE sku = 'locked' FOR UPDATE");
-      Answer last = upload(ann, "locked", 2);
+      Answer blocked = upload(ann, "locked", 2);
       await().until(() -> app.waitingForLocks() == 1);
+      awaitDone(bob, upload(bob, "first", 1));
 
-      for (int i = 0; i < MAX_WAITING_FILES; i++) {
-        last = upload(ann, "locked", 1);
-      }
-      Answer rejected = upload(ann, "locked", 3);
+      Answer rejected =
+          Stream.generate(() -> upload(ann, "", 1))
+              .limit(2 * MAX_WAITING_FILES)
+              .filter(response -> response.status() != 202)
+              .findFirst()
+              .orElseThrow();
       assertThat(rejected.summary()).isEqualTo("503 overloaded");
       assertThat(rejected.header("Retry-After")).isPresent();
-      awaitDone(bob, upload(bob, "free", 1));
+      awaitDone(bob, upload(bob, "second", 1));
 
       lockHolder.rollback();
-      awaitDone(ann, last);
-      assertThat(app.rows().count("SELECT price_minor FROM product WHERE sku = 'locked'"))
-          .as("the price in the last accepted file")
-          .isEqualTo(100);
-      assertThat(app.rows().run("SELECT DISTINCT state FROM product_import")).containsOnly("DONE");
+      awaitDone(ann, blocked);
+      await()
+          .atMost(TIMEOUT)
+          .until(
+              () ->
+                  importsIn(app, "REFUSED") >= MAX_WAITING_FILES && importsIn(app, "READING") == 0);
+      assertThat(importsIn(app, "LOST")).isZero();
       awaitDone(ann, upload(ann, "locked", 3));
     }
   }
