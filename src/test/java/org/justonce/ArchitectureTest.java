@@ -180,10 +180,18 @@ class ArchitectureTest {
 
   private static final String ANNOTATION = ROOT + "idempotency.Idempotent";
 
-  /** The one class more that a package may use: to show secrets once, to let reads take turns. */
+  /**
+   * The one class more that a package may use: to show secrets once, to let reads take turns, to
+   * report overload.
+   */
   private static final Map<String, String> ONE_MORE =
       Map.of(
-          "endpoint", ROOT + "idempotency.ShownOnce", "web", ROOT + "idempotency.UnprotectedCalls");
+          "endpoint",
+          ROOT + "idempotency.ShownOnce",
+          "web",
+          ROOT + "idempotency.UnprotectedCalls",
+          "productfiles",
+          ROOT + "idempotency.IdempotencyProblem");
 
   private final JavaClasses main =
       new ClassFileImporter()
