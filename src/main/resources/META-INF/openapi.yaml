@@ -375,7 +375,7 @@ paths:
         kind of file it is, its separator and its encoding are told from its content, not from `Content-Type`. At most 100 MB, also unpacked,
         and a million rows. A parameter that takes the title of a column also takes its position: `Price@C` is the title `Price` in column C,
         and `@C` is column C whatever its title. For `skuColumn`, the title can be left out only if it is recognized as that of a sku.
-        Role `catalogue` or `ops`.
+        While too many of the tenant's files wait to be read, the response is 503 `overloaded`. Role `catalogue` or `ops`.
       x-problems: [invalid-parameter]
       parameters:
         - name: dryRun

@@ -124,23 +124,23 @@ public class GatewayServlet extends HttpServlet {
           .setTenant(service.route().authUrl().isPresent() ? service.route().toString() : share);
     }
     try (Upload body =
-        Upload.receive(
-            request,
-            requestBody.maxBytes(),
-            service.route().maxRequestBytes(),
-            () -> gateway.streamPermits().tryAcquire(share))) {
+            Upload.receive(
+                request,
+                requestBody.maxBytes(),
+                service.route().maxRequestBytes(),
+                () -> gateway.streamPermits().tryAcquire(share));
+        // The permit also covers the hashing of the body, which can wait for memory.
+        UpstreamService.Permit permit = service.acquirePermit(share)) {
+      Transfer.of(request).whenSlow(permit::releaseRoute);
       Optional<KeyClaim> claim =
           isReadOnly ? Optional.empty() : claimOf(service.route(), caller.get(), request, body);
       ServiceRequest serviceRequest = requests.request(caller.get(), claim.map(KeyClaim::id), body);
-      try (UpstreamService.Permit permit = service.acquirePermit(share)) {
-        Transfer.of(request).whenSlow(permit::releaseRoute);
-        ResponseStreamer streamer =
-            new ResponseStreamer(service, permit, response, request.getMethod());
-        return claim.isPresent()
-            ? new GatewayCall(keyRules, gateway.heldKeys(), streamer, request)
-                .respond(claim.get(), serviceRequest)
-            : streamer.forward(serviceRequest);
-      }
+      ResponseStreamer streamer =
+          new ResponseStreamer(service, permit, response, request.getMethod());
+      return claim.isPresent()
+          ? new GatewayCall(keyRules, gateway.heldKeys(), streamer, request)
+              .respond(claim.get(), serviceRequest)
+          : streamer.forward(serviceRequest);
     }
   }
 

@@ -14,6 +14,7 @@ import org.justonce.platform.AsciiClass;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Database;
+import org.justonce.platform.FairQueue;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Log;
 import org.justonce.platform.NodeSingleton;
@@ -43,6 +44,7 @@ public class ApiLogin {
   @Inject private KeyHeader keyHeader;
   @Inject private FailedLogins failedLogins;
   @Inject private SingleSignOn singleSignOn;
+  @Inject private SignOnPermits permits;
 
   /**
    * Authenticates the caller and stores its tenant in the request. Otherwise writes the error: 401
@@ -93,7 +95,12 @@ public class ApiLogin {
 
   private Optional<ApiClient> authenticateJwt(
       String token, HttpServletRequest request, HttpServletResponse response) {
-    try {
+    FairQueue.Permit permit = permits.forTokenCheck().orElse(null);
+    if (permit == null) {
+      return reject(
+          request, response, unavailable(request), "Too many access tokens wait to be checked.");
+    }
+    try (permit) {
       return accept(request, singleSignOn.provider().callerOf(token));
     } catch (SignOnException e) {
       return reject(request, response, CommonProblem.UNAUTHENTICATED, e.getMessage());

@@ -14,6 +14,8 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.stream.Stream;
+import org.justonce.application.transfer.Transfer;
+import org.justonce.platform.FairQueue;
 import org.justonce.platform.Log;
 
 /**
@@ -32,12 +34,24 @@ public class SignOnServlet extends HttpServlet {
 
   @Inject private transient SingleSignOn singleSignOn;
   @Inject private transient ConsoleSession session;
+  @Inject private transient SignOnPermits permits;
 
   @Override
   protected void doGet(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
     response.setHeader("Cache-Control", "no-store");
-    try {
+    FairQueue.Permit permit = permits.forLogin(request.getRemoteAddr()).orElse(null);
+    if (permit == null) {
+      ConsoleAnswer.page(
+          request,
+          response,
+          HttpServletResponse.SC_SERVICE_UNAVAILABLE,
+          "Too many logins are under way",
+          "Try again in a moment.");
+      return;
+    }
+    Transfer.of(request).whenSlow(permit::close);
+    try (permit) {
       OidcProvider provider = singleSignOn.provider();
       String baseUrl =
           provider

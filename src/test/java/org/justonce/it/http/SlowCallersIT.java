@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -32,6 +35,7 @@ import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.BackendStub;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.Metrics;
+import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerKind;
 import org.justonce.it.rig.ServerSetup;
@@ -68,12 +72,18 @@ class SlowCallersIT {
   private Site site;
 
   @BeforeAll
-  void start(TestBed bed) {
+  void start(TestBed bed) throws IOException {
+    ServerSocket silentIssuer =
+        bed.keep(new ServerSocket(Ports.free(), 50, InetAddress.getLoopbackAddress()));
     service = bed.keep(new BackendStub());
     database = bed.postgres().create("slow_callers");
     ServerSetup setup =
         ServerSetup.postgres("slow-callers", TestArchive.product(), database)
             .withProviders(bed.providerUrl())
+            .with("justonce.oidc.issuer", "http://127.0.0.1:" + silentIssuer.getLocalPort())
+            .with("justonce.oidc.client-id", "console")
+            .with("justonce.oidc.client-secret", "secret-of-the-test")
+            .with("justonce.oidc.groups", "staff=ops")
             .with("justonce.http.transfer-timeout", "PT1H")
             .with("justonce.db.lock.timeout", "20s")
             .with("justonce.idempotency.admission-wait", "PT1M")
@@ -246,6 +256,17 @@ class SlowCallersIT {
       await().until(() -> site.waitingForLocks() >= 6);
       assertOthersAreServed();
     }
+  }
+
+  @Test
+  void requestsThatWaitForASilentIdentityProviderAreBounded() {
+    String token = "Authorization: Bearer eyJ%s.a.b\n".formatted("a".repeat(300));
+    gather(i -> i % 4 == 0 ? get("/sso/login", "Connection: close\n") : get(Api.ORDERS, token));
+    assertOthersAreServed();
+    assertThat(crowd.stream().map(Wire::answer))
+        .allMatch(response -> response.startsWith("HTTP/1.1 503"))
+        .anyMatch(response -> response.contains("Too many logins"))
+        .anyMatch(response -> response.contains("Too many access tokens"));
   }
 
   @Test
