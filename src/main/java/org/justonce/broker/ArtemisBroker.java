@@ -28,8 +28,7 @@ import org.justonce.messaging.Destinations;
 final class ArtemisBroker {
 
   private static final String ROLE = "justonce";
-  private static final List<String> CONSUMERS =
-      List.of("payment-results", "orders", "stock-movements");
+  static final List<String> CONSUMERS = List.of("payment-results", "orders", "stock-movements");
   private static final String ANSWERS = "answers.#";
 
   /** In percent of the disk; beyond it the broker blocks its producers. */

@@ -36,7 +36,7 @@ final class SecretCipher {
   private final Map<String, byte[]> keysById = new HashMap<>();
   private final String currentKeyId;
 
-  private SecretCipher(String setting) {
+  SecretCipher(String setting) {
     List<String> keys = Stream.of(setting.split(",", -1)).map(String::strip).toList();
     for (String key : keys) {
       if (KEY.matcher(key).matches()) {

@@ -36,6 +36,10 @@ public class SingleSignOn {
   void readSettings() {
     settings = OidcSettings.read(name -> config.getOptionalValue(name, String.class));
     acceptsApiKeys = config.getOptionalValue("justonce.login.keys", Boolean.class).orElse(true);
+    requireLogin(acceptsApiKeys, settings);
+  }
+
+  static void requireLogin(boolean acceptsApiKeys, Optional<OidcSettings> settings) {
     if (!acceptsApiKeys && settings.isEmpty()) {
       throw new IllegalArgumentException(
           "justonce.login.keys=false needs justonce.oidc.issuer, or nobody could log in");
