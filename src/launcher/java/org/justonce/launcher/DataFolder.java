@@ -58,6 +58,15 @@ final class DataFolder implements AutoCloseable {
     return folder;
   }
 
+  /** Whether a node runs in the folder. Creates nothing. */
+  static boolean isLocked(Path root) {
+    try (FileChannel lock = FileChannel.open(root.resolve("lock"))) {
+      return lock.tryLock(0, Long.MAX_VALUE, true) == null;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   static Path databaseKindFile(Path root) {
     return root.resolve("database-kind");
   }

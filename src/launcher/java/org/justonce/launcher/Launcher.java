@@ -4,14 +4,21 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.logging.ConsoleHandler;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogManager;
+import java.util.logging.Logger;
+import org.justonce.setting.CheckReport;
 
 /** The main class of the executable jar. If the start fails, the last line of output says why. */
 public final class Launcher {
 
   private static final String USAGE =
       """
-      Usage: java -jar justonce-server.jar [migrate [--sql] | --version | --help]
+      Usage: java -jar justonce-server.jar [check | migrate [--sql] | --version | --help]
 
+        check          tests the settings, the database and the broker, and changes nothing
         migrate        creates or upgrades the tables in PostgreSQL, and ends
         migrate --sql  prints the SQL for that, and changes nothing
 
@@ -33,6 +40,9 @@ public final class Launcher {
     Path jar = Path.of(Launcher.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     try {
       Settings settings = Settings.of(System.getenv(), System.getProperties());
+      if (command.equals("check")) {
+        System.exit(check(jar, settings));
+      }
       SettingRules.unknownVariables(settings)
           .forEach(name -> System.err.println("Justonce does not know the setting " + name));
       switch (command) {
@@ -55,8 +65,36 @@ public final class Launcher {
       }
     } catch (StartFailure e) {
       System.err.println(
-          "Justonce did not " + (command.isEmpty() ? "start: " : "migrate: ") + e.getMessage());
+          "Justonce did not "
+              + (command.isEmpty() ? "start" : arguments[0])
+              + ": "
+              + e.getMessage());
       System.exit(e.exitStatus());
+    }
+  }
+
+  private static int check(Path jar, Settings settings) throws StartFailure {
+    CheckReport report = new CheckReport(System.out::println);
+    // Justonce's own warnings become lines of the report. The libraries' logs would repeat
+    // failures.
+    Handler warnings = new ConsoleHandler();
+    warnings.setLevel(Level.WARNING);
+    warnings.setFilter(
+        line -> {
+          if (String.valueOf(line.getLoggerName()).startsWith("org.justonce.")) {
+            report.warn("log", line.getMessage());
+          }
+          return false;
+        });
+    LogManager.getLogManager().reset();
+    Logger.getLogger("").addHandler(warnings);
+    try (WarClasses war = WarClasses.open(jar, "(?!derby|primefaces)")) {
+      int status = CheckCommand.run(settings, war.loader(), report);
+      System.out.println(
+          status == 0 ? "No check failed" : "Failed checks: " + report.failureCount());
+      return status;
+    } catch (IOException e) {
+      throw new StartFailure(e.toString());
     }
   }
 

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.justonce.setting.CheckSettings;
 
 /**
  * The operator's settings, and the values derived from them. Methods take a setting's name without
@@ -94,7 +94,7 @@ final class Settings {
   }
 
   private static String toVariableName(String name) {
-    return name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
+    return CheckSettings.variable(name);
   }
 
   Optional<String> get(String name) {
@@ -166,5 +166,13 @@ final class Settings {
     environment.putIfAbsent(variable("broker.user"), "justonce");
     environment.putIfAbsent(variable("broker.password"), UUID.randomUUID().toString());
     return environment;
+  }
+
+  /** The settings for the WAR's code when it runs without a server. */
+  CheckSettings withoutServer() {
+    Map<String, String> environment = serverEnvironment();
+    environment.put(variable("db.kind"), databaseKind());
+    environment.put(variable("broker.kind"), brokerKind());
+    return new CheckSettings(environment);
   }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.justonce.setting.CheckReport;
 import org.justonce.setting.Rule;
 
 /** Checks the preconditions of a start before the server is launched. */
@@ -27,18 +28,19 @@ final class StartCheck {
   /** Errors that may go away without a change of the settings, such as a port in use. */
   private final List<String> temporaryErrors = new ArrayList<>();
 
-  private StartCheck(Settings settings) {
+  /** Whether a node that runs in the data folder explains a port in use. */
+  private final boolean allowsRunningNode;
+
+  private StartCheck(Settings settings, boolean allowsRunningNode) {
     this.settings = settings;
+    this.allowsRunningNode = allowsRunningNode;
     this.errors = new ArrayList<>(SettingRules.errors(settings));
   }
 
   /** Checks settings, their files, the data folder and ports, and throws all errors at once. */
   static void verify(Settings settings) throws StartFailure {
-    StartCheck check = new StartCheck(settings);
-    check.checkCredentials();
-    check.checkWebhookSecrets();
-    check.checkKeystore();
-    check.checkDatabaseCertificates();
+    StartCheck check = new StartCheck(settings, false);
+    check.checkSettings();
     check.checkDataFolder();
     check.checkPorts();
     if (!check.errors.isEmpty()) {
@@ -48,6 +50,40 @@ final class StartCheck {
     if (!check.temporaryErrors.isEmpty()) {
       throw new StartFailure(String.join("; ", check.temporaryErrors));
     }
+  }
+
+  /** As {@link #verify}, but reports each error. Returns whether a start would exit with 78. */
+  static boolean report(Settings settings, CheckReport report) {
+    StartCheck check = new StartCheck(settings, true);
+    check.checkSettings();
+    boolean hasWrongSettings = check.flush(report, "settings", "their values and files are valid");
+    check.checkDataFolder();
+    hasWrongSettings |= check.flush(report, "data folder", settings.dataFolder() + " can be used");
+    if (report.requireValid("ports", "HTTP_(MANAGEMENT_)?PORT|BROKER_ACCEPTOR")) {
+      check.checkPorts();
+      check.flush(report, "ports", "free, unless a node runs in the data folder");
+    }
+    return hasWrongSettings;
+  }
+
+  /** Moves the errors into the report, and returns whether one of them is not temporary. */
+  private boolean flush(CheckReport report, String subject, String success) {
+    boolean hasWrongSettings = !errors.isEmpty();
+    errors.addAll(temporaryErrors);
+    if (errors.isEmpty()) {
+      report.ok(subject, success);
+    }
+    errors.forEach(error -> report.fail(subject, error));
+    errors.clear();
+    temporaryErrors.clear();
+    return hasWrongSettings;
+  }
+
+  private void checkSettings() {
+    checkCredentials();
+    checkWebhookSecrets();
+    checkKeystore();
+    checkDatabaseCertificates();
   }
 
   private void checkCredentials() {
@@ -186,14 +222,24 @@ final class StartCheck {
     if (Rule.number(1, 65535).validate(messagePrefix, port).isPresent()) {
       return;
     }
+    Optional<String> error = bindError(host, Integer.parseInt(port));
+    if (error.isPresent() && allowsRunningNode && DataFolder.isLocked(settings.dataFolder())) {
+      error = bindError(host, 0); // The host must still be an address of this machine.
+    }
+    error.ifPresent(
+        reason ->
+            temporaryErrors.add(
+                "%s %s:%s, which must be a free port of this machine (%s)"
+                    .formatted(messagePrefix, host, port, reason)));
+  }
+
+  private static Optional<String> bindError(String host, int port) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(
-          new InetSocketAddress(
-              host.equals("*") ? null : InetAddress.getByName(host), Integer.parseInt(port)));
+          new InetSocketAddress(host.equals("*") ? null : InetAddress.getByName(host), port));
+      return Optional.empty();
     } catch (IOException e) {
-      temporaryErrors.add(
-          "%s %s:%s, which must be a free port of this machine (%s)"
-              .formatted(messagePrefix, host, port, e.getMessage()));
+      return Optional.of(String.valueOf(e.getMessage()));
     }
   }
 }

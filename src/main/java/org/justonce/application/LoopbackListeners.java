@@ -13,6 +13,8 @@ import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.setting.CheckSettings;
+import org.justonce.setting.Setting;
 
 /**
  * Keeps what everybody knows, like the keys of development data, from protecting a server that
@@ -30,6 +32,15 @@ public class LoopbackListeners {
   @Inject
   @ConfigProperty(name = "justonce.http.host")
   Optional<String> httpHost = Optional.empty();
+
+  /** For the container. */
+  public LoopbackListeners() {}
+
+  /** The listeners that a server with these settings would have. */
+  public LoopbackListeners(CheckSettings settings) {
+    brokerAcceptor = settings.find(Setting.BROKER_ACCEPTOR.key());
+    httpHost = Optional.of(settings.get(Setting.HTTP_HOST));
+  }
 
   /**
    * Checks every listener.

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
+import org.justonce.setting.CheckSettings;
 
 /** Implements {@code java -jar justonce-server.jar migrate} for PostgreSQL. */
 public final class MigrateCommand {
@@ -29,10 +30,11 @@ public final class MigrateCommand {
   private MigrateCommand() {}
 
   /** Returns the SQL of the pending migrations, or applies them and returns a status line. */
-  public static String run(String url, String user, String password, boolean printsSql)
-      throws SQLException {
+  public static String run(CheckSettings settings, boolean printsSql) throws SQLException {
     System.setProperty("java.util.logging.SimpleFormatter.format", "%5$s%n");
-    DataSource dataSource = Flyway.configure().dataSource(url, user, password).getDataSource();
+    DataSource dataSource =
+        DatabaseCheck.dataSource(
+            settings, DatabaseCheck.hosts(settings), "&targetServerType=primary");
 
     SessionCheck.verify(dataSource);
     Flyway flyway = SchemaMigration.schema(dataSource);

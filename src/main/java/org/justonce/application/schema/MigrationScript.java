@@ -10,6 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.configuration.Configuration;
 
@@ -34,6 +35,8 @@ record MigrationScript(String text) {
 
   private static final Pattern CREATE_INDEX =
       Pattern.compile("(?i)(CREATE (?:UNIQUE )?INDEX) (?:CONCURRENTLY )?(\\w+) (ON .+)");
+
+  private static final Pattern CREATED_TABLE = Pattern.compile("(?i)\\bCREATE TABLE (\\w+)");
 
   private static final Pattern LOCKED_RELATION =
       Pattern.compile(
@@ -117,13 +120,24 @@ record MigrationScript(String text) {
    * release the tables, and limit the wait for locks that block writers.
    */
   String preamble(int lockWaitMs) {
-    String names =
-        LOCKED_RELATION
-            .matcher(String.join("; ", statements()))
-            .results()
-            .map(name -> name.group(1))
-            .distinct()
-            .collect(Collectors.joining(","));
+    String names = lockedRelations().collect(Collectors.joining(","));
     return PREAMBLE.formatted(TIMEOUT_SETTINGS, names, lockWaitMs);
+  }
+
+  /** The tables and indexes that the script changes or references. */
+  Stream<String> lockedRelations() {
+    return names(LOCKED_RELATION);
+  }
+
+  Stream<String> createdTables() {
+    return names(CREATED_TABLE);
+  }
+
+  private Stream<String> names(Pattern pattern) {
+    return pattern
+        .matcher(String.join("; ", statements()))
+        .results()
+        .map(name -> name.group(1))
+        .distinct();
   }
 }

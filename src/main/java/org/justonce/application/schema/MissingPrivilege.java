@@ -28,9 +28,6 @@ final class MissingPrivilege {
         AND NOT (has_schema_privilege(n.oid, 'USAGE') AND has_schema_privilege(n.oid, 'CREATE'))
         AND NOT EXISTS (SELECT 1 FROM pg_class WHERE relnamespace = n.oid AND relname = 'schema_history' AND NOT pg_has_role(relowner, 'USAGE'))""";
 
-  private static final String MIGRATE_ADVICE =
-      "'java -jar justonce-server.jar migrate' as their owner. ";
-
   private MissingPrivilege() {}
 
   /** Throws {@link IllegalStateException} if the user may not even use the schema. */
@@ -47,15 +44,18 @@ final class MissingPrivilege {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof SQLException denied
           && INSUFFICIENT_PRIVILEGE.equals(denied.getSQLState())) {
-        return Optional.of(
-            grantAdvice(dataSource)
-                    .map(grantAdvice -> grantAdvice + " If another user is to own the tables, run ")
-                    .orElse("The tables need an upgrade that this database user may not make. Run ")
-                + MIGRATE_ADVICE
-                + Log.line(denied.getMessage()));
+        return Optional.of(upgradeAdvice(dataSource) + ". " + Log.line(denied.getMessage()));
       }
     }
     return Optional.empty();
+  }
+
+  /** The advice for a user who may not apply the pending migrations. */
+  static String upgradeAdvice(DataSource dataSource) {
+    return grantAdvice(dataSource)
+            .map(grantAdvice -> grantAdvice + " If another user is to own the tables, run ")
+            .orElse("The tables need an upgrade that this database user may not make. Run ")
+        + "'java -jar justonce-server.jar migrate' as their owner";
   }
 
   private static Optional<String> grantAdvice(DataSource dataSource) {

@@ -119,7 +119,7 @@ final class OnlineMigration extends BaseCallback {
   }
 
   /** Returns null if the query finds no row. */
-  private static String queryString(Connection connection, String sql) throws SQLException {
+  static String queryString(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(sql)) {
       return row.next() ? row.getString(1) : null;

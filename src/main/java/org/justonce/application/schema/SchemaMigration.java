@@ -45,7 +45,7 @@ public class SchemaMigration {
 
   private static final Log LOG = Log.of(SchemaMigration.class);
 
-  private static final String HISTORY = "schema_history";
+  static final String HISTORY = "schema_history";
   private static final int ANSWER_SECONDS = 2;
 
   /** In the names that the library gives, which fold no case. */
@@ -93,13 +93,17 @@ public class SchemaMigration {
 
   private void migrateNow() {
     if (developmentData || hasDevelopmentData(dataSource)) {
-      listeners.require(
-          "The database contains development data with public API keys (justonce.dev-data)",
-          "Use a database without development data");
+      requireLoopback(listeners);
     }
     migrate(dataSource, developmentData);
     needed = newest(schema(dataSource));
     checkEntities(entityManager);
+  }
+
+  static void requireLoopback(LoopbackListeners listeners) {
+    listeners.require(
+        "The database contains development data with public API keys (justonce.dev-data)",
+        "Use a database without development data");
   }
 
   private static MigrationVersion newest(Flyway schema) {

@@ -1,0 +1,49 @@
+package org.justonce.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.justonce.it.rig.Ports;
+import org.justonce.setting.CheckReport;
+
+/** The result of the {@code check} command, run in the test's JVM. */
+record CheckRun(int status, List<String> lines) {
+
+  /** Runs the command with a free HTTP port. Later settings replace earlier ones. */
+  static CheckRun of(Path dataFolder, List<String> baseSettings, String... namesAndValues) {
+    List<String> all =
+        new ArrayList<>(List.of("data.dir", dataFolder.toString(), "http.port", "" + Ports.free()));
+    all.addAll(baseSettings);
+    all.addAll(List.of(namesAndValues));
+    List<String> lines = new ArrayList<>();
+    int status =
+        CheckCommand.run(
+            StartCheckTest.settings(all.toArray(String[]::new)),
+            CheckRun.class.getClassLoader(),
+            new CheckReport(lines::add));
+    return new CheckRun(status, lines);
+  }
+
+  List<String> lines(String result) {
+    return lines.stream()
+        .filter(line -> line.startsWith(result))
+        .map(line -> line.substring(result.length()).strip())
+        .toList();
+  }
+
+  /** Asserts that nothing has failed, and returns the output. */
+  String passed() {
+    assertThat(lines("FAILED")).isEmpty();
+    assertThat(status).isZero();
+    return String.join("\n", lines);
+  }
+
+  /** Asserts that exactly one check has failed, and returns its line. */
+  String failure() {
+    assertThat(lines("FAILED")).as("%s", lines).hasSize(1);
+    assertThat(status).isNotZero();
+    return lines("FAILED").get(0);
+  }
+}

@@ -1,0 +1,32 @@
+package org.justonce.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.justonce.application.LoopbackListeners;
+
+/** Tests that the {@code check} command knows the adapters that CDI finds at the start. */
+class ProviderCheckTest {
+
+  @Test
+  void eachAdapterIsFoundByItsName() {
+    List<String> adapters =
+        new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .importPackages("org.justonce.provider")
+                .get(ProviderProtocol.class)
+                .getAllSubclasses()
+                .stream()
+                .map(JavaClass::getName)
+                .toList();
+
+    assertThat(ProviderCheck.protocols(new LoopbackListeners()))
+        .extracting(protocol -> protocol.getClass().getName())
+        .hasSizeGreaterThan(1)
+        .containsExactlyInAnyOrderElementsOf(adapters);
+  }
+}
