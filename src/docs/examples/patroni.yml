@@ -9,9 +9,9 @@ restapi:
     username: patroni
     password: API_PASSWORD
 
-# Not etcd3: there Patroni 3.0.2 renews the leader key without checking its owner. A primary that hung could take the key
-# back from its successor, whose confirmed commits would then be rewound.
-etcd:
+# Use Patroni 4. With etcd3, Patroni 3.0.2 lets a primary that hung take the leader key back from its successor, whose
+# confirmed commits are then rewound.
+etcd3:
   hosts: db1:2379,db2:2379,db3:2379
 
 # Read once, when the cluster is created. Change it later with `patronictl edit-config`.
@@ -45,7 +45,7 @@ postgresql:
   listen: db1:5432  # this machine
   connect_address: db1:5432  # this machine
   data_dir: /var/lib/postgresql/justonce
-  bin_dir: /usr/lib/postgresql/15/bin
+  bin_dir: /usr/lib/postgresql/17/bin
   pgpass: /var/lib/postgresql/patroni.pgpass
   authentication:
     superuser:

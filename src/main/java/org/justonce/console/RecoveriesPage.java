@@ -32,8 +32,8 @@ public class RecoveriesPage extends ReasonForm {
         titleOf(recovery),
         1,
         recovery.noticedAt(),
-        "Orders and payments after %s may be lost. Work through the checklist."
-            .formatted(Times.formatExact(recovery.completeUntil())),
+        "Orders and payments after %s may be lost. Work through the checklist. %s"
+            .formatted(Times.formatExact(recovery.completeUntil()), Recovery.IF_A_COPY),
         "recoveries.xhtml",
         true);
   }

@@ -24,7 +24,7 @@ record Heartbeat(long beat, Instant seenAt, Duration age, ServerIdentity server)
    * @param ownBeat the last beat that this node has committed; 0 if the node has just started
    */
   Optional<Recovery.Cause> detectLoss(ServerIdentity current, long ownBeat) {
-    boolean isCopy = server.copyId() != null && !server.copyId().equals(current.copyId());
+    boolean isCopy = server.copyId() != null && !server.isSameCopyAs(current);
     if (!isCopy
         && ownBeat <= beat
         && (server.copyId() == null || hasAllCommits(current, ownBeat > 0))) {
@@ -40,9 +40,18 @@ record Heartbeat(long beat, Instant seenAt, Duration age, ServerIdentity server)
    * @param ownBeatSurvived whether this node has run throughout, and its last beat is still stored
    */
   private boolean hasAllCommits(ServerIdentity current, boolean ownBeatSurvived) {
+    if (!server.hasTimeline() || !current.hasTimeline()) {
+      return true;
+    }
+    boolean isSameFiles = current.crashMark().equals(server.crashMark());
     boolean isRecent = age.compareTo(MAX_OUTAGE) <= 0;
     if (current.timeline() == server.timeline()) {
-      return ownBeatSurvived || isRecent || current.crashMark().equals(server.crashMark());
+      return ownBeatSurvived || isRecent || isSameFiles;
+    }
+    // Patroni begins a timeline at each start, on the former primary or on a synchronous standby.
+    if (current.wasPromotedAsStopped()
+        && (isSameFiles || (server.isSynchronous() && current.isIntactSince(seenAt)))) {
+      return true;
     }
     boolean isOneFailover = current.wasStandby() && current.timeline() == server.timeline() + 1;
     return server.isSynchronous() && (ownBeatSurvived || (isOneFailover && isRecent));

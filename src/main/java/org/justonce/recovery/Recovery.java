@@ -25,9 +25,18 @@ public record Recovery(
     Instant checkedAt,
     String checkedBy) {
 
+  /** Makes the next node that starts record a restore that it could not detect. */
+  public static final String RESTORE_SQL = "UPDATE heartbeat SET copy_id = 'restored'";
+
+  /** A node cannot tell a staging copy from a restore of production. */
+  public static final String IF_A_COPY =
+      "If this is a copy for staging, set justonce.outbound.enabled=false, or it calls production's"
+          + " webhook endpoints and payment providers.";
+
   /** The operator's tasks after each recovery, the most urgent first. */
   public static final List<String> CHECKLIST =
       List.of(
+          IF_A_COPY,
           "Payments by API or JMS: have their senders repeat those of this period, or compare the"
               + " unpaid orders with the provider's statement and mark them as paid.",
           "Payments, refunds and disputes at providers: Stripe's are booked again by themselves."

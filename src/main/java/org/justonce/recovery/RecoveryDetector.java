@@ -12,9 +12,11 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.justonce.platform.Log;
+import org.justonce.platform.SqlDialect;
 import org.justonce.platform.SqlQuery;
 
 /**
@@ -39,6 +41,7 @@ final class RecoveryDetector {
   private final DataSource dataSource;
   private final Duration expirySuspension;
   private final AtomicLong ownBeat = new AtomicLong();
+  private final AtomicBoolean isLimited = new AtomicBoolean();
 
   /** After a recovery, unpaid orders do not expire for the time {@code expirySuspension}. */
   RecoveryDetector(DataSource dataSource, Duration expirySuspension) {
@@ -55,8 +58,8 @@ final class RecoveryDetector {
   int check(boolean alwaysRenew) throws SQLException {
     long lastOwnBeat = ownBeat.get();
     try (Connection connection = dataSource.getConnection()) {
-      ServerIdentity server = ServerIdentity.of(connection);
       Heartbeat last = READ_HEARTBEAT.on(connection).get(0);
+      ServerIdentity server = identify(connection, last);
       Optional<Recovery.Cause> loss = last.detectLoss(server, lastOwnBeat);
       if (loss.isPresent()) {
         record(connection, loss.get(), last);
@@ -69,6 +72,24 @@ final class RecoveryDetector {
           .on(connection)
           .get(0);
     }
+  }
+
+  /** Whether PostgreSQL hides its WAL, so that a restore of its files can look like a restart. */
+  boolean isLimited() {
+    return isLimited.get();
+  }
+
+  /** Stops asking for a hidden WAL, until the heartbeat shows that another node can read it. */
+  private ServerIdentity identify(Connection connection, Heartbeat last) throws SQLException {
+    ServerIdentity server =
+        ServerIdentity.of(connection, isLimited() && !last.server().hasTimeline());
+    boolean isWalHidden = !server.hasTimeline() && SqlDialect.of(connection).isRemote();
+    if (!isLimited.getAndSet(isWalHidden) && isWalHidden) {
+      LOG.warn(
+          "The detection of restores is limited, because the database rejects its WAL functions. After a restore from a snapshot or to a point in time, run this before you start the nodes: "
+              + Recovery.RESTORE_SQL);
+    }
+    return server;
   }
 
   private void record(Connection connection, Recovery.Cause cause, Heartbeat last)
@@ -84,8 +105,8 @@ final class RecoveryDetector {
           Timestamp.from(now),
           Timestamp.from(now.plus(expirySuspension)));
       LOG.warn(
-          "The database may have lost what was committed after %s, by a %s. See Recoveries in the console"
-              .formatted(last.seenAt(), cause.name().toLowerCase(Locale.ROOT)));
+          "The database may have lost what was committed after %s, by a %s. See Recoveries in the console. %s"
+              .formatted(last.seenAt(), cause.name().toLowerCase(Locale.ROOT), Recovery.IF_A_COPY));
     } catch (SQLException e) {
       if (!"23505".equals(e.getSQLState())) {
         throw e;
@@ -132,6 +153,6 @@ final class RecoveryDetector {
         seenAt,
         Duration.between(seenAt, row.getTimestamp(3).toInstant()),
         new ServerIdentity(
-            row.getString(4), row.getLong(5), row.getString(6), row.getInt(7) == 1, false));
+            row.getString(4), row.getLong(5), row.getString(6), row.getInt(7) == 1, false, false));
   }
 }

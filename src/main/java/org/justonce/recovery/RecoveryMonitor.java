@@ -61,6 +61,11 @@ public class RecoveryMonitor {
     return uncheckedCount;
   }
 
+  /** Whether the database hides the facts by which a restore of its files is detected. */
+  public boolean isDetectionLimited() {
+    return detector.isLimited();
+  }
+
   private void check(boolean renewHeartbeat) {
     try {
       uncheckedCount = detector.check(renewHeartbeat);

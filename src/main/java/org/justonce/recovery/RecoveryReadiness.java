@@ -16,6 +16,9 @@ public class RecoveryReadiness implements HealthCheck {
   @Override
   public HealthCheckResponse call() {
     HealthCheckResponseBuilder response = HealthCheckResponse.named("recovery").up();
+    if (monitor.isDetectionLimited()) {
+      response.withData("detection", "limited").withData("after-restore", Recovery.RESTORE_SQL);
+    }
     // Never report "degraded":false here: scripts take that to mean that the broker works.
     return (monitor.uncheckedCount() > 0 ? response.withData("degraded", true) : response).build();
   }

@@ -6,6 +6,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
@@ -20,12 +21,20 @@ import org.justonce.platform.SqlQuery;
  * @param copyId changes when the tables are created anew, as from a dump
  * @param timeline PostgreSQL's timeline, which grows with each promotion and point-in-time
  *     recovery; 0 if unknown
- * @param crashMark changes when the server starts from a crash, or from a snapshot of its files
+ * @param crashMark when the server last started from a crash, a base backup or a snapshot of its
+ *     files, in epoch seconds; empty if unknown
  * @param isSynchronous whether a commit waits for a standby
  * @param wasStandby whether the server has received another server's WAL since it started
+ * @param wasPromotedAsStopped whether the server started as a standby and was promoted without
+ *     replaying a commit, which is how Patroni starts a primary that was shut down cleanly
  */
 record ServerIdentity(
-    String copyId, long timeline, String crashMark, boolean isSynchronous, boolean wasStandby) {
+    String copyId,
+    long timeline,
+    String crashMark,
+    boolean isSynchronous,
+    boolean wasStandby,
+    boolean wasPromotedAsStopped) {
   private static final Log LOG = Log.of(ServerIdentity.class);
 
   /** These paths' inodes identify a Derby database. One alone may regain its inode on restore. */
@@ -42,17 +51,26 @@ record ServerIdentity(
       SELECT (SELECT system_identifier FROM pg_control_system()),
         left(pg_walfile_name(pg_current_wal_lsn()), 8),
         (SELECT concat(extract(epoch FROM stats_reset)) FROM pg_stat_bgwriter),
-        pg_last_wal_receive_lsn() IS NOT NULL""";
+        pg_last_wal_receive_lsn() IS NOT NULL,
+        pg_last_wal_replay_lsn() IS NOT NULL AND pg_last_xact_replay_timestamp() IS NULL""";
 
   /** Classes of SQL states: the connection is lost, or the server is busy or stops. */
   private static final Pattern TRANSIENT_STATES = Pattern.compile("(08|53|57)...");
 
-  /** Reads the identity. For a managed server that hides its WAL, only the copy id is known. */
-  static ServerIdentity of(Connection connection) throws SQLException {
+  /**
+   * Reads the identity. For a managed server that hides its WAL, only the copy id is known.
+   *
+   * @param isWalHidden true skips the WAL functions, since the server logs each call that it
+   *     rejects
+   */
+  static ServerIdentity of(Connection connection, boolean isWalHidden) throws SQLException {
     if (!SqlDialect.of(connection).isRemote()) {
       return withCopyId(derbyCopyId(connection.getMetaData().getURL()));
     }
     String tableOids = TABLE_OIDS.on(connection).get(0);
+    if (isWalHidden) {
+      return withCopyId(tableOids);
+    }
     try {
       boolean isSynchronous = Replication.of(connection).isSynchronous();
       return new SqlQuery<>(
@@ -63,7 +81,8 @@ record ServerIdentity(
                       Long.parseLong(row.getString(2), 16),
                       row.getString(3),
                       isSynchronous,
-                      row.getBoolean(4)))
+                      row.getBoolean(4),
+                      row.getBoolean(5)))
           .on(connection)
           .get(0);
     } catch (SQLException e) {
@@ -75,8 +94,25 @@ record ServerIdentity(
     }
   }
 
+  boolean hasTimeline() {
+    return timeline != 0;
+  }
+
+  /** Ignores the system identifier if one side lacks it, as after a grant of the WAL functions. */
+  boolean isSameCopyAs(ServerIdentity other) {
+    if (hasTimeline() == other.hasTimeline()) {
+      return copyId.equals(other.copyId);
+    }
+    return hasTimeline() ? copyId.endsWith("/" + other.copyId) : other.isSameCopyAs(this);
+  }
+
+  /** Whether the server's files existed at that time, and have seen no crash or restore since. */
+  boolean isIntactSince(Instant time) {
+    return !crashMark.isEmpty() && Double.parseDouble(crashMark) * 1000 < time.toEpochMilli();
+  }
+
   private static ServerIdentity withCopyId(String copyId) {
-    return new ServerIdentity(copyId, 0, "", false, false);
+    return new ServerIdentity(copyId, 0, "", false, false, false);
   }
 
   /** Identifies the files by inode or creation time, which change when they are restored. */

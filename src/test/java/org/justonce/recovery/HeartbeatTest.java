@@ -42,19 +42,49 @@ class HeartbeatTest {
             100,
             Instant.EPOCH,
             Duration.ofMinutes(row.getLong(2)),
-            new ServerIdentity("a", 1, "first", row.getBoolean(1), false));
+            new ServerIdentity("a", 1, "first", row.getBoolean(1), false, false));
     ServerIdentity currentServer =
         new ServerIdentity(
             row.getString(4),
             row.getLong(5),
             row.getBoolean(6) ? "second" : "first",
             false,
-            row.getBoolean(7));
+            row.getBoolean(7),
+            false);
     assertThat(
             storedHeartbeat
                 .detectLoss(currentServer, row.getLong(3))
                 .map(Recovery.Cause::name)
                 .orElse(null))
         .isEqualTo(row.getString(8));
+  }
+
+  /** The last heartbeat is of second 500, on a server whose files are intact since second 100. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # what happened                                    | sync  | timeline | intact since | replayed commits | cause
+          the primary is started again                       | true  | 2        | 100.5        | false            |
+          a single member is started again                   | false | 2        | 100.5        | false            |
+          a standby took over while the members were stopped | true  | 3        | 200.5        | false            |
+          the same with an asynchronous standby              | false | 3        | 200.5        | false            | RESTORE
+          a base backup without commits in its WAL           | true  | 2        | 900.5        | false            | RESTORE
+          a point in time, then a restart                    | true  | 3        | 900.5        | false            | RESTORE
+          a point in time from a copy of stopped files       | true  | 2        | 100.5        | true             | RESTORE
+          a point in time on a delayed standby               | true  | 2        | 200.5        | true             | RESTORE
+          """)
+  void aNewTimelineAfterANightIsARestartOnlyOnIntactFiles(ArgumentsAccessor row) {
+    Heartbeat storedHeartbeat =
+        new Heartbeat(
+            100,
+            Instant.ofEpochSecond(500),
+            Duration.ofHours(10),
+            new ServerIdentity("a", 1, "100.5", row.getBoolean(1), false, false));
+    ServerIdentity currentServer =
+        new ServerIdentity("a", row.getLong(2), row.getString(3), false, false, !row.getBoolean(4));
+    assertThat(storedHeartbeat.detectLoss(currentServer, 0).map(Recovery.Cause::name).orElse(null))
+        .isEqualTo(row.getString(5));
   }
 }

@@ -75,6 +75,7 @@ abstract class RecoveryContract {
       assertThat(node.check(true)).isZero();
     }
     assertThat(database.number("SELECT beat FROM heartbeat")).isEqualTo(5);
+    assertThat(first.isLimited()).isFalse();
   }
 
   @Test

@@ -18,7 +18,7 @@ class RecoveryDerbyTest extends RecoveryContract {
   private static ServerIdentity identity(Path folder, String attributes) throws SQLException {
     String url = "jdbc:derby:" + folder;
     try (Connection connection = DriverManager.getConnection(url + attributes)) {
-      return ServerIdentity.of(connection);
+      return ServerIdentity.of(connection, false);
     } finally {
       assertThatThrownBy(() -> DriverManager.getConnection(url + ";shutdown=true"))
           .hasMessageContaining("shutdown");

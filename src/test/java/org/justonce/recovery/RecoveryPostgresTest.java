@@ -35,14 +35,43 @@ class RecoveryPostgresTest extends RecoveryContract {
   }
 
   @Test
+  void aForbiddenFunctionIsCalledOnceAndAgainWhenAnotherNodeCanCallIt() throws Exception {
+    RecoveryDetector node = newDetector();
+    node.check(true);
+    database.execute(
+        """
+        CREATE SEQUENCE rejected_calls;
+        ALTER FUNCTION pg_current_wal_lsn RENAME TO hidden;
+        CREATE FUNCTION pg_catalog.pg_current_wal_lsn() RETURNS pg_lsn LANGUAGE plpgsql AS
+          'BEGIN PERFORM nextval(''rejected_calls''); RAISE insufficient_privilege; END'""");
+    try {
+      for (int i = 0; i < 5; i++) {
+        assertThat(node.check(true)).as("recoveries after the right is revoked").isZero();
+      }
+      assertThat(database.number("SELECT last_value FROM rejected_calls")).isOne();
+      assertThat(node.isLimited()).isTrue();
+    } finally {
+      database.execute(
+          """
+          DROP SEQUENCE rejected_calls;
+          ALTER FUNCTION pg_current_wal_lsn RENAME TO rejecting;
+          DROP FUNCTION rejecting;
+          ALTER FUNCTION hidden RENAME TO pg_current_wal_lsn""");
+    }
+    assertThat(newDetector().check(true)).as("recoveries after the right is granted").isZero();
+    assertThat(node.check(true)).isZero();
+    assertThat(node.isLimited()).isFalse();
+  }
+
+  @Test
   void aRoleWithoutPrivilegesCanReadTheServerIdentity() throws Exception {
     String role = "role_" + UUID.randomUUID().toString().replace("-", "");
     try (Connection connection = database.dataSource().getConnection();
         Statement statement = connection.createStatement()) {
-      ServerIdentity superuserView = ServerIdentity.of(connection);
+      ServerIdentity superuserView = ServerIdentity.of(connection, false);
       connection.setAutoCommit(false);
       statement.execute("CREATE ROLE %1$s; SET LOCAL ROLE %1$s".formatted(role));
-      assertThat(ServerIdentity.of(connection)).isEqualTo(superuserView);
+      assertThat(ServerIdentity.of(connection, false)).isEqualTo(superuserView);
       assertThat(superuserView.timeline()).isOne();
       connection.rollback();
     }

@@ -56,7 +56,7 @@ final class PatroniAccount implements AutoCloseable {
   }
 
   /** Clears the inherited environment, which could point the program at another cluster. */
-  private Process start(String log, Map<String, String> variables, String... command) {
+  Process start(String log, Map<String, String> variables, String... command) {
     List<String> commandLine = new ArrayList<>();
     if (IS_ROOT) {
       commandLine.addAll(List.of("setpriv", "--reuid=" + USER, "--regid=" + USER, "--init-groups"));
@@ -76,6 +76,12 @@ final class PatroniAccount implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  boolean succeeds(String commands) {
+    Process shell = start("commands", "sh", "-ec", commands);
+    ProcessEnd.await(shell);
+    return shell.exitValue() == 0;
   }
 
   /** Runs shell commands with the given standard input, and asserts that they succeed. */

@@ -46,14 +46,20 @@ final class PatroniCluster implements AutoCloseable {
     int port = Ports.free();
     String clientUrl = "http://127.0.0.1:" + port;
     String peerUrl = "http://127.0.0.1:" + Ports.free();
+    // Debian 12's Patroni loses commits with the example's etcd3, so it gets etcd's API v2.
+    boolean needsApiV2 = account.succeeds("patroni --version | grep -qx 'patroni 3.0.2'");
+    String etcdSection =
+        (needsApiV2 ? "etcd3: null\netcd" : "etcd3") + ": {hosts: '127.0.0.1:" + port + "'}";
     members =
-        Stream.of("db1", "db2", "db3").map(name -> new PatroniMember(account, name, port)).toList();
+        Stream.of("db1", "db2", "db3")
+            .map(name -> new PatroniMember(account, name, etcdSection))
+            .toList();
     etcd =
         account.start(
             "etcd",
+            needsApiV2 ? Map.of("ETCD_ENABLE_V2", "true") : Map.of(),
             "etcd",
             "--name=etcd",
-            "--enable-v2",
             "--data-dir=etcd",
             "--listen-client-urls=" + clientUrl,
             "--advertise-client-urls=" + clientUrl,
@@ -72,10 +78,14 @@ final class PatroniCluster implements AutoCloseable {
 
   /** Starts the first member, and the others once it is the primary. */
   void startMembers() {
-    PatroniMember first = members.get(0);
+    startMembers(members.get(0));
+  }
+
+  /** Starts this member, and the others once it is the primary. */
+  void startMembers(PatroniMember first) {
     first.start();
     await("the first primary").atMost(CLUSTER_TIMEOUT).pollInterval(POLL).until(first::isPrimary);
-    members.stream().skip(1).forEach(PatroniMember::start);
+    allBut(first).forEach(PatroniMember::start);
     awaitHealthy();
   }
 
@@ -157,6 +167,11 @@ final class PatroniCluster implements AutoCloseable {
     runDocumented("high-availability.md", "patronictl switchover", Map.of(), "");
   }
 
+  /** Runs shell commands in the cluster's folder, with its superuser's password. */
+  void run(String commands) {
+    account.run(commands, Map.of("PGPASSWORD", PASSWORD), "");
+  }
+
   /** Runs the first shell block of the documentation page that contains the command. */
   void runDocumented(String page, String command, Map<String, String> variables, String stdin) {
     Map<String, String> environment = new HashMap<>(variables);
@@ -164,7 +179,7 @@ final class PatroniCluster implements AutoCloseable {
     account.run(findShellBlock(page, command), environment, stdin);
   }
 
-  private static String findShellBlock(String page, String command) {
+  static String findShellBlock(String page, String command) {
     try {
       Matcher blocks =
           Pattern.compile("(?ms)^ *```sh\n(.*?)^ *```$")

@@ -24,7 +24,7 @@ final class PatroniMember {
   private Process patroni;
 
   /** Writes the configuration. Patroni reads files alphabetically, so overrides.yml wins. */
-  PatroniMember(PatroniAccount account, String name, int etcdPort) {
+  PatroniMember(PatroniAccount account, String name, String etcdSection) {
     this.account = account;
     this.name = name;
     try {
@@ -33,18 +33,18 @@ final class PatroniMember {
           account.chown(Files.createDirectory(configuration())).resolve("example.yml"));
       account.chown(configuration().resolve("example.yml"));
       account.chown(
-          Files.writeString(configuration().resolve("overrides.yml"), overrides(etcdPort)));
+          Files.writeString(configuration().resolve("overrides.yml"), overrides(etcdSection)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   /** The overrides turn off the watchdog, which would reset the machine that runs the tests. */
-  private String overrides(int etcdPort) {
+  private String overrides(String etcdSection) {
     return """
         name: %1$s
         restapi: {listen: '127.0.0.1:%2$d', connect_address: '127.0.0.1:%2$d'}
-        etcd: {hosts: '127.0.0.1:%3$d'}
+        %3$s
         postgresql:
           listen: 127.0.0.1:%4$d
           connect_address: 127.0.0.1:%4$d
@@ -54,7 +54,7 @@ final class PatroniMember {
           parameters: {unix_socket_directories: ''}
         watchdog: {mode: 'off'}
         """
-        .formatted(name, apiPort, etcdPort, port, dataFolder(), PatroniAccount.POSTGRES_BIN);
+        .formatted(name, apiPort, etcdSection, port, dataFolder(), PatroniAccount.POSTGRES_BIN);
   }
 
   String name() {
