@@ -6,7 +6,9 @@ import jakarta.persistence.PersistenceException;
 import jakarta.transaction.Transactional;
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.justonce.application.Configured;
 import org.justonce.platform.Database;
+import org.justonce.setting.Setting;
 
 /**
  * Reads how the database replicates.
@@ -22,6 +24,10 @@ class ReplicationProbe {
   private static final String NO_STANDBY = "08J01";
 
   @Inject private Database database;
+
+  @Inject
+  @Configured(Setting.DB_ASYNC_STANDBYS)
+  private String asyncStandbys;
 
   /**
    * Reads the replication state. Transaction: a new one.
@@ -39,7 +45,12 @@ class ReplicationProbe {
           ? ReplicationState.WAITING_FOR_STANDBY
           : ReplicationState.SYNCHRONOUS;
     }
-    return replication.hasStandby() ? ReplicationState.ASYNCHRONOUS : ReplicationState.NONE;
+    if (!replication.hasStandby()) {
+      return ReplicationState.NONE;
+    }
+    return asyncStandbys.equals("read-replicas")
+        ? ReplicationState.READ_REPLICAS
+        : ReplicationState.ASYNCHRONOUS;
   }
 
   private static Replication replication(Connection connection) {

@@ -10,6 +10,8 @@ enum ReplicationState {
   NONE,
   /** Commits are confirmed before a standby has them. */
   ASYNCHRONOUS,
+  /** The standbys are asynchronous, but a setting says that none of them is ever promoted. */
+  READ_REPLICAS,
   /** Commits are confirmed once a standby has them. */
   SYNCHRONOUS,
   /** No commit is confirmed, because the standby that must have it is not there. */

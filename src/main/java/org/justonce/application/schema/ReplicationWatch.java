@@ -26,7 +26,7 @@ public class ReplicationWatch {
   void schedule(@Observes JobSchedule jobs) {
     registerGauge(
         "justonce_replication_asynchronous",
-        "1 while the database confirms commits before a standby has them.",
+        "1 while the database confirms commits before a standby that may take over has them.",
         ReplicationState.ASYNCHRONOUS);
     registerGauge(
         "justonce_replication_waiting",
@@ -66,7 +66,7 @@ public class ReplicationWatch {
       switch (lastLoggedState) {
         case ASYNCHRONOUS ->
             LOG.warn(
-                "The database's standbys are asynchronous: a failover can lose confirmed orders and payments. Set synchronous_standby_names, and leave synchronous_commit on");
+                "The database's standbys are asynchronous: a failover can lose confirmed orders and payments. Set synchronous_standby_names, and leave synchronous_commit on. If they are read replicas that are never promoted, set justonce.db.async-standbys=read-replicas");
         case WAITING_FOR_STANDBY ->
             LOG.warn(
                 "The database confirms no commit: it waits for a synchronous standby. Start a standby, or correct synchronous_standby_names");

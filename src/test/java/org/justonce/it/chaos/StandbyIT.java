@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
+import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Metrics;
 import org.justonce.it.rig.OwnServers;
@@ -37,8 +38,11 @@ class StandbyIT {
   private final PostgresProcess primary;
   private final PostgresProcess standby;
   private final Site app;
+  private final TestBed bed;
+  private final PostgresDatabase viaBothHosts;
 
   StandbyIT(TestBed bed) {
+    this.bed = bed;
     primary = bed.keep(PostgresProcess.start(bed.postgres(), "by-hand-1", Optional.empty()));
     standby = bed.keep(PostgresProcess.prepare(bed.postgres(), "by-hand-2"));
     PostgresDatabase database = primary.createDatabase("by_hand");
@@ -47,7 +51,7 @@ class StandbyIT {
     standby.replicateFrom(primary, STANDBY_NAME);
     primary.restart();
     standby.restart();
-    PostgresDatabase viaBothHosts = database.viaPort(List.of(primary.port(), standby.port()));
+    viaBothHosts = database.viaPort(List.of(primary.port(), standby.port()));
     app =
         new Site(
             bed.start(ServerSetup.postgres("by-hand", bed.testArchive(), viaBothHosts)),
@@ -76,7 +80,8 @@ class StandbyIT {
   void asynchronousStandbysAreReported() {
     assertThat(awaitHealth(200, "asynchronous")).contains("\"degraded\":true");
     assertThat(Metrics.of(app).value(ASYNCHRONOUS_METRIC)).isOne();
-    assertThat(app.server().log()).contains("standbys are asynchronous");
+    assertThat(app.server().log())
+        .contains("standbys are asynchronous", "justonce.db.async-standbys=read-replicas");
 
     setOnPrimary("synchronous_standby_names", STANDBY_NAME);
     assertThat(awaitHealth(200, "synchronous")).doesNotContain("\"degraded\":true");
@@ -87,6 +92,35 @@ class StandbyIT {
 
     standby.stop();
     awaitHealth(200, "none");
+  }
+
+  @Test
+  void readReplicasDoNotDegradeANodeThatIsToldOfThem() {
+    ServerSetup setup =
+        ServerSetup.postgres("read-replicas", bed.testArchive(), viaBothHosts)
+            .with("justonce.db.async-standbys", "read-replicas");
+    try (AppServer server = bed.start(setup)) {
+      assertThat(await().until(server::readiness, health -> health.contains("\"read-replicas\"")))
+          .doesNotContain("\"degraded\":true");
+      assertThat(Metrics.of(new Site(server, app.rows())).value(ASYNCHRONOUS_METRIC)).isZero();
+      assertThat(server.log()).doesNotContain("standbys are asynchronous");
+    }
+  }
+
+  @Test
+  void forbiddenWalFunctionsAreReportedInHealthAndOnceInTheLog() {
+    String function = "EXECUTE ON FUNCTION pg_control_system";
+    app.rows().run("REVOKE " + function + " FROM PUBLIC");
+    try {
+      assertThat(await().until(app.server()::readiness, health -> health.contains("\"limited\"")))
+          .contains("UPDATE heartbeat SET copy_id");
+      long beat = app.rows().count("SELECT beat FROM heartbeat");
+      await().until(() -> app.rows().count("SELECT beat FROM heartbeat") > beat + 1);
+      assertThat(app.server().log()).containsOnlyOnce("The detection of restores is limited");
+      assertThat(app.rows().run("SELECT cause FROM recovery")).isEmpty();
+    } finally {
+      app.rows().run("GRANT " + function + " TO PUBLIC");
+    }
   }
 
   @Test
