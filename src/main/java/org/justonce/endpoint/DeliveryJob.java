@@ -15,6 +15,7 @@ import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
 import org.justonce.application.job.JobSchedule;
 import org.justonce.outbound.OutboundProxy;
+import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.Meters;
 
 /** The job that polls for due webhook deliveries and sends them. It runs on every node. */
@@ -39,6 +40,7 @@ public class DeliveryJob {
   @Inject private DeliveryTransactions transactions;
   @Inject private Meters meters;
   @Inject private OutboundProxy proxy;
+  @Inject private OutboundSwitch outbound;
 
   private final List<ExecutorService> executors = new ArrayList<>();
   private EndpointClient client;
@@ -46,12 +48,15 @@ public class DeliveryJob {
   private int pollsToSkip;
 
   void schedule(@Observes JobSchedule jobs) {
+    Stream.of("taken", "refused", "unanswered").forEach(this::counter);
+    if (outbound.isOff()) {
+      return;
+    }
     DeliveryRules rules = settings.rules();
     ScheduledThreadPoolExecutor timeoutTimer =
         registerForStop(new ScheduledThreadPoolExecutor(1, jobs.threads()));
     timeoutTimer.setRemoveOnCancelPolicy(true);
     client = new EndpointClient(settings.targetPolicy(), rules.timeout(), timeoutTimer, proxy);
-    Stream.of("taken", "refused", "unanswered").forEach(this::counter);
     dispatcher =
         new Dispatcher(
             (endpoint, results, window) ->

@@ -19,6 +19,7 @@ import org.justonce.platform.SqlQuery;
 class EndpointMaintenance {
 
   private static final int BATCH_SIZE = 100;
+  private static final Duration ENDLESS = Duration.ofDays(36_500);
 
   private static final Log LOG = Log.of(EndpointMaintenance.class);
 
@@ -58,6 +59,24 @@ class EndpointMaintenance {
             """
             state = 'DELETED' AND (SELECT MIN(d.waiting_since) FROM webhook_delivery d
               WHERE d.endpoint_id = webhook_endpoint.id) IS NULL"""));
+  }
+
+  /**
+   * Returns the time after which events and endpoints are given up. It is endless while outbound
+   * calls are stopped, and for the configured time afterwards, so that each event gets its
+   * attempts.
+   */
+  @Transactional(Transactional.TxType.REQUIRES_NEW)
+  Duration effectiveGiveUpAfter(Duration configured, boolean areCallsStopped) {
+    if (areCallsStopped) {
+      database.execute("UPDATE outbound_stop SET seen_at = CURRENT_TIMESTAMP");
+    }
+    List<Instant> recentStop =
+        database.read(
+            "SELECT seen_at FROM outbound_stop WHERE seen_at > "
+                + database.nowPlus(configured.negated()),
+            row -> Timestamps.instant(row, "seen_at"));
+    return recentStop.isEmpty() ? configured : ENDLESS;
   }
 
   @Transactional(Transactional.TxType.REQUIRES_NEW)

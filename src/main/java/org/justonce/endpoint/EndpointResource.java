@@ -27,6 +27,7 @@ import org.justonce.application.json.RequestDocumentReader;
 import org.justonce.application.json.SecretOverlap;
 import org.justonce.idempotency.Idempotent;
 import org.justonce.idempotency.ShownOnce;
+import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.CallerTenant;
 import org.justonce.security.Roles;
 
@@ -41,6 +42,7 @@ public class EndpointResource {
   private static final Duration DEFAULT_SECRET_OVERLAP = Duration.ofDays(1);
 
   @Inject private EndpointService endpoints;
+  @Inject private OutboundSwitch outbound;
   @Inject private EndpointQueries queries;
   @Inject private EndpointLists lists;
   @Inject private EndpointSettings settings;
@@ -127,6 +129,7 @@ public class EndpointResource {
   @Path("{id}/test")
   @Idempotent
   public Response test(@PathParam("id") String id) {
+    outbound.requireOn(EndpointProblem.ENDPOINT_OFF);
     return Response.accepted(endpoints.queueTestEvent(tenant(), id).json()).build();
   }
 

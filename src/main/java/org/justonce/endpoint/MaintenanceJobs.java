@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.function.ToDoubleFunction;
 import org.justonce.application.Configured;
 import org.justonce.application.job.JobSchedule;
+import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.Figures;
 import org.justonce.platform.MeasuredPurge;
 import org.justonce.setting.Setting;
@@ -26,6 +27,7 @@ public class MaintenanceJobs {
   @Inject private EndpointMaintenance maintenance;
   @Inject private Figures gauges;
   @Inject private MeasuredPurge purge;
+  @Inject private OutboundSwitch outbound;
 
   @Inject
   @Configured(Setting.OUTBOX_RETENTION)
@@ -70,8 +72,10 @@ public class MaintenanceJobs {
   }
 
   /** Works round-robin for at most one interval, so that one huge backlog starves no endpoint. */
-  private void giveUpOverdue(Duration giveUpAfter) {
+  private void giveUpOverdue(Duration configuredLimit) {
+    Duration giveUpAfter;
     try {
+      giveUpAfter = maintenance.effectiveGiveUpAfter(configuredLimit, outbound.isOff());
       lastSummary = maintenance.summarize(giveUpAfter);
     } catch (RuntimeException e) {
       lastSummary = null;

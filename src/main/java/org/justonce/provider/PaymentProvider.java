@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.justonce.order.value.AuthorizationSnapshot;
 import org.justonce.order.value.RefundRequest;
+import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.ProviderOutcome.Cause;
@@ -234,6 +235,9 @@ public final class PaymentProvider {
       return new ProviderOutcome.NotDone<>(e.reason(), e.problem().detail());
     } catch (ProviderStatusException e) {
       return new ProviderOutcome.Unknown<>(e.outcomeCause(), "failed: " + e.getMessage());
+    } catch (ProviderHttp.StoppedException e) {
+      return new ProviderOutcome.Unknown<>(
+          Cause.STOPPED, "was not called: " + OutboundSwitch.REASON + ".");
     } catch (TimeoutException e) {
       return new ProviderOutcome.Unknown<>(
           Cause.TIMEOUT, "did not answer within " + settings.timeout());

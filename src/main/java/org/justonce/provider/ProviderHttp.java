@@ -12,6 +12,7 @@ import org.apache.hc.core5.http.ContentTooLongException;
 import org.justonce.outbound.OutboundHttp;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.outbound.OutboundResponse;
+import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.Log;
 
 /** Sends requests to payment providers. */
@@ -21,6 +22,12 @@ public class ProviderHttp {
   private static final Log LOG = Log.of(ProviderHttp.class);
 
   @Inject private OutboundHttp http;
+  @Inject private OutboundSwitch outbound;
+
+  /** The request was not sent, because the {@link OutboundSwitch} is off. */
+  static final class StoppedException extends IOException {
+    private static final long serialVersionUID = 1L;
+  }
 
   /**
    * Sends a request that is safe to repeat, and waits for the complete response.
@@ -29,11 +36,14 @@ public class ProviderHttp {
    * dropped an idle connection.
    *
    * @throws TimeoutException when the response is not complete within the provider's timeout
-   * @throws IOException when there is no response
+   * @throws IOException when there is no response, or outbound calls are stopped
    */
   public OutboundResponse send(
       ProviderSettings provider, OutboundRequest request, int maxResponseBytes)
       throws IOException, TimeoutException, InterruptedException {
+    if (outbound.isOff()) {
+      throw new StoppedException();
+    }
     long deadlineNanos = System.nanoTime() + provider.timeout().toNanos();
     try {
       return send(request, maxResponseBytes, deadlineNanos);

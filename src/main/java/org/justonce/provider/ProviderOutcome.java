@@ -1,6 +1,7 @@
 package org.justonce.provider;
 
 import java.util.Optional;
+import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.ProblemException;
 
 /** How a call to a payment provider ended. {@link PaymentProvider} decides it for all protocols. */
@@ -26,6 +27,9 @@ public sealed interface ProviderOutcome<T> {
 
     /** The retryable problem for the API's caller: 502 or 504. */
     public ProblemException toProblem() {
+      if (cause == Cause.STOPPED) {
+        return OutboundSwitch.rejection(ProviderProblem.FAILED);
+      }
       return cause == Cause.TIMEOUT
           ? new ProblemException(
               ProviderProblem.TIMEOUT, "The payment provider did not answer in time.")
@@ -38,6 +42,8 @@ public sealed interface ProviderOutcome<T> {
   /** Why the outcome is unknown. */
   enum Cause {
     TIMEOUT,
+    /** This request was not sent. An earlier request with the same key may have succeeded. */
+    STOPPED,
     /** This request was throttled. An earlier request with the same key may have succeeded. */
     RATE_LIMITED,
     /** The provider will give this failure to each retry with the same key. */

@@ -217,6 +217,34 @@ abstract class DeliveriesContract extends ResendsContract {
   }
 
   @Test
+  void nothingIsGivenUpUntilThreeDaysAfterOutboundCallsWereStopped() {
+    webhook.publish("a", 1);
+    webhook.recordAndClaim(resultsWithStatus(webhook.claim(), 500));
+    String unsentEvent = webhook.publish("b", 1);
+    webhook.advanceTime(Duration.ofDays(10));
+    try {
+      webhook.giveUpOverdue(true);
+      setLastStop(THREE_DAYS.minusHours(1));
+      webhook.giveUpOverdue(false);
+      assertThat(webhook.delivery(unsentEvent).state()).isEqualTo(Delivery.State.WAITING);
+      assertThat(webhook.endpoint().isEnabled()).isTrue();
+    } finally {
+      setLastStop(THREE_DAYS.plusHours(1));
+    }
+    webhook.giveUpOverdue(false);
+    assertThat(webhook.delivery(unsentEvent).state()).isEqualTo(Delivery.State.FAILED);
+  }
+
+  /** Changes nothing unless a stop was recorded. */
+  private void setLastStop(Duration ago) {
+    webhook.commit(
+        db ->
+            db.execute(
+                "UPDATE outbound_stop SET seen_at = %s WHERE seen_at IS NOT NULL"
+                    .formatted(db.nowPlus(ago.negated()))));
+  }
+
+  @Test
   void aTestEventIsAttemptedOnceAndItsFailureDoesNotDisableTheEndpoint() {
     String event =
         webhook

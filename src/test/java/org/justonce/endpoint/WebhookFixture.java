@@ -144,7 +144,13 @@ final class WebhookFixture {
 
   /** Gives up this endpoint's overdue deliveries, as the periodic maintenance does. */
   void giveUpOverdue() {
-    Duration giveUpAfter = DeliveryRulesTest.DEFAULT_RULES.giveUpAfter();
+    giveUpOverdue(false);
+  }
+
+  void giveUpOverdue(boolean areCallsStopped) {
+    Duration configured = DeliveryRulesTest.DEFAULT_RULES.giveUpAfter();
+    Duration giveUpAfter =
+        commit(db -> new EndpointMaintenance(db).effectiveGiveUpAfter(configured, areCallsStopped));
     boolean hasMore =
         commit(db -> new EndpointMaintenance(db).summarize(giveUpAfter))
             .overdueIds()

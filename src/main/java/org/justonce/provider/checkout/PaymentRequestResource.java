@@ -19,10 +19,12 @@ import org.justonce.order.api.OfOrder;
 import org.justonce.order.api.Refusals;
 import org.justonce.order.value.ProviderTenants;
 import org.justonce.order.value.Refusal;
+import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.CallerTenant;
 import org.justonce.platform.Identifiers;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.PaymentProviders;
+import org.justonce.provider.ProviderProblem;
 import org.justonce.security.Roles;
 
 /** Asks a provider to take the payment of an order. */
@@ -36,6 +38,7 @@ public class PaymentRequestResource {
   @Inject private ProviderTenants accounts;
   @Inject private PaymentProviders providers;
   @Inject private PaymentRequestService service;
+  @Inject private OutboundSwitch outbound;
 
   @Context private HttpServletRequest request;
 
@@ -51,6 +54,8 @@ public class PaymentRequestResource {
     if (foreign.isPresent()) {
       return Refusals.toResponse(foreign.get());
     }
+    // This also withholds the link of an open payment, which on a copy is a real customer's.
+    outbound.requireOn(ProviderProblem.FAILED);
     PaymentRequestState state =
         service.open(tenant, Identifiers.inSmallLetters(orderId), provider, command);
     if (state instanceof PaymentRequestState.Opened opened) {

@@ -18,6 +18,7 @@ import org.eclipse.microprofile.metrics.Metadata;
 import org.eclipse.microprofile.metrics.Tag;
 import org.justonce.application.job.JobSchedule;
 import org.justonce.order.value.ProviderWorkDue;
+import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.Log;
 import org.justonce.platform.Meters;
 import org.justonce.platform.WakeUp;
@@ -42,6 +43,7 @@ public class ReconciliationJobs {
   @Inject private ProviderAccountStore accounts;
   @Inject private ProviderEventCounts eventCounts;
   @Inject private Meters metrics;
+  @Inject private OutboundSwitch outbound;
 
   private ExecutorService threads;
   private final Map<String, WakeUp> wakeUps =
@@ -82,7 +84,7 @@ public class ReconciliationJobs {
             "justonce_provider_work_stuck",
             "Lookups and refunds whose attempts have failed for five minutes.",
             name);
-    if (!provider.opensPayments()) {
+    if (!provider.opensPayments() || outbound.isOff()) {
       return;
     }
     Lane lane = lane(name);

@@ -56,7 +56,11 @@ final class PostgresProcess implements AutoCloseable {
 
   /** Starts an empty server from the installation's binaries. Closing it closes the data disk. */
   static PostgresProcess start(Postgres installation, String name, Optional<SmallDisk> disk) {
-    PostgresProcess postgres = new PostgresProcess(installation.binFolder(), name, disk);
+    return start(installation.binFolder(), name, disk);
+  }
+
+  static PostgresProcess start(Path binFolder, String name, Optional<SmallDisk> disk) {
+    PostgresProcess postgres = new PostgresProcess(binFolder, name, disk);
     postgres.initialize();
     postgres.restart();
     PostgresDatabase.createUser(postgres.dataSource("postgres"));
