@@ -19,6 +19,7 @@ import org.justonce.application.transfer.Transfer;
 import org.justonce.idempotency.KeyClaim;
 import org.justonce.idempotency.KeyRules;
 import org.justonce.idempotency.StoredAnswer;
+import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Problem;
@@ -41,6 +42,7 @@ public class GatewayServlet extends HttpServlet {
   @Inject private transient KeyRules keyRules;
   @Inject private transient KeyHeader keyHeader;
   @Inject private transient RequestBody requestBody;
+  @Inject private transient OutboundSwitch outbound;
 
   @Override
   protected void service(HttpServletRequest request, HttpServletResponse response)
@@ -62,6 +64,7 @@ public class GatewayServlet extends HttpServlet {
           new CallerResponse(service.get().route(), crossOrigin, request, response);
       problemResponse = callerResponse.errorResponse();
       rejectTraceAndConnect(request, response);
+      outbound.requireOn(GatewayProblem.SERVICE_UNREACHABLE);
       if (requests.remainingForwards().filter(remaining -> remaining == 0).isPresent()) {
         callerResponse.write(
             new StoredAnswer(204, List.of(new StoredAnswer.Header("Allow", METHODS)), new byte[0]));
