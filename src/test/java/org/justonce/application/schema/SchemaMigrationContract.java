@@ -39,6 +39,7 @@ abstract class SchemaMigrationContract {
           "payment_authorization",
           "fail_fast_switch",
           "heartbeat",
+          "outbound_stop",
           "hourly_figure",
           "idempotency_record",
           "idempotency_tombstone",
@@ -81,7 +82,13 @@ abstract class SchemaMigrationContract {
 
   /** Their rows belong to the schema. */
   private static final Set<String> FILLED =
-      Set.of("schema_history", "fail_fast_switch", "api_key_guard", "heartbeat", "journal_head");
+      Set.of(
+          "schema_history",
+          "fail_fast_switch",
+          "api_key_guard",
+          "heartbeat",
+          "journal_head",
+          "outbound_stop");
 
   @Test
   void itCreatesTheSchemaAndNoData(DataSource dataSource) throws Exception {
