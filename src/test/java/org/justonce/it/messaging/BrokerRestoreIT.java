@@ -1,6 +1,5 @@
 package org.justonce.it.messaging;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,23 +7,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.it.rig.BrokerPair;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.BrokerWatch;
+import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.Ports;
+import org.justonce.it.rig.ServerSetup;
 import org.justonce.it.rig.ZooKeeper;
 
-/** Runs the manual's backup and restore commands on a replicated pair of Artemis brokers. */
+/**
+ * Runs the manual's commands that set up, back up and restore a replicated pair of Artemis brokers.
+ */
 @Tag("proof")
 @Tag("not-per-server")
 class BrokerRestoreIT {
@@ -37,17 +38,11 @@ class BrokerRestoreIT {
 
   @Test
   void bothBrokersHaveTheRestoredMessagesAndNoLaterOnes() throws Exception {
-    List<String> scripts = backupAndRestoreScripts();
+    List<String> scripts = Manual.commands("broker.md", "## Backup and restore of a pair");
     try (ZooKeeper quorum = new ZooKeeper()) {
-      createBroker("mq1", quorum.policy("primary"), primaryPort, backupPort);
-      createBroker("mq2", quorum.policy("backup"), backupPort, primaryPort);
-      runUntilInSync(
-          """
-          # on mq1
-          $BROKER/bin/artemis-service start
-          # on mq2
-          $BROKER/bin/artemis-service start
-          """);
+      createBroker("mq1", "replication-primary", quorum, primaryPort, backupPort);
+      createBroker("mq2", "replication-backup", quorum, backupPort, primaryPort);
+      awaitReplica(0);
       send("before the backup", 1);
       runUntilInSync(scripts.get(0));
       send("after the backup", 2);
@@ -65,34 +60,42 @@ class BrokerRestoreIT {
     }
   }
 
-  private static List<String> backupAndRestoreScripts() throws IOException {
-    String manual = Files.readString(Path.of("src/docs/broker.md"));
-    return Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
-        .matcher(manual.substring(manual.indexOf("## Backup and restore of a pair")))
-        .results()
-        .map(block -> block.group(1))
-        .toList();
+  private void createBroker(String host, String policy, ZooKeeper quorum, int port, int peerPort)
+      throws IOException {
+    Path broker = BrokerProcess.createDistribution(List.of("-Djustonce.broker.port=" + port));
+    brokerFolders.put(host, broker);
+    Manual.run(
+        Manual.commands("broker.md", "### Set up the pair").get(1),
+        Path.of("."),
+        Map.of(
+            "BROKER",
+            broker.toString(),
+            "POLICY",
+            policy,
+            "SELF",
+            "127.0.0.1:" + port,
+            "OTHER",
+            "127.0.0.1:" + peerPort,
+            "TLS",
+            "sslEnabled=false",
+            "ZOOKEEPER",
+            quorum.address(),
+            "PAIR_PASSWORD",
+            ServerSetup.BROKER_PASSWORD));
   }
 
-  private void createBroker(String host, String policy, int port, int peerPort) throws IOException {
-    List<String> options = new ArrayList<>(BrokerPair.options(port, peerPort, ""));
-    options.add("-Djustonce.broker.port=" + port);
-    brokerFolders.put(
-        host, BrokerProcess.createDistribution(BrokerPair.configuration(policy), options));
-  }
-
-  private void runUntilInSync(String script) throws IOException, InterruptedException {
+  private void runUntilInSync(String script) throws IOException {
     long before = replicaReadyLogCount();
-    ProcessBuilder shell =
-        new ProcessBuilder("bash", "-ec", script.replaceAll("# on (mq.)", "BROKER=\\$$1"))
-            .directory(archiveFolder.toFile())
-            .redirectErrorStream(true);
-    brokerFolders.forEach((host, folder) -> shell.environment().put(host, folder.toString()));
-    shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    Process process = shell.start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
-    await("replication").atMost(Duration.ofMinutes(3)).until(() -> replicaReadyLogCount() > before);
+    Map<String, String> variables = new HashMap<>();
+    brokerFolders.forEach((host, folder) -> variables.put(host, folder.toString()));
+    Manual.run(script.replaceAll("# on (mq.)", "BROKER=\\$$1"), archiveFolder, variables);
+    awaitReplica(before);
+  }
+
+  private void awaitReplica(long readyLinesBefore) {
+    await("replication")
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> replicaReadyLogCount() > readyLinesBefore);
   }
 
   private long replicaReadyLogCount() throws IOException {

@@ -19,7 +19,7 @@ public final class BrokerPair implements AutoCloseable {
   private static final Duration TAKEOVER_TIMEOUT = Duration.ofMinutes(3);
 
   /** Small journal files speed up failback, which copies all files and could take minutes. */
-  private static final String SMALL_JOURNAL = "<journal-file-size>1048576</journal-file-size>";
+  private static final String SMALL_JOURNAL = "-Dbrokerconfig.journalFileSize=1048576";
 
   private final Path folder = BrokerProcess.newFolder();
   private final TestCertificate certificate = TestCertificate.create("pair", folder);
@@ -29,63 +29,55 @@ public final class BrokerPair implements AutoCloseable {
 
   /** Starts a pair with a shared store, applying the change to the documented broker.xml. */
   public BrokerPair(UnaryOperator<String> change) throws IOException {
-    this(true, role -> change.apply(configuration(sharedStorePolicy(role))));
+    this("shared-store", change, List.of());
   }
 
-  private BrokerPair(boolean sharesStore, UnaryOperator<String> configuration) throws IOException {
-    this.sharesStore = sharesStore;
+  private BrokerPair(String policy, UnaryOperator<String> change, List<String> options)
+      throws IOException {
+    this.sharesStore = policy.equals("shared-store");
     int first = Ports.free();
     int second = Ports.free();
-    primary = start("primary", configuration, first, second);
-    backup = start("backup", configuration, second, first);
+    primary = start(copyExamples(policy + "-primary", change), options, first, second);
+    backup = start(copyExamples(policy + "-backup", change), options, second, first);
     awaitReplica();
   }
 
   /** Starts a pair in which each broker has its own store, and waits until they are in sync. */
   public static BrokerPair replicated(ZooKeeper quorum) throws IOException {
-    return new BrokerPair(false, role -> configuration(SMALL_JOURNAL + quorum.policy(role)));
+    return new BrokerPair(
+        "replication",
+        UnaryOperator.identity(),
+        List.of(SMALL_JOURNAL, "-Dpair.zookeeper=" + quorum.address()));
   }
 
   /** Starts a replicated pair in which both brokers can become active (split brain). */
   public static BrokerPair withoutQuorum() throws IOException {
     return new BrokerPair(
-        false,
-        role -> configuration(replicationPolicy(role).replaceAll("(?s)<manager>.*</manager>", "")));
+        "replication", file -> file.replaceAll("(?s)<manager>.*</manager>", ""), List.of());
   }
 
-  /** The documented {@code broker.xml} of one broker of a pair, with this {@code ha-policy}. */
-  public static String configuration(String policy) {
-    String pair = readExample("broker-pair.xml");
-    return readExample("broker.xml")
-        .replace("</core>", policy + pair.substring(pair.indexOf("<connectors>")));
+  /** Copies a broker's two files as the manual says, and returns their folder. */
+  private Path copyExamples(String policy, UnaryOperator<String> change) throws IOException {
+    Path etc = Files.createDirectories(folder.resolve(policy).resolve("etc"));
+    Files.writeString(etc.resolve("broker.xml"), change.apply(readExample("broker.xml")));
+    Files.writeString(etc.resolve("ha-policy.xml"), change.apply(readExample(policy + ".xml")));
+    return etc;
   }
 
-  private static String sharedStorePolicy(String role) {
-    String pair = readExample("broker-pair.xml");
-    return pair.substring(pair.indexOf("<ha-policy>"), pair.indexOf("<connectors>"))
-        .replace("primary>", role + ">");
+  private static String readExample(String name) throws IOException {
+    return Files.readString(BrokerProcess.CONFIGURATION.resolveSibling("pair").resolve(name));
   }
 
-  static String replicationPolicy(String role) {
-    String both = readExample("broker-replication.xml");
-    return both.substring(both.indexOf("<ha-policy"))
-        .replaceAll(
-            "(?s)<(%s)>.*</\\1>".formatted(role.equals("primary") ? "backup" : "primary"), "");
-  }
-
-  private static String readExample(String name) {
-    return UncheckedIo.get(
-        () -> Files.readString(BrokerProcess.CONFIGURATION.resolveSibling(name)));
-  }
-
-  private BrokerProcess start(
-      String role, UnaryOperator<String> configuration, int port, int otherPort)
-      throws IOException {
-    List<String> options = new ArrayList<>(options(port, otherPort, "?sslEnabled=true"));
+  private BrokerProcess start(Path etc, List<String> policyOptions, int port, int otherPort) {
+    List<String> options = new ArrayList<>(policyOptions);
     options.addAll(
         List.of(
+            "-Dpair.self=tcp://127.0.0.1:" + port + "?sslEnabled=true",
+            "-Dpair.other=tcp://127.0.0.1:" + otherPort + "?sslEnabled=true",
+            "-Dpair.password=" + ServerSetup.BROKER_PASSWORD,
             "-D" + BrokerMain.ATTEMPTS + "=" + (sharesStore ? 10 : 15),
-            "-Dartemis.instance=" + (sharesStore ? folder : folder.resolve(role)),
+            "-Dartemis.instance=" + (sharesStore ? folder : etc.getParent()),
+            "-Dartemis.instance.etc=" + etc,
             "-Djustonce.broker.ssl=true",
             "-Djustonce.broker.keystore=" + certificate.keystore(),
             "-Djustonce.broker.keystore.password=" + TestCertificate.PASSWORD,
@@ -93,19 +85,11 @@ public final class BrokerPair implements AutoCloseable {
             "-Djavax.net.ssl.trustStore=" + certificate.keystore(),
             "-Djavax.net.ssl.trustStorePassword=" + TestCertificate.PASSWORD));
     return BrokerProcess.start(
-        Files.writeString(folder.resolve(role + ".xml"), configuration.apply(role)),
+        etc.resolve("broker.xml"),
         port,
         options,
         "?" + certificate.ofBrokerClients(),
         Optional.empty());
-  }
-
-  /** Returns the JVM options that set the variables of {@code broker-pair.xml}. */
-  public static List<String> options(int port, int otherPort, String parameters) {
-    return List.of(
-        "-Dpair.self=tcp://127.0.0.1:" + port + parameters,
-        "-Dpair.other=tcp://127.0.0.1:" + otherPort + parameters,
-        "-Dpair.password=" + ServerSetup.BROKER_PASSWORD);
   }
 
   public ServerSetup applyTo(ServerSetup setup) {

@@ -189,13 +189,11 @@ public final class BrokerProcess implements AutoCloseable {
     return new BrokerProcess(port, folder, command, "AMQ221007", "", Optional.empty()).launch();
   }
 
-  /** Creates a broker of the distribution with this {@code broker.xml}, and returns its folder. */
-  public static Path createDistribution(String configuration, List<String> jvmOptions)
-      throws IOException {
+  /** Creates a broker of the distribution without starting it, and returns its folder. */
+  public static Path createDistribution(List<String> jvmOptions) throws IOException {
     Path folder = newFolder();
     Path instance = folder.resolve("instance");
     create(folder, instance);
-    Files.writeString(instance.resolve("etc/broker.xml"), configuration);
     Files.writeString(
         instance.resolve("etc/artemis.profile"),
         "\nJAVA_ARGS=\"%s %s\"\n"

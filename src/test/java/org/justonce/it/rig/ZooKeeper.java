@@ -50,9 +50,9 @@ public final class ZooKeeper implements AutoCloseable {
         .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
   }
 
-  /** The documented {@code ha-policy} of a primary or a backup, with this server as its quorum. */
-  public String policy(String role) {
-    return BrokerPair.replicationPolicy(role).replaceAll("zk1[^\"]+", "127.0.0.1:" + port);
+  /** The host and port, as the brokers' {@code connect-string} names them. */
+  public String address() {
+    return "127.0.0.1:" + port;
   }
 
   @Override

@@ -1,0 +1,14 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- etc/ha-policy.xml of the backup, if each broker has its own data folder. ZooKeeper lets only one of them be active -->
+<ha-policy xmlns="urn:activemq:core">
+  <replication>
+    <backup>
+      <manager>
+        <properties>
+          <property key="connect-string" value="${pair.zookeeper}"/>
+        </properties>
+      </manager>
+      <allow-failback>true</allow-failback>
+    </backup>
+  </replication>
+</ha-policy>

@@ -1,0 +1,51 @@
+package org.justonce.it.rig;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Reads the manual's commands and example files, and runs commands as a reader does. */
+public final class Manual {
+
+  private static final Path FOLDER = Path.of("src/docs").toAbsolutePath();
+  private static final Pattern SHELL_BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
+
+  private Manual() {}
+
+  public static Path example(String name) {
+    return FOLDER.resolve("examples").resolve(name);
+  }
+
+  /** Returns the page's {@code sh} blocks, from this heading on. */
+  public static List<String> commands(String page, String heading) throws IOException {
+    String text = Files.readString(FOLDER.resolve(page));
+    assertThat(text).contains("\n" + heading + "\n");
+    return SHELL_BLOCK
+        .matcher(text.substring(text.indexOf("\n" + heading + "\n")))
+        .results()
+        .map(block -> block.group(1))
+        .toList();
+  }
+
+  /** Runs a script in Bash, asserts that each command succeeds, and returns the output. */
+  public static String run(String script, Path folder, Map<String, String> variables)
+      throws IOException {
+    ProcessBuilder shell =
+        new ProcessBuilder("bash", "-ec", script)
+            .directory(folder.toFile())
+            .redirectErrorStream(true);
+    shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    shell.environment().putAll(variables);
+    Process process = shell.start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    ProcessEnd.await(process);
+    assertThat(process.exitValue()).as("%s%n%s", script, output).isZero();
+    return output;
+  }
+}
