@@ -1,5 +1,6 @@
 # For check-chart: every optional value of the Helm chart.
 behindProxy: false
+serverXml: <server><logging maxFiles="4"/></server>
 env: {JUSTONCE_LOG_FORMAT: json}
 podLabels: {team: shop, app.kubernetes.io/name: other}
 podAnnotations: {mesh: "on"}
@@ -18,6 +19,7 @@ sidecars:
     volumeMounts: [{name: sockets, mountPath: /sockets}]
     securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
 volumes: [{name: sockets, emptyDir: {}}]
+volumeMounts: [{name: sockets, mountPath: /sockets}]
 podSecurityContext: {runAsUser: 4711}
 securityContext: {runAsGroup: 4712}
 migration:

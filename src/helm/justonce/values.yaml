@@ -36,8 +36,13 @@ migration:
 # More variables, with their values in quotes. Other keys of the Secret, such as certificates, are files in /secrets.
 env: {}
 
-# Believe X-Forwarded-For and X-Forwarded-Proto from private networks, as from an ingress, and keep the console's cookie to HTTPS.
+# Believe X-Forwarded-For and X-Forwarded-Proto from trusted proxies, and keep the console's cookie to HTTPS.
 behindProxy: true
+# The addresses or networks of your ingress, such as [100.64.0.0/10, "fd00::/8"]. Empty: loopback and private IPv4 networks.
+trustedProxies: []
+
+# More configuration for Open Liberty, as a whole file: <server>…</server>. It goes into a ConfigMap, so keep secrets out.
+serverXml: ""
 
 resources:
   requests: {cpu: "1", memory: 1Gi}
@@ -56,9 +61,11 @@ tolerations: []
 topologySpreadConstraints:
   - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway}
 
-# More containers, such as a database proxy, and their volumes. Sidecars need Kubernetes 1.29.
+# More containers, such as a database proxy. They need Kubernetes 1.29.
 sidecars: []
+# More volumes, and where Justonce's container mounts them, such as [{name: ca, mountPath: /etc/justonce, readOnly: true}].
 volumes: []
+volumeMounts: []
 
 # No user id is fixed: the image's applies, or the one that OpenShift assigns.
 podSecurityContext:

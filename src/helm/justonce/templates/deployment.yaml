@@ -13,7 +13,9 @@ spec:
   template:
     metadata:
       labels: {{ toJson (merge (include "justonce.labels" . | fromYaml) (.Values.podLabels | default dict)) }}
-      annotations: {{ toJson .Values.podAnnotations }}
+      {{- /* A node reads its XML files when it starts, so a change must replace the pods. */}}
+      {{- $checksum := include (print .Template.BasePath "/proxy.yaml") . | sha256sum }}
+      annotations: {{ toJson (merge (dict "checksum/config" $checksum) (.Values.podAnnotations | default dict)) }}
     spec:
       {{- include "justonce.pod" . | nindent 6 }}
       terminationGracePeriodSeconds: 75
@@ -54,8 +56,11 @@ spec:
             - {name: secrets, mountPath: /secrets, readOnly: true}
             - {name: tmp, mountPath: /tmp}
             - {name: data, mountPath: /data}
-            {{- if .Values.behindProxy }}
+            {{- if or .Values.behindProxy .Values.serverXml }}
             - {name: proxy, mountPath: /data/config, readOnly: true}
+            {{- end }}
+            {{- range .Values.volumeMounts }}
+            - {{ toJson . }}
             {{- end }}
       volumes:
         {{- include "justonce.volumes" . | nindent 8 }}

@@ -32,6 +32,9 @@ spec:
             - {name: secrets, mountPath: /secrets, readOnly: true}
             - {name: owner, mountPath: /owner, readOnly: true}
             - {name: tmp, mountPath: /tmp}
+            {{- range $job.Values.volumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
       volumes:
         {{- include "justonce.volumes" $job | nindent 8 }}
         - {name: owner, secret: {secretName: {{ .Values.migration.secretName | default .Values.secret.name | quote }}}}
