@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.justonce.application.Version;
 import org.justonce.it.rig.Api;
+import org.justonce.it.rig.Manual;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.Receiver;
@@ -84,14 +85,9 @@ class OrchestratedJarIT {
 
   /** Installs the manual's server configuration for running behind a proxy. */
   private void trustTheProxy() throws IOException {
-    String server =
-        Files.readAllLines(Path.of("src/docs/installation.md")).stream()
-            .filter(line -> line.contains("<remoteIp/>"))
-            .findFirst()
-            .orElseThrow();
-    Files.writeString(
-        Files.createDirectories(folder.resolve("justonce-data/config")).resolve("proxy.xml"),
-        server);
+    Files.copy(
+        Manual.example("proxy.xml"),
+        Files.createDirectories(folder.resolve("justonce-data/config")).resolve("proxy.xml"));
   }
 
   private static void assertTheConsoleStaysOnHttps(PackagedServer server) throws Exception {
