@@ -60,7 +60,7 @@ public final class BuildOutput {
     return folder;
   }
 
-  static Path artemisHome() {
+  public static Path artemisHome() {
     return onlyEntryOf("artemis");
   }
 
