@@ -254,6 +254,8 @@ class NginxIT {
   void unfinishedUploadsDoNotReachTheNode() throws IOException {
     String head = "POST /api/v1/orders HTTP/1.1\nHost: a\nContent-Length: 2\n\n{";
     try (Socket upload = nginx.send("127.0.0.5", nginx.publicPort, head)) {
+      // Without buffering, nginx would call a node during this other request.
+      exchange("GET /problems/", "");
       upload.shutdownOutput();
       assertThat(await().until(() -> nginx.logLines("127.0.0.5 "), lines -> !lines.isEmpty()))
           .singleElement()
