@@ -34,6 +34,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The database's standbys are asynchronous. A failover can lose confirmed orders and payments."
+      - alert: JustonceOutboundStopped
+        expr: justonce_outbound_stopped == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} sends no webhooks, refunds or captures, because justonce.outbound.enabled is false."
       - alert: JustonceOperationsFail
         expr: |
           sum by (instance) (rate(justonce_operation_seconds_count{status="5xx"}[5m]))

@@ -58,7 +58,7 @@ public enum Setting {
   NODE_NAME("justonce.node-name", null, TEXT),
   LOG_FORMAT("justonce.log.format", "simple", oneOf("simple", "json")),
   DEV_DATA("justonce.dev-data", "false", BOOLEAN),
-  /** Whether the node may call webhook endpoints and payment providers; false on a staging copy. */
+  /** Whether the node may call webhook endpoints, payment providers and the gateway's services. */
   OUTBOUND_ENABLED("justonce.outbound.enabled", "true", BOOLEAN),
   PROXY_URL(
       "justonce.proxy.url",
