@@ -94,7 +94,6 @@
       <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>3.1.8</version><type>pom</type><scope>import</scope></dependency>
       <!-- SmallRye's Jackson, in a newer version than it declares -->
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.21.9</version><type>pom</type><scope>import</scope></dependency>
-      <!-- also for the dependencies of the resource adapter, which has no release of this version -->
       <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-bom</artifactId><version>${artemis.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.jboss.arquillian</groupId><artifactId>arquillian-bom</artifactId><version>1.10.2.Final</version><type>pom</type><scope>import</scope></dependency>
@@ -107,7 +106,7 @@
     <dependency><groupId>org.eclipse.microprofile</groupId><artifactId>microprofile</artifactId><version>7.1</version><type>pom</type><scope>provided</scope></dependency>
 
     <!-- Copied to the server's lib folder: the broker, its resource adapter, JDBC drivers -->
-    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-ra</artifactId><version>2.53.0</version><scope>provided</scope>
+    <dependency><groupId>org.apache.artemis</groupId><artifactId>artemis-jakarta-ra</artifactId><version>${artemis.version}</version><scope>provided</scope>
       <exclusions>
         <exclusion><groupId>*</groupId><artifactId>jgroups</artifactId></exclusion>
         <exclusion><groupId>jakarta.jms</groupId><artifactId>jakarta.jms-api</artifactId></exclusion>
