@@ -323,7 +323,9 @@
               <executable>${java.home}/bin/javac</executable>
               <compilerArgs combine.children="append">
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>src/adapter/java/org/justonce/adapter/BodySkippingDecoder.java</arg>
                 <arg>src/adapter/java/org/justonce/adapter/ConfiguredConnectors.java</arg>
+                <arg>src/adapter/java/org/justonce/adapter/MessageSizeLimit.java</arg>
                 <arg>src/adapter/java/org/justonce/adapter/PairAdapter.java</arg>
               </compilerArgs>
             </configuration>

@@ -18,7 +18,7 @@ import org.apache.activemq.artemis.ra.ConnectionFactoryProperties;
 /**
  * Artemis' resource adapter for a primary and backup pair of brokers. Its connection parameters may
  * begin with a list of hosts: {@code host=mq1,mq2:61617;port=61616;sslEnabled=true}. Each host gets
- * a connector with the other parameters.
+ * a connector with the other parameters. All connections have a {@link MessageSizeLimit}.
  */
 public class PairAdapter extends ActiveMQResourceAdapter {
 
@@ -54,6 +54,7 @@ public class PairAdapter extends ActiveMQResourceAdapter {
       properties.setParsedConnectorClassNames(null);
     }
     ActiveMQConnectionFactory factory = super.newConnectionFactory(properties);
+    factory.getServerLocator().addIncomingInterceptor(new MessageSizeLimit());
     List<TransportConfiguration> connectors = List.of(factory.getStaticConnectors());
     if (connectors.size() > 1) {
       factory.getServerLocator().addIncomingInterceptor(new ConfiguredConnectors(connectors));

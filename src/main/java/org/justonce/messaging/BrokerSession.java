@@ -8,6 +8,7 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
+import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.Map;
 import org.justonce.platform.TraceContext;
@@ -48,6 +49,14 @@ public final class BrokerSession implements AutoCloseable {
   QueueBrowser browse(String queue, String selector) throws JMSException {
     connection.start();
     return session.createBrowser(session.createQueue(queue), selector);
+  }
+
+  /** Asks twice, because Artemis' browser may report the end too early after a large message. */
+  static boolean hasMore(Enumeration<?> browsed) {
+    if (browsed.hasMoreElements()) {
+      return true;
+    }
+    return browsed.hasMoreElements();
   }
 
   MessageConsumer consume(String queue, String selector) throws JMSException {

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import javax.naming.NamingException;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
@@ -49,6 +50,9 @@ class DeadLetterQueue {
 
   /** A message that was there a moment ago comes at once, or is a rival's. */
   private static final long TAKE_MS = 2_000;
+
+  /** A list holds the headers of many messages, and a sender can make each megabytes long. */
+  private static final int MAX_HEADER_LENGTH = 65_536;
 
   @Inject private DeadLetterSender sender;
 
@@ -101,7 +105,7 @@ class DeadLetterQueue {
             jms.browse(Destinations.configured().deadLetters(from), selector(from))) {
       Enumeration<?> messages = browser.getEnumeration();
       int dead = 0;
-      while (dead < most && messages.hasMoreElements()) {
+      while (dead < most && BrokerSession.hasMore(messages)) {
         messages.nextElement();
         dead++;
       }
@@ -126,7 +130,7 @@ class DeadLetterQueue {
         QueueBrowser browser = jms.browse(Destinations.configured().deadLetters(from), selector)) {
       Enumeration<?> messages = browser.getEnumeration();
       boolean wantsMore = true;
-      while (wantsMore && messages.hasMoreElements()) {
+      while (wantsMore && BrokerSession.hasMore(messages)) {
         Optional<DeadLetter.DeadMessage> letter =
             readable((Message) messages.nextElement(), from.queue(), textLength)
                 .filter(found -> messageId == null || found.id().name().equals(messageId));
@@ -180,7 +184,8 @@ class DeadLetterQueue {
    * its end leaves the message among the dead letters.
    *
    * @return whether it was there to be taken
-   * @throws ProblemException 503 {@code broker-unavailable}; nothing was done
+   * @throws ProblemException 503 {@code broker-unavailable}, or 413 if it is oversized; nothing was
+   *     done
    */
   @Transactional(Transactional.TxType.REQUIRES_NEW)
   boolean redrive(ConsumedQueue from, DeadLetterId id) {
@@ -190,6 +195,11 @@ class DeadLetterQueue {
       Message message = consumer.receive(TAKE_MS);
       if (message == null) {
         return false;
+      }
+      if (IdempotentReceiver.isOversized(message)) {
+        throw new ProblemException(
+            CommonProblem.PAYLOAD_TOO_LARGE,
+            "The message is too large to be read, so it cannot be sent again. Discard it.");
       }
       sender.send(jms.session(), from.queue(), message);
       return true;
@@ -257,13 +267,13 @@ class DeadLetterQueue {
         id,
         queue,
         id.brokersId(),
-        message.getJMSType(),
-        message.getJMSCorrelationID(),
+        beginning(message.getJMSType(), MAX_HEADER_LENGTH),
+        beginning(message.getJMSCorrelationID(), MAX_HEADER_LENGTH),
         message.getJMSPriority(),
         message.getJMSDeliveryMode() == DeliveryMode.PERSISTENT,
         Instant.ofEpochMilli(message.getJMSTimestamp()),
         expiredAt(message),
-        text == null ? null : beginning(text, textLength),
+        beginning(text, textLength),
         text == null ? 0 : text.length(),
         MessageIdentity.of(message).bodyHash());
   }
@@ -276,7 +286,7 @@ class DeadLetterQueue {
   }
 
   private static String beginning(String text, int length) {
-    if (text.length() <= length) {
+    if (text == null || text.length() <= length) {
       return text;
     }
     return text.substring(

@@ -198,6 +198,9 @@ public class DeadLetters {
     try {
       return take(from, letter);
     } catch (ProblemException e) {
+      if (e.problem().type() == CommonProblem.PAYLOAD_TOO_LARGE) {
+        return false;
+      }
       throw e;
     } catch (RuntimeException e) {
       LOG.warn("Cannot send a dead letter again; it stays in the dead letter queue", e);

@@ -147,6 +147,7 @@ public class IdempotentReceiver {
         consumer,
         message,
         () -> {
+          MessageText.requireWhole(message);
           Delivery delivery =
               new Delivery(
                   consumer,
@@ -166,8 +167,8 @@ public class IdempotentReceiver {
 
   private void receiving(String consumer, Message message, Reception reception) {
     CallContext.ofMessage(
-            MessageValidator.traceProperty(message, TraceContext.PARENT),
-            MessageValidator.traceProperty(message, TraceContext.STATE))
+            MessageValidator.optionalProperty(message, TraceContext.PARENT),
+            MessageValidator.optionalProperty(message, TraceContext.STATE))
         .run(() -> activity.during(consumer, () -> reporting(consumer, message, reception)));
   }
 
@@ -280,6 +281,11 @@ public class IdempotentReceiver {
     } catch (JMSException | RuntimeException e) {
       return Optional.of(DeliveryFailureReporter.reason(e));
     }
+  }
+
+  /** Whether the resource adapter has dropped the message's body because of its size. */
+  public static boolean isOversized(Message message) {
+    return MessageValidator.optionalProperty(message, MessageText.EXCEEDED_PROPERTY) != null;
   }
 
   /** Identifies a message for its failure row. All unreadable messages share one identity. */

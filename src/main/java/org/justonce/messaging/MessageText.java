@@ -18,6 +18,9 @@ final class MessageText {
   /** The body size limit: 2^20 characters of up to four bytes each. */
   private static final long MAX_BYTES = 4L << 20;
 
+  /** The resource adapter sets this property on a message whose body it has dropped. */
+  static final String EXCEEDED_PROPERTY = "justonceExceedsBytes";
+
   private static final String NOT_TEXT_ERROR = "The message is not a text message.";
   private static final String BYTE_ORDER_MARK = "\ufeff";
 
@@ -40,6 +43,7 @@ final class MessageText {
 
   /** Returns the text, or throws an {@link UnusableMessageException} with the reason. */
   static String read(Message message) throws JMSException {
+    requireWhole(message);
     if (message instanceof BytesMessage bytes && bytes.getBodyLength() > 0) {
       return decode(bytes);
     }
@@ -48,6 +52,15 @@ final class MessageText {
       throw new UnusableMessageException(NOT_TEXT_ERROR);
     }
     return text;
+  }
+
+  /** Throws an {@link UnusableMessageException} if the resource adapter has dropped the body. */
+  static void requireWhole(Message message) {
+    String limit = MessageValidator.optionalProperty(message, EXCEEDED_PROPERTY);
+    if (limit != null) {
+      throw new UnusableMessageException(
+          "The message has more than " + limit + " bytes, and was not read.");
+    }
   }
 
   private static String decode(BytesMessage message) throws JMSException {

@@ -10,6 +10,8 @@ final class MessageValidator {
   private MessageValidator() {}
 
   static String messageId(Message message) throws JMSException {
+    // An oversized message may have lost its id too, and its size is the better reason.
+    MessageText.requireWhole(message);
     return requireValidId(MessageOrigin.of(message).inboxId());
   }
 
@@ -33,8 +35,8 @@ final class MessageValidator {
     return text;
   }
 
-  /** Returns null for an unreadable property, because tracing must not fail a delivery. */
-  static String traceProperty(Message message, String name) {
+  /** Returns null for an unreadable property, which must not fail a delivery. */
+  static String optionalProperty(Message message, String name) {
     try {
       return message.getStringProperty(name);
     } catch (JMSException | RuntimeException e) {

@@ -91,7 +91,7 @@ public class ReplyingInbox {
       Function<C, CommandResult> effect) {
     // A message without a usable id or body is rejected by a reply, or else becomes a dead letter.
     if (IdempotentReceiver.faultOf(message)
-        .filter(fault -> sendRejection(message, Problem.of(CommonProblem.MALFORMED_REQUEST, fault)))
+        .filter(fault -> sendRejection(message, unusableProblem(message, fault)))
         .isPresent()) {
       return;
     }
@@ -164,7 +164,7 @@ public class ReplyingInbox {
       receiver.receive(
           consumer, message, effect, delivery -> owedReply.set(onDuplicate.apply(delivery)));
     } catch (DeliveryFailedException e) {
-      rejection(e.failure()).ifPresent(problem -> sendRejection(message, problem));
+      rejection(message, e.failure()).ifPresent(problem -> sendRejection(message, problem));
       throw e;
     }
     owedReply.get().ifPresent(reply -> directReplies.send(reply.address(), reply.messages()));
@@ -176,7 +176,7 @@ public class ReplyingInbox {
   }
 
   /** Returns the problem to reply with; empty if a redelivery may succeed. */
-  private static Optional<Problem> rejection(Exception failure) {
+  private static Optional<Problem> rejection(Message message, Exception failure) {
     if (failure instanceof MessageIdReusedException) {
       return Optional.of(
           Problem.of(
@@ -187,8 +187,14 @@ public class ReplyingInbox {
       return Optional.of(rejection.problem);
     }
     return failure instanceof UnusableMessageException
-        ? Optional.of(Problem.of(CommonProblem.MALFORMED_REQUEST, failure.getMessage()))
+        ? Optional.of(unusableProblem(message, failure.getMessage()))
         : Optional.empty();
+  }
+
+  private static Problem unusableProblem(Message message, String fault) {
+    return IdempotentReceiver.isOversized(message)
+        ? Problem.of(CommonProblem.PAYLOAD_TOO_LARGE, fault)
+        : Problem.of(CommonProblem.MALFORMED_REQUEST, fault);
   }
 
   /** Fails a delivery with a reason for operators, and a problem for the sender. */
