@@ -65,6 +65,8 @@ final class QueueProgress {
     boolean isStalled = snapshot != null && !now.isBefore(unchangedSince.plus(STALL_THRESHOLD));
     if (isStalled && stall == null) {
       LOG.warn("Queue " + queue.queue() + " is not consumed. " + snapshot.fault());
+    } else if (!isStalled && stall != null && snapshot != null) {
+      LOG.info("Queue " + queue.queue() + " is consumed again");
     }
     stall = isStalled ? new Stall(snapshot, unchangedSince) : null;
   }

@@ -5,6 +5,7 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Filter;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -18,6 +19,9 @@ import java.util.regex.Pattern;
  * <p>A line that is written for a request, a message or periodic work begins with what {@link
  * CallContext} knows of that, in brackets: {@code [request=… tenant=… trace=…] text}. No other line
  * begins with a bracket and a field, whatever its text is.
+ *
+ * <p>An exception that comes from an outage of the database or the broker is written as one line
+ * with its cause. Every other exception keeps its stack trace.
  */
 public final class Log {
 
@@ -31,7 +35,20 @@ public final class Log {
   /** A logger that nobody holds is forgotten, and its filter with it. */
   private static final Map<String, Logger> OF_OTHERS = new ConcurrentHashMap<>();
 
+  /** Ids, ports, counts and times, but not SQLStates or message codes such as AMQ214016. */
+  private static final Pattern NUMBER = Pattern.compile("(?<!SQLState )\\b[a-f-]*+[0-9][\\w-]*");
+
+  private static final long REPEAT_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /** The lowest level that is on the server's standard output. */
+  private static final Level ON_CONSOLE = consoleLevel();
+
   private final Logger logger;
+
+  /** When each condensed line of the last minute was written. */
+  private final Map<String, Long> recentLines = new ConcurrentHashMap<>();
+
+  private volatile boolean hasWarned;
 
   private Log(Logger logger) {
     this.logger = logger;
@@ -59,13 +76,35 @@ public final class Log {
     filter(logger, line -> false);
   }
 
-  private static void filter(String logger, Filter filter) {
+  /**
+   * Writes a lost connection in the log of others as one line, and lets them repeat a line without
+   * a stack trace only once a minute.
+   */
+  public static void condense(String logger) {
+    Log others = new Log(Logger.getLogger(logger));
+    filter(
+        logger,
+        line -> {
+          if (line.getLevel().intValue() < Level.INFO.intValue()) {
+            return true;
+          }
+          if (OutageSigns.isLostConnection(line.getThrown())) {
+            line.setMessage(line(withCause(line.getMessage(), line.getThrown())));
+            line.setThrown(null);
+          }
+          return line.getThrown() != null || others.isNew(line.getMessage());
+        });
+  }
+
+  private static synchronized void filter(String logger, Filter filter) {
     Logger others = Logger.getLogger(logger);
-    others.setFilter(filter);
+    Filter earlier = OF_OTHERS.containsKey(logger) ? others.getFilter() : null;
+    others.setFilter(
+        earlier == null ? filter : line -> earlier.isLoggable(line) && filter.isLoggable(line));
     OF_OTHERS.put(logger, others);
   }
 
-  /** The end of {@link #leaveOut}. */
+  /** The end of {@link #leaveOut} and {@link #condense}. */
   public static void leaveNothingOut(String logger) {
     Logger others = OF_OTHERS.remove(logger);
     if (others != null) {
@@ -75,7 +114,7 @@ public final class Log {
 
   /** For what is a defect, with its stack. */
   public void error(String text, Throwable thrown) {
-    write(Level.SEVERE, text, thrown);
+    writeEach(Level.SEVERE, text, thrown);
   }
 
   /** For what an operator should know. */
@@ -83,14 +122,24 @@ public final class Log {
     write(Level.WARNING, text, null);
   }
 
-  /** As {@link #warn(String)}, with the stack. */
+  /**
+   * As {@link #warn(String)}, with the stack. If an outage is the cause, texts that differ only in
+   * their ids and numbers are written once a minute.
+   */
   public void warn(String text, Throwable thrown) {
-    write(Level.WARNING, text, thrown);
+    if (isOutage(thrown) && !isNew(text)) {
+      trace(text, thrown);
+    } else {
+      writeEach(Level.WARNING, text, thrown);
+    }
   }
 
-  /** For what an operator may want to know. */
+  /**
+   * For what an operator may want to know. Once this log has warned, its lines also go to standard
+   * output, so that whoever has seen a problem begin sees it end.
+   */
   public void info(String text) {
-    write(Level.INFO, text, null);
+    write(hasWarned ? ON_CONSOLE : Level.INFO, text, null);
   }
 
   /** For whoever traces the class. */
@@ -98,7 +147,47 @@ public final class Log {
     write(Level.FINE, text, thrown);
   }
 
+  /** Writes the line even if an outage has caused a similar one just now. */
+  void writeEach(Level level, String text, Throwable thrown) {
+    if (isOutage(thrown)) {
+      write(level, withCause(text, thrown), null);
+      trace(text, thrown);
+    } else {
+      write(level, text, thrown);
+    }
+  }
+
+  static String withoutNumbers(String text) {
+    return NUMBER.matcher(line(text)).replaceAll("");
+  }
+
+  private static boolean isOutage(Throwable thrown) {
+    return OutageSigns.ofDatabase(thrown) || OutageSigns.ofBroker(thrown);
+  }
+
+  private static String withCause(String text, Throwable thrown) {
+    return text + ". Cause: " + OutageSigns.describe(thrown);
+  }
+
+  private boolean isNew(String text) {
+    long now = System.nanoTime();
+    recentLines.values().removeIf(writtenAt -> now - writtenAt >= REPEAT_AFTER_NANOS);
+    return recentLines.putIfAbsent(withoutNumbers(String.valueOf(text)), now) == null;
+  }
+
+  /** Open Liberty prints its own level AUDIT, but not INFO. Other servers print INFO. */
+  private static Level consoleLevel() {
+    try {
+      return Level.parse("AUDIT");
+    } catch (IllegalArgumentException onAnotherServer) {
+      return Level.INFO;
+    }
+  }
+
   private void write(Level level, String text, Throwable thrown) {
+    if (level.intValue() >= Level.WARNING.intValue()) {
+      hasWarned = true;
+    }
     if (logger.isLoggable(level)) {
       logger.logp(level, logger.getName(), null, withFields(line(text)), Shown.of(thrown));
     }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
 
 /**
  * Runs what the application does by itself, on threads that the container makes, from its start
@@ -34,6 +35,12 @@ public class PeriodicWork {
 
   private static final Log LOG = Log.of(PeriodicWork.class);
   private static final int STOP_SECONDS = 10;
+
+  /** Work that runs less often would notice the end of an outage too late. */
+  private static final Duration LONGEST_WATCHING_PERIOD = Duration.ofSeconds(5);
+
+  private final Outage database = new Outage("The database");
+  private final Outage broker = new Outage("The broker");
 
   @Resource private ManagedThreadFactory containersThreads;
 
@@ -62,8 +69,9 @@ public class PeriodicWork {
    *
    * <p>A run that throws is tried again after the period; only the first of several failures in a
    * row is logged, each new reason for which the database rejects a statement, and the end of the
-   * row. When the application stops, the thread is interrupted: work that lasts looks at that, and
-   * is waited for for up to 10 seconds.
+   * row. An outage of the database or the broker is {@linkplain Outage logged} once for all work.
+   * When the application stops, the thread is interrupted: work that lasts looks at that, and is
+   * waited for for up to 10 seconds.
    *
    * <p>Transaction: none; the work begins its own.
    *
@@ -74,7 +82,10 @@ public class PeriodicWork {
   public void every(Duration period, String name, Runnable work) {
     oneThreadMore(period, name)
         .scheduleWithFixedDelay(
-            new Attempts(name, work), period.toNanos(), period.toNanos(), TimeUnit.NANOSECONDS);
+            new Attempts(name, work, period),
+            period.toNanos(),
+            period.toNanos(),
+            TimeUnit.NANOSECONDS);
   }
 
   /**
@@ -82,7 +93,7 @@ public class PeriodicWork {
    * has thrown the whole period is waited for.
    */
   public void every(Duration period, String name, Runnable work, WakeUp wakeUp) {
-    Attempts attempts = new Attempts(name, work);
+    Attempts attempts = new Attempts(name, work, period);
     oneThreadMore(period, name).execute(() -> runWheneverWoken(period, attempts, wakeUp));
   }
 
@@ -97,7 +108,7 @@ public class PeriodicWork {
   private void runWheneverWoken(Duration period, Attempts attempts, WakeUp wakeUp) {
     try {
       while (!threads.isShutdown()) {
-        if (!attempts.failures.isEmpty()) {
+        if (attempts.hasFailed) {
           TimeUnit.NANOSECONDS.sleep(period.toNanos());
         } else {
           wakeUp.await(period);
@@ -126,11 +137,17 @@ public class PeriodicWork {
 
     private final String name;
     private final Runnable work;
+    private final boolean watchesOutages;
+
+    /** The reasons that were logged under this work's name since its last success. */
     private final Set<String> failures = new HashSet<>();
 
-    Attempts(String name, Runnable work) {
+    private boolean hasFailed;
+
+    Attempts(String name, Runnable work, Duration period) {
       this.name = name;
       this.work = work;
+      this.watchesOutages = period.compareTo(LONGEST_WATCHING_PERIOD) <= 0;
     }
 
     @Override
@@ -139,22 +156,45 @@ public class PeriodicWork {
     }
 
     private void attempt() {
+      long beganAt = System.nanoTime();
       try {
         work.run();
+        leaveOutages();
         if (!failures.isEmpty()) {
           LOG.info(name + " works again");
         }
         failures.clear();
+        hasFailed = false;
       } catch (Exception | Error e) {
+        hasFailed = true;
         if (threads.isShutdown()) {
           return;
         }
-        if (SqlFailures.recordIfNew(e, failures)) {
-          LOG.warn(name + " failed; retrying", e);
+        if (!isLoggedAsOutage(e, beganAt) && SqlFailures.recordIfNew(e, failures)) {
+          LOG.writeEach(Level.WARNING, name + " failed; retrying", e);
         } else {
           LOG.trace(name + " failed again", e);
         }
       }
+    }
+
+    private boolean isLoggedAsOutage(Throwable failure, long beganAt) {
+      boolean isOfDatabase = OutageSigns.ofDatabase(failure);
+      if (!isOfDatabase && !OutageSigns.ofBroker(failure)) {
+        leaveOutages();
+        return false;
+      }
+      Outage outage = isOfDatabase ? database : broker;
+      // A run that has hung since an earlier outage begins no new one.
+      if (watchesOutages && !outage.hasEndedSince(beganAt)) {
+        outage.failed(this, OutageSigns.describe(failure));
+      }
+      return outage.isOngoing() || outage.hasEndedSince(beganAt);
+    }
+
+    private void leaveOutages() {
+      database.worked(this);
+      broker.worked(this);
     }
   }
 }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
+import jakarta.jms.JMSRuntimeException;
+import jakarta.persistence.PersistenceException;
+import java.net.ConnectException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -12,15 +15,19 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PeriodicWorkTest {
 
   private static final Duration SHORT = Duration.ofMillis(1);
 
   @AutoClose private final LoggedLines log = new LoggedLines(PeriodicWork.class);
+  @AutoClose private final LoggedLines outages = new LoggedLines(Outage.class);
   private final PeriodicWork work = new PeriodicWork(Thread::new);
 
   private List<String> lines(Level level) {
@@ -115,7 +122,80 @@ class PeriodicWorkTest {
 
     assertThat(log.records())
         .extracting(line -> line.getThrown().getMessage())
-        .containsExactly("57P01", "25006", "42501");
+        .containsExactly("42501");
+    assertThat(outages.messages())
+        .anyMatch(line -> line.contains("The database is unavailable: SQLState 57P01"))
+        .anyMatch(line -> line.contains("SQLState 25006"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"database", "broker"})
+  void anOutageIsOneLineAtItsBeginningAndOneWhenAllWorkHasResumed(String system) {
+    RuntimeException failure =
+        system.equals("database")
+            ? new PersistenceException(new SQLException("Connection refused", "08001"))
+            : new JMSRuntimeException("Lost", null, new ConnectException("Connection refused"));
+    AtomicInteger working = new AtomicInteger();
+    List<AtomicInteger> runs = Stream.generate(AtomicInteger::new).limit(3).toList();
+    for (AtomicInteger count : runs) {
+      work.every(
+          SHORT,
+          "job",
+          () -> {
+            count.incrementAndGet();
+            if (runs.indexOf(count) >= working.get()) {
+              throw failure;
+            }
+          });
+    }
+    awaitMoreRuns(runs);
+    working.set(2);
+    awaitMoreRuns(runs);
+    assertThat(outages.records()).hasSize(1);
+    working.set(3);
+    awaitMoreRuns(runs);
+
+    assertThat(outages.messages())
+        .satisfiesExactly(
+            first -> assertThat(first).contains(system + " is unavailable: ", "Connection refused"),
+            last -> assertThat(last).containsPattern(system + " is available again after \\d+ s"));
+    assertThat(outages.records()).allMatch(line -> line.getThrown() == null);
+    assertThat(log.records()).isEmpty();
+  }
+
+  @Test
+  void aRunThatHasHungSinceAnOutageBeginsNoNewOne() {
+    RuntimeException lost = new PersistenceException(new SQLException("Timed out", "08006"));
+    List<AtomicInteger> runs = List.of(new AtomicInteger(), new AtomicInteger());
+    work.every(
+        SHORT,
+        "hung",
+        () -> {
+          if (runs.get(0).incrementAndGet() == 1) {
+            await().until(() -> outages.records().size() == 2);
+            throw lost;
+          }
+        });
+    await().until(() -> runs.get(0).get() == 1);
+    work.every(
+        SHORT,
+        "quick",
+        () -> {
+          if (runs.get(1).incrementAndGet() == 1) {
+            throw lost;
+          }
+        });
+    awaitMoreRuns(runs);
+
+    assertThat(outages.records()).hasSize(2);
+    assertThat(log.records()).isEmpty();
+  }
+
+  private static void awaitMoreRuns(List<AtomicInteger> runs) {
+    for (AtomicInteger count : runs) {
+      int before = count.get();
+      await().until(() -> count.get() > before + 2);
+    }
   }
 
   @Test

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.justonce.it.rig.BrokerPair;
+import org.justonce.it.rig.IncidentLog;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.Settlement;
 import org.justonce.it.rig.Site;
@@ -54,6 +55,7 @@ class BrokerFailOverIT {
     long before = database.count("SELECT count(*) FROM inbox");
     await("more messages are processed")
         .until(() -> database.count("SELECT count(*) FROM inbox") > before + 5);
+    IncidentLog log = new IncidentLog(nodes);
     long faultNanos = System.nanoTime();
     takeOver.run();
     long takeoverNanos = System.nanoTime();
@@ -73,6 +75,7 @@ class BrokerFailOverIT {
         fault, (takeoverNanos - faultNanos) / 1e9, paymentSeconds, eventSeconds, healthSeconds);
     assertThat(paymentSeconds).as("JMS payment, primary " + fault).isLessThan(MAX_RESUME_SECONDS);
     assertThat(eventSeconds).as("events, primary " + fault).isLessThan(MAX_RESUME_SECONDS);
+    log.assertShortOutageOf("The broker", fault);
   }
 
   private static boolean isHealthy(Site node) {

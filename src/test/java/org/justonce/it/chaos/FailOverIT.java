@@ -17,6 +17,7 @@ import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.Gate;
+import org.justonce.it.rig.IncidentLog;
 import org.justonce.it.rig.JdbcRows;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
@@ -92,10 +93,12 @@ class FailOverIT {
 
   private void freeze(PatroniMember primary) {
     List<Settlement> payments = paymentsForNewOrders();
+    IncidentLog log = new IncidentLog(probe.nodes());
     primary.freeze();
     PatroniMember newPrimary;
     try {
       newPrimary = awaitResumption("frozen", primary, payments);
+      log.assertShortOutageOf("The database", "frozen");
       String order = probe.placeOrder(0, newKey()).join();
       primary.resumeOnlyPostgres();
       assertThat(primary.isPrimary()).as("two primaries").isTrue();
@@ -148,6 +151,7 @@ class FailOverIT {
     List<ProcessHandle> walReceivers =
         cluster.allBut(primary).stream().map(PatroniMember::walReceiver).toList();
     try (Gate gate = bed.gate()) {
+      IncidentLog log = new IncidentLog(probe.nodes());
       List<CompletableFuture<Answer>> pausedRequests =
           Stream.of(
                   node.acme().order(CampaignProbe.SKU, 1).key(orderKey),
@@ -180,6 +184,7 @@ class FailOverIT {
       assertThat(orders.get(0).join()).isEqualTo(orders.get(1).join());
       assertThat(statuses.stream().map(CompletableFuture::join))
           .containsExactlyInAnyOrder(201, 409);
+      log.assertShortOutageOf("The database", "killed");
     }
   }
 
@@ -189,10 +194,12 @@ class FailOverIT {
 
   private void switchOver(PatroniMember primary) {
     List<Settlement> payments = paymentsForNewOrders();
+    IncidentLog log = new IncidentLog(probe.nodes());
     CompletableFuture<Void> command = CompletableFuture.runAsync(cluster::switchOver);
     await("the primary steps down").pollInterval(POLL).until(() -> !primary.isPrimary());
     awaitResumption("switched over", primary, payments);
     command.join();
+    log.assertShortOutageOf("The database", "switched over");
   }
 
   private List<Settlement> paymentsForNewOrders() {

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,6 +33,7 @@ import org.justonce.it.rig.BrokerWatch;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.CallerCrowd;
 import org.justonce.it.rig.EventSubscription;
+import org.justonce.it.rig.IncidentLog;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.PostgresDatabase;
@@ -257,6 +260,52 @@ class OutagesIT {
     } finally {
       broker.restartIfStopped();
     }
+  }
+
+  @Test
+  void anOutageUnderTrafficIsShortInTheLogWhichOutlastsRestarts() throws IOException {
+    assertShortInTheLog("The database", postgres::kill, postgres::restart);
+    assertShortInTheLog("The broker", broker::kill, broker::restart);
+
+    String end =
+        second
+            .server()
+            .log()
+            .lines()
+            .filter(line -> line.contains("The broker is available again"))
+            .reduce((earlier, later) -> later)
+            .orElseThrow();
+    for (int i = 0; i < 3; i++) {
+      second.server().kill();
+      second.server().restart();
+    }
+    assertThat(second.server().log()).doesNotContain(end);
+    try (Stream<Path> files = Files.list(second.server().logFile().getParent())) {
+      assertThat(files.filter(Files::isRegularFile))
+          .anySatisfy(file -> assertThat(file).content().contains(end));
+    }
+  }
+
+  private void assertShortInTheLog(String system, Runnable kill, Runnable restart) {
+    for (Site site : List.of(first, second)) {
+      await("no earlier outage lasts")
+          .during(Duration.ofSeconds(6))
+          .until(() -> site.server().readiness().contains("\"degraded\":false"));
+    }
+    IncidentLog log = new IncidentLog(List.of(first, second));
+    long before = rows.count("SELECT count(*) FROM payment");
+    try (CallerCrowd callers = new CallerCrowd("log-" + System.nanoTime(), first, second)) {
+      CompletableFuture<List<String>> traffic = callers.placeAndPay(ORDERS / 2);
+      awaitSoon("traffic", () -> rows.count("SELECT count(*) FROM payment") > before + 10);
+      kill.run();
+      try {
+        log.awaitOutageOf(system);
+      } finally {
+        restart.run();
+      }
+      traffic.join();
+    }
+    log.assertShortOutageOf(system, "killed and restarted");
   }
 
   private void killBroker() {

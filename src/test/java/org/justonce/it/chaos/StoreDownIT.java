@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,6 +24,7 @@ import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.Call;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.Gate;
+import org.justonce.it.rig.IncidentLog;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.PostgresDatabase;
@@ -209,14 +209,16 @@ class StoreDownIT {
 
   @Test
   void whatRunsByItselfTellsOfAnOutageAtItsBeginAndAtItsEndOnly() {
-    List<String> works = List.of("Expiry of unpaid orders", "Purge of old messages", "Event relay");
+    await("an earlier outage is over")
+        .until(
+            () -> lines(0, "database is unavailable") == lines(0, "database is available again"));
     int begin = site.server().log().length();
+    IncidentLog log = new IncidentLog(List.of(site));
     proxy.cut();
-    await("all have met the outage")
-        .until(() -> works.stream().allMatch(work -> lines(begin, work + " failed") == 1));
+    await("the work has met the outage")
+        .until(() -> lines(begin, "The database is unavailable: ") == 1);
     await("so has the fail-fast switch")
         .until(() -> lines(begin, "Refusing protected operations: [UNREADABLE]") == 1);
-    awaitBrokenConnectionsDestroyed(begin);
     Map<String, Long> before = complaints();
     await("nothing is said again")
         .during(Duration.ofSeconds(5))
@@ -226,9 +228,8 @@ class StoreDownIT {
               return before.keySet().stream().allMatch(e -> now.get(e).equals(before.get(e)));
             });
     proxy.mend();
-    await("all work again")
-        .until(() -> works.stream().allMatch(work -> lines(begin, work + " works again") == 1));
-    assertThat(works).allMatch(work -> lines(begin, work + " failed") == 1);
+    log.assertShortOutageOf("The database", "connections cut");
+    assertThat(lines(begin, "The database is unavailable: ")).isOne();
     await().until(() -> lines(begin, "Accepting protected operations again") == 1);
     assertThat(site.server().log()).doesNotContain("CNTR0020E");
   }
@@ -237,14 +238,6 @@ class StoreDownIT {
   @Test
   void aConnectionThatIsLostDuringAStartIsNoReasonNotToStart() {
     assertThat(site.server().log()).contains("Preparing the database schema failed; retrying");
-  }
-
-  /** Liberty says the same of each one. */
-  private void awaitBrokenConnectionsDestroyed(int begin) {
-    AtomicLong destroyed = new AtomicLong();
-    await("the broken connections are destroyed")
-        .during(Duration.ofSeconds(3))
-        .until(() -> lines(begin, "DSRA0180W"), now -> destroyed.getAndSet(now) == now);
   }
 
   /** How often each was said, without times, threads and traces. */

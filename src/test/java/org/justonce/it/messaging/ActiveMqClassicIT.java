@@ -211,7 +211,7 @@ class ActiveMqClassicIT implements RequestReplyContract {
       assertThat(nextEvent(events, order)).contains("\"order.placed\"");
       assertThat(nextEvent(events, order)).contains("\"order.paid\"");
     }
-    assertThat(app.server().log()).contains("Reading justonce.payment-results works again");
+    await().until(() -> app.server().log().contains("The broker is available again"));
   }
 
   @Test

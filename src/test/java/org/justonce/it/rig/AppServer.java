@@ -192,6 +192,11 @@ public final class AppServer implements AutoCloseable {
         () -> Files.exists(folder.serverLog()) ? Files.readString(folder.serverLog()) : "");
   }
 
+  /** The file of {@link #log}. */
+  public Path logFile() {
+    return folder.serverLog();
+  }
+
   /** The warnings and errors of all its starts, as its standard output has them. */
   public String console() {
     return UncheckedIo.get(() -> Files.readString(folder.consoleLog()));

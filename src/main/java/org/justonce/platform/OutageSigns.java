@@ -1,0 +1,66 @@
+package org.justonce.platform;
+
+import jakarta.transaction.HeuristicMixedException;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Tells the exceptions of an outage from those of a defect. The stack trace of an outage says
+ * nothing about it. JMS classes are matched by name, since a server may lack them.
+ */
+final class OutageSigns {
+
+  /** How JMS and Artemis' client report a connection that is lost or cannot be made. */
+  private static final Pattern LOST_CONNECTION =
+      Pattern.compile(
+          "jakarta\\.jms\\.IllegalState.*|.*\\.ActiveMQ(NotConnected|ConnectionTimedOut|Disconnected"
+              + "|RemoteDisconnect|UnBlocked|ObjectClosed|TransactionOutcomeUnknown)Exception");
+
+  private OutageSigns() {}
+
+  /** A statement that exceeds a time limit is no outage: its stack trace shows which one it is. */
+  static boolean ofDatabase(Throwable thrown) {
+    if (SqlFailures.classify(thrown) == StoreFailure.UNAVAILABLE) {
+      return !SqlFailures.hasState(thrown, SqlDialect::isTimeLimit);
+    }
+    // This is all that Open Liberty says of a connection that is lost during a commit.
+    return causes(thrown).stream().anyMatch(HeuristicMixedException.class::isInstance)
+        && !ofBroker(thrown);
+  }
+
+  static boolean ofBroker(Throwable thrown) {
+    return isLostConnection(thrown)
+        && causes(thrown).stream().anyMatch(t -> t.getClass().getName().startsWith("jakarta.jms."));
+  }
+
+  static boolean isLostConnection(Throwable thrown) {
+    return causes(thrown).stream()
+        .anyMatch(
+            t ->
+                t instanceof IOException
+                    || LOST_CONNECTION.matcher(t.getClass().getName()).matches());
+  }
+
+  /** The first line of the database's own error, or else of the root cause. */
+  static String describe(Throwable thrown) {
+    List<Throwable> causes = causes(thrown);
+    String text = causes.get(causes.size() - 1).toString();
+    for (Throwable cause : causes) {
+      if (cause instanceof SQLException e && e.getSQLState() != null) {
+        text = "SQLState " + e.getSQLState() + ", " + e.getMessage();
+      }
+    }
+    return text.lines().findFirst().orElse("");
+  }
+
+  private static List<Throwable> causes(Throwable thrown) {
+    List<Throwable> causes = new ArrayList<>();
+    for (Throwable t = thrown; t != null && !causes.contains(t); t = t.getCause()) {
+      causes.add(t);
+    }
+    return causes;
+  }
+}
