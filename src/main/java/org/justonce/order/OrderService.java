@@ -3,6 +3,7 @@ package org.justonce.order;
 import jakarta.ejb.Stateless;
 import jakarta.enterprise.event.Event;
 import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptors;
 import jakarta.persistence.PersistenceException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.justonce.application.OutageInterceptor;
 import org.justonce.application.TenantScope;
 import org.justonce.order.plan.Plan;
 import org.justonce.order.value.AmountRule;
@@ -35,6 +37,7 @@ import org.justonce.platform.StoredInstant;
  * {@link PersistenceException}: 503 {@code busy} to a client, redelivery to a broker.
  */
 @Stateless
+@Interceptors(OutageInterceptor.class)
 public class OrderService {
 
   private OrderStore orders;

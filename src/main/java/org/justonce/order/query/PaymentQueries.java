@@ -2,8 +2,10 @@ package org.justonce.order.query;
 
 import jakarta.ejb.Stateless;
 import jakarta.inject.Inject;
+import jakarta.interceptor.Interceptors;
 import java.util.List;
 import java.util.Optional;
+import org.justonce.application.OutageInterceptor;
 import org.justonce.order.Payment;
 import org.justonce.order.PaymentStore;
 import org.justonce.order.PaymentView;
@@ -13,6 +15,7 @@ import org.justonce.platform.Identifiers;
 
 /** Looks up payments of any tenant for operators. Transaction: required; takes no locks. */
 @Stateless
+@Interceptors(OutageInterceptor.class)
 public class PaymentQueries {
 
   private PaymentStore payments;
