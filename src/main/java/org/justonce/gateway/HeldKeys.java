@@ -16,6 +16,7 @@ import org.justonce.idempotency.RecordId;
 import org.justonce.idempotency.StoredAnswer;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Log;
+import org.justonce.platform.Outage;
 import org.justonce.platform.ProblemException;
 
 /**
@@ -28,7 +29,6 @@ final class HeldKeys {
   /** Limits the responses and releases that wait for the store; a response may be a megabyte. */
   static final int MAX_PENDING = 256;
 
-  private static final int MAX_LOGGED_REASONS = 8;
   private static final Log LOG = Log.of(HeldKeys.class);
 
   private final GatewayStore store;
@@ -37,7 +37,7 @@ final class HeldKeys {
   private final Set<KeyClaim> pendingReleases = ConcurrentHashMap.newKeySet();
 
   /** The failure messages logged during the current outage. */
-  private final Set<String> loggedReasons = ConcurrentHashMap.newKeySet();
+  private final Outage outage = new Outage("The gateway's store");
 
   /** A renewal must not bring back a key that is being released. */
   private final ReadWriteLock renewalLock = new ReentrantReadWriteLock();
@@ -65,7 +65,7 @@ final class HeldKeys {
       ClaimResult result = store.claim(claim);
       if (result instanceof ClaimResult.Claimed) {
         heldClaims.put(claim.id(), claim);
-        logRecovery();
+        outage.worked(this);
       }
       return result;
     } catch (StoreDownException e) {
@@ -209,18 +209,8 @@ final class HeldKeys {
   }
 
   private void logFailure(StoreDownException failure) {
-    String reason = Log.line(String.valueOf(failure.getMessage()));
-    if (loggedReasons.size() < MAX_LOGGED_REASONS && loggedReasons.add(reason)) {
-      LOG.warn("The gateway's store failed: " + reason);
-    }
+    outage.failed(this, String.valueOf(failure.getMessage()));
     LOG.trace("The gateway's store failed", failure);
-  }
-
-  private void logRecovery() {
-    if (!loggedReasons.isEmpty()) {
-      loggedReasons.clear();
-      LOG.info("The gateway's store works again");
-    }
   }
 
   private static ProblemException unavailable() {

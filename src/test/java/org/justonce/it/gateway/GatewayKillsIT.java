@@ -39,6 +39,7 @@ import org.justonce.it.rig.Api;
 import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.AppServer;
 import org.justonce.it.rig.BackendStub;
+import org.justonce.it.rig.IncidentLog;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
@@ -47,6 +48,7 @@ import org.justonce.it.rig.RedisProcess;
 import org.justonce.it.rig.Rows;
 import org.justonce.it.rig.RunOrder;
 import org.justonce.it.rig.ServerSetup;
+import org.justonce.it.rig.Site;
 import org.justonce.it.rig.StompProducer;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
@@ -120,6 +122,7 @@ class GatewayKillsIT {
 
     Api api = new Api(gateways.get(0), API_KEY);
     CompletableFuture<Answer> blockedRequest = startBlockedRequest(api, "again", "outage");
+    IncidentLog log = new IncidentLog(List.of(new Site(gateways.get(0), rows)));
     redis.kill();
     stub.release("outage");
     assertThat(blockedRequest.join().summary()).isEqualTo("503 answer-not-stored");
@@ -129,6 +132,8 @@ class GatewayKillsIT {
     assertThat(sendUntilFinal("again/outage", "outage", 0).replayed()).isTrue();
     assertThat(stub.requests("outage")).hasSize(1);
     assertThat(stub.requests("refused")).isEmpty();
+    api.post("/gateway/again/after-outage", "").key("after").send();
+    log.assertShortOutageOf("The gateway's store", "Redis killed");
   }
 
   private Rows startGateways(String name, UnaryOperator<ServerSetup> configureStore) {
