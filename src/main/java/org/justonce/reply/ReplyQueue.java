@@ -12,7 +12,6 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.Enumeration;
 import java.util.List;
@@ -55,29 +54,29 @@ record ReplyQueue(Session session, Queue queue) {
   /** Up to 100 recent replies with a fallback id from the end of the queue, the oldest first. */
   List<Message> lastUnread() throws JMSException {
     long since = System.currentTimeMillis() - MAX_REPLY_AGE.toMillis();
-    List<Message> replies = new ArrayList<>();
-    for (Message message : browse("JMSTimestamp > " + since)) {
-      if (message.propertyExists(FALLBACK_ID_PROPERTY) && firstTimestamp(message) > since) {
-        replies.add(message);
-      } else {
-        replies.clear();
-      }
-    }
-    return replies;
+    return browse("JMSTimestamp > " + since, since);
   }
 
-  /** The last matching messages that no consumer has fetched. */
-  private Collection<Message> browse(String selector) throws JMSException {
+  /**
+   * The unfetched replies since that time at the end of the matching messages. Other messages are
+   * not kept, because they may be large.
+   */
+  private List<Message> browse(String selector, long since) throws JMSException {
     Deque<Message> last = new ArrayDeque<>();
     try (QueueBrowser browser = session.createBrowser(queue, selector)) {
       for (Enumeration<?> all = browser.getEnumeration(); all.hasMoreElements(); ) {
-        last.addLast((Message) all.nextElement());
+        Message message = (Message) all.nextElement();
+        if (message.propertyExists(FALLBACK_ID_PROPERTY) && firstTimestamp(message) > since) {
+          last.addLast(message);
+        } else {
+          last.clear();
+        }
         if (last.size() > MAX_PER_OFFER) {
           last.removeFirst();
         }
       }
     }
-    return last;
+    return List.copyOf(last);
   }
 
   /**
@@ -106,7 +105,7 @@ record ReplyQueue(Session session, Queue queue) {
   boolean offer(List<Message> replies) throws JMSException {
     List<Message> offered = replace(replies, FALLBACK_ID_PROPERTY);
     return offered.isEmpty()
-        || replace(List.copyOf(browse(selectorOf(offered))), ORIGINAL_ID_PROPERTY).size()
+        || replace(browse(selectorOf(offered), Long.MIN_VALUE), ORIGINAL_ID_PROPERTY).size()
             < replies.size();
   }
 

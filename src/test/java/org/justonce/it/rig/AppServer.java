@@ -192,9 +192,12 @@ public final class AppServer implements AutoCloseable {
         () -> Files.exists(folder.serverLog()) ? Files.readString(folder.serverLog()) : "");
   }
 
-  /** The file of {@link #log}. */
+  /** The file that the server has logged to since its last start, also on a disk of its own. */
   public Path logFile() {
-    return folder.serverLog();
+    return setup
+        .disk()
+        .map(disk -> disk.fromOutside("logs/messages.log"))
+        .orElse(folder.serverLog());
   }
 
   /** The warnings and errors of all its starts, as its standard output has them. */

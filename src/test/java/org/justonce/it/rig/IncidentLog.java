@@ -3,6 +3,7 @@ package org.justonce.it.rig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -12,15 +13,14 @@ public final class IncidentLog {
 
   private static final int MAX_LINES = 50;
 
-  /** Lines that the tests cause themselves: messages that reuse an id, and paused requests. */
-  private static final Pattern OF_THE_TEST =
-      Pattern.compile("failed: MessageIdReusedException|org\\.justonce\\.it\\.archive\\.");
+  /** The classes that tests add to the WAR log lines of their own. */
+  private static final String OF_THE_TEST = "org.justonce.it.archive.";
 
   private final List<Start> starts;
 
   private record Start(AppServer server, int inConsole, int inFile) {
     List<String> outputs() {
-      return List.of(server.console().substring(inConsole), server.log().substring(inFile));
+      return List.of(server.console().substring(inConsole), file(server).substring(inFile));
     }
   }
 
@@ -29,7 +29,7 @@ public final class IncidentLog {
     starts =
         nodes.stream()
             .map(Site::server)
-            .map(server -> new Start(server, server.console().length(), server.log().length()))
+            .map(server -> new Start(server, server.console().length(), file(server).length()))
             .toList();
   }
 
@@ -62,10 +62,14 @@ public final class IncidentLog {
                                   .isEqualTo(
                                       output.split(system + " is unavailable: ").length - 1)));
       for (String output : start.outputs()) {
-        List<String> lines = output.lines().filter(OF_THE_TEST.asPredicate().negate()).toList();
+        List<String> lines = output.lines().filter(line -> !line.contains(OF_THE_TEST)).toList();
         System.out.printf("%s, %s: %d log lines%n", system, fault, lines.size());
         assertThat(lines).as("%s:%n%s", fault, output).hasSizeLessThan(MAX_LINES);
       }
     }
+  }
+
+  private static String file(AppServer server) {
+    return UncheckedIo.get(() -> Files.readString(server.logFile()));
   }
 }

@@ -112,9 +112,13 @@ public final class SmallDisk implements AutoCloseable {
     return filler().getParent().toFile().getUsableSpace();
   }
 
-  /** The path of the filler file from outside the namespace. */
   private Path filler() {
-    return Path.of("/proc/" + namespaceHolder.pid() + "/root" + folder, "filler");
+    return fromOutside("filler");
+  }
+
+  /** The path of a file on the disk from outside the namespace. */
+  Path fromOutside(String file) {
+    return Path.of("/proc/" + namespaceHolder.pid() + "/root" + folder, file);
   }
 
   @Override
