@@ -45,8 +45,10 @@ public final class Log {
 
   private final Logger logger;
 
-  /** When each condensed line of the last minute was written. */
-  private final Map<String, Long> recentLines = new ConcurrentHashMap<>();
+  private record Written(long atNanos, Object source) {}
+
+  /** The condensed lines of the last minute. */
+  private final Map<String, Written> recentLines = new ConcurrentHashMap<>();
 
   private volatile boolean hasWarned;
 
@@ -92,7 +94,7 @@ public final class Log {
             line.setMessage(line(withCause(line.getMessage(), line.getThrown())));
             line.setThrown(null);
           }
-          return line.getThrown() != null || others.isNew(line.getMessage());
+          return line.getThrown() != null || others.isNew(line.getMessage(), line);
         });
   }
 
@@ -127,7 +129,7 @@ public final class Log {
    * their ids and numbers are written once a minute.
    */
   public void warn(String text, Throwable thrown) {
-    if (isOutage(thrown) && !isNew(text)) {
+    if (isOutage(thrown) && !isNew(text, new Object())) {
       trace(text, thrown);
     } else {
       writeEach(Level.WARNING, text, thrown);
@@ -169,10 +171,13 @@ public final class Log {
     return text + ". Cause: " + OutageSigns.describe(thrown);
   }
 
-  private boolean isNew(String text) {
+  /** A line stays new for its first source, because Open Liberty asks a filter twice. */
+  private boolean isNew(String text, Object source) {
     long now = System.nanoTime();
-    recentLines.values().removeIf(writtenAt -> now - writtenAt >= REPEAT_AFTER_NANOS);
-    return recentLines.putIfAbsent(withoutNumbers(String.valueOf(text)), now) == null;
+    recentLines.values().removeIf(line -> now - line.atNanos() >= REPEAT_AFTER_NANOS);
+    Written earlier =
+        recentLines.putIfAbsent(withoutNumbers(String.valueOf(text)), new Written(now, source));
+    return earlier == null || earlier.source().equals(source);
   }
 
   /** Open Liberty prints its own level AUDIT, but not INFO. Other servers print INFO. */

@@ -101,6 +101,9 @@ class OutageLogTest {
         client.log(Level.SEVERE, "Left out", new ArithmeticException());
         client.log(Level.SEVERE, "A defect", new NullPointerException());
       }
+      LogRecord askedTwice = new LogRecord(Level.WARNING, "Asked twice");
+      assertThat(client.getFilter().isLoggable(askedTwice)).isTrue();
+      assertThat(client.getFilter().isLoggable(askedTwice)).isTrue();
     } finally {
       Log.leaveNothingOut(name);
     }

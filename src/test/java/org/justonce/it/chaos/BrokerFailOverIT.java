@@ -76,6 +76,7 @@ class BrokerFailOverIT {
     assertThat(paymentSeconds).as("JMS payment, primary " + fault).isLessThan(MAX_RESUME_SECONDS);
     assertThat(eventSeconds).as("events, primary " + fault).isLessThan(MAX_RESUME_SECONDS);
     log.assertShortOutageOf("The broker", fault);
+    assertThat(nodes.get(0).server().console()).as("the client's own cause").contains("AMQ212037");
   }
 
   private static boolean isHealthy(Site node) {
