@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import javax.naming.NamingException;
-import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Log;
 import org.justonce.platform.ProblemException;
 
@@ -196,11 +195,6 @@ class DeadLetterQueue {
       if (message == null) {
         return false;
       }
-      if (IdempotentReceiver.isOversized(message)) {
-        throw new ProblemException(
-            CommonProblem.PAYLOAD_TOO_LARGE,
-            "The message is too large to be read, so it cannot be sent again. Discard it.");
-      }
       sender.send(jms.session(), from.queue(), message);
       return true;
     } catch (ResourceAllocationRuntimeException | ResourceAllocationException e) {
@@ -267,13 +261,13 @@ class DeadLetterQueue {
         id,
         queue,
         id.brokersId(),
-        beginning(message.getJMSType(), MAX_HEADER_LENGTH),
-        beginning(message.getJMSCorrelationID(), MAX_HEADER_LENGTH),
+        MessageText.beginning(message.getJMSType(), MAX_HEADER_LENGTH),
+        MessageText.beginning(message.getJMSCorrelationID(), MAX_HEADER_LENGTH),
         message.getJMSPriority(),
         message.getJMSDeliveryMode() == DeliveryMode.PERSISTENT,
         Instant.ofEpochMilli(message.getJMSTimestamp()),
         expiredAt(message),
-        beginning(text, textLength),
+        MessageText.beginning(text, textLength),
         text == null ? 0 : text.length(),
         MessageIdentity.of(message).bodyHash());
   }
@@ -283,14 +277,6 @@ class DeadLetterQueue {
     return message.getObjectProperty(EXPIRED_AT) instanceof Long expiredAt
         ? Instant.ofEpochMilli(expiredAt)
         : null;
-  }
-
-  private static String beginning(String text, int length) {
-    if (text == null || text.length() <= length) {
-      return text;
-    }
-    return text.substring(
-        0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
   }
 
   private static ProblemException unavailable(Exception cause) {

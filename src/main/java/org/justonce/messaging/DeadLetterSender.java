@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.justonce.platform.CommonProblem;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.ProblemException;
 
 /** Resends a dead letter in its original form, without the properties that the broker added. */
 @ApplicationScoped
@@ -42,8 +44,14 @@ class DeadLetterSender {
    *
    * @throws jakarta.jms.ResourceAllocationRuntimeException when the broker stays full for 10
    *     seconds; the transaction must be rolled back
+   * @throws ProblemException 413 when the resource adapter has dropped the message's body
    */
   void send(Session jms, String queue, Message message) throws JMSException {
+    if (IdempotentReceiver.isOversized(message)) {
+      throw new ProblemException(
+          CommonProblem.PAYLOAD_TOO_LARGE,
+          "The message is too large to be read, so it cannot be sent again. Discard it.");
+    }
     prepare(message);
     try (MessageProducer producer = jms.createProducer(null)) {
       producer.setDeliveryMode(message.getJMSDeliveryMode());

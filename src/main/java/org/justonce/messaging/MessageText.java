@@ -63,6 +63,15 @@ final class MessageText {
     }
   }
 
+  /** At most so many characters of the text, without half a surrogate pair; null for null. */
+  static String beginning(String text, int length) {
+    if (text == null || text.length() <= length) {
+      return text;
+    }
+    return text.substring(
+        0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
+  }
+
   private static String decode(BytesMessage message) throws JMSException {
     if (message.getBodyLength() > MAX_BYTES) {
       throw new UnusableMessageException("The message has more than " + MAX_BYTES + " bytes.");

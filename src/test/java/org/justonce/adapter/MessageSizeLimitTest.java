@@ -212,7 +212,7 @@ class MessageSizeLimitTest {
       try (QueueBrowser browser = jms.createBrowser(queue)) {
         Enumeration<?> all = browser.getEnumeration();
         browsed = (Message) all.nextElement();
-        await("the browser goes on").until(all::hasMoreElements);
+        await("the browser goes on").until(all.asIterator()::hasNext);
       }
       JMSConsumer consumer = jms.createConsumer(queue);
       Message delivered = consumer.receive(TIMEOUT_MS);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Tests which lines an outage leaves in the log, and that defects keep their stack traces. */
 class OutageLogTest {
 
-  private static final Exception LOST =
+  private final Exception lost =
       new PersistenceException(new SQLException("Connection reset\nDetail", "08006"));
 
   @AutoClose private final LoggedLines lines = new LoggedLines(OutageLogTest.class);
@@ -53,8 +53,8 @@ class OutageLogTest {
 
   @Test
   void similarWarningsOfAnOutageAreOneLineWithoutAStackTrace() {
-    log.warn("Cannot deliver 7", LOST);
-    log.warn("Cannot deliver " + UUID.randomUUID(), LOST);
+    log.warn("Cannot deliver 7", lost);
+    log.warn("Cannot deliver " + UUID.randomUUID(), lost);
     log.warn("A commit failed", new HeuristicMixedException());
 
     assertThat(lines.messages())
@@ -66,8 +66,8 @@ class OutageLogTest {
 
   @Test
   void eachErrorIsWrittenSinceACallerHasItsId() {
-    log.error("Operation failed: 1", LOST);
-    log.error("Operation failed: 2", LOST);
+    log.error("Operation failed: 1", lost);
+    log.error("Operation failed: 2", lost);
 
     assertThat(lines.records()).hasSize(2);
   }
