@@ -13,6 +13,7 @@ import org.apache.activemq.artemis.api.core.ActiveMQBuffers;
 import org.apache.activemq.artemis.api.core.Interceptor;
 import org.apache.activemq.artemis.api.core.Message;
 import org.apache.activemq.artemis.api.core.SimpleString;
+import org.apache.activemq.artemis.core.client.impl.ClientLargeMessageInternal;
 import org.apache.activemq.artemis.core.protocol.core.Packet;
 import org.apache.activemq.artemis.core.protocol.core.impl.PacketImpl;
 import org.apache.activemq.artemis.core.protocol.core.impl.wireformat.SessionReceiveContinuationMessage;
@@ -99,6 +100,10 @@ final class MessageSizeLimit implements Interceptor {
     message.removeProperty(Message.HDR_LARGE_COMPRESSED);
     message.putLongProperty(EXCEEDED_PROPERTY, MAX_BYTES);
     message.toCore().setType(Message.DEFAULT_TYPE);
+    if (message instanceof ClientLargeMessageInternal large) {
+      // The client allocates a buffer of this size.
+      large.setLargeMessageSize(0);
+    }
   }
 
   /** The packet keeps its size, which the consumer returns to the broker as credits. */

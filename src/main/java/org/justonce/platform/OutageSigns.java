@@ -13,11 +13,15 @@ import java.util.regex.Pattern;
  */
 final class OutageSigns {
 
-  /** How JMS and Artemis' client report a connection that is lost or cannot be made. */
+  /**
+   * How JMS and Artemis' client report a connection that is lost or cannot be made. The last is a
+   * connection that is closed at once, as by a proxy.
+   */
   private static final Pattern LOST_CONNECTION =
       Pattern.compile(
-          "jakarta\\.jms\\.IllegalState.*|.*\\.ActiveMQ(NotConnected|ConnectionTimedOut|Disconnected"
-              + "|RemoteDisconnect|UnBlocked|ObjectClosed|TransactionOutcomeUnknown)Exception");
+          "jakarta\\.jms\\.IllegalState|[\\w.]+\\.ActiveMQ(NotConnected|ConnectionTimedOut|Disconnected"
+              + "|RemoteDisconnect|UnBlocked|ObjectClosed|TransactionOutcomeUnknown)Exception"
+              + "|java\\.lang\\.IllegalStateException: No ActiveMQChannelHandler");
 
   private OutageSigns() {}
 
@@ -39,9 +43,7 @@ final class OutageSigns {
   static boolean isLostConnection(Throwable thrown) {
     return causes(thrown).stream()
         .anyMatch(
-            t ->
-                t instanceof IOException
-                    || LOST_CONNECTION.matcher(t.getClass().getName()).matches());
+            t -> t instanceof IOException || LOST_CONNECTION.matcher(t.toString()).lookingAt());
   }
 
   /** The first line of the database's own error, or else of the root cause. */

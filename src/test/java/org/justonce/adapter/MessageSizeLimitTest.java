@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.DeflaterInputStream;
+import org.apache.activemq.artemis.api.core.ActiveMQBuffer;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.remoting.impl.netty.NettyConnectorFactory;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
@@ -129,12 +130,7 @@ class MessageSizeLimitTest {
   void theBodyIsDroppedAndTheNextMessageArrives(Kind kind, Transfer how) throws JMSException {
     send(how, kind::oversized);
 
-    assertArrivesMarked(
-        message -> {
-          if (how != Transfer.COMPRESSED_INTO_ONE_PACKET) {
-            assertThat(bytesInMemory(message)).isZero();
-          }
-        });
+    assertArrivesMarked(message -> assertThat(body(message).capacity()).isLessThan(MAX_BYTES / 8));
   }
 
   @Test
@@ -155,7 +151,8 @@ class MessageSizeLimitTest {
     byte[] compressed = deflate(new byte[OVERSIZED]);
     send(Transfer.IN_ONE_PACKET, jms -> declaringOneByte(jms, compressed));
 
-    assertArrivesMarked(message -> assertThat(bytesInMemory(message)).isEqualTo(compressed.length));
+    assertArrivesMarked(
+        message -> assertThat(body(message).readableBytes()).isEqualTo(compressed.length));
   }
 
   @Test
@@ -169,7 +166,7 @@ class MessageSizeLimitTest {
 
     try (JMSContext jms = limited.createContext()) {
       Message message = jms.createConsumer(jms.createQueue(queueName)).receive(TIMEOUT_MS);
-      assertThat(bytesInMemory(message)).isLessThanOrEqualTo(MAX_BYTES);
+      assertThat(body(message).readableBytes()).isLessThanOrEqualTo(MAX_BYTES);
     }
   }
 
@@ -228,8 +225,8 @@ class MessageSizeLimitTest {
     }
   }
 
-  private static int bytesInMemory(Message message) {
-    return ((ActiveMQMessage) message).getCoreMessage().getBodyBuffer().readableBytes();
+  private static ActiveMQBuffer body(Message message) {
+    return ((ActiveMQMessage) message).getCoreMessage().getBodyBuffer();
   }
 
   private static byte[] deflate(byte[] bytes) throws IOException {
