@@ -7,7 +7,6 @@ import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.logging.Level;
 
 /**
  * Maps a REST method's exception to an RFC 9457 problem response. An unexpected exception is logged
@@ -77,10 +76,7 @@ public final class FailureAnswer {
     if (type == CommonProblem.INTERNAL_ERROR) {
       log.error("Operation failed: " + problem.instance(), thrown);
     } else if (!isRetrySafe) {
-      log.writeEach(
-          Level.WARNING,
-          "Operation failed and may have taken effect: " + problem.instance(),
-          thrown);
+      log.warnEach("Operation failed and may have taken effect: " + problem.instance(), thrown);
     }
     return problem.toResponse();
   }

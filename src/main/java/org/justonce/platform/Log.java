@@ -149,8 +149,12 @@ public final class Log {
     write(Level.FINE, text, thrown);
   }
 
-  /** Writes the line even if an outage has caused a similar one just now. */
-  void writeEach(Level level, String text, Throwable thrown) {
+  /** Writes the warning even if an outage has caused a similar one just now. */
+  void warnEach(String text, Throwable thrown) {
+    writeEach(Level.WARNING, text, thrown);
+  }
+
+  private void writeEach(Level level, String text, Throwable thrown) {
     if (isOutage(thrown)) {
       write(level, withCause(text, thrown), null);
       trace(text, thrown);

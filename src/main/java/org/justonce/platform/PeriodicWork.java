@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Level;
 
 /**
  * Runs what the application does by itself, on threads that the container makes, from its start
@@ -171,7 +170,7 @@ public class PeriodicWork {
           return;
         }
         if (!isLoggedAsOutage(e, beganAt) && SqlFailures.recordIfNew(e, failures)) {
-          LOG.writeEach(Level.WARNING, name + " failed; retrying", e);
+          LOG.warnEach(name + " failed; retrying", e);
         } else {
           LOG.trace(name + " failed again", e);
         }
