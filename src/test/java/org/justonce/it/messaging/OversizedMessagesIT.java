@@ -49,16 +49,13 @@ class OversizedMessagesIT {
       Site node = new Site(bed.start(setup), database.rows());
       try (PaymentQueue queue = PaymentQueue.at(broker.url())) {
         queue.send("core", "x".repeat(CHARACTERS));
+        assertDiesAndCanBeDiscarded("core", node, brokerAdmin);
+        // One at a time: while the broker converts a message, it sends no chunks of another.
         new ThirdPartyClients(broker, BrokerUsers.GATEWAY)
             .sendByAmqp(
                 PaymentQueue.RESULTS,
                 Message.create("x".repeat(CHARACTERS)).property("messageId", "amqp"));
-        await("both are dead").atMost(TIMEOUT).until(() -> brokerAdmin.messages("DLQ") == 2);
-
-        assertListedButNotRedriven(node);
-        assertThat(brokerAdmin.messages("DLQ")).isEqualTo(2);
-        discardAll(node);
-        assertThat(brokerAdmin.messages("DLQ")).isZero();
+        assertDiesAndCanBeDiscarded("amqp", node, brokerAdmin);
         assertRequesterIsTold(broker);
 
         String order = node.acme().newOrder();
@@ -71,12 +68,18 @@ class OversizedMessagesIT {
     }
   }
 
-  private static void assertListedButNotRedriven(Site node) {
+  private static void assertDiesAndCanBeDiscarded(String id, Site node, BrokerConsole brokerAdmin) {
+    await("the dead letter").atMost(TIMEOUT).until(() -> brokerAdmin.messages("DLQ") == 1);
+    assertListedButNotRedriven(id, node);
+    assertThat(brokerAdmin.messages("DLQ")).isOne();
+    discardAll(node);
+    assertThat(brokerAdmin.messages("DLQ")).isZero();
+  }
+
+  private static void assertListedButNotRedriven(String id, Site node) {
     Api operator = node.as(Api.OPERATOR);
     List<JsonObject> letters = deadLetters(node);
-    assertThat(letters)
-        .extracting(letter -> letter.getString("messageId"))
-        .containsExactlyInAnyOrder("core", "amqp");
+    assertThat(letters).extracting(letter -> letter.getString("messageId")).containsExactly(id);
     for (JsonObject letter : letters) {
       assertThat(letter.getJsonObject("failure").getString("reason"))
           .isEqualTo("The message has more than 8388608 bytes, and was not read.");
