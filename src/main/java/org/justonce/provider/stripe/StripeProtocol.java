@@ -13,6 +13,7 @@ import jakarta.inject.Inject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.order.value.RefundStatus;
+import org.justonce.platform.StoredInstant;
 import org.justonce.provider.CheckoutRequest;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.ProviderAccountStore;
@@ -35,6 +37,7 @@ import org.justonce.provider.ProviderPayment;
 import org.justonce.provider.ProviderProtocol;
 import org.justonce.provider.ProviderRefund;
 import org.justonce.provider.ProviderSettings;
+import org.justonce.provider.ProviderStatusException;
 import org.justonce.provider.WebhookResult;
 
 /**
@@ -58,6 +61,11 @@ public class StripeProtocol implements ProviderProtocol {
   private static final String SIGNATURE_HEADER = "Stripe-Signature";
   private static final String SECRET_PREFIX = "whsec_";
   private static final String PUBLIC_KEY_PREFIX = "pk_";
+
+  /** The status for a key that was used with other parameters. Any other 400 is a rejection. */
+  private static final int KEY_CONFLICT = 400;
+
+  private static final Duration MAX_WAIT_FOR_POLL = Duration.ofMinutes(10);
 
   private final Map<String, StripeAccounts> accounts = new TreeMap<>();
   private final Map<String, ProviderSettings> settings = new TreeMap<>();
@@ -145,9 +153,25 @@ public class StripeProtocol implements ProviderProtocol {
     SessionCreateParams params = StripeSession.of(request);
     RequestOptions options = RequestOptions.builder().setIdempotencyKey(request.key()).build();
     StripeClient client = accounts.get(provider.name()).clientForNewPayments();
-    Session session =
-        StripeHttp.execute(() -> client.v1().checkout().sessions().create(params, options));
-    return ProviderPayment.read(session.getLastResponse().body().getBytes(StandardCharsets.UTF_8));
+    try {
+      Session session =
+          StripeHttp.execute(() -> client.v1().checkout().sessions().create(params, options));
+      return ProviderPayment.read(
+          session.getLastResponse().body().getBytes(StandardCharsets.UTF_8));
+    } catch (ProviderStatusException e) {
+      if (e.status() == KEY_CONFLICT && awaitsPoll(provider.name(), request.begunAt())) {
+        // A restore has lost the page of this key. It may be paid, so the attempt must not end yet.
+        accountStore.schedulePollNow(provider.name());
+        throw new ProviderStatusException(e.status(), false);
+      }
+      throw e;
+    }
+  }
+
+  private boolean awaitsPoll(String provider, Instant since) {
+    Instant polledAt = accountStore.findOrCreate(provider).reconciledAt();
+    return (polledAt == null || polledAt.isBefore(since))
+        && StoredInstant.now().isBefore(since.plus(MAX_WAIT_FOR_POLL));
   }
 
   @Override
