@@ -15,6 +15,7 @@ import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ResolutionAction;
 import org.justonce.platform.Identifiers;
 import org.justonce.platform.NodeSingleton;
@@ -225,6 +226,20 @@ public class Claims {
             || (channel == Door.QUEUE
                 && row.door() == Door.CALLBACK
                 && Identifiers.isWellFormed(row.namedOrderId())));
+  }
+
+  /**
+   * Notes that a provider has repeated a discarded message's payment, and why that is rejected. Its
+   * amount is now certain, so a further report under its reference is other money.
+   */
+  void confirmDiscarded(PaymentFact report, Refusal rejection) {
+    Predicate<Payment> isRepeated = row -> row.awaitsResending() && row.isRepeatedBy(report);
+    payments
+        .find(report)
+        .filter(isRepeated)
+        .flatMap(row -> locks.lock(row.id(), null))
+        .filter(isRepeated)
+        .ifPresent(row -> row.reject(rejection.problem()));
   }
 
   /** Dismisses a claim whose money was only held, and has been released. */

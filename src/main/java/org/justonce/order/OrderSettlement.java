@@ -95,6 +95,9 @@ class OrderSettlement {
             claimOfHold,
             arrival,
             now);
+    if (isFromProvider(arrival.door()) && result instanceof PaymentResult.Refused) {
+      rejection.ifPresent(refusal -> claims.confirmDiscarded(fact, refusal));
+    }
     if (isPartialCapture && claimOfHold.isPresent()) {
       capturedHold.ifPresent(bookkeeper::removeRelease);
       allocations.writeOffUncaptured(order, fact.amountMinor());
@@ -164,13 +167,12 @@ class OrderSettlement {
   }
 
   PaymentResult rejectUnknownOrder(PaymentFact fact, Arrival arrival, Instant now) {
+    Refusal rejection = Refusal.orderNotFound(fact.orderId());
+    if (isFromProvider(arrival.door())) {
+      claims.confirmDiscarded(fact, rejection);
+    }
     return recordIfUnapplied(
-        new PaymentResult.Refused(Refusal.orderNotFound(fact.orderId())),
-        fact,
-        null,
-        Optional.empty(),
-        arrival,
-        now);
+        new PaymentResult.Refused(rejection), fact, null, Optional.empty(), arrival, now);
   }
 
   /** Records a provider event with unreadable data as an unapplied payment. */

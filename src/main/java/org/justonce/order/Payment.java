@@ -21,9 +21,11 @@ import org.justonce.order.receipt.Receipt;
 import org.justonce.order.value.Decision;
 import org.justonce.order.value.Door;
 import org.justonce.order.value.FoundData;
+import org.justonce.order.value.OrderProblem;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.Refusal;
 import org.justonce.order.value.ResolutionAction;
+import org.justonce.platform.ProblemType;
 import org.justonce.platform.StoredInstant;
 
 /**
@@ -211,6 +213,13 @@ public class Payment {
     return status == Status.UNAPPLIED && MESSAGE_DISCARDED.equals(reason);
   }
 
+  /** Whether it has never paid an order, and at most its provider has sent it back. */
+  boolean isUndecided() {
+    return namedOrderId == null
+        && (status == Status.UNAPPLIED
+            || (status == Status.REFUNDED && resolvedBy.startsWith(Decision.PROVIDER_PREFIX)));
+  }
+
   boolean isDismissedClaim() {
     return isUnconfirmedClaim() && isResolvedBy(ResolutionAction.DISMISS);
   }
@@ -349,6 +358,15 @@ public class Payment {
     orderId = order.id();
     claimedOrderId = namedOrderId();
     namedOrderId = null;
+  }
+
+  /**
+   * Notes why the order that it names does not take it. Money in another tenant's provider account
+   * no longer names the order, because the order's operators could then refund it.
+   */
+  void reject(ProblemType problem) {
+    reason = problem.code();
+    claimedOrderId = problem == OrderProblem.PROVIDER_NOT_ALLOWED ? null : claimedOrderId;
   }
 
   /** Takes the payment from its order, whose balance the caller changes. It keeps that tenant. */

@@ -2,6 +2,7 @@ package org.justonce.provider.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,19 @@ class DiscardedPaymentsTest extends ShopFixture {
 
     assertThat(shop.services.queryStrings("SELECT amount_minor FROM payment"))
         .containsExactlyInAnyOrder("13", "1300");
+  }
+
+  @Test
+  void anAmountThatTheProviderHasRepeatedIsNotReplacedByAFurtherReport() {
+    shop.discard("first", message("payment.settled", 2000));
+
+    for (long amountMinor : List.of(2000L, 700L)) {
+      JsonObject body = TestedOrders.json(message("payment.settled", amountMinor));
+      shop.deliver("plain", new GenericAccount.Event("evt-" + amountMinor, body));
+    }
+
+    assertThat(shop.services.queryStrings("SELECT amount_minor FROM payment"))
+        .containsExactlyInAnyOrder("2000", "700");
   }
 
   @Test
