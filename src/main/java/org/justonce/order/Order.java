@@ -177,7 +177,10 @@ public class Order {
     return inserts;
   }
 
-  /** Whether the command describes this same order. Deadlines are not compared. */
+  /**
+   * Whether the command describes this same order. Deadlines are not compared. {@code OrderIds}
+   * hashes the same fields.
+   */
   boolean matches(PlaceOrder command) {
     Map<PlaceOrder.Line, Long> ownLines =
         lines.stream().collect(Collectors.groupingBy(OrderLine::toRequest, Collectors.counting()));

@@ -6,6 +6,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
 import org.justonce.order.id.EventIds;
+import org.justonce.order.id.OrderIds;
 import org.justonce.order.value.PaymentReversalFact;
 
 /**
@@ -14,10 +15,15 @@ import org.justonce.order.value.PaymentReversalFact;
  */
 public record OrderEvent(String id, String type, Instant occurredAt, JsonObject data) {
 
-  /** An event of a type that occurs once for each order, such as {@code order.paid}. */
+  /**
+   * An event of a type that occurs once for each order. All attempts of an order share the id of
+   * {@code order.paid}, since after a restore another attempt may be the one that is paid.
+   */
   static OrderEvent of(Order order, String type, Instant occurredAt) {
-    JsonObjectBuilder data = type.equals("order.paid") ? dataWithAmounts(order) : dataOf(order);
-    return new OrderEvent(EventIds.of(order.id(), type), type, occurredAt, data.build());
+    boolean isPaid = type.equals("order.paid");
+    JsonObjectBuilder data = isPaid ? dataWithAmounts(order) : dataOf(order);
+    String subjectId = isPaid ? OrderIds.firstAttempt(order.id()) : order.id();
+    return new OrderEvent(EventIds.of(subjectId, type), type, occurredAt, data.build());
   }
 
   /** An event of a type that occurs once for each subject, such as a due date. */
@@ -27,16 +33,15 @@ public record OrderEvent(String id, String type, Instant occurredAt, JsonObject 
     return new OrderEvent(EventIds.derive(order.id(), type, subject), type, occurredAt, data);
   }
 
-  /**
-   * An event for a change to a refund or dispute.
-   *
-   * @param recurrence how often the same change has happened to that refund or dispute before
-   */
-  public static OrderEvent ofReversal(
-      Order order, PaymentReversalFact fact, int recurrence, Instant occurredAt) {
-    String type = "order." + fact.change().code();
+  /** An event for a change to a refund or dispute. */
+  static OrderEvent ofReversal(
+      String id, Order order, PaymentReversalFact fact, Instant occurredAt) {
     JsonObject data = dataWithAmounts(order).addAll(fact.json()).build();
-    return new OrderEvent(EventIds.of(order.id(), type, fact, recurrence), type, occurredAt, data);
+    return new OrderEvent(id, typeOf(fact), occurredAt, data);
+  }
+
+  static String typeOf(PaymentReversalFact fact) {
+    return "order." + fact.change().code();
   }
 
   private static JsonObjectBuilder dataWithAmounts(Order order) {

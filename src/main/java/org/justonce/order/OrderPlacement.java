@@ -23,6 +23,7 @@ import org.justonce.order.value.Refusal;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.FieldError;
 import org.justonce.platform.Identifiers;
+import org.justonce.platform.Inserted;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.ProblemType;
 import org.justonce.platform.StoredInstant;
@@ -46,8 +47,10 @@ class OrderPlacement {
      * A new order.
      *
      * @param products out of which its pieces are taken; the caller writes them and the order
+     * @param hasEarlyPayments whether a payment names the order already
      */
-    record Reserved(Order order, Collection<Product> products) implements Draft {}
+    record Reserved(Order order, Collection<Product> products, boolean hasEarlyPayments)
+        implements Draft {}
 
     /** The order was placed before. */
     record Known(Order order) implements Draft {}
@@ -131,17 +134,23 @@ class OrderPlacement {
     if (refusal.isPresent()) {
       return refusal.get();
     }
+    String reference = command.details().reference();
+    String id =
+        reference == null ? Identifiers.next() : references.nextOrderId(tenant, command, newest);
     Order order;
     try {
-      order = newOrder(tenant, command, products);
+      order = newOrder(id, tenant, command, products);
     } catch (ArithmeticException e) {
       return invalid(new FieldError("lines", "total-too-large", "have a total that is too large"));
     }
     if (order.totalMinor() < 0) {
       return invalid(new FieldError("adjustments", "total-negative", "make the total less than 0"));
     }
-    String reference = command.details().reference();
-    if (reference != null && !references.tryAssign(tenant, reference, newest, order.id())) {
+    Inserted assignment =
+        reference == null
+            ? new Inserted(true, false)
+            : references.tryAssign(tenant, reference, newest, id);
+    if (!assignment.isNew()) {
       // after a first try the caller looks for the rival itself
       return newest
           .flatMap(replaced -> references.newest(tenant, reference))
@@ -152,7 +161,7 @@ class OrderPlacement {
                       CommonProblem.BUSY, "Another order has just had this reference. Try again."));
     }
     command.productLines().forEach(line -> products.get(line.sku()).reserve(line.quantity()));
-    return new Draft.Reserved(order, products.values());
+    return new Draft.Reserved(order, products.values(), assignment.hasFound());
   }
 
   private Optional<Draft> refusal(PlaceOrder command, Map<String, Product> products) {
@@ -212,7 +221,8 @@ class OrderPlacement {
     return errors;
   }
 
-  private Order newOrder(String tenant, PlaceOrder command, Map<String, Product> products) {
+  private Order newOrder(
+      String id, String tenant, PlaceOrder command, Map<String, Product> products) {
     List<OrderLine> lines = new ArrayList<>();
     for (PlaceOrder.Line line : command.lines()) {
       lines.add(new OrderLine(lines.size() + 1, line, product(line, products)));
@@ -223,7 +233,7 @@ class OrderPlacement {
             ? now.plus(holdsStock(products) ? reservation : paymentTerm)
             : Deadlines.NEVER;
     return new Order(
-        Identifiers.next(),
+        id,
         tenant,
         command.currency(),
         lines,

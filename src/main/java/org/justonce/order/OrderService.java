@@ -43,6 +43,7 @@ public class OrderService {
   private OrderStore orders;
   private OrderPlacement placement;
   private OrderSettlement settlement;
+  private EarlyPayments earlyPayments;
   private Reservations reservations;
   private PaymentStore payments;
   private OrderTermination ending;
@@ -57,6 +58,7 @@ public class OrderService {
       OrderStore orders,
       OrderPlacement placement,
       OrderSettlement settlement,
+      EarlyPayments earlyPayments,
       Reservations reservations,
       PaymentStore payments,
       OrderTermination ending,
@@ -65,6 +67,7 @@ public class OrderService {
     this.orders = orders;
     this.placement = placement;
     this.settlement = settlement;
+    this.earlyPayments = earlyPayments;
     this.reservations = reservations;
     this.payments = payments;
     this.ending = ending;
@@ -77,7 +80,8 @@ public class OrderService {
    * first to lock the product wins. An order that costs nothing is paid at once.
    *
    * <p>An order with the shop's own reference is placed once: until it is cancelled or expires,
-   * further requests with that reference get the existing order.
+   * further requests with that reference get the existing order. If a restore has lost it, it gets
+   * its old id, and the payments that name that id.
    *
    * <p>Transaction: required.
    *
@@ -113,7 +117,14 @@ public class OrderService {
     if (order.settleIfNothingDue()) {
       events.add(OrderEvent.of(order, "order.paid", order.createdAt()));
     }
-    store.accept(new OrderStore.NewOrder(order, reserved.products(), events));
+    OrderStore.NewOrder newOrder = new OrderStore.NewOrder(order, reserved.products(), events);
+    if (reserved.hasEarlyPayments()) {
+      orders.add(newOrder);
+      earlyPayments.applyTo(order.id());
+      Order stored = orders.find(TenantScope.ALL, order.id()).orElseThrow();
+      return new PlaceResult.Placed(OrderView.of(stored, payments.of(stored)));
+    }
+    store.accept(newOrder);
     return new PlaceResult.Placed(OrderView.of(order, List.of()));
   }
 

@@ -14,8 +14,11 @@ import org.justonce.catalogue.Inventory;
 import org.justonce.catalogue.Product;
 import org.justonce.messaging.Outbox;
 import org.justonce.messaging.WaitingEvent;
+import org.justonce.order.id.EventIds;
+import org.justonce.order.id.OrderIds;
 import org.justonce.order.search.MetadataIndex;
 import org.justonce.order.value.OrderStatus;
+import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.WebhookEventQueue;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Database;
@@ -23,7 +26,6 @@ import org.justonce.platform.Identifiers;
 import org.justonce.platform.NodeSingleton;
 import org.justonce.platform.PostponedChanges;
 import org.justonce.platform.SqlChange;
-import org.justonce.platform.SqlQuery;
 import org.justonce.recovery.Recoveries;
 
 /**
@@ -200,15 +202,39 @@ public class OrderStore {
   }
 
   /** As {@link #appendEvent}, unless the outbox or a webhook delivery has the event's id. */
-  public void appendEventOnce(Order order, OrderEvent event) {
-    if (!isInOutbox(event.id()) && !audience.hasDelivery(database, order.id(), event.id())) {
+  void appendEventOnce(Order order, OrderEvent event) {
+    if (!isStored(order, event.id())) {
       appendEvent(order, event);
     }
   }
 
-  private boolean isInOutbox(String eventId) {
-    String sql = "SELECT 1 FROM outbox WHERE id = ?" + database.withoutWaiting();
-    return !database.read(new SqlQuery<>(sql, row -> true), eventId).isEmpty();
+  /**
+   * Appends the event of a change to a refund or dispute, once. As with {@code order.paid}, its id
+   * is derived from the order's first attempt. The attempt's own id is used instead if a node of
+   * 1.1.0 has used it already, or if another attempt has had the same refund or dispute.
+   *
+   * @param recurrence how often the same change has happened to that refund or dispute before
+   */
+  public void appendReversalEvent(
+      Order order, PaymentReversalFact fact, int recurrence, Instant occurredAt) {
+    String type = OrderEvent.typeOf(fact);
+    String ownId = EventIds.of(order.id(), type, fact, recurrence);
+    String sharedId = EventIds.of(OrderIds.firstAttempt(order.id()), type, fact, recurrence);
+    boolean needsOwnId =
+        !ownId.equals(sharedId)
+            && (isStored(order, ownId) || !List.of(order.id()).containsAll(streamOf(sharedId)));
+    appendEventOnce(
+        order, OrderEvent.ofReversal(needsOwnId ? ownId : sharedId, order, fact, occurredAt));
+  }
+
+  private boolean isStored(Order order, String eventId) {
+    return !streamOf(eventId).isEmpty() || audience.hasDelivery(database, order.id(), eventId);
+  }
+
+  /** The id of the order that has this event in the outbox; empty if none has. */
+  private List<String> streamOf(String eventId) {
+    String sql = "SELECT stream FROM outbox WHERE id = ?";
+    return database.readWithoutWaiting(sql, row -> row.getString(1), eventId);
   }
 
   /** Numbers the order's next event, and returns the statements that append it to the outbox. */

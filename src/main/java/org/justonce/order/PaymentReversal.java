@@ -83,6 +83,11 @@ public class PaymentReversal {
     return Objects.equals(orderId, someOrderId);
   }
 
+  /** Whether it reverses this payment, and is booked on no order. */
+  public boolean isUnassignedOf(PaymentFact payment) {
+    return orderId == null && providerRef.equals(payment.providerRef());
+  }
+
   public String id() {
     return id;
   }

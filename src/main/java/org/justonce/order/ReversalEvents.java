@@ -78,8 +78,7 @@ record ReversalEvents(OrderStore orders, PaymentReversalStore reversals, OrderHi
             new PaymentReversalFact.Details(null, null, "reassigned"));
     // A negative count keeps the event's id apart from that of a real failure or win.
     int occurrence = -1 - reversals.get(reversal.id()).earlierChanges();
-    orders.appendEventOnce(
-        order, OrderEvent.ofReversal(order, retraction, occurrence, StoredInstant.now()));
+    orders.appendReversalEvent(order, retraction, occurrence, StoredInstant.now());
   }
 
   /** Tells an order's shop of its share, if the share or the reversal's state is new. */
@@ -107,8 +106,7 @@ record ReversalEvents(OrderStore orders, PaymentReversalStore reversals, OrderHi
             .withRefundId(
                 receipt.requestOf(reversal).map(RequestedRefund::id).orElse(whole.refundId()));
     Instant now = StoredInstant.now();
-    orders.appendEventOnce(
-        order, OrderEvent.ofReversal(order, share, stored.earlierOccurrences(), now));
+    orders.appendReversalEvent(order, share, stored.earlierOccurrences(), now);
     HistoryNote note =
         share.toHistoryNote(report.map(Report::arrival).orElseGet(Arrival::byNobody));
     if (report.isPresent() || !history.has(order.id(), note)) {

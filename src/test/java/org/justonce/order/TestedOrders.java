@@ -52,6 +52,7 @@ public final class TestedOrders {
   public final TestedCatalogue stock;
   public final StockLevels stockLevels;
   public final OrderService orders;
+  public final EarlyPayments earlyPayments;
   public final OrderQueries queries;
   public final CorrectionService corrections;
   public final ReceiptLinker linker;
@@ -123,6 +124,10 @@ public final class TestedOrders {
             Duration.ofMinutes(30),
             Duration.ofDays(14),
             Duration.ofDays(90));
+    earlyPayments =
+        transactions.proxyOf(
+            EarlyPayments.class,
+            new EarlyPayments(store, payments, locks, allocations, bookkeeper, database));
     orders =
         transactions.proxyOf(
             OrderService.class,
@@ -130,6 +135,7 @@ public final class TestedOrders {
                 store,
                 placement,
                 settlement,
+                earlyPayments,
                 reservations,
                 payments,
                 new OrderTermination(
@@ -247,7 +253,10 @@ public final class TestedOrders {
 
   /** Creates a product that costs 100 minor units of EUR, and returns its SKU. */
   public String createProduct(int available) {
-    String sku = UUID.randomUUID().toString();
+    return createProduct(UUID.randomUUID().toString(), available);
+  }
+
+  public String createProduct(String sku, int available) {
     testDatabase.run(entities -> entities.persist(new Product(sku, "EUR", 100, available)));
     return sku;
   }

@@ -29,6 +29,7 @@ final class MoneyMethods {
           "AuthorizationService.acceptsHolds",
           "CaptureService.activeHolds",
           "DualControl.requiring",
+          "EarlyPayments.findOrders",
           "OrderService.lockDue",
           "OrderStore.find",
           "OrderStore.findCommitted",

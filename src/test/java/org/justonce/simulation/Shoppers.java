@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.justonce.application.TenantScope;
 import org.justonce.order.TestedOrders;
+import org.justonce.order.money.RefundResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.ExtendOrder;
 import org.justonce.order.value.PaymentFact;
@@ -28,13 +32,17 @@ final class Shoppers {
           new Response(200, "{\"status\":\"on hold\"}", false));
 
   private final SimulationState state;
+  private final Purchases purchases;
   private final BiConsumer<PaymentLink, String> paymentListener;
   private final List<Runnable> refundRequests = new ArrayList<>();
+  private final Map<Integer, String> refundIds = new HashMap<>();
   private int giftCardCount;
 
   /** The listener gets the link and reference of each payment that polling must discover. */
-  Shoppers(SimulationState state, BiConsumer<PaymentLink, String> paymentListener) {
+  Shoppers(
+      SimulationState state, Purchases purchases, BiConsumer<PaymentLink, String> paymentListener) {
     this.state = state;
+    this.purchases = purchases;
     this.paymentListener = paymentListener;
   }
 
@@ -51,20 +59,25 @@ final class Shoppers {
                 "in parts",
                 "whole",
                 "whole"));
+    (state.chanceOneIn(3) ? Optional.of(placeWithoutReference(kind)) : purchases.placeNew(kind))
+        .filter(order -> !state.chanceOneIn(4) || state.manualCaptureOrders.contains(order))
+        .ifPresent(this::checkOut);
+  }
+
+  private String placeWithoutReference(String kind) {
     String order =
         switch (kind) {
           case "to capture" -> state.shop.placeManualCaptureOrder();
           case "as an invoice" -> state.shop.placeInvoice(Duration.ofMinutes(10));
           default -> state.shop.placeOrder(kind.equals("in parts"));
         };
-    state.orders.add(order);
-    if (kind.equals("to capture")) {
-      state.manualCaptureOrders.add(order);
-    }
+    state.addOrder(order, kind);
     state.log("the shop places " + order + ", " + kind);
-    if (!state.chanceOneIn(4) || state.manualCaptureOrders.contains(order)) {
-      checkOut(order);
-    }
+    return order;
+  }
+
+  void placeAnOrderAgain() {
+    purchases.placeAgain().ifPresent(this::checkOut);
   }
 
   void checkOut() {
@@ -180,21 +193,27 @@ final class Shoppers {
             order -> {
               int number = refundRequests.size();
               int amount = state.pick(List.of(201, 201, 601, 1201)) + number;
-              refundRequests.add(
-                  () -> {
-                    state.log(
-                        "the shop requests refund %d: %d of %s".formatted(number, amount, order));
-                    state.shop.refund(order, amount, "R-" + number, null);
-                  });
+              refundRequests.add(() -> refund(purchases.currentOrder(order), amount, number));
               refundRequests.get(number).run();
             });
+  }
+
+  private void refund(String order, int amount, int number) {
+    state.log("the shop requests refund %d: %d of %s".formatted(number, amount, order));
+    if (state.shop.refund(order, amount, "R-" + number, null)
+        instanceof RefundResult.Accepted accepted) {
+      String id = accepted.parts().get(0).view().id();
+      assertThat(refundIds.computeIfAbsent(number, any -> id))
+          .as("refund id: of request %d", number)
+          .isEqualTo(id);
+    }
   }
 
   void repeatARefundRequest() {
     state.pickIfAny(refundRequests).ifPresent(Runnable::run);
   }
 
-  void repeatAllRefundRequests() {
-    refundRequests.forEach(Runnable::run);
+  List<Runnable> refundRequests() {
+    return refundRequests;
   }
 }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -49,6 +51,7 @@ final class Simulation {
   private static final List<Consumer<Simulation>> ACTIONS =
       Stream.of(
               new Action(2, run -> run.shoppers.checkOut()),
+              new Action(2, run -> run.shoppers.placeAnOrderAgain()),
               new Action(1, run -> run.shoppers.pay()),
               new Action(1, run -> run.shoppers.payPartByGiftCard()),
               new Action(1, run -> run.shoppers.cancel()),
@@ -99,6 +102,7 @@ final class Simulation {
   private final long seed;
   private final ProviderCallInterceptor providerCalls;
   private final Webhooks webhooks;
+  private final Purchases purchases;
   private final Shoppers shoppers;
   private final ThirdPartyActions thirdParties;
   private final Operators operators;
@@ -121,7 +125,9 @@ final class Simulation {
     state = new SimulationState(shop, providers, new SplittableRandom(seed));
     providerCalls = new ProviderCallInterceptor(state);
     webhooks = new Webhooks(state);
-    shoppers = new Shoppers(state, (link, ref) -> remainingWaits.put(ref, allowedWaits(ref)));
+    purchases = new Purchases(state);
+    shoppers =
+        new Shoppers(state, purchases, (link, ref) -> remainingWaits.put(ref, allowedWaits(ref)));
     thirdParties = new ThirdPartyActions(state);
     operators =
         state.chanceOneIn(4)
@@ -180,6 +186,7 @@ final class Simulation {
     state.shop.advanceTime(2, Duration.ofSeconds(5));
     webhooks.resendGenericEvents();
     bookkeeping.checkAtTheEnd();
+    purchases.checkAtTheEnd();
     holds.checkAtTheEnd();
     subscriber.checkAtTheEnd();
     journal.checkAtTheEnd();
@@ -218,20 +225,27 @@ final class Simulation {
         "SELECT id FROM refund WHERE due_at IS NOT NULL AND provider NOT IN ('dead', 'stripe', 'stripe-b')");
   }
 
-  /** After a restore, providers resend their webhooks and the shop repeats its refund requests. */
+  /**
+   * After a restore, providers resend their webhooks, and the shop repeats its refund requests and
+   * its orders with a reference, in any sequence.
+   */
   private void backUpOrRestore() {
     if (factsAtBackup == null) {
       state.log("the database is dumped");
       state.shop.backUpDatabase();
       factsAtBackup = state.knownFacts.copy();
-    } else if (state.chanceOneIn(3)) {
+    } else if (state.chanceOneIn(2)) {
       state.log("the database is restored");
       state.shop.restoreDatabase();
       state.knownFacts = factsAtBackup;
       factsAtBackup = null;
       remainingWaits.clear();
-      webhooks.resendGenericEvents();
-      shoppers.repeatAllRefundRequests();
+      List<Runnable> repetitions = new ArrayList<>(purchases.repetitions());
+      repetitions.addAll(webhooks.genericDeliveries());
+      repetitions.addAll(shoppers.refundRequests());
+      Collections.shuffle(repetitions, new Random(state.random.nextLong()));
+      repetitions.forEach(Runnable::run);
+      shoppers.refundRequests().forEach(Runnable::run);
     }
   }
 }

@@ -36,6 +36,15 @@ final class SimulationState {
     this.random = random;
   }
 
+  void addOrder(String id, String kind) {
+    if (!orders.contains(id)) {
+      orders.add(id);
+    }
+    if (kind.equals("to capture")) {
+      manualCaptureOrders.add(id);
+    }
+  }
+
   boolean chanceOneIn(int cases) {
     return random.nextInt(cases) == 0;
   }

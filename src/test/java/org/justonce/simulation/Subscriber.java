@@ -7,7 +7,8 @@ import java.util.Map;
 
 /**
  * A simulated event consumer, which checks that each fact (such as a refund) has one event id and
- * that no two facts share an id. It remembers events across a database restore.
+ * that no two facts share an id. It remembers events across a database restore. A payment, refund
+ * or dispute is a fact of its purchase, whichever order of that purchase has it.
  */
 final class Subscriber {
   /**
@@ -17,25 +18,30 @@ final class Subscriber {
    */
   private static final String EVENTS_SQL =
       """
-      SELECT concat_ws(' ', id, payload::json ->> 'id', stream, type,
+      SELECT concat_ws(' ', e.id, payload::json ->> 'id',
+        CASE WHEN type ~ 'paid|refund|dispute' THEN %s ELSE stream END, type,
         COALESCE(data ->> 'disputeRef', data ->> 'refundRef', data ->> 'refundId'), data ->> 'amountMinor',
         data -> 'authorization' ->> 'providerRef', data ->> 'attempt', data ->> 'dueAt',
         CASE data ->> 'reason' WHEN 'reassigned' THEN 'reassigned' END)
-      FROM outbox, LATERAL (SELECT payload::json -> 'data' AS data) event""";
+      FROM outbox e JOIN customer_order o ON o.id = stream,
+        LATERAL (SELECT payload::json -> 'data' AS data) event"""
+          .formatted(Purchases.KEY_SQL);
 
   /** Selects the facts in the database for which an event must have been published. */
   private static final String FACTS_SQL =
       """
-      SELECT id || ' order.' || lower(status) FROM customer_order WHERE status <> 'INVENTORY_RESERVED'
+      SELECT CASE status WHEN 'PAID' THEN %1$s ELSE id END || ' order.' || lower(status)
+      FROM customer_order o WHERE status <> 'INVENTORY_RESERVED'
       UNION ALL
       SELECT concat_ws(' ', order_id, 'order.authorization-ended', provider_ref) FROM payment_authorization
       WHERE announced = 1 AND status IN ('RELEASED', 'LAPSED')
       UNION ALL
-      SELECT concat_ws(' ', order_id, CASE state WHEN 'DONE' THEN 'order.refunded'
+      SELECT concat_ws(' ', %1$s, CASE state WHEN 'DONE' THEN 'order.refunded'
         WHEN 'FAILED' THEN 'order.refund-failed' WHEN 'OPEN' THEN 'order.disputed'
         ELSE 'order.dispute-' || lower(state) END, back_ref, amount_minor)
-      FROM money_back b WHERE order_id IS NOT NULL
-        AND NOT EXISTS (SELECT FROM refund r WHERE r.back_ref = b.back_ref AND r.ended_by IS NOT NULL)""";
+      FROM money_back b JOIN customer_order o ON o.id = b.order_id
+      WHERE NOT EXISTS (SELECT FROM refund r WHERE r.back_ref = b.back_ref AND r.ended_by IS NOT NULL)"""
+          .formatted(Purchases.KEY_SQL);
 
   private final SimulationState state;
   private final Map<String, String> factsById = new HashMap<>();

@@ -45,8 +45,16 @@ final class Webhooks {
 
   /** Resends all events of the non-Stripe providers, as is required after a database restore. */
   void resendGenericEvents() {
+    genericDeliveries().forEach(Runnable::run);
+  }
+
+  /** One delivery for each event that the non-Stripe providers have had so far. */
+  List<Runnable> genericDeliveries() {
+    List<Runnable> deliveries = new ArrayList<>();
     state.shop.genericAccounts.forEach(
-        (name, account) -> account.events.forEach(event -> deliver(name, event)));
+        (name, account) ->
+            account.events.forEach(event -> deliveries.add(() -> deliver(name, event))));
+    return deliveries;
   }
 
   /** Delivers a Stripe event. A payment counts as acknowledged only at its own provider. */

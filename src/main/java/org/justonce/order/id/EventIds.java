@@ -9,8 +9,9 @@ import org.justonce.platform.Sha256;
  * Derives event ids from the facts that they report, so that a fact which is booked again after a
  * restore of the database has its old id. The rules must never change.
  *
- * <p>An id has the form of a UUID version 7: the time of its order's id, a digit for the type, and
- * a hash. So the indexes of events grow at their end, and an order's events sort together.
+ * <p>An id has the form of a UUID version 7: the first 12 digits of its order's id, a digit for the
+ * type, and a hash. So the indexes of events grow where that of orders does, and an order's events
+ * sort together.
  */
 public final class EventIds {
   /** The length of a UUID's time prefix, including the dash before the version digit. */

@@ -25,14 +25,16 @@ public final class RefundIds {
    * @param usedIds the ids of the order's refunds, to skip when an expired key is used again
    */
   public static String of(String orderId, RefundOrder command, List<String> usedIds) {
+    // After a restore, another attempt of the order may be the one that is paid.
+    String firstId = OrderIds.firstAttempt(orderId);
     if (command.reference() != null) {
-      return hashToUuid(orderId, "reference", command.reference());
+      return hashToUuid(firstId, "reference", command.reference());
     }
     return command.idempotencyKey() == null
         ? Identifiers.next()
         : firstUnused(
             hashToUuid(
-                orderId, "key", command.idempotencyKey(), String.valueOf(command.amountMinor())),
+                firstId, "key", command.idempotencyKey(), String.valueOf(command.amountMinor())),
             usedIds);
   }
 

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import org.justonce.application.TenantScope;
 import org.justonce.order.Order;
-import org.justonce.order.OrderEvent;
 import org.justonce.order.OrderHistory;
 import org.justonce.order.OrderStore;
 import org.justonce.order.Payment;
@@ -155,10 +154,15 @@ public class PaymentReversalService {
 
   private PaymentReversalResult bookWithoutPayment(
       PaymentReversalFact fact, Optional<Order> namedOrder, Arrival arrival) {
-    Order order =
-        namedOrder.filter(named -> named.currency().equals(fact.payment().currency())).orElse(null);
     Optional<PaymentReversal> known =
         store.find(fact).or(() -> matcher.linkManualRefund(fact, List.of()));
+    // One that was reported before its order existed stays without it until the payment is known.
+    boolean waitsForPayment =
+        known.filter(reversal -> reversal.isUnassignedOf(fact.payment())).isPresent();
+    Order order =
+        namedOrder
+            .filter(named -> !waitsForPayment && named.currency().equals(fact.payment().currency()))
+            .orElse(null);
     if (known
         .filter(reversal -> !reversal.isBookedOn(order == null ? null : order.id()))
         .isPresent()) {
@@ -171,13 +175,11 @@ public class PaymentReversalService {
       Instant now = StoredInstant.now();
       if (order != null) {
         bookkeeper.updateBalance(order);
-        orders.appendEventOnce(
+        orders.appendReversalEvent(
             order,
-            OrderEvent.ofReversal(
-                order,
-                matcher.requestOf(fact).map(refund -> fact.withRefundId(refund.id())).orElse(fact),
-                known.map(PaymentReversal::earlierOccurrences).orElse(0),
-                now));
+            matcher.requestOf(fact).map(refund -> fact.withRefundId(refund.id())).orElse(fact),
+            known.map(PaymentReversal::earlierOccurrences).orElse(0),
+            now);
       }
       namedOrder.ifPresent(named -> history.noted(named.id(), fact.toHistoryNote(arrival), now));
     }

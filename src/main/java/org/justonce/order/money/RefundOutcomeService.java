@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.justonce.application.TenantScope;
 import org.justonce.application.json.Nfc;
 import org.justonce.order.Order;
-import org.justonce.order.OrderEvent;
 import org.justonce.order.OrderHistory;
 import org.justonce.order.OrderStore;
 import org.justonce.order.Payment;
@@ -235,13 +234,8 @@ public class RefundOutcomeService {
     found.ifPresent(
         order -> {
           history.noted(order.id(), refund.toHistoryNote("refund-failed", arrival), now);
-          orders.appendEventOnce(
-              order,
-              OrderEvent.ofReversal(
-                  order,
-                  refund.toFact(PaymentReversalFact.Change.REFUND_FAILED, failureCode),
-                  0,
-                  now));
+          orders.appendReversalEvent(
+              order, refund.toFact(PaymentReversalFact.Change.REFUND_FAILED, failureCode), 0, now);
         });
     assignReportsThatWaitedFor(refund);
   }

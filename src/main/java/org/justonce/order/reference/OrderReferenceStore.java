@@ -5,7 +5,11 @@ import jakarta.inject.Inject;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceContext;
 import java.util.Optional;
+import org.justonce.order.id.OrderIds;
+import org.justonce.order.value.PlaceOrder;
 import org.justonce.platform.Database;
+import org.justonce.platform.Inserted;
+import org.justonce.platform.SqlChange;
 
 /**
  * Stores shops' order numbers. For each tenant and number, at most one order is unpaid or paid
@@ -18,6 +22,9 @@ public class OrderReferenceStore {
   private EntityManager entityManager;
 
   @Inject private Database database;
+
+  /** The installation's seed of order ids; null until it is first needed. */
+  private volatile String seed;
 
   /** For the container. */
   OrderReferenceStore() {}
@@ -43,16 +50,43 @@ public class OrderReferenceStore {
   }
 
   /**
-   * Assigns the number to an order. Returns false if a concurrent transaction has assigned it since
-   * {@link #newest} was read, and waits for such a transaction if it is still running.
+   * The id of the next order of a command that has a reference.
+   *
+   * @param newest empty if the number is assumed to be new
    */
-  public boolean tryAssign(
+  public String nextOrderId(String tenant, PlaceOrder command, Optional<OrderReference> newest) {
+    String firstId = OrderIds.of(seed(), tenant, command);
+    if (newest.isEmpty()) {
+      return firstId;
+    }
+    String sql = "SELECT id FROM customer_order WHERE id BETWEEN ? AND ?";
+    return OrderIds.attempt(
+        firstId, database.read(sql, row -> true, firstId, OrderIds.lastAttempt(firstId)).size());
+  }
+
+  String seed() {
+    if (seed == null) {
+      seed = database.read("SELECT seed FROM order_id_seed", row -> row.getString(1)).get(0);
+    }
+    return seed;
+  }
+
+  /**
+   * Assigns the number to an order. The row is not new if a concurrent transaction has assigned it
+   * since {@link #newest} was read; this waits for such a transaction if it is still running. The
+   * result also says whether a payment already names the order, as it may after a restore.
+   */
+  public Inserted tryAssign(
       String tenant, String reference, Optional<OrderReference> newest, String orderId) {
-    return database.insertIfAbsent(
-        "INSERT INTO order_reference (tenant, reference, attempt, order_id) VALUES (?, ?, ?, ?)",
-        tenant,
-        reference,
-        newest.map(OrderReference::attempt).orElse(0) + 1,
-        orderId);
+    return database.insertAndLook(
+        SqlChange.of(
+            "INSERT INTO order_reference (tenant, reference, attempt, order_id) VALUES (?, ?, ?, ?)",
+            tenant,
+            reference,
+            newest.map(OrderReference::attempt).orElse(0) + 1,
+            orderId),
+        "SELECT 1 FROM payment WHERE claimed_order_id BETWEEN ? AND ?",
+        orderId,
+        OrderIds.lastAttempt(orderId));
   }
 }

@@ -45,6 +45,7 @@ abstract class SchemaMigrationContract {
           "idempotency_tombstone",
           "inbox",
           "indexed_metadata_key",
+          "order_id_seed",
           "order_metadata_index",
           "journal_day",
           "journal_entry",
@@ -88,6 +89,7 @@ abstract class SchemaMigrationContract {
           "api_key_guard",
           "heartbeat",
           "journal_head",
+          "order_id_seed",
           "outbound_stop");
 
   @Test

@@ -3,6 +3,7 @@ package org.justonce.it.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.justonce.it.rig.Answer;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.AppServer;
+import org.justonce.it.rig.MessagePartner;
 import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerSetup;
@@ -27,6 +29,8 @@ class RestoreIT {
 
   private static final String MANUAL_PAGE = "backup.md";
 
+  private static final List<String> REFERENCES = List.of("W-1", "W-2", "W-3");
+
   private final TestBed bed;
 
   RestoreIT(TestBed bed) {
@@ -34,11 +38,14 @@ class RestoreIT {
   }
 
   @Test
-  void aRestoredClusterHasTheOrdersFromBeforeTheBackupAndAcceptsNewOnes() throws Exception {
+  void aRestoredClusterHasTheOrdersFromBeforeTheBackupAndGivesLostOnesTheirOldIds()
+      throws Exception {
     try (PatroniCluster cluster = PatroniCluster.start(bed, "restore")) {
       PostgresDatabase database = cluster.createDatabase("restored").viaPort(cluster.ports());
       try (AppServer server =
-          bed.start(ServerSetup.postgres("restore", bed.testArchive(), database))) {
+          bed.start(
+              ServerSetup.postgres("restore", bed.testArchive(), database)
+                  .withProviders(bed.providerUrl()))) {
         Site app = new Site(server, database.rows());
         Api api = app.acme();
         await("a heartbeat").until(() -> app.rows().count("SELECT beat FROM heartbeat") > 0);
@@ -48,13 +55,62 @@ class RestoreIT {
         assertThat(api.pay(Settlement.of(orderResponse.orderId())).send().status()).isEqualTo(201);
         backUpFromLaggingStandby(cluster, standby);
         String lostOrder = api.newOrder();
+        List<Settlement> lostPayments =
+            REFERENCES.stream().map(reference -> placeAndPay(app, reference)).toList();
+        List<String> sentEventIds = eventIdsOfReferences(app);
 
         server.stop();
         restore(cluster);
         server.restart();
 
         assertRestored(app, orderResponse, lostOrder);
+        repeatInThreeSequences(app, lostPayments);
+        assertThat(eventIdsOfReferences(app)).hasSize(6).isEqualTo(sentEventIds);
+        assertThat(app.rows().run("SELECT order_id FROM payment WHERE claimed_order_id LIKE '00%'"))
+            .containsExactlyInAnyOrderElementsOf(
+                lostPayments.stream().map(Settlement::orderId).toList());
       }
+    }
+  }
+
+  private static Answer place(Site app, String reference) {
+    return app.acme().post(Api.ORDERS, body("", reference)).key(reference).send().assertStatus(201);
+  }
+
+  private static String body(String furtherFields, String reference) {
+    return """
+        {%s"reference":"%s","currency":"EUR","lines":[{"sku":"%s","quantity":1}]}"""
+        .formatted(furtherFields, reference, TestArchive.sku(0));
+  }
+
+  private static Settlement placeAndPay(Site app, String reference) {
+    Settlement payment = Settlement.of(place(app, reference).orderId());
+    app.acme().pay(payment).send().assertStatus(201);
+    deliverWebhook(app, payment);
+    return payment;
+  }
+
+  private static void deliverWebhook(Site app, Settlement payment) {
+    app.webhooks().deliver(payment.providerRef(), payment.asCallback()).send().assertStatus(200);
+  }
+
+  private static List<String> eventIdsOfReferences(Site app) {
+    return app.rows().run("SELECT id FROM outbox WHERE payload LIKE '%\"W-%' ORDER BY id");
+  }
+
+  /** The webhook comes last, comes first, and comes before an order by message. */
+  private static void repeatInThreeSequences(Site app, List<Settlement> payments) {
+    place(app, REFERENCES.get(0));
+    app.acme().pay(payments.get(0)).send().assertStatus(201);
+    payments.forEach(payment -> deliverWebhook(app, payment));
+
+    assertThat(place(app, REFERENCES.get(1)).json().getString("status")).isEqualTo("PAID");
+    app.acme().pay(payments.get(1)).send().assertStatus(200);
+
+    try (MessagePartner partner = MessagePartner.of(app)) {
+      String message = body("\"tenant\":\"acme\",", REFERENCES.get(2));
+      assertThat(partner.request("justonce.orders", "again", message).body().getString("status"))
+          .isEqualTo("PAID");
     }
   }
 

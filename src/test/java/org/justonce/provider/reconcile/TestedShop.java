@@ -6,6 +6,7 @@ import static org.justonce.order.TestedOrders.TENANT;
 import com.stripe.net.Webhook;
 import jakarta.json.JsonObject;
 import java.security.GeneralSecurityException;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,14 +19,17 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.justonce.application.LoopbackListeners;
 import org.justonce.application.TenantScope;
+import org.justonce.application.json.RequestDocument;
 import org.justonce.messaging.TestedMessaging;
 import org.justonce.order.ChangeResult;
+import org.justonce.order.PlaceResult;
 import org.justonce.order.TestedOrders;
 import org.justonce.order.authorization.AuthorizationStore;
 import org.justonce.order.money.RefundResult;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.CapturePayment;
 import org.justonce.order.value.PaymentFact;
+import org.justonce.order.value.PlaceOrder;
 import org.justonce.order.value.RefundOrder;
 import org.justonce.outbound.OutboundRequest;
 import org.justonce.platform.Database;
@@ -48,6 +52,7 @@ import org.justonce.provider.checkout.RequestPayment;
 import org.justonce.provider.generic.GenericAccount;
 import org.justonce.provider.generic.GenericProtocol;
 import org.justonce.provider.inbound.AuthorizationEvents;
+import org.justonce.provider.inbound.EarlyHolds;
 import org.justonce.provider.inbound.PaymentDeliveries;
 import org.justonce.provider.inbound.SharedAccounts;
 import org.justonce.provider.stripe.StripeProtocol;
@@ -59,6 +64,8 @@ import org.justonce.stripe.StripeLedger;
 public final class TestedShop implements AutoCloseable {
 
   public static final int ORDER_TOTAL = 1300; // euro cents
+
+  public static final String SKU = "tested-shop";
 
   private static final String STRIPE = "stripe";
   private static final String SECRET = "whsec_of-the-tests";
@@ -115,7 +122,7 @@ public final class TestedShop implements AutoCloseable {
 
   private final PaymentRequestService paymentRequestService;
   private final PaymentDeliveries deliveries;
-  private final String sku;
+  private final EarlyHolds earlyHolds;
 
   public TestedShop(DataSource emptyDatabase) {
     clock = new VirtualClock(emptyDatabase);
@@ -136,6 +143,11 @@ public final class TestedShop implements AutoCloseable {
         };
     accounts =
         container.proxyOf(ProviderAccountStore.class, new ProviderAccountStore(container.database));
+    AuthorizationEvents authorizationEvents =
+        new AuthorizationEvents(services.authorizations, checkoutStore, providers);
+    earlyHolds =
+        container.proxyOf(
+            EarlyHolds.class, new EarlyHolds(authorizationEvents, container.database));
     deliveries =
         container.proxyOf(
             PaymentDeliveries.class,
@@ -152,7 +164,7 @@ public final class TestedShop implements AutoCloseable {
                 providers,
                 services.reversals,
                 paymentRequests,
-                new AuthorizationEvents(services.authorizations, checkoutStore, providers),
+                authorizationEvents,
                 new ProviderEventStore(container.entityManager, container.database, noOpCounts)));
     PaymentReconciler paymentReconciler = new PaymentReconciler(deliveries, checkoutStore);
     HoldProcessor holdProcessor =
@@ -178,7 +190,9 @@ public final class TestedShop implements AutoCloseable {
             services.refundOutcomes,
             holdProcessor,
             reconciliation);
-    sku = services.createProduct(Integer.MAX_VALUE / 2);
+    // Derived order ids depend on both, and a seeded run must be repeatable.
+    services.createProduct(SKU, Integer.MAX_VALUE / 2);
+    clock.database.execute("UPDATE order_id_seed SET seed = 'tested shop'");
     TABLES.forEach(
         table ->
             clock.database.execute(
@@ -205,6 +219,7 @@ public final class TestedShop implements AutoCloseable {
     deleteAllRows();
     clock.database.execute("INSERT INTO journal_head VALUES (0, 1)");
     recoveries.clear();
+    clock.database.execute("DELETE FROM recovery");
     stripe = new StripeLedger(StoredInstant::now);
     stripeApi = new StripeApi(stripe);
     genericAccounts.clear();
@@ -315,6 +330,14 @@ public final class TestedShop implements AutoCloseable {
     Instant now = databaseTime();
     recoveries.add(
         new Recovery("restore", Recovery.Cause.RESTORE, backedUpAt, now, now, null, null));
+    services.transactions.commit(
+        () ->
+            services.transactions.database.execute(
+                "INSERT INTO recovery (id, cause, complete_until, noticed_at, hold_until) VALUES (?, 'RESTORE', ?, ?, ?)",
+                "restore-" + recoveries.size(),
+                Timestamp.from(backedUpAt),
+                Timestamp.from(now),
+                Timestamp.from(backedUpAt)));
     deleteAllRows();
     TABLES.forEach(
         table ->
@@ -327,7 +350,7 @@ public final class TestedShop implements AutoCloseable {
   }
 
   public String placeOrder(boolean partialPayments) {
-    return services.placeOrder(sku, ORDER_TOTAL / 100, partialPayments);
+    return services.placeOrder(SKU, ORDER_TOTAL / 100, partialPayments);
   }
 
   /** The id of a new order of {@link #ORDER_TOTAL} that is captured manually. */
@@ -335,7 +358,7 @@ public final class TestedShop implements AutoCloseable {
     return services.placeOrder(
         TENANT,
         "{'currency':'EUR','capture':'manual','lines':[{'sku':'%s','quantity':13}]}"
-            .formatted(sku));
+            .formatted(SKU));
   }
 
   /** The id of a new invoice of {@link #ORDER_TOTAL} that allows partial payments. */
@@ -344,6 +367,12 @@ public final class TestedShop implements AutoCloseable {
         TENANT,
         "{'currency':'EUR','partialPayments':true,'dueAt':'%s','lines':[{'name':'Advice','quantity':1,'unitPriceMinor':1300}]}"
             .formatted(StoredInstant.now().plus(dueIn)));
+  }
+
+  /** Places an order from an API request body with single quotes, also if it exists already. */
+  public PlaceResult place(String body) {
+    return services.orders.placeLast(
+        TENANT, PlaceOrder.read(new RequestDocument(TestedOrders.json(body))));
   }
 
   /** Requests a capture, of the full hold when the amount is null. */
@@ -427,6 +456,8 @@ public final class TestedShop implements AutoCloseable {
   void runJobs() {
     stripeApi.processDueWork();
     genericAccounts.values().forEach(GenericAccount::expireHolds);
+    services.earlyPayments.findOrders().forEach(services.earlyPayments::applyTo);
+    earlyHolds.find().forEach(earlyHolds::apply);
     services
         .queries
         .findPastDue(null, 100)
