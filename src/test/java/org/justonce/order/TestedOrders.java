@@ -53,6 +53,7 @@ public final class TestedOrders {
   public final StockLevels stockLevels;
   public final OrderService orders;
   public final EarlyPayments earlyPayments;
+  public final OrderReferenceStore references;
   public final OrderQueries queries;
   public final CorrectionService corrections;
   public final ReceiptLinker linker;
@@ -116,10 +117,11 @@ public final class TestedOrders {
             store, payments, allocations, claims, bookkeeper, history, holds, tenants);
     paymentQueries =
         transactions.proxyOf(PaymentQueries.class, new PaymentQueries(payments, database));
+    references = new OrderReferenceStore(entities, database);
     OrderPlacement placement =
         new OrderPlacement(
             stock.inventory(),
-            new OrderReferenceStore(entities, database),
+            references,
             store,
             Duration.ofMinutes(30),
             Duration.ofDays(14),

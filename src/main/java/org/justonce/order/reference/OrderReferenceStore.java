@@ -64,7 +64,8 @@ public class OrderReferenceStore {
         firstId, database.read(sql, row -> true, firstId, OrderIds.lastAttempt(firstId)).size());
   }
 
-  String seed() {
+  /** The installation's seed of order ids, which is read once. */
+  public String seed() {
     if (seed == null) {
       seed = database.read("SELECT seed FROM order_id_seed", row -> row.getString(1)).get(0);
     }

@@ -193,6 +193,7 @@ public final class TestedShop implements AutoCloseable {
     // Derived order ids depend on both, and a seeded run must be repeatable.
     services.createProduct(SKU, Integer.MAX_VALUE / 2);
     clock.database.execute("UPDATE order_id_seed SET seed = 'tested shop'");
+    container.commit(services.references::seed);
     TABLES.forEach(
         table ->
             clock.database.execute(
