@@ -1726,7 +1726,7 @@ paths:
       summary: Send a dead letter again
       description: >-
         Moves the message from the dead letter queue back to its original queue in one broker transaction. It keeps its message id, so it has
-        no second effect. Concurrent requests send it once. Role `ops`.
+        no second effect. Concurrent requests send it once. A message of more than 8 MiB cannot be sent again, and gets 413. Role `ops`.
       x-problems: [malformed-request, validation-failed, invalid-parameter, dead-letter-not-found, broker-unavailable]
       requestBody:
         $ref: "#/components/requestBodies/OptionalReason"

@@ -11,7 +11,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.logging.Logger;
 import org.justonce.admin.Sender;
 import org.justonce.application.transfer.Transfer;
 import org.justonce.idempotency.UnprotectedCalls;
@@ -46,10 +45,6 @@ public class ConsoleFilter extends HttpFilter {
   /** In the names of the classes by which an implementation of Faces finds the view of a form. */
   private static final String FINDS_THE_VIEW = "RestoreView";
 
-  /** The field keeps the logger, and with it its filter, from being collected. */
-  private static final Logger FACES_RESOURCES_LOG =
-      Logger.getLogger("org.apache.myfaces.application.ResourceHandlerImpl");
-
   @Inject private transient Access access;
   @Inject private transient FormReceiver forms;
   @Inject private transient Database database;
@@ -59,7 +54,7 @@ public class ConsoleFilter extends HttpFilter {
   /** MyFaces would log a stack trace for each browser that does not read a script to its end. */
   @Override
   public void init() {
-    FACES_RESOURCES_LOG.setFilter(entry -> !(entry.getThrown() instanceof IOException));
+    Log.leaveOut("org.apache.myfaces.application.ResourceHandlerImpl", IOException.class);
   }
 
   @Override

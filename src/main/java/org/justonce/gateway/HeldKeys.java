@@ -36,7 +36,6 @@ final class HeldKeys {
   private final ConcurrentMap<KeyClaim, StoredAnswer> pendingResponses = new ConcurrentHashMap<>();
   private final Set<KeyClaim> pendingReleases = ConcurrentHashMap.newKeySet();
 
-  /** The failure messages logged during the current outage. */
   private final Outage outage = new Outage("The gateway's store");
 
   /** A renewal must not bring back a key that is being released. */

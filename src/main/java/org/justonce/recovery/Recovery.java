@@ -33,22 +33,22 @@ public record Recovery(
       "If this is a copy for staging, set justonce.outbound.enabled=false, or it calls production's"
           + " webhook endpoints and payment providers.";
 
-  /** The operator's tasks after each recovery, the most urgent first. */
+  /** The operator's tasks after each recovery. */
   public static final List<String> CHECKLIST =
       List.of(
-          IF_A_COPY,
           "Payments by API or JMS: have their senders repeat those of this period, or compare the"
               + " unpaid orders with the provider's statement and mark them as paid.",
           "Payments, refunds and disputes at providers: Stripe's are booked again by themselves."
               + " Have other providers resend the webhooks of this period.",
-          "Orders placed in this period may be gone, and may have been shipped. One that is placed"
-              + " again is a new order with new events, so check its reference first. Providers'"
-              + " payments for the lost ones become unapplied.",
+          "Orders placed in this period may be gone, and may have been shipped. One with a"
+              + " reference gets its old id, events and payments when it is placed again. One"
+              + " without a reference is a new order, so check first whether it was shipped.",
           "Refunds: have clients repeat their requests with the same reference or key, so that no"
               + " provider pays twice. When you end a refund by hand again, give the same reference"
               + " of the provider as before.",
           "Repeat the other changes of this period: API keys that were revoked or created,"
-              + " cancellations, erasures, stock movements, products and webhook endpoints.");
+              + " cancellations, erasures, stock movements, products and webhook endpoints.",
+          IF_A_COPY);
 
   public enum Cause {
     /** The database was restored from a backup. */
