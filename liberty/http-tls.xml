@@ -1,13 +1,15 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <server>
   <variable name="justonce.http.host" defaultValue="127.0.0.1"/>
+  <variable name="justonce.http.version" defaultValue="http/2"/>
   <variable name="justonce.http.port" defaultValue="9443"/>
 
   <featureManager>
     <feature>transportSecurity-1.0</feature>
   </featureManager>
 
-  <httpEndpoint id="defaultHttpEndpoint" onError="FAIL" host="${justonce.http.host}" httpPort="-1" httpsPort="${justonce.http.port}" headersRef="answers"/>
+  <httpEndpoint id="defaultHttpEndpoint" onError="FAIL" host="${justonce.http.host}" httpPort="-1" httpsPort="${justonce.http.port}" headersRef="answers"
+                protocolVersion="${justonce.http.version}"/>
 
   <!-- a certificate that is renewed in its place is taken up without a restart -->
   <keyStore id="defaultKeyStore" location="${justonce.http.keystore}" type="PKCS12" password="${justonce.http.keystore.password}"

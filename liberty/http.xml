@@ -1,7 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <server>
   <variable name="justonce.http.threads" defaultValue="512"/>
-  <variable name="justonce.http.version" defaultValue="http/2"/>
 
   <!-- enough for all requests that run, wait or have a slow caller, and for the rest: the server's own
        choice follows the number of processors, and would let health and reads wait behind them -->
@@ -9,8 +8,6 @@
   <!-- the application decompresses request bodies itself: bounded, and after their fingerprint was taken -->
   <!-- an idle connection stays longer than common load balancers keep theirs, which is 60 s: whoever closes first must be the client -->
   <httpOptions id="defaultHttpOptions" removeServerHeader="true" AutoDecompression="false" persistTimeout="75s"/>
-  <!-- with HTTP/2 the server keeps each request body in memory, whatever its size, before the application sees the request -->
-  <httpEndpoint id="defaultHttpEndpoint" protocolVersion="${justonce.http.version}"/>
   <!-- once a second: after a kill, the port may not be free at once -->
   <tcpOptions id="defaultTCPOptions" portOpenRetries="10"/>
 

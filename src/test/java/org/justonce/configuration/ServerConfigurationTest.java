@@ -265,7 +265,9 @@ class ServerConfigurationTest {
     int waiting =
         defaultOf("justonce.idempotency.max-queued")
             + defaultOf("justonce.idempotency.max-concurrent-leased")
-            + defaultOf("justonce.idempotency.max-waiting");
+            + defaultOf("justonce.idempotency.max-waiting") * 3 / 2
+            + Integer.parseInt(Setting.WEBHOOK_MAX_CONCURRENT.defaultValue())
+            + Integer.parseInt(Setting.MAX_SLOW_CALLERS.defaultValue());
     int threads = Integer.parseInt(http.defaultOf("justonce.http.threads").orElseThrow());
     assertThat(inside + waiting).isLessThan(threads);
     assertThat(http.only("executor").getAttribute("coreThreads"))

@@ -59,14 +59,20 @@ class WebDescriptorTest {
   }
 
   /**
-   * Nothing is done for unknown callers, no filter gets a form before the one that keeps it, and
-   * error pages have a log context. An annotated filter comes behind those of the descriptor.
+   * All reads and writes are timed, nothing is done for unknown callers, no filter gets a form
+   * before the one that keeps it, and error pages have a log context. An annotated filter comes
+   * behind those of the descriptor.
    */
   @Test
   void theFiltersHaveTheirOrder() {
     assertThat(web.elements("filter-mapping"))
         .extracting(mapping -> mapping.getTextContent().strip().replaceAll("\\s+", " "))
-        .containsExactly("entry /*", "form /api/*", "context /* REQUEST ERROR", "flood /api/*");
+        .containsExactly(
+            "transfer /*",
+            "entry /*",
+            "form /api/* /admin/* /jakarta.faces.resource/*",
+            "context /* REQUEST ERROR",
+            "flood /api/*");
     assertThat(web.elements("absolute-ordering")).isEmpty();
   }
 

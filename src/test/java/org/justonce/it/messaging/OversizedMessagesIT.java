@@ -10,12 +10,12 @@ import java.util.Map;
 import org.apache.qpid.protonj2.client.Message;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.justonce.it.rig.Api;
 import org.justonce.it.rig.BrokerProcess;
 import org.justonce.it.rig.BrokerUsers;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.MessagePartner;
-import org.justonce.it.rig.OwnServers;
 import org.justonce.it.rig.PaymentQueue;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerSetup;
@@ -24,7 +24,7 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestBed;
 
 /** Sends a stand-alone broker messages whose copies would fill the heap of a node. */
-@OwnServers
+@Isolated("The broker must send 300 MB within the timeouts of its client")
 @Tag("proof")
 @Tag("not-per-server")
 class OversizedMessagesIT {
