@@ -40,7 +40,7 @@ class DatabaseCheckCommandTest {
 
   @BeforeAll
   void start() throws IOException {
-    postgres = Postgres.startDurable();
+    postgres = Postgres.startForUnitTest();
     postgres.create("migrated").migrate(false);
     admin = postgres.create("admin").rows();
     Path rules = Path.of(admin.run("SHOW hba_file").get(0));

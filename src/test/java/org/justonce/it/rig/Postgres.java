@@ -27,6 +27,11 @@ public final class Postgres implements AutoCloseable {
     return start(StatementLog.switchOn(durable()));
   }
 
+  /** Starts a server without a statement log, which needs nothing that the build makes later. */
+  public static Postgres startForUnitTest() {
+    return start(EmbeddedPostgres.builder());
+  }
+
   /** Starts a server that counts the data blocks (pages) that each statement reads. */
   public static Postgres startCountingPages() {
     return start(
