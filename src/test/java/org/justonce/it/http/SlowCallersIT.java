@@ -35,6 +35,7 @@ import org.justonce.it.rig.ApiKeys;
 import org.justonce.it.rig.BackendStub;
 import org.justonce.it.rig.ConsolePages;
 import org.justonce.it.rig.Metrics;
+import org.justonce.it.rig.OnLibertyOnly;
 import org.justonce.it.rig.Ports;
 import org.justonce.it.rig.PostgresDatabase;
 import org.justonce.it.rig.ServerKind;
@@ -84,6 +85,7 @@ class SlowCallersIT {
             .with("justonce.oidc.client-id", "console")
             .with("justonce.oidc.client-secret", "secret-of-the-test")
             .with("justonce.oidc.groups", "staff=ops")
+            .with("justonce.http.version", "http/1.1")
             .with("justonce.http.transfer-timeout", "PT1H")
             .with("justonce.db.lock.timeout", "20s")
             .with("justonce.idempotency.admission-wait", "PT1M")
@@ -267,6 +269,17 @@ class SlowCallersIT {
         .allMatch(response -> response.startsWith("HTTP/1.1 503"))
         .anyMatch(response -> response.contains("Too many logins"))
         .anyMatch(response -> response.contains("Too many access tokens"));
+  }
+
+  @Test
+  @OnLibertyOnly("only Open Liberty has the setting")
+  void http2CanBeSwitchedOff() {
+    String upgrade =
+        "Connection: Upgrade, HTTP2-Settings\nUpgrade: h2c\nHTTP2-Settings: AAMAAABk\n";
+    try (Wire wire = Wire.to(site.server())) {
+      assertThat(wire.send(get("/problems/busy", upgrade)).finish().answer())
+          .startsWith("HTTP/1.1 200");
+    }
   }
 
   @Test
