@@ -228,7 +228,7 @@ class DatabaseCheckCommandTest {
     createDatabase("");
     assertThat(check("db.host", "localhost:" + database.port() + ",127.0.0.1").passed())
         .contains("migrations");
-    try (Postgres other = Postgres.startDurable()) {
+    try (Postgres other = Postgres.startForUnitTest()) {
       String hosts = "127.0.0.1:" + other.create("checked").port() + ",127.0.0.1";
 
       assertThat(check("db.host", hosts).failure()).contains("a second primary");

@@ -27,9 +27,9 @@ public final class Postgres implements AutoCloseable {
     return start(StatementLog.switchOn(durable()));
   }
 
-  /** Starts a server without a statement log, which needs nothing that the build makes later. */
+  /** Starts a durable server without a statement log, whose folder the build makes later. */
   public static Postgres startForUnitTest() {
-    return start(EmbeddedPostgres.builder());
+    return start(durable());
   }
 
   /** Starts a server that counts the data blocks (pages) that each statement reads. */
