@@ -9,7 +9,8 @@
        have beans (CWOWB1009W) -->
   <!-- Also hidden is what the server says of each connection and probe in an outage, which the application logs once, with its cause:
        a broken connection (J2CA0056I, J2CA1004I, DSRA0180W, AMQ152004), a commit without a response (WTRN0075W), EclipseLink's copy of an
-       exception that it throws (CWWJP9991W), a new file in logs/ffdc (FFDC1015I), and a health check that is down (CWWMH0052W) -->
+       exception that it throws (CWWJP9991W), a new file in logs/ffdc (FFDC1015I), and a health check that is down (CWMMH0052W).
+       WLTC0017E only says that an EJB has thrown an exception, such as the rejection of a malformed webhook -->
   <logging messageFormat="${justonce.log.format}" consoleFormat="${justonce.log.format}"
-           hideMessage="AMQ212009,AMQ222149,SRVE0190E,SRVE0315E,CWOWB1009W,J2CA0056I,J2CA1004I,DSRA0180W,AMQ152004,WTRN0075W,CWWJP9991W,FFDC1015I,CWWMH0052W"/>
+           hideMessage="AMQ212009,AMQ222149,SRVE0190E,SRVE0315E,CWOWB1009W,J2CA0056I,J2CA1004I,DSRA0180W,AMQ152004,WTRN0075W,CWWJP9991W,FFDC1015I,CWMMH0052W,WLTC0017E"/>
 </server>

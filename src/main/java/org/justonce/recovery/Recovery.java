@@ -30,7 +30,7 @@ public record Recovery(
 
   /** A node cannot tell a staging copy from a restore of production. */
   public static final String IF_A_COPY =
-      "If this is a copy for staging, set justonce.outbound.enabled=false, or it calls production's"
+      "A copy for staging must run with justonce.outbound.enabled=false, or it calls production's"
           + " webhook endpoints and payment providers.";
 
   /** The operator's tasks after each recovery. */

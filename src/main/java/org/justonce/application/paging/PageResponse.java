@@ -4,6 +4,7 @@ import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
 import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.net.URI;
@@ -39,8 +40,14 @@ public final class PageResponse {
     List<V> items = hasMore ? rows.subList(0, limit) : rows;
     var array = JSON.createArrayBuilder();
     items.forEach(item -> array.add(json.apply(item)));
-    Response.ResponseBuilder response =
-        Response.ok(JSON.createObjectBuilder().add("items", array).build());
+    // As bytes, the page that waits for a slow caller is small, and its size is known.
+    byte[] body =
+        JSON.createObjectBuilder()
+            .add("items", array)
+            .build()
+            .toString()
+            .getBytes(StandardCharsets.UTF_8);
+    Response.ResponseBuilder response = Response.ok(body, MediaType.APPLICATION_JSON_TYPE);
     if (hasMore) {
       String nextUri =
           nextPageUri(request.getRequestUri(), limit, cursor.apply(items.get(limit - 1)));

@@ -97,7 +97,7 @@ class SlowCallers {
           .ifPresent(wait -> (wait.remainingNanos() < 0 ? toInterrupt : slow).add(wait));
     }
     slow.forEach(wait -> wait.transfer().slowAction().run());
-    while (slow.size() > maxSlowCallers) {
+    while (slow.size() > 1 && placesOf(slow) > maxSlowCallers) {
       Wait slowest =
           Collections.min(
               largestGroup(largestGroup(slow, Wait::tenant), Wait::address), BY_DEADLINE);
@@ -109,11 +109,15 @@ class SlowCallers {
     return (int) toInterrupt.stream().filter(SlowCallers::interrupt).count();
   }
 
+  private static int placesOf(List<Wait> waits) {
+    return waits.stream().mapToInt(Wait::places).sum();
+  }
+
   /** Of equally large groups, it chooses the one with the earliest deadline. */
   private static List<Wait> largestGroup(List<Wait> waits, Function<Wait, String> key) {
     return Collections.max(
         waits.stream().collect(groupingBy(key)).values(),
-        comparingInt((List<Wait> group) -> group.size())
+        comparingInt(SlowCallers::placesOf)
             .thenComparing(group -> Collections.min(group, BY_DEADLINE), BY_DEADLINE.reversed()));
   }
 

@@ -21,6 +21,7 @@ public final class Transfer {
   static final String ATTRIBUTE = Transfer.class.getName();
 
   private static final long NANOS_PER_BYTE = Duration.ofSeconds(1).toNanos() / 500;
+  private static final long BYTES_PER_PLACE = 1 << 20;
 
   /** What the request waits for. */
   enum Direction {
@@ -45,11 +46,18 @@ public final class Transfer {
   /**
    * The state of a transfer that is waiting.
    *
+   * @param places how many slow callers it counts as: one for each MiB of the response that it
+   *     holds in memory
    * @param waitedNanos the sum of all its waits
    * @param remainingNanos the time until its deadline; negative once that has passed
    */
   record Wait(
-      Transfer transfer, String tenant, String address, long waitedNanos, long remainingNanos) {}
+      Transfer transfer,
+      String tenant,
+      String address,
+      int places,
+      long waitedNanos,
+      long remainingNanos) {}
 
   private final SlowCallers slowCallers;
   private final Connection connection;
@@ -182,6 +190,9 @@ public final class Transfer {
             this,
             tenant,
             address,
+            waitingFor == Direction.SEND
+                ? (int) (1 + Math.max(0, expectedBytes - 1) / BYTES_PER_PLACE)
+                : 1,
             waitedNanos + elapsedNanos,
             creditNanos + expectedBytes * NANOS_PER_BYTE - elapsedNanos));
   }

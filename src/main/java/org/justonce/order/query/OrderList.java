@@ -217,7 +217,8 @@ public class OrderList {
   }
 
   /**
-   * Returns a page of committed orders with their lines, newest first. Transaction: mandatory.
+   * Returns a page of committed orders with their lines, newest first. Transaction: mandatory; the
+   * lines are read at their first use.
    *
    * @param after the last order of the previous page; null for the first page
    */
@@ -247,15 +248,15 @@ public class OrderList {
     if (ids.isEmpty()) {
       return List.of();
     }
-    // The join repeats an order for each line, and Derby cannot apply DISTINCT to long strings.
+    // A second query reads all lines, because a join would repeat the metadata for each of them.
     return entityManager
         .createQuery(
-            "SELECT o FROM Order o JOIN FETCH o.lines WHERE o.id IN :ids ORDER BY o.createdAt DESC, o.id DESC",
+            "SELECT o FROM Order o WHERE o.id IN :ids ORDER BY o.createdAt DESC, o.id DESC",
             Order.class)
         .setParameter("ids", ids)
-        .getResultStream()
-        .distinct()
-        .toList();
+        .setHint("eclipselink.batch", "o.lines")
+        .setHint("eclipselink.batch.type", "IN")
+        .getResultList();
   }
 
   private SortedQuery queryFor(Filter filter) {

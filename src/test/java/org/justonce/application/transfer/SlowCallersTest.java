@@ -209,6 +209,20 @@ class SlowCallersTest {
   }
 
   @Test
+  void aLargeResponseCountsOnceForEachMebibyteButMayBeTheOnlyOne() throws IOException {
+    Transfer reader = new Caller("acme", "a").transfer;
+    reader.send(9 << 20, () -> pass(SECOND));
+    stalled("globex", "a");
+    stalled("globex", "a");
+    reader.send(1 << 20, () -> pass(SECOND));
+    assertThat(interruptedCallers()).isEmpty();
+
+    assertThatThrownBy(() -> reader.send(3 << 20, () -> pass(SECOND)))
+        .isInstanceOf(IOException.class);
+    assertThat(interruptedCallers()).containsExactly(callers.get(0));
+  }
+
+  @Test
   void aRequestGivesUpItsPermitOnlyWhenItsCallerIsSlow() {
     AtomicInteger releases = new AtomicInteger();
     stalled("acme", "a").transfer.whenSlow(releases::incrementAndGet);

@@ -219,6 +219,9 @@ class StoreDownIT {
         .until(() -> lines(begin, "The database is unavailable: ") == 1);
     await("so has the fail-fast switch")
         .until(() -> lines(begin, "Refusing protected operations: [UNREADABLE]") == 1);
+    for (int probe = 0; probe < 30; probe++) {
+      await().pollDelay(Duration.ZERO).until(() -> site.server().status("/health/ready") == 503);
+    }
     Map<String, Long> before = complaints();
     await("nothing is said again")
         .during(Duration.ofSeconds(5))

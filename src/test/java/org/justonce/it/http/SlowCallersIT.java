@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -211,6 +212,41 @@ class SlowCallersIT {
     gather(any -> get("/gateway/shop/file", ACME + "X-Do: stream " + LARGE_BYTES + "\n"));
     await().until(() -> metric("justonce_slow_callers") >= MAX_STREAMS);
     assertOthersAreServed();
+  }
+
+  /**
+   * A page has over 6 MB. The heap holds neither a copy of its metadata for each line, nor 128
+   * pages.
+   */
+  @Test
+  void othersAreServedBesideATenantWhoReadsTheLargestPages() {
+    ApiKeys.add(site.rows(), "slow-initech", "initech", "orders");
+    Api initech = site.as("slow-initech");
+    String order =
+        "{\"currency\":\"EUR\",\"lines\":[%s],\"metadata\":{%s}}"
+            .formatted(
+                joined(
+                    50, i -> "{\"name\":\"n%d\",\"quantity\":1,\"unitPriceMinor\":1}".formatted(i)),
+                joined(20, i -> "\"k%d\":\"%s\"".formatted(i, "\u6f22".repeat(500))));
+    for (int i = 0; i < 200; i++) {
+      initech.post(Api.ORDERS, order).key("large-" + i).send().assertStatus(201);
+    }
+    String page = Api.ORDERS + "?limit=200";
+
+    assertThat(Stream.generate(() -> initech.get(page).sendAsync()).limit(11).toList())
+        .allSatisfy(response -> assertThat(response.join().items()).hasSize(200));
+    double droppedBefore = metric(DROPPED);
+    for (int i = 0; i < 30; i++) {
+      crowd.add(
+          Wire.withSmallWindowTo(site.server())
+              .send(get(page, "Authorization: Bearer slow-initech\n")));
+    }
+    await().atMost(Duration.ofMinutes(3)).until(() -> metric(DROPPED) > droppedBefore);
+    assertOthersAreServed();
+  }
+
+  private static String joined(int count, IntFunction<String> item) {
+    return IntStream.range(0, count).mapToObj(item).collect(Collectors.joining(","));
   }
 
   @Test
