@@ -2872,6 +2872,7 @@ components:
         checkedAt: {type: [string, "null"], format: date-time, description: null while it is open}
         checkedBy: {type: [string, "null"], description: the operator who checked it}
         checklist: {type: array, items: {type: string}, description: "what to check, for people"}
+        notes: {type: array, items: {type: string}, description: exceptions and additions to the checklist}
         journalFrom: {type: string, format: date, description: the first day of the journal that must be exported again}
         journalTo: {type: string, format: date, description: the last such day}
     FailFast:

@@ -69,6 +69,10 @@ public class RecoveriesPage extends ReasonForm {
     return Recovery.CHECKLIST;
   }
 
+  public List<String> getNotes() {
+    return Recovery.NOTES;
+  }
+
   /** Marks the recovery shown in the form as checked, even if a newer one has been detected. */
   public String markChecked() {
     if (!ConsolePage.validateReason(getReason())) {

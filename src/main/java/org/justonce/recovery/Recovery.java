@@ -33,21 +33,27 @@ public record Recovery(
       "A copy for staging must run with justonce.outbound.enabled=false, or it calls production's"
           + " webhook endpoints and payment providers.";
 
-  /** The operator's tasks after each recovery. */
+  /** The operator's tasks after each recovery, the most urgent first. Its text is released. */
   public static final List<String> CHECKLIST =
       List.of(
           "Payments by API or JMS: have their senders repeat those of this period, or compare the"
               + " unpaid orders with the provider's statement and mark them as paid.",
           "Payments, refunds and disputes at providers: Stripe's are booked again by themselves."
               + " Have other providers resend the webhooks of this period.",
-          "Orders placed in this period may be gone, and may have been shipped. One with a"
-              + " reference gets its old id, events and payments when it is placed again. One"
-              + " without a reference is a new order, so check first whether it was shipped.",
+          "Orders placed in this period may be gone, and may have been shipped. One that is placed"
+              + " again is a new order with new events, so check its reference first. Providers'"
+              + " payments for the lost ones become unapplied.",
           "Refunds: have clients repeat their requests with the same reference or key, so that no"
               + " provider pays twice. When you end a refund by hand again, give the same reference"
               + " of the provider as before.",
           "Repeat the other changes of this period: API keys that were revoked or created,"
-              + " cancellations, erasures, stock movements, products and webhook endpoints.",
+              + " cancellations, erasures, stock movements, products and webhook endpoints.");
+
+  /** The exceptions and additions to the checklist. */
+  public static final List<String> NOTES =
+      List.of(
+          "A lost order that has a reference, and was placed by release 1.2.0 or later, is no new"
+              + " order when it is placed again: it gets its old id, events and payments.",
           IF_A_COPY);
 
   public enum Cause {
@@ -72,6 +78,7 @@ public record Recovery(
         .add("checkedAt", NullableText.of(checkedAt))
         .add("checkedBy", NullableText.of(checkedBy))
         .add("checklist", JSON.createArrayBuilder(CHECKLIST))
+        .add("notes", JSON.createArrayBuilder(NOTES))
         .build();
   }
 }
