@@ -5,7 +5,7 @@ import static org.justonce.platform.SharedJson.JSON;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -55,19 +55,16 @@ public class AdminJournalResource {
         entries.isEmpty()
             ? range.selection().after()
             : entries.get(Math.min(size, entries.size()) - 1).cursor();
-    Response page =
-        PageResponse.of(uri, entries, size, JournalEntry::json, last -> last.cursor().encode());
-    JsonObject body =
+    JsonObjectBuilder fields =
         JSON.createObjectBuilder()
             .add("from", NullableText.of(Objects.toString(range.selection().from(), null)))
             .add("to", range.selection().to().toString())
             .add("timeZone", BusinessTime.zone().getId())
             .add("final", range.isFinal())
             .add("finalThrough", NullableText.of(Objects.toString(range.finalThrough(), null)))
-            .add("cursor", NullableText.of(cursor == null ? null : cursor.encode()))
-            .addAll(JSON.createObjectBuilder((JsonObject) page.getEntity()))
-            .build();
-    return Response.fromResponse(page).entity(body).build();
+            .add("cursor", NullableText.of(cursor == null ? null : cursor.encode()));
+    return PageResponse.withFields(
+        fields, uri, entries, size, JournalEntry::json, last -> last.cursor().encode());
   }
 
   /** Responds 200 with all selected entries. JSON stays the default for any media type. */

@@ -3,6 +3,7 @@ package org.justonce.application.paging;
 import static org.justonce.platform.SharedJson.JSON;
 
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -36,17 +37,23 @@ public final class PageResponse {
       int limit,
       Function<V, JsonObject> json,
       Function<V, String> cursor) {
+    return withFields(JSON.createObjectBuilder(), request, rows, limit, json, cursor);
+  }
+
+  /** As {@link #of}, with other fields before the items. */
+  public static <V> Response withFields(
+      JsonObjectBuilder fields,
+      UriInfo request,
+      List<V> rows,
+      int limit,
+      Function<V, JsonObject> json,
+      Function<V, String> cursor) {
     boolean hasMore = rows.size() > limit;
     List<V> items = hasMore ? rows.subList(0, limit) : rows;
     var array = JSON.createArrayBuilder();
     items.forEach(item -> array.add(json.apply(item)));
     // As bytes, the page that waits for a slow caller is small, and its size is known.
-    byte[] body =
-        JSON.createObjectBuilder()
-            .add("items", array)
-            .build()
-            .toString()
-            .getBytes(StandardCharsets.UTF_8);
+    byte[] body = fields.add("items", array).build().toString().getBytes(StandardCharsets.UTF_8);
     Response.ResponseBuilder response = Response.ok(body, MediaType.APPLICATION_JSON_TYPE);
     if (hasMore) {
       String nextUri =

@@ -200,7 +200,7 @@ class StagingCopyIT {
     Api shop = copy.as(stagingKey);
     ConsolePages console = ConsolePages.of(copy, operatorKey);
     await("the copy is noticed").until(() -> !copy.rows().run("SELECT id FROM recovery").isEmpty());
-    assertThat(console.read("recoveries.xhtml")).contains("for staging, set " + NOTICE);
+    assertThat(console.read("recoveries.xhtml")).contains("for staging must run with " + NOTICE);
     copy.rows().run("UPDATE recovery SET checked_at = now()");
     copy.rows().run("UPDATE customer_order SET expires_at = now() WHERE id = ?", pending.expiry());
     await().until(() -> shop.statusOf(pending.expiry()).equals("EXPIRED"));
