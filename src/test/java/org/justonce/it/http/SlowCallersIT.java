@@ -97,6 +97,9 @@ class SlowCallersIT {
     if (ServerKind.ofThisRun() == ServerKind.LIBERTY) {
       site.server()
           .configure("<httpOptions id='defaultHttpOptions' readTimeout='1h' writeTimeout='1h'/>");
+      // The change would close and reopen the port at some later moment.
+      site.server().stop();
+      site.server().restart();
     }
     site.rows().run(TestArchive.products());
     ApiKeys.add(site.rows(), "slow-acme", "acme", "orders,gateway");
