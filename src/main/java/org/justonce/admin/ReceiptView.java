@@ -49,7 +49,7 @@ public record ReceiptView(Receipt whole, Set<String> visiblePartIds, boolean isO
     return !isComplete() || parts().size() < 2
         ? List.of()
         : reversals().stream()
-            .filter(reversal -> reversal.takesMoney() && whole.requestOf(reversal).isEmpty())
+            .filter(reversal -> whole.requestOf(reversal).isEmpty())
             .sorted(Comparator.comparingLong(Reversal::unassignedMinor).reversed())
             .toList();
   }

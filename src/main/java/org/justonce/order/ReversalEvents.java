@@ -21,7 +21,7 @@ record ReversalEvents(OrderStore orders, PaymentReversalStore reversals, OrderHi
 
   /**
    * Takes back a share that an order's shop was told of and that no longer holds, as a failed
-   * refund or a won dispute. A shop that adds up its events then has the right sum.
+   * refund or a won dispute. The shop's latest event of that reversal is then right.
    */
   boolean tryRetract(Order order, Receipt receipt, Reversal reversal, boolean hasChanged) {
     Long bookedMinor = reversal.bookedOnOrders().get(order.id());

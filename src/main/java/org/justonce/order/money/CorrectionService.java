@@ -229,15 +229,15 @@ public class CorrectionService {
     receipt
         .sharesByOrder(assigned)
         .forEach((orderId, minor) -> gainsByOrder.merge(orderId, -minor, Long::sum));
+    gainsByOrder.values().removeIf(minor -> minor == 0);
     List<OrderEffect> effects =
         gainsByOrder.entrySet().stream()
-            .filter(gain -> gain.getValue() != 0)
             .map(
                 gain ->
                     orders
                         .lock(TenantScope.ALL, gain.getKey())
                         .orElseThrow()
-                        .effectOf(gain.getValue(), 0))
+                        .effectOf(reversal.takesMoney() ? gain.getValue() : 0, 0))
             .toList();
     return planned(
         effects,
@@ -251,7 +251,7 @@ public class CorrectionService {
                     "reversal-assigned",
                     receipt.provider(),
                     reversal.reference(),
-                    -effect.amountMinor(),
+                    -gainsByOrder.get(effect.orderId()),
                     reversal.currency(),
                     null,
                     Arrival.byOperator(decision)),

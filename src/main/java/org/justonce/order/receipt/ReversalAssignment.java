@@ -156,12 +156,15 @@ public final class ReversalAssignment {
         reversal -> !reversal.isSaved() && reversal.takesMoney() && reversal.shares().isEmpty());
   }
 
-  /** Why an operator cannot give a reversal these shares; empty if they are possible. */
+  /**
+   * Why an operator cannot give a reversal these shares; empty if they are possible. A reversal
+   * that has failed or been won can be assigned too, since a restore may have lost its assignment,
+   * and that order's shop still waits for the end.
+   */
   public static Optional<Refusal> check(Receipt receipt, Reversal assigned) {
-    if (!assigned.takesMoney() || requestedFrom(receipt, assigned).isPresent()) {
+    if (requestedFrom(receipt, assigned).isPresent()) {
       return Optional.of(
-          Refusal.paymentConflict(
-              "A refund that was requested here, a failed refund and a won dispute cannot be assigned."));
+          Refusal.paymentConflict("A refund that was requested here cannot be assigned."));
     }
     List<ReceiptPart> parts = receipt.partsIn(assigned.currency());
     long excessMinor =
@@ -173,7 +176,8 @@ public final class ReversalAssignment {
                     assigned.shareOf(part) > 0
                         && assigned.shareOf(part) - excessMinor <= part.amountMinor())
             .count();
-    return fittingShares == assigned.shares().size() && assigned.unassignedMinor() == 0
+    return fittingShares == assigned.shares().size()
+            && assigned.assignedMinor() == assigned.amountMinor()
         ? Optional.empty()
         : Optional.of(
             new Refusal(
