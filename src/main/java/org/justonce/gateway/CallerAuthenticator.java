@@ -74,7 +74,7 @@ class CallerAuthenticator {
     return new Caller(
         RequestTarget.encodeForHeader(client.name()),
         client.tenant() == null ? null : RequestTarget.encodeForHeader(client.tenant()),
-        client.tenant() == null ? CallerTenant.scopeOf(client.name()) : client.tenant());
+        client.keyScope());
   }
 
   private StoredAnswer callLoginCheck(

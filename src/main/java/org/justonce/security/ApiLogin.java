@@ -119,6 +119,7 @@ public class ApiLogin {
     String tenant = client.tenant();
     if (tenant == null) {
       CallerTenant.setNone(request);
+      CallerTenant.setIfUnknown(request, client::keyOwner);
     } else {
       CallerTenant.set(request, tenant);
     }

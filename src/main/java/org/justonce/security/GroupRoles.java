@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -68,11 +69,12 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
     List<String> tenants = tenantsOf(matchingGrants);
     ApiClient caller =
         new ApiClient(
-            nameIn(claims),
+            nameIn(claims, name -> !UnverifiedAddresses.include(claims, name)),
             tenants.isEmpty() ? null : tenants.get(0),
             matchingGrants.stream().map(Grant::role).collect(Collectors.toUnmodifiableSet()),
             ApiClient.personOfAccount(subjectsIn(claims), otherIdsIn(claims)),
-            "single sign-on " + claims.get("sub"));
+            "single sign-on " + claims.get("sub"),
+            nameIn(claims, name -> true));
     if (emptyGroupClaims(claims).stream().anyMatch(claim -> isOverage(claim, claims))) {
       throw new SignOnException(
           caller,
@@ -180,7 +182,7 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
     return value;
   }
 
-  private static String nameIn(Map<String, Object> claims) {
+  private static String nameIn(Map<String, Object> claims, Predicate<String> isUsable) {
     return Stream.of("preferred_username", "email", "sub")
         .map(claims::get)
         .filter(Objects::nonNull)
@@ -188,7 +190,7 @@ record GroupRoles(List<String> groupClaims, List<String> personClaims, List<Gran
         .filter(
             name ->
                 !name.isEmpty()
-                    && !UnverifiedAddresses.include(claims, name)
+                    && isUsable.test(name)
                     && name.length() <= MAX_NAME_LENGTH
                     && StoredText.FORM.matcher(name).matches())
         .findFirst()

@@ -16,13 +16,13 @@ import org.justonce.application.http.ErrorPage;
 import org.justonce.application.http.HostSyntax;
 import org.justonce.application.transfer.Transfer;
 import org.justonce.platform.CallContext;
-import org.justonce.platform.CallerTenant;
 import org.justonce.platform.CommonProblem;
 import org.justonce.platform.KeyHeader;
 import org.justonce.platform.Problem;
 import org.justonce.platform.ProblemResponse;
 import org.justonce.platform.RequestContext;
 import org.justonce.security.ApiAuthenticationMechanism;
+import org.justonce.security.ApiClient;
 import org.justonce.security.ApiLogin;
 import org.justonce.security.AuthenticatedRequest;
 import org.justonce.security.CurrentCaller;
@@ -86,11 +86,7 @@ public class EntryFilter extends HttpFilter {
             () ->
                 (isApi ? authenticate(path, request, response) : Optional.of(request))
                     .filter(authenticated -> checkHeaders(authenticated, response, isApi)));
-    CurrentCaller.of(request)
-        .map(
-            caller ->
-                caller.tenant() == null ? CallerTenant.scopeOf(caller.name()) : caller.tenant())
-        .ifPresent(Transfer.of(request)::setTenant);
+    CurrentCaller.of(request).map(ApiClient::keyScope).ifPresent(Transfer.of(request)::setTenant);
     if (admitted.isPresent() && isApi) {
       CurrentCaller.runChainAsCaller(admitted.get(), response, chain);
     } else if (admitted.isPresent()) {

@@ -4,9 +4,11 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.justonce.it.rig.JsonText;
@@ -44,13 +46,20 @@ final class IdentityProvider implements AutoCloseable {
 
   /** Waits until the provider is up, and returns a new access token for the client {@code shop}. */
   String accessToken(String audience) {
+    return accessToken(audience, "{'groups':['shops']}");
+  }
+
+  /** As {@link #accessToken(String)}, with these claims, as JSON in single quotes. */
+  String accessToken(String audience, String claims) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(issuer() + "/token"))
             .header("Content-Type", "application/x-www-form-urlencoded")
             .POST(
                 HttpRequest.BodyPublishers.ofString(
                     "grant_type=client_credentials&client_id=shop&client_secret=of-the-tests&resource=urn:"
-                        + audience))
+                        + audience
+                        + "&claims_of_test="
+                        + URLEncoder.encode(claims.replace('\'', '"'), StandardCharsets.UTF_8)))
             .build();
     String body =
         await()
