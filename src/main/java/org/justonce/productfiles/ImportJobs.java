@@ -46,7 +46,7 @@ public class ImportJobs {
   @Inject private StagedRowStore stagedRows;
   @Inject private ProductFileReader reader;
   @Inject private ImportApplier applier;
-  @Inject private UnreadFiles unreadFiles;
+  @Inject private UploadRoom uploadRoom;
   @Inject private MeasuredPurge purge;
 
   private final ImportQueue queue = new ImportQueue();
@@ -69,7 +69,7 @@ public class ImportJobs {
         HEARTBEAT_INTERVAL,
         "Care for imports",
         () -> {
-          store.renewLeases(unreadFiles.importIds());
+          store.renewLeases(uploadRoom.importIds());
           store.abandonExpiredImports();
         });
     // This job is separate, because a long purge would let the leases of waiting files expire.
@@ -144,7 +144,7 @@ public class ImportJobs {
   }
 
   private void delete(ReceivedFile file) {
-    unreadFiles.release(file.importId());
+    uploadRoom.release(file.file().path());
     try {
       Files.deleteIfExists(file.file().path());
     } catch (IOException e) {

@@ -6,10 +6,8 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
 import org.justonce.platform.ProblemException;
-import org.justonce.security.ApiClient;
 import org.justonce.security.AuditAction;
 import org.justonce.security.AuditTrail;
-import org.justonce.security.CurrentCaller;
 
 /**
  * Starts and confirms product imports. A file is read in the background and applied only if all its
@@ -21,7 +19,7 @@ public class ProductImports {
 
   @Inject private AuditTrail audit;
   @Inject private ImportStore store;
-  @Inject private UnreadFiles unreadFiles;
+  @Inject private UploadRoom uploadRoom;
   @Inject private Event<ReceivedFile> fileReceived;
 
   /**
@@ -38,10 +36,7 @@ public class ProductImports {
     }
     fileReceived.fire(new ReceivedFile(productImport.id(), actor, file));
     // This follows the event, so that the rollback after a rejection deletes the file.
-    unreadFiles.reserve(
-        productImport.id(),
-        CurrentCaller.find().map(ApiClient::tenant).orElse(actor),
-        file.path().toFile().length());
+    uploadRoom.reserve(file.path(), productImport.id(), actor, file.path().toFile().length());
     return productImport;
   }
 

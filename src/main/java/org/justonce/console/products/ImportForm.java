@@ -19,6 +19,7 @@ import org.justonce.platform.ProblemException;
 import org.justonce.productfiles.ImportOptions;
 import org.justonce.productfiles.ProductFile;
 import org.justonce.productfiles.ProductImports;
+import org.justonce.productfiles.UploadRoom;
 
 /** Keeps the session's last uploaded product file, to preview it again with other options. */
 @Named("importForm")
@@ -27,6 +28,7 @@ public class ImportForm implements Serializable {
   private static final long serialVersionUID = 1L;
 
   @Inject private ProductImports imports;
+  @Inject private UploadRoom room;
 
   private String uploadPath;
   private String importId;
@@ -38,7 +40,12 @@ public class ImportForm implements Serializable {
     Path upload = Files.createTempFile("justonce-", ".upload");
     uploadPath = upload.toString();
     try (InputStream in = file.getInputStream()) {
+      room.reserve(upload, null, ConsolePage.operatorName(), file.getSize());
       copy(in, upload);
+    } catch (ProblemException e) {
+      deleteUpload();
+      ConsolePage.showErrorHere(e.problem().detail());
+      return null;
     }
     return startPreview();
   }
@@ -87,6 +94,7 @@ public class ImportForm implements Serializable {
     importId = null;
     try {
       if (uploadPath != null) {
+        room.release(Path.of(uploadPath));
         Files.deleteIfExists(Path.of(uploadPath));
       }
     } catch (IOException e) {

@@ -2,20 +2,21 @@ package org.justonce.productfiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.justonce.platform.ProblemException;
 
-/** Tests how tenants share the room for uploaded files that wait to be read. */
-class UnreadFilesTest {
+/** Tests how tenants share the room for uploaded files. */
+class UploadRoomTest {
   private static final long LARGEST_FILE = 100 << 20;
 
-  private final UnreadFiles files = new UnreadFiles();
+  private final UploadRoom files = new UploadRoom();
 
   private int uploadsUntilRejected(String owner, long sizeBytes) {
     int uploads = 0;
     try {
       for (; uploads < 5_000; uploads++) {
-        files.reserve(owner + uploads, owner, sizeBytes);
+        files.reserve(Path.of(owner + uploads), owner + uploads, owner, sizeBytes);
       }
     } catch (ProblemException e) {
       assertThat(e).hasMessage("overloaded");
@@ -31,10 +32,18 @@ class UnreadFilesTest {
   }
 
   @Test
+  void aFileThatASessionKeepsTakesRoomAndIsNoImport() {
+    files.reserve(Path.of("kept"), null, "acme", LARGEST_FILE);
+
+    assertThat(uploadsUntilRejected("acme", LARGEST_FILE)).isEqualTo(9);
+    assertThat(files.importIds()).hasSize(9);
+  }
+
+  @Test
   void aFileThatWasReadMakesRoom() {
     uploadsUntilRejected("acme", LARGEST_FILE);
-    files.release("acme0");
-    files.reserve("next", "acme", LARGEST_FILE);
+    files.release(Path.of("acme0"));
+    files.reserve(Path.of("next"), "next", "acme", LARGEST_FILE);
 
     assertThat(files.importIds()).hasSize(10).contains("next").doesNotContain("acme0");
   }
