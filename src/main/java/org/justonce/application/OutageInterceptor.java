@@ -6,14 +6,17 @@ import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InvocationContext;
 import org.justonce.platform.Database;
+import org.justonce.platform.Log;
 import org.justonce.platform.StoreFailure;
 
 /**
  * Keeps the EJB container from logging a stack trace for each call that an outage of the database
- * interrupts. The transaction is rolled back, and the caller gets an {@link EJBException}, as for
- * any other failure.
+ * interrupts, or that does not get a lock. The transaction is rolled back, and the caller gets an
+ * {@link EJBException}, as for any other failure.
  */
 public class OutageInterceptor {
+
+  private static final Log LOG = Log.of(OutageInterceptor.class);
 
   @Inject private Database database;
 
@@ -22,7 +25,11 @@ public class OutageInterceptor {
     try {
       return call.proceed();
     } catch (RuntimeException e) {
-      throw database.classify(e) == StoreFailure.UNAVAILABLE ? new UnavailableException(e) : e;
+      StoreFailure failure = database.classify(e);
+      if (failure == StoreFailure.BUSY) {
+        LOG.warn(call.getMethod().getName() + " did not get a lock", e);
+      }
+      throw failure == StoreFailure.OTHER ? e : new UnavailableException(e);
     }
   }
 

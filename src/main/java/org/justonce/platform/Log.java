@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
  * CallContext} knows of that, in brackets: {@code [request=… tenant=… trace=…] text}. No other line
  * begins with a bracket and a field, whatever its text is.
  *
- * <p>An exception that comes from an outage of the database or the broker is written as one line
- * with its cause. Every other exception keeps its stack trace.
+ * <p>An exception that comes from an outage of the database or the broker, or from a lock that was
+ * not granted, is written as one line with its cause. Every other exception keeps its stack trace.
  */
 public final class Log {
 
@@ -168,7 +168,10 @@ public final class Log {
   }
 
   private static boolean isOutage(Throwable thrown) {
-    return OutageSigns.ofDatabase(thrown) || OutageSigns.ofBroker(thrown);
+    // Before a failover, requests wait in vain for the locks of commits that hang.
+    return OutageSigns.ofDatabase(thrown)
+        || OutageSigns.ofBroker(thrown)
+        || SqlFailures.classify(thrown) == StoreFailure.BUSY;
   }
 
   private static String withCause(String text, Throwable thrown) {

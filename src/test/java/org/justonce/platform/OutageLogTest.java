@@ -64,6 +64,18 @@ class OutageLogTest {
     assertThat(lines.records()).allMatch(line -> line.getThrown() == null);
   }
 
+  /** Requests wait in vain for the locks of a commit that hangs, as before a failover. */
+  @Test
+  void lockTimeoutsAreOneLineWithoutAStackTrace() {
+    Exception timeout = new PersistenceException(new SQLException("Lock timeout", "55P03"));
+    log.warn("Cannot deliver 7", timeout);
+    log.warn("Cannot deliver 8", timeout);
+
+    assertThat(lines.messages())
+        .containsExactly("Cannot deliver 7. Cause: SQLState 55P03, Lock timeout");
+    assertThat(lines.records()).allMatch(line -> line.getThrown() == null);
+  }
+
   @Test
   void eachErrorIsWrittenSinceACallerHasItsId() {
     log.error("Operation failed: 1", lost);

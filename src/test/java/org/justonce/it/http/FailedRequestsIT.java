@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,6 +70,20 @@ class FailedRequestsIT {
     assertThat(app.rows().payments(order)).isZero();
     assertThat(app.rows().count("SELECT COUNT(*) FROM inbox WHERE message_id = ?", id)).isZero();
     assertThat(app.acme().statusOf(order)).isEqualTo("INVENTORY_RESERVED");
+  }
+
+  /** CNTR0020E is how Open Liberty begins the stack trace of an EJB's exception. */
+  @Test
+  void aLockTimeoutLeavesNoStackTraceInTheLog() {
+    Settlement payment = Settlement.of(app.acme().newOrder()).withReference(id);
+    try (WriteFault fault = WriteFault.forPayment(app.rows(), id, "55P03")) {
+      int earlierLength = app.server().log().length();
+      assertRetryable(app.acme().pay(payment).send(), "503 busy");
+
+      assertThat(fault.attempts()).isOne();
+      assertThat(app.server().log().substring(earlierLength).lines())
+          .noneMatch(line -> line.contains("CNTR0020E") && line.contains("could not extend file"));
+    }
   }
 
   private static void assertRetryable(Answer response, String summary) {
