@@ -25,6 +25,7 @@ import org.justonce.idempotency.RunningKey;
 import org.justonce.inquiry.Backlog;
 import org.justonce.inquiry.Backlogs;
 import org.justonce.messaging.OutboxRelay;
+import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.Database;
 import org.justonce.platform.Figures;
 import org.justonce.platform.StoreFailure;
@@ -54,6 +55,7 @@ class ConcernFinder {
   @Inject private Backlogs backlogs;
   @Inject private PaymentProviders providers;
   @Inject private WorkItemStore providerCalls;
+  @Inject private OutboundSwitch outbound;
   @Inject private QueuesPage queues;
   @Inject private Recoveries recoveries;
   @Inject private Database database;
@@ -244,7 +246,11 @@ class ConcernFinder {
             Concern.countWithNoun(delayedCount, "delayed item") + " at " + provider,
             delayedCount,
             StoredInstant.now().minus(backlog.oldestWait()),
-            "Lookups, captures and refunds wait, because the provider is slow or limits our requests.",
+            "Lookups, captures and refunds wait, because %s."
+                .formatted(
+                    outbound.isOff()
+                        ? OutboundSwitch.REASON
+                        : "the provider is slow or limits our requests"),
             page,
             false));
   }

@@ -191,7 +191,7 @@ class StagingCopyIT {
     rows.run("UPDATE webhook_endpoint SET url = ?, paused_until = NULL", endpoint.url());
     rows.run(
         "UPDATE webhook_delivery SET (due_at, waiting_since) = (SELECT t, t FROM (SELECT now() - interval '9 days') AS old (t))");
-    rows.run("UPDATE work_item SET due_at = now()");
+    rows.run("UPDATE work_item SET due_at = now() - interval '5 minutes'");
   }
 
   private void useTheCopy(Site copy, String operatorKey, Pending pending) {
@@ -223,6 +223,8 @@ class StagingCopyIT {
 
     copy.as(null).get("/sso/login").send();
     assertThat(console.read("orders.xhtml")).contains("Outbound calls are stopped", NOTICE);
+    assertThat(console.read("index.xhtml"))
+        .contains("refunds wait, because outbound calls are stopped");
     assertThat(copy.server().readiness()).contains(NOTICE);
     assertThat(Metrics.of(copy).value("justonce_outbound_stopped")).isOne();
     long beat = copy.rows().count("SELECT beat FROM heartbeat");
