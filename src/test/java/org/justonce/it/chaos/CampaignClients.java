@@ -195,8 +195,11 @@ final class CampaignClients implements AutoCloseable {
       List<String> skus = scarce ? SCARCE : SKUS;
       String sku = skus.get(random.nextInt(skus.size()));
       int quantity = 1 + random.nextInt(3);
-      CampaignBooks.Request request =
-          new CampaignBooks.Request(next("order"), Api.ORDERS, Api.orderBody(sku, quantity));
+      String key = next("order");
+      // An order with a reference has a derived id, which nodes of older releases must handle too.
+      String reference = random.nextInt(3) == 0 ? "\"reference\":\"" + key + "\"," : "";
+      String body = "{" + reference + Api.orderBody(sku, quantity).substring(1);
+      CampaignBooks.Request request = new CampaignBooks.Request(key, Api.ORDERS, body);
       Optional<CampaignBooks.Decided> decided =
           random.nextBoolean() ? sender.sendOrDrop(request) : Optional.of(ask(request));
       if (decided.isEmpty()) {
