@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import jakarta.jms.JMSException;
 import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -125,8 +127,7 @@ class RedriveCrashIT {
       await("all are dead").until(() -> dead(queue, id).equals(sent));
 
       Set<String> before = ids(letters(id));
-      Answer all = operator.post(Api.DEAD_LETTERS + "/redrive?limit=200").send();
-      assertThat(all.json().getInt("redriven")).as(all.text()).isGreaterThanOrEqualTo(LETTERS);
+      assertThatRedrivingAllTakesEach(id);
       await("all have died again")
           .until(
               () -> {
@@ -148,8 +149,20 @@ class RedriveCrashIT {
     for (int i = 0; i < LOOKS; i++) {
       assertThat(letters(id)).hasSize(LARGE_LETTERS);
     }
-    Answer all = operator.post(Api.DEAD_LETTERS + "/redrive?limit=200").send();
-    assertThat(all.json().getInt("redriven")).as(all.text()).isGreaterThanOrEqualTo(LARGE_LETTERS);
+    assertThatRedrivingAllTakesEach(id);
+  }
+
+  /** Repeats the request, which ends after ten seconds, while it says that more are left. */
+  private void assertThatRedrivingAllTakesEach(String id) {
+    Set<String> firstDeaths = ids(letters(id));
+    Call redriveAll = operator.post(Api.DEAD_LETTERS + "/redrive?limit=200");
+    await("all were tried")
+        .atMost(Duration.ofMinutes(3))
+        .until(
+            () ->
+                !redriveAll.send().json().getBoolean("more")
+                    || Collections.disjoint(ids(letters(id)), firstDeaths));
+    assertThat(ids(letters(id))).doesNotContainAnyElementsOf(firstDeaths);
   }
 
   private Answer retry(JsonObject letter, String key) {
