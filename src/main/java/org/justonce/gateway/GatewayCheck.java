@@ -1,5 +1,6 @@
 package org.justonce.gateway;
 
+import java.util.List;
 import org.justonce.setting.Check;
 import org.justonce.setting.CheckReport;
 import org.justonce.setting.CheckSettings;
@@ -13,7 +14,7 @@ public final class GatewayCheck implements Check {
       report.test(
           "gateway",
           () -> {
-            var routes =
+            List<Route> routes =
                 GatewaySettings.read(settings.variables().keySet(), settings::find).routes();
             return routes.isEmpty() ? "off" : "routes " + routes.stream().map(Route::name).toList();
           });
