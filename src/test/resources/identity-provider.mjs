@@ -13,7 +13,7 @@ const provider = new Provider(`http://localhost:${port}`, {
   pkce: {required: () => true},
   claims: {openid: ['sub', 'padding', 'ver'], profile: ['preferred_username', 'groups']},
   findAccount: (context, id) => ({accountId: id, claims: () => ({sub: id, preferred_username: id.slice(3), groups: groups[id.slice(3)], ...longClaims[id.slice(3)]})}),
-  extraTokenClaims: context => JSON.parse(context.oidc.body.claims_of_test),
+  extraTokenClaims: context => JSON.parse(context.oidc.body.claims_of_test ?? '{}'),
   renderError: (context, error) => context.body = JSON.stringify(error),
   features: {
     devInteractions: {enabled: false},
