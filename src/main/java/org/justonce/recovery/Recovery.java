@@ -54,6 +54,7 @@ public record Recovery(
       List.of(
           "A lost order that has a reference, and was placed by release 1.2.0 or later, is no new"
               + " order when it is placed again: it gets its old id, events and payments.",
+          "Repeat the corrections and splits of this period too, once their payments are booked.",
           IF_A_COPY);
 
   public enum Cause {
