@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.justonce.application.http.AcceptSyntax;
 import org.justonce.application.http.ErrorPage;
 import org.justonce.application.http.HostSyntax;
+import org.justonce.application.http.PathSyntax;
 import org.justonce.application.transfer.Transfer;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.CommonProblem;
@@ -122,7 +123,10 @@ public class EntryFilter extends HttpFilter {
         .map(client -> new AuthenticatedRequest(request, client));
   }
 
-  /** Validates Host, Content-Length and Accept. Responds with 400 and returns false if invalid. */
+  /**
+   * Validates Host, Content-Length, Accept and the path. Responds with 400 and returns false if one
+   * is invalid.
+   */
   private boolean checkHeaders(
       HttpServletRequest request, HttpServletResponse response, boolean isApi) {
     Problem problem;
@@ -145,6 +149,8 @@ public class EntryFilter extends HttpFilter {
       if (idempotencyKeyHeader.isPresent(request)) {
         problem = problem.withKeyAction(problem.type().keyAction());
       }
+    } else if (isApi && !PathSyntax.isUtf8(request.getRequestURI())) {
+      problem = Problem.of(CommonProblem.INVALID_PARAMETER, "The path must be encoded as UTF-8.");
     } else {
       return true;
     }

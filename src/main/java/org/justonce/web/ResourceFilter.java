@@ -20,6 +20,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.ext.Provider;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.justonce.admin.api.TenantChecked;
 import org.justonce.admin.approval.ApprovalProblem;
@@ -70,12 +71,12 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
   @Override
   public void filter(ContainerRequestContext context) throws IOException {
     String id = context.getUriInfo().getPathParameters().getFirst("id");
-    if (request.getQueryString() != null && annotation(FileBody.class) == null) {
-      // Warn on the servlet response, so the header is not stored but replays and errors have it.
-      ignoredParameters.report(
-          resourceInfo.getResourceMethod(),
-          context.getUriInfo().getQueryParameters().keySet(),
-          servletResponse);
+    if (request.getQueryString() != null) {
+      Set<String> names = queryParameterNames(context);
+      if (annotation(FileBody.class) == null) {
+        // Warn on the servlet response, so the header is not stored but replays and errors have it.
+        ignoredParameters.report(resourceInfo.getResourceMethod(), names, servletResponse);
+      }
     }
     requireRole(context);
     requireOwnTenant(id);
@@ -105,6 +106,17 @@ public class ResourceFilter implements ContainerRequestFilter, ContainerResponse
     concurrencyPermits.end(request);
     FileUpload.deleteUnlessTaken(request);
     restrictCaching(context, response.getHeaders());
+  }
+
+  /** RESTEasy parses the query at its first use, and only then finds that it is malformed. */
+  private static Set<String> queryParameterNames(ContainerRequestContext context) {
+    try {
+      return context.getUriInfo().getQueryParameters().keySet();
+    } catch (IllegalArgumentException e) {
+      throw new ProblemException(
+          CommonProblem.INVALID_PARAMETER,
+          "The query has a malformed escape, or a character that must be percent-encoded.");
+    }
   }
 
   /** Jakarta REST does not oblige a server to check roles, and WildFly by default does not. */

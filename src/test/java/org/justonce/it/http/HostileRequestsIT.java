@@ -107,6 +107,20 @@ class HostileRequestsIT {
     assertThat(complaintsAboutPaths()).isEqualTo(before);
   }
 
+  /** Anybody may call a webhook's path, so a stack trace for each request could erase the log. */
+  @ParameterizedTest
+  @ValueSource(strings = {"%c0%ae", "a%e2%82", "demo?x=%zz", "demo?x=%", "demo?x=a|b", "demo?{}"})
+  @OnLibertyOnly("each server reads these in its own way")
+  void aMalformedUrlIsRejectedWithoutAStackTrace(String end) {
+    int earlierLength = site.server().log().length();
+
+    assertThat(answerTo("POST /api/v1/webhooks/" + end))
+        .startsWith("HTTP/1.1 400")
+        .contains("\"code\":\"invalid-parameter\"");
+    assertThat(site.server().log().substring(earlierLength))
+        .doesNotContain("RESTEASY002130", "URISyntaxException");
+  }
+
   /** The server refuses them before it asks the application, or another application answers. */
   @ParameterizedTest
   @ValueSource(
