@@ -11,6 +11,7 @@ import org.justonce.order.value.AuthorizationFact;
 import org.justonce.order.value.AuthorizationStatus;
 import org.justonce.order.value.PaymentFact;
 import org.justonce.order.value.PaymentReversalFact;
+import org.justonce.platform.Database;
 import org.justonce.provider.PaymentEvent;
 import org.justonce.provider.PaymentEventReader;
 import org.justonce.provider.PaymentProvider;
@@ -24,6 +25,7 @@ public class AuthorizationEvents {
   private AuthorizationService authorizations;
   private CheckoutSessionStore checkouts;
   private PaymentProviders providers;
+  private Database database;
 
   /** For the container. */
   AuthorizationEvents() {}
@@ -32,10 +34,12 @@ public class AuthorizationEvents {
   public AuthorizationEvents(
       AuthorizationService authorizations,
       CheckoutSessionStore checkouts,
-      PaymentProviders providers) {
+      PaymentProviders providers,
+      Database database) {
     this.authorizations = authorizations;
     this.checkouts = checkouts;
     this.providers = providers;
+    this.database = database;
   }
 
   /** Whether the order uses manual capture, and the provider supports authorization holds. */
@@ -53,6 +57,7 @@ public class AuthorizationEvents {
       authorizations.end(ended.fact(), ended.isCancelled(), arrival);
     } else {
       recordHold(event.fact(), arrival);
+      linkEarlierCaptures(event.fact().payment());
     }
     return true;
   }
@@ -68,6 +73,21 @@ public class AuthorizationEvents {
     Optional.ofNullable(fact.pageId() == null ? likelyCheckoutId : fact.pageId())
         .ifPresent(
             pageId -> checkouts.recordAuthorized(payment.orderId(), payment.provider(), pageId));
+  }
+
+  /**
+   * The hold's capture may have been reported first, and under another reference. If a restore has
+   * lost the order's checkout page, only the hold tells that this payment is a capture.
+   */
+  private void linkEarlierCaptures(PaymentFact hold) {
+    String sql =
+        """
+        SELECT raw_event FROM payment WHERE claimed_order_id = ? AND provider = ?
+        AND door = 'CALLBACK' AND amount_minor IS NOT NULL AND raw_event IS NOT NULL""";
+    for (String body :
+        database.read(sql, row -> row.getString(1), hold.orderId(), hold.provider())) {
+      linkCapture(PaymentEventReader.ofCallback(hold.provider(), body), body, () -> false);
+    }
   }
 
   /**

@@ -79,24 +79,7 @@ public class EarlyHolds {
       Arrival arrival = new Arrival(Door.CALLBACK, report.deliveryId(), null);
       if (authorizationEvents.tryApply(report.event(), arrival)) {
         database.execute("DELETE FROM provider_event WHERE id = ?", reportId);
-        linkCaptures(orderOf(report));
       }
-    }
-  }
-
-  /** The hold's capture may have been reported early too, and under another reference. */
-  private void linkCaptures(String orderId) {
-    record Payment(String provider, String body) {}
-    String sql =
-        """
-        SELECT provider, raw_event FROM payment
-        WHERE claimed_order_id = ? AND door = 'CALLBACK' AND amount_minor IS NOT NULL AND raw_event IS NOT NULL""";
-    for (Payment payment :
-        database.read(sql, row -> new Payment(row.getString(1), row.getString(2)), orderId)) {
-      authorizationEvents.linkCapture(
-          PaymentEventReader.ofCallback(payment.provider(), payment.body()),
-          payment.body(),
-          () -> false);
     }
   }
 

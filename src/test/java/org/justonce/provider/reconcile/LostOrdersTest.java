@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.justonce.order.TestedOrders.TENANT;
 
+import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.justonce.application.TenantScope;
 import org.justonce.order.value.Arrival;
 import org.justonce.order.value.Decision;
@@ -224,21 +227,43 @@ class LostOrdersTest extends LostOrderFixture {
     assertPaidOnce(order);
   }
 
-  @Test
-  void aPartialCaptureUnderANewReferencePaysItAgain() {
-    account.capturesGetNewReference = true;
+  @ParameterizedTest
+  @CsvSource({"900, true", "1300, true", "900, false"})
+  void inEverySequenceOfRepetitionsItsCapturePaysItAgain(long amount, boolean hasNewReference) {
+    account.capturesGetNewReference = hasNewReference;
     String order = place(MANUAL_CAPTURE);
     pay(order);
-    shop.capture(order, 900L);
+    shop.capture(order, amount);
     shop.runJobs();
+    shop.refund(order, 500L, null, null);
+    shop.runJobs();
+    shop.deliverWebhooks();
     List<String> paidEventIds = eventIds("order.paid");
-    shop.restoreDatabase();
-    resendWebhooks();
+    assertThat(account.events).hasSize(3);
+    Map<String, Runnable> repetitions =
+        Map.of(
+            "order", () -> place(MANUAL_CAPTURE),
+            "hold", () -> shop.deliver(PROVIDER, account.events.get(0)),
+            "capture", () -> shop.deliver(PROVIDER, account.events.get(1)),
+            "refund", () -> shop.deliver(PROVIDER, account.events.get(2)));
 
-    place(MANUAL_CAPTURE);
-    shop.runJobs();
+    for (List<String> sequence : permutations(List.of("order", "hold", "capture", "refund"))) {
+      shop.restoreDatabase();
+      sequence.forEach(name -> repetitions.get(name).run());
+      shop.runJobs();
 
-    assertPaidOnce(order);
-    assertThat(eventIds("order.paid")).hasSize(1).isEqualTo(paidEventIds);
+      JsonObject json = shop.services.orderJson(order);
+      assertThat(
+              "%s %d less %d"
+                  .formatted(status(order), json.getInt("paidMinor"), json.getInt("refundedMinor")))
+          .as("%s", sequence)
+          .isEqualTo("PAID %d less 500", amount);
+      // A whole capture pays the order by itself. The provider then rejects the hold's release.
+      assertThat(shop.services.queryStrings("SELECT status FROM payment_authorization"))
+          .as("%s", sequence)
+          .singleElement()
+          .isIn(amount < 1300 ? List.of("CAPTURED") : List.of("CAPTURED", "RELEASED"));
+      assertThat(eventIds("order.paid")).as("%s", sequence).hasSize(1).isEqualTo(paidEventIds);
+    }
   }
 }

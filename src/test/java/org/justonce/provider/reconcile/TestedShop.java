@@ -144,7 +144,8 @@ public final class TestedShop implements AutoCloseable {
     accounts =
         container.proxyOf(ProviderAccountStore.class, new ProviderAccountStore(container.database));
     AuthorizationEvents authorizationEvents =
-        new AuthorizationEvents(services.authorizations, checkoutStore, providers);
+        new AuthorizationEvents(
+            services.authorizations, checkoutStore, providers, container.database);
     earlyHolds =
         container.proxyOf(
             EarlyHolds.class, new EarlyHolds(authorizationEvents, container.database));
