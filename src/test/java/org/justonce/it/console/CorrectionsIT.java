@@ -168,6 +168,34 @@ class CorrectionsIT {
         .doesNotContain(otherOrder, otherPart, "€20.00", "€30.00", "€330.00", "assignment:do");
   }
 
+  @Test
+  void aFailedRefundIsAssignedInTheConsoleAndChangesNoAmount() {
+    String transfer = splitAndRefund(fixtures.placeOrder("B-" + reference, 5000));
+    String failure =
+        """
+        {"type":"payment.refund-failed","data":{"providerRef":"%1$s","refundRef":"re-%1$s","amountMinor":3000,"currency":"EUR"}}""";
+    app.webhooks()
+        .deliver("failed-" + reference, failure.formatted(reference))
+        .send()
+        .assertStatus(200);
+    String page = "payment.xhtml?id=" + transfer;
+    String refund = firstId(readReceipt(operator, transfer), "reversals");
+    String share = "share-" + firstPaymentOf(invoice);
+
+    assertThat(console.read(page)).contains("re-" + reference + " (failed)");
+    console
+        .submit(
+            page,
+            "assignment",
+            "do",
+            Map.of("reversal", refund, share, "30", "assignment:reason", "again"))
+        .assertStatus(302);
+
+    assertThat(app.rows().run("SELECT type FROM outbox WHERE stream = ?", invoice))
+        .containsOnlyOnce("order.refund-failed");
+    assertThat(readOrder(invoice).getInt("refundedMinor")).isZero();
+  }
+
   private String newFinanceKeyOfAcme() {
     String key = UUID.randomUUID().toString();
     ApiKeys.add(app.rows(), key, "acme", "finance");
