@@ -100,6 +100,7 @@ class ArchitectureTest {
           entry(
               "provider",
               Set.of(
+                  "recovery",
                   "reply",
                   "setting",
                   "outbound",
@@ -151,6 +152,7 @@ class ArchitectureTest {
           entry(
               "console",
               Set.of(
+                  "outbound",
                   "recovery",
                   "broker",
                   "reply",

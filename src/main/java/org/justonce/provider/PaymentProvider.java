@@ -17,6 +17,7 @@ import org.justonce.outbound.OutboundSwitch;
 import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.ProviderOutcome.Cause;
+import org.justonce.recovery.Recoveries;
 
 /**
  * A payment provider, whatever its protocol. Each call to it ends here as done, not done or
@@ -123,6 +124,20 @@ public final class PaymentProvider {
   public boolean mayHaveForgotten(Instant firstSent) {
     Duration safe = settings.keyLifetime().multipliedBy(99).dividedBy(100);
     return firstSent.plus(safe).isBefore(StoredInstant.now());
+  }
+
+  /**
+   * Whether a request may be too late to be repeated, because a restore may have lost an even
+   * earlier request under its key.
+   *
+   * @param firstSent the first request that the database knows; null if there was none
+   */
+  public boolean mayHaveForgottenLostRequest(Instant firstSent, Recoveries recoveries) {
+    return firstSent != null
+        && recoveries
+            .startOfLossNoticedAfter(firstSent.minus(settings.keyLifetime()))
+            .filter(this::mayHaveForgotten)
+            .isPresent();
   }
 
   /** Reads a webhook. */

@@ -5,6 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.transaction.Transactional;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +73,18 @@ public class Recoveries {
         .orderBy("noticed_at DESC")
         .firstRow(database, row -> StoredInstant.of(row.getTimestamp(1)))
         .orElse(Instant.EPOCH);
+  }
+
+  /**
+   * The earliest time from which on commits may be lost, of the recoveries that were noticed after
+   * the given time. Transaction: required.
+   */
+  @Transactional
+  public Optional<Instant> startOfLossNoticedAfter(Instant time) {
+    return new ListQuery("SELECT complete_until FROM recovery")
+        .and("noticed_at > ?", Timestamp.from(time))
+        .orderBy("complete_until")
+        .firstRow(database, row -> StoredInstant.of(row.getTimestamp(1)));
   }
 
   private static Recovery readRow(ResultSet row) throws SQLException {

@@ -21,6 +21,7 @@ import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderOutcome.Cause;
 import org.justonce.provider.WebhookResult;
 import org.justonce.provider.inbound.PaymentDeliveries;
+import org.justonce.recovery.Recoveries;
 
 /**
  * Makes one attempt to process an order's authorization holds: looks them up, then captures or
@@ -45,15 +46,21 @@ class HoldProcessor {
   private CaptureService captures;
   private ReleaseService releases;
   private PaymentDeliveries eventReceiver;
+  private Recoveries recoveries;
 
   /** For the container. */
   HoldProcessor() {}
 
   @Inject
-  HoldProcessor(CaptureService captures, ReleaseService releases, PaymentDeliveries eventReceiver) {
+  HoldProcessor(
+      CaptureService captures,
+      ReleaseService releases,
+      PaymentDeliveries eventReceiver,
+      Recoveries recoveries) {
     this.captures = captures;
     this.releases = releases;
     this.eventReceiver = eventReceiver;
+    this.recoveries = recoveries;
   }
 
   /**
@@ -156,7 +163,13 @@ class HoldProcessor {
     boolean isHeld = hasState(PaymentState.AUTHORIZED, lookup);
     AuthorizationSnapshot hold = captures.prepareProviderCall(snapshot, isHeld);
     return switch (hold.status()) {
-      case CAPTURING -> capture(provider, hold, isHeld);
+      case CAPTURING ->
+          !isHeld
+                  && (provider.mayHaveForgotten(hold.sentAt())
+                      || provider.mayHaveForgottenLostRequest(snapshot.sentAt(), recoveries))
+              ? unknownOutcome(
+                  "has not said whether it has captured, and may have forgotten the key")
+              : capture(provider, hold);
       case RELEASING -> release(provider, hold);
       case HELD ->
           lookup instanceof ProviderOutcome.Unknown
@@ -190,11 +203,7 @@ class HoldProcessor {
         : scheduleLookup(hold, provider.pollInterval());
   }
 
-  private ProviderOutcome<?> capture(
-      PaymentProvider provider, AuthorizationSnapshot hold, boolean isHeld) {
-    if (!isHeld && provider.mayHaveForgotten(hold.sentAt())) {
-      return unknownOutcome("has not said whether it has captured, and may have forgotten the key");
-    }
+  private ProviderOutcome<?> capture(PaymentProvider provider, AuthorizationSnapshot hold) {
     ProviderOutcome<Optional<WebhookResult.Verified>> response = provider.capture(hold);
     if (response instanceof ProviderOutcome.Done<Optional<WebhookResult.Verified>> done) {
       done.result()

@@ -12,6 +12,7 @@ import org.justonce.platform.Log;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderRefund;
+import org.justonce.recovery.Recoveries;
 
 /**
  * Makes one attempt to send a refund. Its idempotency key never changes, because a failed call may
@@ -27,14 +28,19 @@ class RefundSender {
 
   private PaymentReconciler paymentReconciler;
   private RefundOutcomeService refundOutcomes;
+  private Recoveries recoveries;
 
   /** For the container. */
   RefundSender() {}
 
   @Inject
-  RefundSender(PaymentReconciler paymentReconciler, RefundOutcomeService refundOutcomes) {
+  RefundSender(
+      PaymentReconciler paymentReconciler,
+      RefundOutcomeService refundOutcomes,
+      Recoveries recoveries) {
     this.paymentReconciler = paymentReconciler;
     this.refundOutcomes = refundOutcomes;
+    this.recoveries = recoveries;
   }
 
   /**
@@ -74,6 +80,8 @@ class RefundSender {
     // Sending could refund twice if the idempotency key has expired at the provider, or if a
     // database restore has lost an equal refund.
     if (provider.mayHaveForgotten(refund.keyUsedSince(isAbsentAtProvider))
+        || (!provider.listsRefunds()
+            && provider.mayHaveForgottenLostRequest(refund.firstSentAt(), recoveries))
         || refundOutcomes.mayDuplicateLostRefund(refund)) {
       return leaveToOperator(refund.id());
     }

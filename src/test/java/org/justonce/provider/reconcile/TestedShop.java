@@ -56,6 +56,7 @@ import org.justonce.provider.inbound.EarlyHolds;
 import org.justonce.provider.inbound.PaymentDeliveries;
 import org.justonce.provider.inbound.SharedAccounts;
 import org.justonce.provider.stripe.StripeProtocol;
+import org.justonce.recovery.Recoveries;
 import org.justonce.recovery.Recovery;
 import org.justonce.stripe.StripeApi;
 import org.justonce.stripe.StripeLedger;
@@ -168,8 +169,10 @@ public final class TestedShop implements AutoCloseable {
                 authorizationEvents,
                 new ProviderEventStore(container.entityManager, container.database, noOpCounts)));
     PaymentReconciler paymentReconciler = new PaymentReconciler(deliveries, checkoutStore);
+    Recoveries storedRecoveries =
+        container.proxyOf(Recoveries.class, new Recoveries(container.database));
     HoldProcessor holdProcessor =
-        new HoldProcessor(services.captures, services.releases, deliveries);
+        new HoldProcessor(services.captures, services.releases, deliveries, storedRecoveries);
     paymentRequestService = new PaymentRequestService(paymentRequests, accounts);
     workItems = container.proxyOf(WorkItemStore.class, new WorkItemStore(container.database));
     reconciliation =
@@ -180,7 +183,7 @@ public final class TestedShop implements AutoCloseable {
             workItems,
             paymentReconciler,
             deliveries,
-            new RefundSender(paymentReconciler, services.refundOutcomes),
+            new RefundSender(paymentReconciler, services.refundOutcomes, storedRecoveries),
             holdProcessor);
     onDemandLookups =
         new OnDemandLookups(
