@@ -51,10 +51,11 @@ public class ConsoleFilter extends HttpFilter {
   @Inject private transient ConcernCache concerns;
   @Inject private transient UnprotectedCalls unprotected;
 
-  /** MyFaces would log a stack trace for each browser that does not read a script to its end. */
+  /** Faces would log a stack trace for each browser that does not read a script to its end. */
   @Override
   public void init() {
     Log.leaveOut("org.apache.myfaces.application.ResourceHandlerImpl", IOException.class);
+    Log.leaveOut("jakarta.enterprise.resource.webcontainer.faces.application", IOException.class);
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.net.Socket;
+import java.nio.channels.SocketChannel;
 
 /**
  * Aborts connections through server internals, since the Servlet API cannot. After an exception the
@@ -19,53 +20,84 @@ public final class ConnectionAborter {
 
   /** Aborts the request's connection or HTTP/2 stream. Throws if the server is not supported. */
   public static void abort(ServletRequest request) throws IOException {
-    abort(request, ConnectionAborter::abortOnLiberty);
+    apply(
+        request,
+        ConnectionAborter::abortOnLiberty,
+        ConnectionAborter::abortOnUndertow,
+        connection -> invokeChain(connection, "closeSilently"));
   }
 
   /**
-   * Ends a read or write in which another thread is blocked. On Open Liberty the caller can still
-   * get a response after a read. After a write it loses the whole connection, because the reset of
-   * an HTTP/2 stream would have to be written too.
+   * Ends a read or write in which another thread is blocked. It shuts the socket down, because
+   * closing it would not wake a thread that waits in a selector. After a read the caller may still
+   * get a response. After a write it loses the whole connection, because the reset of an HTTP/2
+   * stream would have to be written too.
    */
   static void interrupt(ServletRequest request, Transfer.Direction direction) throws IOException {
-    abort(
+    boolean isSending = direction == Transfer.Direction.SEND;
+    apply(
         request,
         link -> {
-          boolean isHttp2 = hasClassName(link, "H2HttpInboundLinkWrap");
-          Socket socket = socketOf(isHttp2 ? fieldOf(link, "muxLink") : link);
-          if (direction == Transfer.Direction.SEND) {
-            // Discards the unsent bytes when the server closes the socket.
-            socket.setSoLinger(true, 0);
-            socket.shutdownOutput();
+          if (!hasClassName(link, "H2HttpInboundLinkWrap")) {
+            shutDown(socketOf(link), isSending);
+          } else if (isSending) {
+            shutDown(socketOf(fieldOf(link, "muxLink")), true);
           }
-          if (direction == Transfer.Direction.SEND || !isHttp2) {
-            socket.shutdownInput();
+        },
+        connection -> {
+          if (hasClassName(connection, "Http2ServerConnection")) {
+            abortOnUndertow(connection);
+          } else if (isSending) {
+            invokeChain(connection, "getOriginalSinkConduit", "truncateWrites");
+          } else {
+            invokeChain(connection, "getOriginalSourceConduit", "terminateReads");
+          }
+        },
+        connection -> {
+          shutDown(((SocketChannel) invokeChain(connection, "getChannel")).socket(), isSending);
+          if (isSending) {
+            // Grizzly would keep the unsent bytes, and go on with pipelined requests.
+            invokeChain(connection, "closeSilently");
           }
         });
   }
 
-  /** What to do with Open Liberty's object for a connection or an HTTP/2 stream. */
-  private interface LinkAction {
-    void apply(Object link) throws ReflectiveOperationException, IOException;
+  private static void shutDown(Socket socket, boolean includesOutput) throws IOException {
+    if (includesOutput) {
+      // Discards the unsent bytes when the server closes the socket.
+      socket.setSoLinger(true, 0);
+      socket.shutdownOutput();
+    }
+    socket.shutdownInput();
   }
 
-  private static void abort(ServletRequest request, LinkAction onLiberty) throws IOException {
+  /** What to do with a server's object for a connection or an HTTP/2 stream. */
+  private interface ConnectionAction {
+    void apply(Object connection) throws ReflectiveOperationException, IOException;
+  }
+
+  private static void apply(
+      ServletRequest request,
+      ConnectionAction onLiberty,
+      ConnectionAction onUndertow,
+      ConnectionAction onGrizzly)
+      throws IOException {
     if (request instanceof ServletRequestWrapper wrapper) {
-      abort(wrapper.getRequest(), onLiberty);
+      apply(wrapper.getRequest(), onLiberty, onUndertow, onGrizzly);
       return;
     }
     String server = request.getClass().getName();
     try {
       if (server.startsWith("io.undertow.")) {
-        abortOnUndertow(invokeChain(request, "getExchange", "getConnection"));
+        onUndertow.apply(invokeChain(request, "getExchange", "getConnection"));
       } else if (server.startsWith("org.apache.catalina.")) {
-        invokeChain(
-            request,
-            "getUnwrappedCoyoteRequest",
-            "getCoyoteRequest",
-            "getContext",
-            "getConnection",
-            "closeSilently");
+        onGrizzly.apply(
+            invokeChain(
+                request,
+                "getUnwrappedCoyoteRequest",
+                "getCoyoteRequest",
+                "getContext",
+                "getConnection"));
       } else {
         onLiberty.apply(
             invokeChain(request, "getIRequest", "getHttpInboundConnection", "getHttpInboundLink2"));

@@ -207,7 +207,9 @@ class SlowCallersIT {
     gatherUntilTheExcessIsDropped(
         get("/jakarta.faces.resource/components.js.xhtml?ln=primefaces", "").repeat(20));
     assertOthersAreServed();
-    assertThat(site.server().complaints()).hasSizeLessThan(complaintsBefore.size() + 10);
+    // Mojarra, the Faces of WildFly and Payara, logs a line for each script that broke off.
+    int allowed = ServerKind.ofThisRun() == ServerKind.LIBERTY ? 10 : 2 * CROWD;
+    assertThat(site.server().complaints()).hasSizeLessThan(complaintsBefore.size() + allowed);
   }
 
   @Test
