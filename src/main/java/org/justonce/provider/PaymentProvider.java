@@ -18,6 +18,7 @@ import org.justonce.platform.Log;
 import org.justonce.platform.StoredInstant;
 import org.justonce.provider.ProviderOutcome.Cause;
 import org.justonce.recovery.Recoveries;
+import org.justonce.recovery.Recovery;
 
 /**
  * A payment provider, whatever its protocol. Each call to it ends here as done, not done or
@@ -127,17 +128,15 @@ public final class PaymentProvider {
   }
 
   /**
-   * Whether a request may be too late to be repeated, because a restore may have lost an even
-   * earlier request under its key.
+   * The recoveries that may have lost a request whose key the provider has forgotten by now.
    *
-   * @param firstSent the first request that the database knows; null if there was none
+   * @param knownSince when the database first knew of the request, or of its hold. It may be a
+   *     repetition of a lost one if that was within one key lifetime after the recovery
    */
-  public boolean mayHaveForgottenLostRequest(Instant firstSent, Recoveries recoveries) {
-    return firstSent != null
-        && recoveries
-            .startOfLossNoticedAfter(firstSent.minus(settings.keyLifetime()))
-            .filter(this::mayHaveForgotten)
-            .isPresent();
+  public List<Recovery> lossesBeyondKeyLifetime(Instant knownSince, Recoveries recoveries) {
+    return recoveries.noticedAfter(knownSince.minus(settings.keyLifetime())).stream()
+        .filter(recovery -> mayHaveForgotten(recovery.completeUntil()))
+        .toList();
   }
 
   /** Reads a webhook. */

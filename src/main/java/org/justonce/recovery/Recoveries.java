@@ -75,16 +75,13 @@ public class Recoveries {
         .orElse(Instant.EPOCH);
   }
 
-  /**
-   * The earliest time from which on commits may be lost, of the recoveries that were noticed after
-   * the given time. Transaction: required.
-   */
+  /** The recoveries that were noticed after this time, oldest first. Transaction: required. */
   @Transactional
-  public Optional<Instant> startOfLossNoticedAfter(Instant time) {
-    return new ListQuery("SELECT complete_until FROM recovery")
-        .and("noticed_at > ?", Timestamp.from(time))
-        .orderBy("complete_until")
-        .firstRow(database, row -> StoredInstant.of(row.getTimestamp(1)));
+  public List<Recovery> noticedAfter(Instant time) {
+    return database.read(
+        SELECT + " WHERE noticed_at > ? ORDER BY noticed_at",
+        Recoveries::readRow,
+        Timestamp.from(time));
   }
 
   private static Recovery readRow(ResultSet row) throws SQLException {

@@ -22,6 +22,7 @@ import org.justonce.provider.ProviderOutcome.Cause;
 import org.justonce.provider.WebhookResult;
 import org.justonce.provider.inbound.PaymentDeliveries;
 import org.justonce.recovery.Recoveries;
+import org.justonce.recovery.Recovery;
 
 /**
  * Makes one attempt to process an order's authorization holds: looks them up, then captures or
@@ -161,15 +162,17 @@ class HoldProcessor {
       return lookup;
     }
     boolean isHeld = hasState(PaymentState.AUTHORIZED, lookup);
+    if (!isHeld && awaitsCheckOfRecovery(provider, snapshot)) {
+      return unknownOutcome(
+          "may have a capture that a restore has lost, and may have forgotten the key. It is sent once the recovery is checked");
+    }
     AuthorizationSnapshot hold = captures.prepareProviderCall(snapshot, isHeld);
     return switch (hold.status()) {
       case CAPTURING ->
-          !isHeld
-                  && (provider.mayHaveForgotten(hold.sentAt())
-                      || provider.mayHaveForgottenLostRequest(snapshot.sentAt(), recoveries))
-              ? unknownOutcome(
-                  "has not said whether it has captured, and may have forgotten the key")
-              : capture(provider, hold);
+          isHeld || isKeyStillKnown(provider, snapshot)
+              ? capture(provider, hold)
+              : unknownOutcome(
+                  "has not said whether it has captured, and may have forgotten the key");
       case RELEASING -> release(provider, hold);
       case HELD ->
           lookup instanceof ProviderOutcome.Unknown
@@ -177,6 +180,21 @@ class HoldProcessor {
               : scheduleLookup(hold, lookupInterval(provider, hold));
       default -> ProviderOutcome.success();
     };
+  }
+
+  /** Without a lookup, only an operator can tell that no lost capture is still pending. */
+  private boolean awaitsCheckOfRecovery(PaymentProvider provider, AuthorizationSnapshot hold) {
+    return hold.status() == AuthorizationStatus.CAPTURING
+        && hold.sentAt() == null
+        && provider.lossesBeyondKeyLifetime(hold.recordedAt(), recoveries).stream()
+            .anyMatch(Recovery::isUnchecked);
+  }
+
+  /** Whether the capture is unsent, or its idempotency key still protects a repetition. */
+  private boolean isKeyStillKnown(PaymentProvider provider, AuthorizationSnapshot hold) {
+    return hold.sentAt() == null
+        || (!provider.mayHaveForgotten(hold.sentAt())
+            && provider.lossesBeyondKeyLifetime(hold.sentAt(), recoveries).isEmpty());
   }
 
   private static Duration lookupInterval(PaymentProvider provider, AuthorizationSnapshot hold) {

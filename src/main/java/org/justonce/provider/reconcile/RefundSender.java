@@ -2,6 +2,7 @@ package org.justonce.provider.reconcile;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.justonce.order.money.RefundOutcomeService;
@@ -9,6 +10,7 @@ import org.justonce.order.value.PaymentReversalFact;
 import org.justonce.order.value.RefundRequest;
 import org.justonce.platform.CallContext;
 import org.justonce.platform.Log;
+import org.justonce.platform.StoredInstant;
 import org.justonce.provider.PaymentProvider;
 import org.justonce.provider.ProviderOutcome;
 import org.justonce.provider.ProviderRefund;
@@ -25,6 +27,7 @@ import org.justonce.recovery.Recoveries;
 class RefundSender {
 
   private static final Log LOG = Log.of(RefundSender.class);
+  private static final Duration PROMPT_WITHIN = Duration.ofMinutes(10);
 
   private PaymentReconciler paymentReconciler;
   private RefundOutcomeService refundOutcomes;
@@ -80,8 +83,7 @@ class RefundSender {
     // Sending could refund twice if the idempotency key has expired at the provider, or if a
     // database restore has lost an equal refund.
     if (provider.mayHaveForgotten(refund.keyUsedSince(isAbsentAtProvider))
-        || (!provider.listsRefunds()
-            && provider.mayHaveForgottenLostRequest(refund.firstSentAt(), recoveries))
+        || mayRepeatForgottenRefund(provider, refund)
         || refundOutcomes.mayDuplicateLostRefund(refund)) {
       return leaveToOperator(refund.id());
     }
@@ -106,6 +108,19 @@ class RefundSender {
     return outcome instanceof ProviderOutcome.NotDone<?> rejected
         ? failUnlessRefunded(provider, refund, rejected.reason())
         : outcome;
+  }
+
+  /**
+   * Whether a restore may have lost a request under this refund's key, which the provider has
+   * forgotten since. A prompt first attempt is always made, since its caller has chosen that time.
+   */
+  private boolean mayRepeatForgottenRefund(PaymentProvider provider, RefundRequest refund) {
+    boolean isPromptFirstAttempt =
+        refund.firstSentAt() == null
+            && refund.requestedAt().plus(PROMPT_WITHIN).isAfter(StoredInstant.now());
+    return !provider.listsRefunds()
+        && !isPromptFirstAttempt
+        && !provider.lossesBeyondKeyLifetime(refund.requestedAt(), recoveries).isEmpty();
   }
 
   /** Fails a rejected refund, unless an earlier request has meanwhile succeeded. */

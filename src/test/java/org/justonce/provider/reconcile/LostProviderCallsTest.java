@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.justonce.stripe.StripeApi.Fault;
 
 /**
@@ -15,8 +17,10 @@ class LostProviderCallsTest extends LostOrderFixture {
   private static final String MANUAL_CAPTURE = "'capture':'manual',";
   private static final Duration HOUR = Duration.ofHours(1);
 
-  @Test
-  void aPendingCaptureIsNotRepeatedAfterItsFirstKeyHasExpired() {
+  /** With one step, the node makes its first call only after the provider has forgotten the key. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 22})
+  void aPendingCaptureIsNotRepeatedAfterItsFirstKeyHasExpired(int steps) {
     String order = place(MANUAL_CAPTURE);
     pay(order);
     account.injectFaults(() -> Fault.STAYS_PENDING);
@@ -27,11 +31,28 @@ class LostProviderCallsTest extends LostOrderFixture {
     resendWebhooks();
 
     shop.capture(order, 600L);
-    shop.advanceTime(30, HOUR);
+    shop.advanceTime(steps, Duration.ofHours(23).dividedBy(steps));
 
     assertThat(account.pagesCapturedTwice).isEmpty();
     account.completePendingCaptures();
     shop.deliverWebhooks();
+    assertPaidOnce(order);
+  }
+
+  @Test
+  void aLateCaptureOfAnOlderHoldWaitsUntilTheRecoveryIsChecked() {
+    String order = place(MANUAL_CAPTURE);
+    pay(order);
+    shop.backUpDatabase();
+    shop.restoreDatabase();
+    shop.advanceTime(1, Duration.ofDays(2));
+
+    shop.capture(order, null);
+    shop.advanceTime(2, HOUR);
+    assertThat(account.captureKeys).isEmpty();
+
+    shop.clock.database.execute("UPDATE recovery SET checked_at = noticed_at");
+    shop.advanceTime(2, HOUR);
     assertPaidOnce(order);
   }
 
