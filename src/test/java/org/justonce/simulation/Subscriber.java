@@ -14,15 +14,26 @@ final class Subscriber {
   /**
    * Selects each event's id from the row and from the body, followed by the fields that identify
    * its fact. The provider's references are preferred to Justonce's ids. A share that a correction
-   * takes back is another fact than a dispute's real win, although both events have one type.
+   * takes back is another fact than a dispute's real win, although both events have one type. A
+   * share that returns after it was taken back is a new fact too.
    */
   private static final String EVENTS_SQL =
       """
+      WITH reversal AS (
+        SELECT stream, sequence, type, data ->> 'reason' AS reason,
+          COALESCE(data ->> 'disputeRef', data ->> 'refundRef') AS ref, data ->> 'amountMinor' AS amount
+        FROM outbox, LATERAL (SELECT payload::json -> 'data' AS data) event WHERE type ~ 'refund|dispute')
       SELECT concat_ws(' ', e.id, payload::json ->> 'id',
         CASE WHEN type ~ 'paid|refund|dispute' THEN %s ELSE stream END, type,
         COALESCE(data ->> 'disputeRef', data ->> 'refundRef', data ->> 'refundId'), data ->> 'amountMinor',
         data -> 'authorization' ->> 'providerRef', data ->> 'attempt', data ->> 'dueAt',
-        CASE data ->> 'reason' WHEN 'reassigned' THEN 'reassigned' END)
+        CASE data ->> 'reason' WHEN 'reassigned' THEN 'reassigned' END,
+        (SELECT NULLIF(count(DISTINCT retraction.sequence), 0) FROM reversal own
+          JOIN reversal earlier USING (stream, type, ref, amount)
+          JOIN reversal retraction USING (stream, ref)
+          WHERE stream = e.stream AND own.sequence = e.sequence AND retraction.reason = 'reassigned'
+            AND earlier.reason IS NOT DISTINCT FROM own.reason
+            AND retraction.sequence BETWEEN earlier.sequence AND own.sequence - 1))
       FROM outbox e JOIN customer_order o ON o.id = stream,
         LATERAL (SELECT payload::json -> 'data' AS data) event"""
           .formatted(Purchases.KEY_SQL);
