@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- ActiveMQ Classic 6 in place of Artemis: copy it beside server.xml, with justonce.broker.kind=activemq -->
+<!-- ActiveMQ Classic 6 in place of Artemis: copy it beside server.xml, with justonce.broker.kind=activemq.
+     Classic's client stores a correlation id of bytes as a UTF-8 string, so senders must not use other bytes -->
 <server>
   <!-- the folder into which activemq-rar was unpacked -->
   <variable name="activemq.rar" defaultValue="${server.config.dir}/activemq-rar"/>

@@ -20,7 +20,8 @@
     <!-- one for each sender that wants its replies on a fixed queue -->
     <queue id="answers.partner"/>
   </messagingEngine>
-  <!-- no listener for clients outside this server -->
+  <!-- No listener for clients outside this server. For senders on other Liberty servers, enable it together with
+       messagingSecurity-3.0; that is not tested -->
   <wasJmsEndpoint id="InboundJmsCommsEndpoint" enabled="false"/>
 
   <jmsQueue id="paymentResults" jndiName="jms/payment-results">

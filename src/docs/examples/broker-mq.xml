@@ -26,6 +26,7 @@
                    queueManager="${mq.manager}" channel="${mq.channel}"/>
   </jmsConnectionFactory>
 
+  <!-- Open Liberty also looks for a jmsQueue with the name in "destination". Ignore its warning CWWKG0033W -->
   <jmsActivationSpec id="justonce/PaymentResultsListener" authDataRef="mq-login">
     <properties.mq destination="${justonce.messages.payment-results-queue}" destinationType="jakarta.jms.Queue"
                    maxPoolDepth="${justonce.messages.sessions}"

@@ -4,6 +4,9 @@
 Every message must carry `messageId`, the same each time the fact is sent: JMS clients get an id from their library, STOMP
 clients get none, and without one Justonce could not tell a repetition from a second fact: it refuses such a message.
 
+The broker is at JUSTONCE_STOMP_HOST and JUSTONCE_STOMP_PORT (default 127.0.0.1:61616). The login is in
+JUSTONCE_BROKER_USER and JUSTONCE_BROKER_PASSWORD.
+
 Exit code 0: the broker has the message on disk. 1: it may not have it; send the same again, with the same id.
 """
 import json
@@ -37,7 +40,7 @@ def write(connection, command, headers, body=""):
     # the headers of CONNECT alone are not escaped
     form = str if command == "CONNECT" else escaped
     lines = [command] + [f"{name}:{form(value)}" for name, value in headers.items()]
-    # without content-length: with it, the broker would make a message of bytes, and Justonce takes texts only
+    # without content-length: with it, the broker would make a bytes message instead of a text message
     connection.sendall(("\n".join(lines) + "\n\n" + body + "\0").encode())
 
 

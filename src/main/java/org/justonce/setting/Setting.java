@@ -27,9 +27,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The key, default and validation rule of each setting; {@code src/docs/configuration.md} explains
- * their meanings. The library JARs and {@code liberty/*.xml} cannot use this enum and repeat the
- * defaults; {@code SettingTest} checks that they and that page agree with it.
+ * The key, default and validation rule of each setting; {@code src/docs/reference/settings.md}
+ * explains their meanings. The library JARs and {@code liberty/*.xml} cannot use this enum and
+ * repeat the defaults; {@code SettingTest} checks that they and that page agree with it.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the predicate of a rule has no state
 public enum Setting {

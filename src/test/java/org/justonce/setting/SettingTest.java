@@ -83,7 +83,7 @@ class SettingTest {
     List<MatchResult> rows =
         find(
             "(?m)^\\| `(justonce[^`]+)`[ ◆]*\\|[^|\\n]*\\|([^|\\n]*)\\|([^|\\n]*)\\|$",
-            Path.of("src/docs/configuration.md"));
+            Path.of("src/docs/reference/settings.md"));
 
     assertThat(rows)
         .extracting(row -> byKey.get(row.group(1)))

@@ -64,7 +64,7 @@ class NamesPromiseTest {
   @Test
   void everyDocumentedSettingIsFound() throws IOException {
     String manual =
-        read(Path.of("src/docs/configuration.md"))
+        read(Path.of("src/docs/reference/settings.md"))
             .replaceAll("<[a-z]+>", "*")
             .replace(".demo.", ".*.");
 

@@ -70,7 +70,7 @@ final class CamelRoute implements AutoCloseable {
       throws IOException, ReflectiveOperationException {
     String route =
         JAVA_CODE_BLOCK
-            .matcher(Files.readString(Path.of("src/docs/messaging.md")))
+            .matcher(Files.readString(Path.of("src/docs/shop/jms.md")))
             .results()
             .findFirst()
             .orElseThrow()
