@@ -1,4 +1,4 @@
-# Patroni for Justonce: see ../high-availability.md. Change what is marked on each machine; the rest is the same on all.
+# Patroni for Justonce: see ../run/availability.md. Change what is marked on each machine; the rest is the same on all.
 scope: justonce
 name: db1  # this machine
 
@@ -10,7 +10,8 @@ restapi:
     password: API_PASSWORD
 
 # Use Patroni 4. With etcd3, Patroni 3.0.2 lets a primary that hung take the leader key back from its successor, whose
-# confirmed commits are then rewound.
+# confirmed commits are then rewound; 3.0.3 has fixed that. If you must stay on 3.0.2, rename this section to etcd, set
+# ETCD_ENABLE_V2=true (etcd 3.6 has dropped it), and check after `patronictl resume` that both standbys are synchronous.
 etcd3:
   hosts: db1:2379,db2:2379,db3:2379
 

@@ -26,7 +26,13 @@ import org.justonce.it.rig.ProcessEnd;
 import org.justonce.it.rig.TestBed;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** Three PostgreSQL servers under Patroni with src/docs/examples/patroni.yml, and one etcd. */
+/**
+ * Three PostgreSQL servers under Patroni with src/docs/examples/patroni.yml, and one etcd.
+ *
+ * <p>It uses the Patroni on the {@code PATH}, without a watchdog. In CI that is 3.0.2, with etcd's
+ * API v2 and PostgreSQL 15. The tests of failovers and restarts also pass on Patroni 4.0.7 with
+ * etcd 3.5.16 and PostgreSQL 17. Etcd 3.6 is untested.
+ */
 final class PatroniCluster implements AutoCloseable {
 
   /** The superuser's password in the example configuration. */
@@ -164,7 +170,7 @@ final class PatroniCluster implements AutoCloseable {
 
   /** Makes another member the primary, with the command from the manual. */
   void switchOver() {
-    runDocumented("high-availability.md", "patronictl switchover", Map.of(), "");
+    runDocumented("run/availability.md", "patronictl switchover", Map.of(), "");
   }
 
   /** Runs shell commands in the cluster's folder, with its superuser's password. */

@@ -83,7 +83,8 @@ class PatroniRestartIT {
         until [ "$(psql -At -h 127.0.0.1 -p %2$d -U postgres -c 'SELECT pg_is_in_recovery()')" = f ]; do sleep 1; done
         """
             .formatted(primary.dataFolder(), Ports.free()));
-    cluster.runDocumented("backup.md", "patronictl remove", Map.of(), "justonce\nYes I am aware\n");
+    cluster.runDocumented(
+        "run/backup.md", "patronictl remove", Map.of(), "justonce\nYes I am aware\n");
     cluster.members().forEach(member -> cluster.run("rm -r " + member.dataFolder()));
     cluster.run("mv database " + cluster.members().get(0).dataFolder());
     cluster.startMembers();

@@ -21,13 +21,13 @@ import org.justonce.it.rig.Site;
 import org.justonce.it.rig.TestArchive;
 import org.justonce.it.rig.TestBed;
 
-/** Backs up and restores a Patroni cluster with the commands of src/docs/backup.md. */
+/** Backs up and restores a Patroni cluster with the commands of src/docs/run/backup.md. */
 @OwnServers
 @Tag("proof")
 @Tag("not-per-server")
 class RestoreIT {
 
-  private static final String MANUAL_PAGE = "backup.md";
+  private static final String MANUAL_PAGE = "run/backup.md";
 
   private static final List<String> REFERENCES = List.of("W-1", "W-2", "W-3");
 

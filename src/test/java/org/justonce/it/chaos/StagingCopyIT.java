@@ -36,8 +36,8 @@ import org.justonce.it.rig.TestBed;
 import org.justonce.stripe.StripeApi.Fault;
 
 /**
- * Copies a database with the commands of src/docs/staging.md. To test the setting by itself, the
- * copy gets production's providers, gateway route and endpoint address, against the manual's
+ * Copies a database with the commands of src/docs/run/staging.md. To test the setting by itself,
+ * the copy gets production's providers, gateway route and endpoint address, against the manual's
  * advice.
  */
 @OwnServers
@@ -169,7 +169,7 @@ class StagingCopyIT {
         Map.of("PRODUCTION", server + production.name(), "STAGING", server + staging.name());
     try (PatroniAccount shell = new PatroniAccount("staging")) {
       for (String command : List.of("pg_dump", "UPDATE api_key", "cat > staging.env")) {
-        shell.run(PatroniCluster.findShellBlock("staging.md", command), variables, "");
+        shell.run(PatroniCluster.findShellBlock("run/staging.md", command), variables, "");
       }
       try (Reader file = Files.newBufferedReader(shell.folder().resolve("staging.env"))) {
         Properties settings = new Properties();

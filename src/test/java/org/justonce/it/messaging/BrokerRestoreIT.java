@@ -38,7 +38,7 @@ class BrokerRestoreIT {
 
   @Test
   void bothBrokersHaveTheRestoredMessagesAndNoLaterOnes() throws Exception {
-    List<String> scripts = Manual.commands("broker.md", "## Backup and restore of a pair");
+    List<String> scripts = Manual.commands("run/broker.md", "## Backup and restore of a pair");
     try (ZooKeeper quorum = new ZooKeeper()) {
       createBroker("mq1", "replication-primary", quorum, primaryPort, backupPort);
       createBroker("mq2", "replication-backup", quorum, backupPort, primaryPort);
@@ -65,7 +65,7 @@ class BrokerRestoreIT {
     Path broker = BrokerProcess.createDistribution(List.of("-Djustonce.broker.port=" + port));
     brokerFolders.put(host, broker);
     Manual.run(
-        Manual.commands("broker.md", "### Set up the pair").get(1),
+        Manual.commands("run/broker.md", "### Set up the pair").get(1),
         Path.of("."),
         Map.of(
             "BROKER",
