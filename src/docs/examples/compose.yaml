@@ -1,4 +1,4 @@
-# PostgreSQL, Artemis and one node on one machine. The passwords come from the file .env: see compose.md.
+# PostgreSQL, Artemis and one node on one machine. The passwords come from the file .env: see run/containers.md.
 # The tests run these settings, files and health checks on plain processes. No container engine has run this file.
 name: justonce
 

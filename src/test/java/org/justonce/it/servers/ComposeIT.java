@@ -88,7 +88,7 @@ class ComposeIT {
   private Path runTheManualsCommands() throws IOException {
     Path project = folder.resolve("project");
     String commands =
-        Manual.commands("compose.md", "## Start")
+        Manual.commands("run/containers.md", "## Docker Compose")
             .get(0)
             .replace("../justonce-compose", project.toString())
             .replaceAll("docker compose up.*", "");
