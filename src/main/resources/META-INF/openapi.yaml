@@ -2464,7 +2464,9 @@ components:
     sku:
       name: sku
       in: path
-      description: percent-encoded, also `/`
+      description: >-
+        Percent-encoded, also `/`. A path cannot name the skus `.` and `..`, nor one such as `../a`. Payara rejects a path with a backslash, also
+        encoded.
       required: true
       schema: {type: string}
     shopReference:
@@ -2695,7 +2697,7 @@ components:
       type: object
       maxProperties: 20
       additionalProperties: {type: string, maxLength: 500}
-      description: texts that come back with the order and mean nothing here
+      description: strings that come back with the order, under names of up to 64 characters
     Adjustment:
       type: object
       additionalProperties: false
@@ -3313,7 +3315,7 @@ components:
         provider: {type: string}
         providerRef: {type: string}
         captureMinor: {type: [integer, "null"], format: int64, description: "what is being captured, or was"}
-        reason: {type: [string, "null"], description: "a code: why the last capture failed, or why the hold is released or has ended"}
+        reason: {type: [string, "null"], description: "a code: why the last capture failed, or why the hold is released or has ended, such as `cancelled`, `expired`, `order-ended` or `amount-mismatch`"}
     PayOrder:
       type: object
       additionalProperties: false
@@ -3391,6 +3393,14 @@ components:
       properties:
         type:
           type: string
+          description: >-
+            `paid` is the attempt that paid the order, and `payment-attempt` any other. `part-paid` is a partial payment, including the last one.
+            `payments-released`: the partial payments were taken off the order, to be refunded. `difference-accepted`: the order counts as paid
+            with this much more or less, by an operator's decision or a partial capture. `payment-resolution`: an operator decided about a payment.
+            `allocation-reversed`: a payment was taken off the order, by a correction or because it was never captured. `payments-merged`: two
+            records were the same money. `payment-corrected`: the payment's amount changed by this much. `written-off`: this much debt was given
+            up. `reversal-assigned`: an operator changed the order's share of a refund or dispute by this much. `payment-failed`,
+            `payment-expired`, `payment-cancelled`, `payment-refused` and `payment-attempt-ended` end a payment request.
           enum:
             - placed
             - payment-attempt
@@ -3741,7 +3751,7 @@ components:
         provider: {type: string}
         providerRef: {type: string, description: the payment's}
         refundRef: {type: [string, "null"], description: the provider's name of the refund}
-        failure: {type: [string, "null"], description: "a code; null unless the refund failed"}
+        failure: {type: [string, "null"], description: "null unless the refund failed; the provider's code, its HTTP status as in `http-400`, `provider`, `refund-too-high`, or `operator` if an operator marked it as failed"}
         needsOperator: {type: boolean, description: "the provider is not asked any more, and nobody knows what it did"}
         askedAt: {type: string, format: date-time}
         endedAt: {type: [string, "null"], format: date-time}
@@ -3988,7 +3998,7 @@ components:
         unitPriceMinor: {type: integer, format: int64, minimum: 0}
     PaymentEventData:
       type: object
-      description: "`amountMinor` and `currency` are required unless the payment failed, expired or was cancelled; `orderId` unless money goes back."
+      description: "`amountMinor` and `currency` are required unless the payment is processing, failed, expired or was cancelled; `orderId` unless money goes back."
       required: [providerRef]
       properties:
         orderId: {type: string, minLength: 1, maxLength: 255}
